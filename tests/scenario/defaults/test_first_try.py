@@ -87,6 +87,7 @@ QUICK_MESH = "overlay.kind = random-regular; overlay.degree = 3; protocol.kind =
 FAR_PAIR = ("scenario.replications = 8; overlay.kind = chain; overlay.nodes = 2; protocol.kind = mesh-pull; "
             "protocol.timeout = 2 s; protocol.announce = immediate; "
             "failure.f.kind = churn; failure.f.session = exponential(40 s); failure.f.downtime = 1 s")
+write("slow.csv", "0, 1, 10 ms, 40 s\n")
 write("one-way.trace", "".join(f"0 0 DISCONNECT_NODETYPES {node} 0\n" for node in range(1, 12)))
 LATE_DELIVERIES = {
     "peers outside the overlay": (
@@ -103,6 +104,8 @@ LATE_DELIVERIES = {
         QUICK_MESH, SLOW, CRASH, "failure.f.nodes = 1..11; failure.f.recover-after = 2 s"),
     "such a request on a link of 20 s": (FAR_PAIR, "network.latency = 20 s"),
     "such a request with 20 s of jitter": (FAR_PAIR, "network.jitter = 20 s"),
+    "such a request at a slow processor": (FAR_PAIR, "network.processing = 20 s"),
+    "such a request in the slow direction of a link": (FAR_PAIR, f"network.overrides = {os.path.abspath('slow.csv')}"),
     "the open direction of a partition": (
         QUICK_MESH, SLOW, "failure.f.kind = partition; failure.f.by = number; failure.f.groups = 12",
         f"failure.f.at = 1 s; failure.f.trace = {os.path.abspath('one-way.trace')}"),
