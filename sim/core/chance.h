@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts the uses of chance: random draws, and ties that were broken at random.  A run during which the count stays the
- * same does not depend on its seed (world/observe/measure/run_facts.h).
+ * same does not depend on its seed (world/observe/measure/determinism.h).
  *
  * Each thread has its own count.  Whoever starts a thread for a run ends it with chance_join(). */
 #pragma once
