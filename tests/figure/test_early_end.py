@@ -33,13 +33,17 @@ y = delivery_ratio_failure
 [plot failure]
 x = delivery_ratio_failure
 y = bytes_per_byte
+[plot during]
+x = delivery_ratio_during
+y = bytes_per_byte
 """
 
 text("run", write("s.ini", SCENARIO), "-o", "out", "-j", 1)
 text("plot", "out")
 check("Runs ended early" in caption("stream"), "the latency of the whole stream is a lower bound", caption("stream"))
-check("Runs ended early" not in caption("failure"), "the ratio during the failure is not", caption("failure"))
 
-points = [(row["x"], row["hollow"]) for row in data("failure") if "hollow" in row]
-check(points == [("100", "0")] * 2, "and a point at 100 % is not hollow", points)
+for figure in "failure", "during":
+    check("Runs ended early" not in caption(figure), f"{figure}: the ratio during the failure is not", caption(figure))
+    points = [(row["x"], row["hollow"]) for row in data(figure) if "hollow" in row]
+    check(points == [("100", "0")] * 2, f"{figure}: a point at 100 % is not hollow", points)
 end()

@@ -190,13 +190,15 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     }
 }
 
-/* Returns the metric that tells whether an early end affects a figure of these metrics.  The deliveries during a failure
- * can be complete although later ones are not. */
+/* Returns the metric that tells whether an early end affects a figure of these metrics.  The deliveries up to the end of
+ * a failure can be complete although later ones are not. */
 static const char *early_end_metric(const char *const *shown)
 {
+    static const char *const of_failure[] = { HEADLINE_OF_FAILURE, HEADLINE_LATENCY, HEADLINE_DURING, HEADLINE_BEFORE,
+                                              NULL };
     const char *found = LATENCY;
     for (const char *const *metric = shown; *metric; metric++) {
-        if (g_str_equal(*metric, HEADLINE_OF_FAILURE) || g_str_equal(*metric, HEADLINE_LATENCY))
+        if (g_strv_contains(of_failure, *metric))
             found = HEADLINE_OF_FAILURE;
         else if (!measure_is_pooled(*metric))
             return LATENCY;
