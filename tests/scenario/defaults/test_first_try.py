@@ -106,6 +106,8 @@ LATE_DELIVERIES = {
     "such a request with 20 s of jitter": (FAR_PAIR, "network.jitter = 20 s"),
     "such a request at a slow processor": (FAR_PAIR, "network.processing = 20 s"),
     "such a request in the slow direction of a link": (FAR_PAIR, f"network.overrides = {os.path.abspath('slow.csv')}"),
+    "such a request in a complete overlay": (
+        FAR_PAIR, f"overlay.kind = complete; network.overrides = {os.path.abspath('slow.csv')}"),
     "the open direction of a partition": (
         QUICK_MESH, SLOW, "failure.f.kind = partition; failure.f.by = number; failure.f.groups = 12",
         f"failure.f.at = 1 s; failure.f.trace = {os.path.abspath('one-way.trace')}"),
