@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds a parent for a node, and decides which children the node accepts. */
 #include "core/plain.h"
-#include "protocol/group_tree.h"
 #include "protocol/note.h"
+#include "protocol/group_tree.h"
 
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6, KEY_BYTES = 8, LISTED_MOST = 16 };
 enum { JOINS };                                     /* index in group_counters[] */
