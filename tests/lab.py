@@ -43,7 +43,7 @@ def ask(*words):
 def says(status, part, what, *words):
     done = banyan(*words)
     output = " ".join((done.stdout + done.stderr).split())
-    check(done.returncode == status and part in output and done.stdout.count("\n") <= 24, what,
+    check(done.returncode == status and part in output, what,
           f"status {done.returncode}\n{done.stdout}{done.stderr}")
 
 

@@ -146,9 +146,9 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 
 guint print_width(void)
 {
-    enum { USUAL = 80, NARROWEST = 60, WIDEST = 160 };
+    enum { NARROWEST = 60, WIDEST = 160 };
     struct winsize size = { 0 };
-    if (!isatty(STDOUT_FILENO) || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || !size.ws_col) return USUAL;
+    if (!isatty(STDOUT_FILENO) || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || !size.ws_col) return SCREEN_WIDTH;
     return CLAMP(size.ws_col, NARROWEST, WIDEST);
 }
 
@@ -157,6 +157,12 @@ bool print_colored(void)
     const char *no_color = g_getenv("NO_COLOR"), *terminal = g_getenv("TERM");
     if (ranks_launched()) return false;
     return isatty(STDOUT_FILENO) && !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") != 0;
+}
+
+void print_screen(const Screen *screen)
+{
+    g_autofree char *text = screen_text(screen, print_width(), print_colored());
+    fputs(text, stdout);
 }
 
 static bool is_format(const PrintOrder *order, const char *format)

@@ -4,7 +4,7 @@
 #include "experiment/experiment.h"
 #include "report/judge/expectation.h"
 #include "report/stored/samples.h"
-#include "report/format/table.h"
+#include "report/format/screen.h"
 
 typedef struct {
     const char *results;        /* names the results for `banyan plot`: their directory or their scenario file */
@@ -66,3 +66,6 @@ bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, co
 /* Returns the width of the terminal in columns; 80 if standard output is not a terminal. */
 guint print_width(void);
 bool print_colored(void);
+
+/* Prints a screen on standard output, in the width and with the colours of the terminal. */
+void print_screen(const Screen *screen);

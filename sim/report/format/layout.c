@@ -16,14 +16,30 @@ static const int palette[COLORS] = { 25, 36, 97, 102, 60, 100, 132, 74, 66, 28, 
 
 static bool is_mark(gunichar c) { return c >= MARK_FIRST && c <= MARK_END; }
 
+static guint character_width(gunichar c)
+{
+    if (g_unichar_iszerowidth(c) || is_mark(c))
+        return 0;
+    return g_unichar_iswide(c) ? 2 : 1;
+}
+
 guint layout_width(const char *text)
 {
     guint width = 0;
-    for (; *text; text = g_utf8_next_char(text)) {
-        gunichar c = g_utf8_get_char(text);
-        if (!g_unichar_iszerowidth(c) && !is_mark(c)) width += g_unichar_iswide(c) ? 2 : 1;
-    }
+    for (; *text; text = g_utf8_next_char(text))
+        width += character_width(g_utf8_get_char(text));
     return width;
+}
+
+char *layout_overflow(char *text, guint width)
+{
+    for (guint used = 0; *text; text = g_utf8_next_char(text)) {
+        guint next = character_width(g_utf8_get_char(text));
+        if (used && next && used + next > width)
+            break;
+        used += next;
+    }
+    return text;
 }
 
 guint layout_widest(const GPtrArray *texts)

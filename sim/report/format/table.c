@@ -24,6 +24,11 @@ static char *printable(const char *text, gunichar no_break_space)
 
 char *table_clean(const char *text) { return printable(text, ' '); }
 
+char *table_clean_unbroken(const char *text)
+{
+    return printable(text, 0xa0);
+}
+
 static void cell_clear(gpointer data)
 {
     TableCell *cell = data;
@@ -51,6 +56,7 @@ static void append_column(Table *table, char align)
 Table *table_new(const char *columns)
 {
     Table *table = g_new0(Table, 1);
+    table->labels = 1;
     table->columns = g_array_new(FALSE, FALSE, sizeof(TableColumn));
     table->cells = g_array_new(FALSE, FALSE, sizeof(TableCell));
     g_array_set_clear_func(table->cells, cell_clear);
@@ -115,6 +121,16 @@ void table_row(Table *table, ...)
     va_start(texts, table);
     for (const char *text; (text = va_arg(texts, const char *)); ) table_add(table, text);
     va_end(texts);
+}
+
+void table_set_labels(Table *table, guint count)
+{
+    table->labels = count;
+}
+
+void table_begin_totals(Table *table)
+{
+    table->first_total = table_rows(table) + 1;
 }
 
 guint table_rows(const Table *table) { return table->cells->len / table_columns(table) - 1; }

@@ -16,6 +16,7 @@ typedef struct {
     guint width;                /* plain text: a longer cell moves the rest of its row; 0: that of the widest cell */
     guint heading_lines;        /* table_compact(): the heading has at most so many lines; 0 counts as 1 */
     const char *group;          /* table_compact(): a heading above all neighbors with this pointer, or NULL */
+    bool is_prose;              /* a screen wraps its cells before it divides the table; needs the alignment 'l' */
 } TableColumn;
 
 /* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells
@@ -53,6 +54,16 @@ void table_estimate(Table *table, const Estimate *estimate, Scale scale);
 /* Adds several cells; the last argument is NULL. */
 void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
 
+/* Declares that the first `count` columns name the rows.  Without this call, only the first one does. */
+void table_set_labels(Table *table, guint count);
+
+/* Declares that the rows that are added from now on are totals.  A screen draws a line above them. */
+void table_begin_totals(Table *table);
+
+/* Appends the table as a screen shows it, with aligned decimal points.  Row labels that repeat those above them are left
+ * out, except the last.  What is wider than `width` continues below, with the row labels again. */
+void table_write_screen(const Table *table, guint width, GString *out);
+
 /* Returns the number of rows, without the headings. */
 guint table_rows(const Table *table);
 
@@ -87,3 +98,6 @@ char *table_escape(const char *text, TableStyle style);
 /* Returns a copy of `text` that cannot send commands to the terminal: "?" replaces control characters and invalid
  * UTF-8.  Also replaces no-break spaces with normal ones.  Free the result. */
 char *table_clean(const char *text);
+
+/* The same, but keeps the no-break spaces, for a text that is still to be wrapped. */
+char *table_clean_unbroken(const char *text);

@@ -14,9 +14,11 @@ typedef struct {
 } TableCell;
 
 struct Table {
-    GArray *columns; /* TableColumn */
-    GArray *cells;   /* TableCell, row by row; row 0 has the headings */
-    bool has_ranges; /* all intervals are written as ranges */
+    GArray *columns;   /* TableColumn */
+    GArray *cells;     /* TableCell, row by row; row 0 has the headings */
+    guint labels;      /* the number of columns that name the rows */
+    guint first_total; /* the row at which the totals begin, or 0 */
+    bool has_ranges;   /* all intervals are written as ranges */
 };
 
 static inline guint table_columns(const Table *table)

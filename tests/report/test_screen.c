@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The layout of screens, against texts that were typed from its rules. */
+#include <string.h>
+
+#include "report/format/layout.h"
+#include "report/format/screen.h"
+
+static void assert_prints(const Screen *screen, guint width, const char *expected)
+{
+    g_autofree char *text = screen_text(screen, width, false);
+    g_assert_cmpstr(text, ==, expected);
+}
+
+static void parts_have_their_order(void)
+{
+    g_autoptr(Screen) screen = screen_new();
+    screen_command(screen, "draw", "banyan plot a");
+    screen_note(screen, "*", "Marked.");
+    screen_note(screen, "", "Plain.");
+    screen_note(screen, "", "Plain.");
+    screen_closing(screen, "Done.");
+    screen_field(screen, "Network", "latency %d ms, unlimited bandwidth", 10);
+    screen_named_field(screen, "Variants", "tree", "no repair");
+    screen_named_field(screen, "Variants", "hybrid", "a\033b");
+
+    assert_prints(screen, 40,
+                  "Network    latency 10 ms, unlimited\n"
+                  "           bandwidth\n"
+                  "Variants   tree     no repair\n"
+                  "           hybrid   a?b\n"
+                  "\n"
+                  "Notes\n"
+                  "  - Plain.\n"
+                  "  * Marked.\n"
+                  "\n"
+                  "Done. Next:\n"
+                  "  banyan plot a   draw\n");
+}
+
+static void numbers_align_beside_marks(void)
+{
+    Table *table = table_new("");
+    table_column(table, 'r', "loss", "");
+    table_column(table, 'l', "variant", "");
+    table_column(table, 'r', "latency", "p50");
+    table_column(table, 'r', "latency", "p99");
+    table_set_labels(table, 2);
+    table_row(table, "1 %", "tree", NULL);
+    table_add_marked(table, "9.5", "*");
+    table_add_marked(table, "391", "*");
+    table_row(table, "1 %", "mesh", "10.25", "92", NULL);
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, NULL, table);
+    assert_prints(screen, 80,
+                  "                   latency\n"
+                  "                 ───────────\n"
+                  "loss   variant     p50   p99\n"
+                  "────────────────────────────\n"
+                  " 1 %   tree       9.5*   391*\n"
+                  "       mesh      10.25    92\n");
+}
+
+static void wide_table_continues_below(void)
+{
+    Table *table = table_new("lrrr");
+    table_row(table, "variant", "a", "b", "c", NULL);
+    table_row(table, "tree", "111,111,111", "222,222,222", "333,333,333", NULL);
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, "Title", table);
+    assert_prints(screen, 40,
+                  "Title\n"
+                  "\n"
+                  "variant             a             b\n"
+                  "───────────────────────────────────\n"
+                  "tree      111,111,111   222,222,222\n"
+                  "\n"
+                  "variant             c\n"
+                  "─────────────────────\n"
+                  "tree      333,333,333\n");
+}
+
+static void every_width_keeps_every_number(void)
+{
+    enum { COLUMNS = 12 };
+    g_autofree char *label = g_strnfill(90, 'x');
+    Table *table = table_new("");
+    table_column(table, 'l', "variant", "");
+    for (int c = 0; c < COLUMNS; c++)
+        table_column(table, 'r', c < 9 ? "a heading of many columns" : "another", "value");
+    table_add(table, label);
+    for (int c = 0; c < COLUMNS; c++)
+        table_take(table, g_strdup_printf("%d.5", 1000 + c));
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, NULL, table);
+    for (guint width = 40; width <= 220; width++) {
+        g_autofree char *text = screen_text(screen, width, false);
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+        for (char **line = lines; *line; line++)
+            g_assert_cmpuint(layout_width(*line), <=, width);
+
+        for (int c = 0; c < COLUMNS; c++) {
+            g_autofree char *number = g_strdup_printf(" %d.5", 1000 + c);
+            g_assert_nonnull(strstr(text, number));
+        }
+    }
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_add_func("/screen/parts-have-their-order", parts_have_their_order);
+    g_test_add_func("/screen/numbers-align-beside-marks", numbers_align_beside_marks);
+    g_test_add_func("/screen/wide-table-continues-below", wide_table_continues_below);
+    g_test_add_func("/screen/every-width-keeps-every-number", every_width_keeps_every_number);
+    return g_test_run();
+}
