@@ -16,6 +16,7 @@
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
+#include "report/summary/terminal.h"
 #include "report/traffic.h"
 #include "report/judge/violation.h"
 #include "scenario/metrics.h"
@@ -207,8 +208,8 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
 {
     if (is_format(order, "table") && !order->all && !order->metrics) {
         g_autoptr(Summary) summary = summary_new(samples);
-        g_autofree char *text = summary_text(summary, verdicts, order->results, print_colored());
-        fputs(text, stdout);
+        g_autoptr(Screen) screen = summary_screen(summary, verdicts, order->results);
+        print_screen(screen);
         warnings_of_summary(summary);
         return true;
     }
@@ -217,9 +218,9 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
     if (!text) return false;
     fputs(text, stdout);
     if (is_format(order, "table") && order->all) {
-        g_autoptr(GString) traffic = g_string_new("");
-        traffic_write(traffic, samples, print_width());
-        fputs(traffic->str, stdout);
+        g_autoptr(Screen) traffic = screen_new();
+        traffic_add_to_screen(traffic, samples);
+        print_screen(traffic);
     }
     warnings_of_results(samples);
     return true;

@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "report/format/layout.h"
 #include "report/outside_window.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"
@@ -118,7 +117,7 @@ static Table *table_of(const Samples *samples, guint variant, guint point, const
     double runs = fmax((double)samples_named(samples, variant, point, "messages").count, 1);
     KindTotal all = sum_from(kinds, 0);
     Table *table = table_new("llrrrr");
-    table_row(table, "kind", "layer", "messages", "%", "bytes", "%", NULL);
+    table_row(table, "kind", "layer", "messages", "% of messages", "bytes", "% of bytes", NULL);
 
     guint listed = kinds->len <= MAX_KINDS ? kinds->len : MAX_KINDS - 1;
     for (guint i = 0; i < listed; i++) {
@@ -134,6 +133,7 @@ static Table *table_of(const Samples *samples, guint variant, guint point, const
         add_amounts(table, &rest, &all, runs);
     }
 
+    table_begin_totals(table);
     table_row(table, "total", "", NULL);
     add_amounts(table, &all, &all, runs);
 
@@ -192,7 +192,7 @@ GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char *
     return tables;
 }
 
-void traffic_write(GString *out, const Samples *samples, guint width)
+void traffic_add_to_screen(Screen *screen, const Samples *samples)
 {
     enum { MAX_TABLES = 8 };
     const char *omitted;
@@ -200,11 +200,9 @@ void traffic_write(GString *out, const Samples *samples, guint width)
 
     for (guint i = 0; i < tables->len; i++) {
         TrafficTable *traffic = tables->pdata[i];
-        g_string_append_c(out, '\n');
-        layout_paragraph(out, traffic->title, width);
-        table_end(g_steal_pointer(&traffic->table), TABLE_PLAIN, out);
+        screen_table(screen, traffic->title, g_steal_pointer(&traffic->table));
     }
 
     if (omitted)
-        layout_paragraph(out, omitted, width);
+        screen_note(screen, "", "%s", omitted);
 }

@@ -158,6 +158,87 @@ void setup_describe(Summary *summary)
     summary->setup = g_strsplit(phrases_of(&setup), "\n; ", -1);
 }
 
+/* ---- the labelled set-up ---- */
+
+static void field_free(gpointer data)
+{
+    SetupField *field = data;
+    g_free(field->text);
+    g_free(field);
+}
+
+static void add_field(GPtrArray *fields, const char *label, int variant, const char *text)
+{
+    SetupField *field = g_new(SetupField, 1);
+    *field = (SetupField){ label, variant, g_strdup(text) };
+    g_ptr_array_add(fields, field);
+}
+
+/* Makes a field of each line of the phrases that were written since the last call. */
+static void end_field(Description *setup, const char *label, GPtrArray *fields)
+{
+    g_auto(GStrv) lines = g_strsplit(setup->text->str, "\n", -1);
+    for (char **line = lines; *line; line++)
+        if (**line)
+            add_field(fields, label, -1, *line + strlen("; "));
+    g_string_truncate(setup->text, 0);
+}
+
+static void add_scenario(Description *setup, const Extents *all)
+{
+    phrase_value(setup, "; ", setup->samples->title);
+    if (!setup->samples->metrics->len) {
+        g_string_append(setup->text, ": no run has a result");
+        return;
+    }
+
+    bool has_means = all->runs.max > 1;
+    phrase_count(setup, ": ", all->nodes, "node");
+    if (all->settle.max > 0 && writes_settle(setup))
+        phrase_range(setup, ", started ", all->settle, "s before time 0");
+    phrase_count(setup, has_means ? "; means of " : "; ", all->runs, "run");
+    if (!has_means && setup->rows->len > 1)
+        g_string_append(setup->text, " per row");
+    phrase_range(setup, has_means ? ", each simulating " : ", simulating ", all->duration, "s");
+}
+
+static void add_workload(Description *setup, const Extents *all)
+{
+    add_publications(setup, all);
+    phrase_key(setup, "; warm-up ", "scenario", "warmup");
+    phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
+    phrase_key(setup, "; deadline ", "scenario", "deadline");
+}
+
+GPtrArray *setup_fields(const Samples *samples)
+{
+    GPtrArray *fields = g_ptr_array_new_with_free_func(field_free);
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
+    g_auto(VariantLines) lines = variant_lines_new(&setup);
+    Extents all = extents_of(&setup, cached_timelines(samples));
+
+    add_scenario(&setup, &all);
+    end_field(&setup, "Scenario", fields);
+    if (!samples->metrics->len)
+        return fields;
+
+    g_string_append(setup.text, lines.shared);
+    setup_add_network(&setup);
+    end_field(&setup, "Network", fields);
+
+    add_workload(&setup, &all);
+    end_field(&setup, "Workload", fields);
+
+    setup_add_failures(&setup);
+    end_field(&setup, "Failures", fields);
+
+    for (guint v = 0; v < lines.own->len; v++)
+        add_field(fields, "Variants", (int)v, lines.own->pdata[v]);
+    return fields;
+}
+
+/* ---- captions ---- */
+
 /* Appends the warnings that mark rows of a variant.  `place` is the index of its first row. */
 static void append_warnings(GString *out, const Description *setup, guint place)
 {

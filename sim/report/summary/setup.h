@@ -3,6 +3,15 @@
 #pragma once
 #include "report/stored/samples.h"
 
+typedef struct {
+    const char *label; /* such as "Network"; several fields in a row can have the same */
+    int variant;       /* the variant that it describes, or -1 */
+    char *text;
+} SetupField;
+
+/* Returns the labelled set-up (SetupField *) of a screen or report.  Free the array. */
+GPtrArray *setup_fields(const Samples *samples);
+
 /* Returns "tree: ….  mesh: ….  Set-up: …." for a reader who lacks the scenario.  It covers only these variants and
  * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the
  * results NULL or sentences that follow its line. */

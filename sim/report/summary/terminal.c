@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Renders the summary for a terminal: the set-up, the variants, the tables, and the commands to try next. */
+#include "report/summary/terminal.h"
+
 #include <string.h>
 
 #include "experiment/database/database.h"
@@ -9,51 +10,116 @@
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
+#include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
-#include "report/format/table.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
-enum {
-    WIDTH = SUMMARY_WIDTH,
-    MAX_LABEL_WIDTH = 24, /* the description of a variant with a longer label begins on the next line */
-};
-
-/* Writes the tables of the producers, consumers, queues and other sections of a messaging scenario. */
-static void write_section_tables(GString *out, const Samples *samples)
+void setup_add_to_screen(Screen *screen, const Samples *samples)
 {
-    enum { MAX_SECTIONS = 60 };
-    g_autoptr(GPtrArray) tables = exchange_tables(samples);
-    bool omits = false;
-    for (guint i = 0; i < tables->len; i++) {
-        const Table *table = tables->pdata[i];
-        guint rows = MIN(table_rows(table), MAX_SECTIONS);
-        g_autofree char *text = table_screen(table, rows, WIDTH);
-        g_string_append_printf(out, "\n%s", text);
-        omits |= rows < table_rows(table) ||
-                 table_columns_shown(table, rows, WIDTH) < table_columns_shown(table, rows, G_MAXUINT);
+    g_autoptr(GPtrArray) fields = setup_fields(samples);
+    for (guint i = 0; i < fields->len; i++) {
+        const SetupField *field = fields->pdata[i];
+        if (field->variant < 0) {
+            screen_field(screen, field->label, "%s", field->text);
+        } else {
+            guint variant = (guint)field->variant;
+            g_autofree char *name = layout_variant(samples_label(samples, variant), variant);
+            screen_named_field(screen, field->label, name, field->text);
+        }
     }
-
-    if (omits)
-        g_string_append(out, "Some rows or columns are omitted; --all prints them.\n");
 }
 
-static void write_without_repetitions(GString *out, const Summary *summary, const SummaryTable *table)
+void notices_add_to_screen(Screen *screen, const GPtrArray *footnotes)
+{
+    for (guint i = 0; i < footnotes->len; i++) {
+        const ResultNotice *footnote = footnotes->pdata[i];
+        if (footnote->kind != NOTICE_DEFINITION)
+            screen_note(screen, footnote->mark, "%s", footnote->text);
+    }
+}
+
+/* ---- tables ---- */
+
+static void add_headings(Table *table, const SummaryColumn *column)
+{
+    if (column->group)
+        table_column(table, 'r', column->group, column->heading);
+    else
+        table_column(table, 'r', column->heading, column->has_intervals ? "mean" : "");
+
+    if (column->has_intervals)
+        table_column(table, 'l', column->group ? column->group : column->heading, SUMMARY_INTERVAL_HEADING);
+}
+
+/* The marks of a row follow its variant, or else its first number. */
+static void add_row(Table *table, const Summary *summary, const GPtrArray *columns, guint index)
+{
+    const Samples *samples = summary->samples;
+    const SummaryRow *row = summary_row(summary, index);
+    const char *row_marks = summary_symbols(row->marks);
+
+    for (guint k = 0; k < samples->keys->len; k++)
+        table_add(table, summary_key_text(summary, index, k));
+    if (samples->variants->len > 1) {
+        g_autofree char *name = layout_variant(samples_label(samples, row->variant), row->variant);
+        table_take(table, g_strconcat(name, *row_marks ? NO_BREAK : "", row_marks, NULL));
+        row_marks = "";
+    }
+
+    for (guint c = 0; c < columns->len; c++) {
+        const SummaryColumn *column = columns->pdata[c];
+        const SummaryCell *cell = summary_cell(column, index);
+        g_autofree char *marks = g_strconcat(cell->mark, c ? "" : row_marks, NULL);
+        table_add_marked(table, cell->value, marks);
+        if (column->has_intervals)
+            table_add(table, cell->interval ? cell->interval : "");
+    }
+}
+
+Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
+{
+    const Samples *samples = summary->samples;
+    bool has_variants = samples->variants->len > 1;
+    Table *table = table_new("");
+    table_set_labels(table, samples->keys->len + has_variants);
+
+    for (guint k = 0; k < samples->keys->len; k++)
+        table_column(table, sweep_key(samples, k)->numeric ? 'r' : 'l', sweep_key(samples, k)->heading, "");
+    if (has_variants)
+        table_column(table, 'l', "variant", "");
+    for (guint c = 0; c < columns->len; c++)
+        add_headings(table, columns->pdata[c]);
+
+    for (guint i = 0; i < summary->rows->len; i++)
+        add_row(table, summary, columns, i);
+    return table;
+}
+
+/* Adds the tables of the producers, consumers, queues and other sections of a messaging scenario. */
+static void add_section_tables(Screen *screen, const Samples *samples)
+{
+    g_autoptr(GPtrArray) tables = exchange_tables(samples);
+    while (tables->len)
+        screen_table(screen, NULL, g_ptr_array_steal_index(tables, 0));
+}
+
+static void add_table(Screen *screen, const Summary *summary, const SummaryTable *table)
 {
     g_autoptr(GPtrArray) columns = g_ptr_array_new();
     for (guint i = 0; i < table->columns->len; i++)
         if (!((const SummaryColumn *)table->columns->pdata[i])->in_sections)
             g_ptr_array_add(columns, table->columns->pdata[i]);
+    if (!columns->len)
+        return;
 
-    SummaryTable shorter = *table;
-    shorter.columns = columns;
-    if (columns->len)
-        summary_write_table(out, summary, &shorter);
+    screen_table(screen, summary->tables->len > 1 ? table->caption : NULL, summary_screen_table(summary, columns));
+    notices_add_to_screen(screen, table->footnotes);
 }
 
-/* ---- the lines around the tables ---- */
+/* ---- the lines below the notes ---- */
 
-static void write_expectations(GString *out, const Samples *samples, const GArray *verdicts)
+static void add_expectations(Screen *screen, const Samples *samples, const GArray *verdicts)
 {
     g_autoptr(GString) failed = g_string_new("");
     guint met = 0;
@@ -67,10 +133,8 @@ static void write_expectations(GString *out, const Samples *samples, const GArra
             g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
     }
 
-    g_autofree char *names = table_clean(failed->str);
-    g_autofree char *text = g_strdup_printf("Expectations met: %u of %u%s.%s", met, verdicts->len, names,
-                                            has_mean_cost ? " They use mean costs, not pooled ones." : "");
-    layout_paragraph(out, text, WIDTH);
+    screen_closing(screen, "Expectations met: %u of %u%s.%s", met, verdicts->len, failed->str,
+                   has_mean_cost ? " They use mean costs, not pooled ones." : "");
 }
 
 /* `why` repeats runs in the simulator. */
@@ -81,80 +145,50 @@ static bool can_explain(const Samples *samples)
     return is_simulated && samples_find(samples->metrics, "delivery_ratio") >= 0;
 }
 
-static void write_next_commands(GString *out, const Samples *samples, const char *results)
+static bool has_misses(const Samples *samples)
 {
-    /* Given a scenario file, `compare` and `why` would simulate it without the stored values of --set. */
-    g_autofree char *overrides = database_meta(samples->db, "overrides");
-    bool needs_directory = overrides && *overrides && g_file_test(results, G_FILE_TEST_IS_REGULAR);
-    g_autofree char *source = needs_directory ? source_default_results(results) : g_strdup(results);
-    g_autofree char *path = layout_shell_path(source);
+    int ratio = samples_find(samples->metrics, "delivery_ratio");
+    double least, most;
+    return ratio >= 0 && samples_extremes(samples, (guint)ratio, &least, &most) && least < 1;
+}
+
+static void add_next_commands(Screen *screen, const Samples *samples, const char *results)
+{
+    bool is_scenario = g_file_test(results, G_FILE_TEST_IS_REGULAR);
+    g_autofree char *directory = is_scenario ? source_default_results(results) : g_strdup(results);
+    g_autofree char *stored = layout_shell_path(directory);
     g_autofree char *plugins = plugin_options_here(samples->db);
-    g_autofree char *command = g_strconcat("Next: banyan plot ", path, plugins, NULL);
 
-    /* The others are a shell comment, so that the whole command can be pasted. */
-    g_autofree char *comment = g_strconcat("   # or report", can_explain(samples) ? ", why" : "",
-                                           samples->variants->len > 1 ? ", compare" : "",
-                                           can_explain(samples) ? ", explain summary" : "", NULL);
-    bool fits = layout_width(command) + strlen(comment) <= WIDTH;
-    g_string_append_printf(out, "%s%s%s\n", command, fits ? "" : "\n   ", comment);
+    /* Given a scenario file, `compare` would simulate it without the stored values of --set. */
+    g_autofree char *overrides = database_meta(samples->db, "overrides");
+    g_autofree char *source = layout_shell_path(overrides && *overrides ? directory : results);
+
+    screen_closing(screen, "The results are in %s.", directory);
+    screen_command(screen, "draw the figures", "banyan plot %s%s", source, plugins);
+    if (samples->variants->len > 1)
+        screen_command(screen, "test whether the differences are significant", "banyan compare %s%s", source, plugins);
+    if (can_explain(samples))
+        screen_command(screen, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
+                       "banyan why %s%s", stored, plugins);
 }
 
-static void write_variants(GString *out, const Samples *samples, const GPtrArray *lines)
-{
-    g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
-    guint width = 0;
-    for (guint v = 0; v < lines->len; v++) {
-        g_ptr_array_add(labels, layout_variant(samples_label(samples, v), v));
-        if (layout_width(labels->pdata[v]) <= MAX_LABEL_WIDTH)
-            width = MAX(width, layout_width(labels->pdata[v]));
-    }
-
-    const guint margin = strlen("  ");
-    for (guint v = 0; v < lines->len; v++) {
-        bool fits = layout_width(labels->pdata[v]) <= width;
-        g_autofree char *lead = g_strconcat("  ", fits ? labels->pdata[v] : "", NULL);
-        if (!fits)
-            layout_hanging(out, "", margin, labels->pdata[v], WIDTH);
-        layout_hanging(out, lead, margin + width + margin, lines->pdata[v], WIDTH);
-    }
-}
-
-void summary_write_head(GString *out, const Summary *summary)
-{
-    g_autofree char *title = table_clean(summary->samples->title);
-    g_autofree char *bold = layout_bold(title);
-    for (char **paragraph = summary->setup; *paragraph; paragraph++) {
-        g_autoptr(GString) text = g_string_new(*paragraph);
-        if (paragraph == summary->setup)
-            g_string_printf(text, "%s: %s", bold, *paragraph);
-        else
-            *text->str = g_ascii_toupper(*text->str);
-        if (!paragraph[1])
-            g_string_append_printf(text, "; %s", summary->runs);
-        layout_paragraph(out, text->str, WIDTH);
-    }
-
-    if (summary->samples->metrics->len)
-        write_variants(out, summary->samples, summary->lines);
-}
-
-char *summary_text(const Summary *summary, const GArray *verdicts, const char *results, bool colored)
+Screen *summary_screen(const Summary *summary, const GArray *verdicts, const char *results)
 {
     const Samples *samples = summary->samples;
-    g_autoptr(GString) out = g_string_new("");
-    summary_write_head(out, summary);
+    Screen *screen = screen_new();
+    setup_add_to_screen(screen, samples);
     if (!samples->metrics->len)
-        return layout_print(out->str, colored);
+        return screen;
 
     for (guint i = 0; i < summary->tables->len; i++)
-        write_without_repetitions(out, summary, summary->tables->pdata[i]);
+        add_table(screen, summary, summary->tables->pdata[i]);
     if (exchange_applies(samples))
-        write_section_tables(out, samples);
-    summary_write_footnotes(out, summary->footnotes);
-    traffic_write(out, samples, WIDTH);
+        add_section_tables(screen, samples);
+    notices_add_to_screen(screen, summary->footnotes);
+    traffic_add_to_screen(screen, samples);
 
     if (verdicts && verdicts->len)
-        write_expectations(out, samples, verdicts);
-    write_next_commands(out, samples, results);
-    return layout_print(out->str, colored);
+        add_expectations(screen, samples, verdicts);
+    add_next_commands(screen, samples, results);
+    return screen;
 }

@@ -10,6 +10,7 @@
 enum {
     WIDTH = SUMMARY_WIDTH,
     MIN_NAME_WIDTH = 15, /* a further table leaves this room for sweep points and variants */
+    MAX_LABEL_WIDTH = 24,
     MAX_NAME_WIDTH = 32,
     USUAL_HEADING_LINES = 3,
 };
@@ -300,4 +301,43 @@ void summary_write_footnotes(GString *out, const GPtrArray *footnotes)
         g_autofree char *line = notice_line(footnotes->pdata[i]);
         layout_paragraph(out, line, WIDTH);
     }
+}
+
+static void write_variants(GString *out, const Samples *samples, const GPtrArray *lines)
+{
+    g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
+    guint width = 0;
+    for (guint v = 0; v < lines->len; v++) {
+        g_ptr_array_add(labels, layout_variant(samples_label(samples, v), v));
+        if (layout_width(labels->pdata[v]) <= MAX_LABEL_WIDTH)
+            width = MAX(width, layout_width(labels->pdata[v]));
+    }
+
+    const guint margin = strlen("  ");
+    for (guint v = 0; v < lines->len; v++) {
+        bool fits = layout_width(labels->pdata[v]) <= width;
+        g_autofree char *lead = g_strconcat("  ", fits ? labels->pdata[v] : "", NULL);
+        if (!fits)
+            layout_hanging(out, "", margin, labels->pdata[v], WIDTH);
+        layout_hanging(out, lead, margin + width + margin, lines->pdata[v], WIDTH);
+    }
+}
+
+void summary_write_head(GString *out, const Summary *summary)
+{
+    g_autofree char *title = table_clean(summary->samples->title);
+    g_autofree char *bold = layout_bold(title);
+    for (char **paragraph = summary->setup; *paragraph; paragraph++) {
+        g_autoptr(GString) text = g_string_new(*paragraph);
+        if (paragraph == summary->setup)
+            g_string_printf(text, "%s: %s", bold, *paragraph);
+        else
+            *text->str = g_ascii_toupper(*text->str);
+        if (!paragraph[1])
+            g_string_append_printf(text, "; %s", summary->runs);
+        layout_paragraph(out, text->str, WIDTH);
+    }
+
+    if (summary->samples->metrics->len)
+        write_variants(out, summary->samples, summary->lines);
 }
