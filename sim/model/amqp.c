@@ -8,6 +8,7 @@
 #include "ipc/amqp/amqp_topology.h"
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
+#include "model/role.h"
 
 typedef struct {
     uint32_t node;
@@ -37,6 +38,20 @@ static const Param broker_params[] = {
     PARAM_END
 };
 
+KEY_CONTRASTS(broker_params,
+    { "protocol", "protocol {protocol}", NULL },
+    { "store-latency", "{store-latency} per disk write", NULL },
+    { "heartbeat", "no heartbeats", "heartbeat = 0" },
+    { "heartbeat", "heartbeat timeout {heartbeat}", NULL },
+    { "ack-timeout", "acknowledgement timeout {ack-timeout}", NULL })
+
+KEY_FACTS(broker_params,
+    { "store-latency", KEY_HEADING, "time per disk write" },
+    { "heartbeat", KEY_HEADING, "heartbeat timeout" },
+    { "ack-timeout", KEY_HEADING, "acknowledgement timeout" })
+
+ROUTE_CONTRASTS(broker_params)
+
 KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set or the scenario has several brokers" })
 
 KEY_FACTS(broker_params, { "node port protocol", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
@@ -56,6 +71,10 @@ static const Param exchange_params[] = {
       "BROKER.EXCHANGE for messages without a matching binding", NULL },
     PARAM_END
 };
+
+KEY_PHRASES(exchange_params,
+    { "durable", "not durable", "durable = no" },
+    { "alternate", "unmatched messages go to \"{alternate}\"", NULL })
 
 KEY_FACTS(exchange_params, { "type", KEY_NEVER_VARIED, NULL })
 
@@ -96,6 +115,30 @@ static const Param queue_params[] = {
     PARAM_END
 };
 
+KEY_PHRASES(queue_params,
+    { "exclusive", "exclusive", "exclusive = yes" },
+    { "auto-delete", "deleted when its last consumer leaves", "auto-delete = yes" },
+    { "message-ttl", "time to live {message-ttl}", NULL },
+    { "expires", "deleted if unused for {expires}", NULL },
+    { "max-length", "length limit {max-length}", NULL },
+    { "max-length-bytes", "size limit {max-length-bytes}", NULL },
+    { "dead-letter-exchange", "dead letters go to \"{dead-letter-exchange}\"", NULL },
+    { "dead-letter-routing-key", "with routing key {dead-letter-routing-key}", NULL },
+    { "max-priority", "priorities up to {max-priority}", "max-priority is set" },
+    { "single-active-consumer", "one active consumer", "single-active-consumer = yes" })
+
+KEY_CONTRASTS(queue_params,
+    { "durable", "durable", "durable = yes" },
+    { "durable", "not durable", NULL },
+    { "overflow", "drops the oldest message if full", "overflow = drop-head" },
+    { "overflow", "rejects new messages if full", "overflow = reject-publish" },
+    { "overflow", "dead-letters new messages if full", NULL })
+
+KEY_FACTS(queue_params,
+    { "max-length", KEY_HEADING, "queue length limit" },
+    { "max-length-bytes", KEY_HEADING, "queue size limit" },
+    { "message-ttl", KEY_HEADING, "time to live" })
+
 typedef struct { char *source, *destination, *key, *headers; int match; } BindingConfig;
 
 static const Param binding_params[] = {
@@ -114,6 +157,10 @@ static const Param binding_params[] = {
       "headers to match, only for a headers exchange: KEY:VALUE, …", NULL },
     PARAM_END
 };
+
+KEY_PHRASES(binding_params,
+    { "key", "pattern {key}", NULL },
+    { "headers", "matches {x-match} of the headers {headers}", NULL })
 
 KEY_CONDITIONS(binding_params, { "x-match", "exchange.type = headers" })
 
@@ -363,11 +410,17 @@ static const ModelKind broker = {
     .check = check_broker, .build = build_broker, .report = report_exchange,
 };
 
+KIND_ROLE(broker, { ROLE_VIA, NULL })
+KIND_PHRASE(broker, "AMQP broker on node {node}")
+
 static const ModelKind exchange = {
     .variant = { .name = "exchange", .summary = "an exchange on a broker: routes published messages to queues",
                  .params = exchange_params, .config_size = sizeof(ExchangeConfig) },
     .check = check_exchange, .build = build_exchange, .report = report_exchange,
 };
+
+KIND_ROLE(exchange, { ROLE_VIA, NULL })
+KIND_PHRASE(exchange, "{type} exchange")
 
 static const ModelKind queue = {
     .variant = { .name = "amqp-queue", .summary = "a queue on a broker",
@@ -375,12 +428,18 @@ static const ModelKind queue = {
     .check = check_queue, .build = build_queue, .report = report_queue,
 };
 
+KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_PHRASE(queue, "queue")
+
 static const ModelKind binding = {
     .variant = { .name = "binding", .summary = "selects the messages that an exchange sends to a queue or to another "
                                                "exchange",
                  .params = binding_params, .config_size = sizeof(BindingConfig), .check = binding_check },
     .check = check_binding, .build = build_binding,
 };
+
+KIND_ROLE(binding, { ROLE_VIA, NULL })
+KIND_PHRASE(binding, "routes from \"{source}\" to \"{destination}\"")
 
 static const Variant *const sections[] = {
     &broker.variant, &exchange.variant, &queue.variant, &binding.variant, NULL

@@ -7,6 +7,7 @@
 #include "core/metric_text.h"
 #include "ipc/queue/queue_port.h"
 #include "model/mq_sections.h"
+#include "model/role.h"
 
 /* ---- parameters ---- */
 
@@ -28,6 +29,14 @@ static const Param manager_params[] = {
     MODEL_ROUTE(MqManagerConfig, settings.overlay),
     PARAM_END
 };
+
+KEY_PHRASES(manager_params, { "dead-letter-queue", "dead letters go to \"{dead-letter-queue}\"", NULL })
+
+KEY_CONTRASTS(manager_params, { "store-latency", "{store-latency} per disk write", NULL })
+
+KEY_FACTS(manager_params, { "store-latency", KEY_HEADING, "time per disk write" })
+
+ROUTE_CONTRASTS(manager_params)
 
 KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
@@ -58,6 +67,22 @@ static const Param queue_params[] = {
       "queue on the same manager for messages with too many backouts", NULL },
     PARAM_END
 };
+
+KEY_PHRASES(queue_params,
+    { "usage", "transmission queue", "usage = xmit" },
+    { "usage", "queue", "remote is not set and alias is not set" },
+    { "remote", "stands for \"{remote}\"", NULL },
+    { "alias", "stands for \"{alias}\"", NULL },
+    { "backout-threshold", "backout limit {backout-threshold}", "backout-threshold is set" },
+    { "backout-queue", "backout queue \"{backout-queue}\"", NULL })
+
+KEY_CONTRASTS(queue_params,
+    { "maxdepth", "no length limit", "maxdepth = 0" },
+    { "maxdepth", "length limit {maxdepth}", NULL },
+    { "order", "highest priority first", "order = priority" },
+    { "order", "oldest first", NULL })
+
+KEY_FACTS(queue_params, { "maxdepth", KEY_HEADING, "queue length limit" })
 
 KEY_CONDITIONS(queue_params,
     { "maxdepth order backout-threshold backout-queue", "remote is not set and alias is not set" })
@@ -102,6 +127,33 @@ static const Param channel_params[] = {
     MODEL_ROUTE(MqChannelConfig, settings.overlay),
     PARAM_END
 };
+
+KEY_PHRASES(channel_params, { "usedlq", "uses no dead-letter queue", "usedlq = no" })
+
+KEY_CONTRASTS(channel_params,
+    { "batchsz", "batches of up to {batchsz}", NULL },
+    { "batchint", "a batch waits up to {batchint}", NULL },
+    { "npmspeed", "sends nonpersistent messages outside of batches", "npmspeed = fast" },
+    { "npmspeed", "sends all messages in batches", NULL },
+    { "shorttmr", "reconnects after {shorttmr}", NULL },
+    { "mrrty", "no retry at a full queue", "mrrty = 0" },
+    { "mrrty", "1 retry at a full queue", "mrrty = 1" },
+    { "mrrty", "{mrrty} retries at a full queue", NULL },
+    { "mrtmr", "", "mrrty = 0" },
+    { "mrtmr", "{mrtmr} before each retry", NULL },
+    { "hbint", "no heartbeats", "hbint = 0" },
+    { "hbint", "heartbeat every {hbint}", NULL })
+
+KEY_FACTS(channel_params,
+    { "batchsz", KEY_HEADING, "batch size" },
+    { "batchint", KEY_HEADING, "batch interval" },
+    { "hbint", KEY_HEADING, "heartbeat interval" },
+    { "mrrty", KEY_HEADING, "retries at a full queue" },
+    { "mrtmr", KEY_HEADING, "retry interval at a full queue" },
+    { "shorttmr", KEY_HEADING, "short retry interval" },
+    { "longtmr", KEY_HEADING, "long retry interval" })
+
+ROUTE_CONTRASTS(channel_params)
 
 KEY_FACTS(channel_params, { "hbint", KEY_PERIOD, NULL })
 
@@ -340,17 +392,26 @@ static const ModelKind manager = {
     .check = check_manager, .build = build_manager,
 };
 
+KIND_ROLE(manager, { ROLE_VIA, NULL })
+KIND_PHRASE(manager, "queue manager on node {node}")
+
 static const ModelKind queue = {
     .variant = { .name = "mq-queue", .summary = "a local queue, a transmission queue, or a queue alias",
                  .params = queue_params, .config_size = sizeof(MqQueueConfig), .check = queue_check },
     .check = check_queue, .build = build_queue, .report = report_queue,
 };
 
+KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_PHRASE(queue, "")
+
 static const ModelKind channel = {
     .variant = { .name = "channel", .summary = "a message channel from one queue manager to another",
                  .params = channel_params, .config_size = sizeof(MqChannelConfig) },
     .check = check_channel, .build = build_channel, .report = report_channel,
 };
+
+KIND_ROLE(channel, { ROLE_VIA, NULL })
+KIND_PHRASE(channel, "channel from {from} to {to}")
 
 static const Variant *const sections[] = { &manager.variant, &queue.variant, &channel.variant, NULL };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [process NAME]: named processes on nodes.  The sections of all models refer to them. */
 #include "model/model.h"
+#include "model/role.h"
 
 #include <string.h>
 
@@ -24,6 +25,11 @@ static const Param params[] = {
       "default: the process restarts only when its host restarts", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params,
+    { "count", KEY_HEADING, "{name} processes" },
+    { "start", KEY_HEADING, "start time of {name}" },
+    { "restart", KEY_HEADING, "restart delay of {name}" })
 
 uint32_t process_section_count(const void *config) { return config ? ((const Config *)config)->count : 0; }
 
@@ -172,6 +178,8 @@ static const ModelKind process = {
                  .params = params, .config_size = sizeof(Config), .check = restart_read, .clear = restart_clear },
     .check = check, .refer = refer, .build = build,
 };
+
+KIND_ROLE(process, { ROLE_PROCESS, NULL })
 
 static const Variant *const sections[] = { &process.variant, NULL };
 static const MetricName metrics[] = { METRIC_END };

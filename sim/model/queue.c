@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "model/model.h"
+#include "model/role.h"
 
 typedef struct {
     uint32_t node, threshold;
@@ -33,6 +34,24 @@ static const Param params[] = {
     MODEL_ROUTE(Config, route),
     PARAM_END
 };
+
+KEY_PHRASES(params,
+    { "persistent-default", "makes all messages persistent", "persistent-default = yes" },
+    { "backout-threshold", "backout limit {backout-threshold}", "backout-threshold is set" },
+    { "backout-queue", "backout queue \"{backout-queue}\"", NULL })
+
+KEY_CONTRASTS(params,
+    { "maxdepth", "no length limit", "maxdepth = 0" },
+    { "maxdepth", "length limit {maxdepth}", NULL },
+    { "order", "highest priority first", "order = priority" },
+    { "order", "oldest first", NULL },
+    { "store-latency", "{store-latency} per disk write", NULL })
+
+KEY_FACTS(params,
+    { "maxdepth", KEY_HEADING, "queue length limit" },
+    { "store-latency", KEY_HEADING, "time per disk write" })
+
+ROUTE_CONTRASTS(params)
 
 KEY_FACTS(params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
@@ -123,6 +142,9 @@ static const ModelKind queue = {
                  .params = params, .config_size = sizeof(Config), .check = check_config },
     .check = check, .build = build, .report = report,
 };
+
+KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_PHRASE(queue, "queue on node {node}")
 
 static const Variant *const sections[] = { &queue.variant, NULL };
 

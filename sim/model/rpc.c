@@ -3,6 +3,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/metric_text.h"
+#include "model/role.h"
 #include "model/rpc_sections.h"
 
 static const Param server_params[] = {
@@ -41,6 +42,33 @@ static const Param server_params[] = {
     MODEL_ROUTE(RpcServerConfig, settings.overlay),
     PARAM_END
 };
+
+KEY_PHRASES(server_params, { "order", "replies before it does the work", "order = reply-then-perform" })
+
+KEY_CONTRASTS(server_params,
+    { "transport", "over connections", "transport = stream" },
+    { "transport", "over datagrams", NULL },
+    { "semantics", "{semantics} semantics", NULL },
+    { "cache", "reply cache of {cache}", NULL },
+    { "threads", "unlimited threads", "threads = 0" },
+    { "threads", "1 thread", "threads = 1" },
+    { "threads", "{threads} threads", NULL },
+    { "capacity", "unlimited capacity", "capacity = 0" },
+    { "capacity", "refuses calls beyond {capacity} at a time", NULL },
+    { "discipline", "{discipline} scheduling", NULL },
+    { "service-time", "{service-time} per call", NULL },
+    { "idempotent", "idempotent", "idempotent = yes" },
+    { "idempotent", "not idempotent", NULL },
+    { "orphans", "handles orphans by {orphans}", "orphans != ignore" })
+
+KEY_FACTS(server_params,
+    { "threads", KEY_HEADING, "server threads" },
+    { "capacity", KEY_HEADING, "server capacity" },
+    { "service-time", KEY_HEADING, "execution time per call" },
+    { "cache", KEY_HEADING, "size of the reply cache" })
+
+TCP_CONTRASTS(server_params)
+ROUTE_CONTRASTS(server_params)
 
 KEY_FACTS(server_params, { "address", KEY_NODE, NULL }, { "quantum", KEY_MATTERS_IF, "order = perform-then-reply" })
 
@@ -139,6 +167,9 @@ static const ModelKind server = {
                  .params = server_params, .config_size = sizeof(RpcServerConfig), .check = server_check },
     .check = check, .build = build, .report = report,
 };
+
+KIND_ROLE(server, { ROLE_RECEIVER, NULL })
+KIND_PHRASE(server, "{server} answers calls")
 
 static const Variant *const sections[] = { &server.variant, &model_rpc_client.variant, NULL };
 

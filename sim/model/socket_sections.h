@@ -28,6 +28,13 @@ typedef struct {
       "how long the side that closes first keeps its port reserved", NULL }, \
     MODEL_ROUTE(Config, keys.route)
 
+#define SOCKET_CONTRASTS(params) \
+    KEY_CONTRASTS(params, { "type", "stream socket", "type = stream" }, { "type", "datagram socket", NULL }, \
+                  { "sndbuf", "send buffer {sndbuf}", NULL }, { "rcvbuf", "receive buffer {rcvbuf}", NULL })
+
+#define SOCKET_HEADINGS(params) \
+    KEY_FACTS(params, { "sndbuf", KEY_HEADING, "send buffer" }, { "rcvbuf", KEY_HEADING, "receive buffer" })
+
 typedef enum { ANSWER_NONE, ANSWER_ECHO, ANSWER_AT_END } SocketAnswer;
 
 typedef struct {

@@ -27,5 +27,13 @@
             "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL \
     }
 
+#define TCP_CONTRASTS(params) \
+    KEY_CONTRASTS(params, { "congestion", "no congestion control", "congestion = none" }, \
+                  { "congestion", "congestion control {congestion}", NULL }, \
+                  { "user-timeout", "no user timeout", "user-timeout is not set" }, \
+                  { "user-timeout", "user timeout {user-timeout}", NULL }, \
+                  { "keepalive", "no keepalive", "keepalive is not set" }, \
+                  { "keepalive", "keepalive (idle/interval/probes) {keepalive}", NULL })
+
 /* Reads the text of `keepalive`, which may be NULL. */
 void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys);

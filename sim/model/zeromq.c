@@ -2,6 +2,7 @@
 /* [zmq NAME] and [proxy NAME]: ZeroMQ sockets and proxies.  Producers and consumers refer to a socket by NAME.  An
  * endpoint has the form PROCESS.NAME or inproc://NAME.  Each endpoint PROCESS.NAME is bound by exactly one
  * section. */
+#include "model/role.h"
 #include "model/zeromq_sections.h"
 
 #include <string.h>
@@ -431,6 +432,9 @@ static const ModelKind zmq = {
     .check = zmq_check, .build = build_sockets, .report = report,
 };
 
+KIND_ROLE(zmq, { ROLE_VIA, NULL })
+KIND_PHRASE(zmq, "{type} socket of {processes}")
+
 static const ModelKind proxy = {
     .variant = { .name = "proxy", .summary = "a ZeroMQ proxy: forwards messages between two sockets in both directions",
                  .omits = "libzmq ends a proxy if a ROUTER with `mandatory` cannot reach a peer; here the proxy drops "
@@ -438,6 +442,9 @@ static const ModelKind proxy = {
                  .params = zmq_proxy_params, .config_size = sizeof(ZmqProxyConfig) },
     .check = zmq_check_proxy, .build = build_proxy,
 };
+
+KIND_ROLE(proxy, { ROLE_VIA, NULL })
+KIND_PHRASE(proxy, "{process} forwards between \"{front}\" and \"{back}\"")
 
 static const Variant *const sections[] = { &zmq.variant, &proxy.variant, NULL };
 

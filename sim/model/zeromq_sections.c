@@ -5,6 +5,7 @@
 
 #include "core/condition.h"
 #include "core/key_note.h"
+#include "model/role.h"
 #include "model/tcp_keys.h"
 
 const Param zmq_params[] = {
@@ -70,6 +71,40 @@ const Param zmq_params[] = {
     MODEL_ROUTE(ZmqConfig, options.overlay),
     PARAM_END
 };
+
+KEY_PHRASES(zmq_params,
+    { "bind", "binds {bind}", NULL },
+    { "connect", "connects to {connect}", NULL },
+    { "at", "opens after {at}", "at is set" },
+    { "immediate", "queues only for connected peers", "immediate = yes" },
+    { "conflate", "keeps only the newest message", "conflate = yes" },
+    { "nodrop", "waits for the slowest subscriber", "nodrop = yes" },
+    { "correlate", "ignores late replies", "correlate = yes" },
+    { "timeout", "timeout {timeout}", NULL },
+    { "subscribe", "subscribes to \"{subscribe}\"", NULL })
+
+KEY_CONTRASTS(zmq_params,
+    { "sndhwm", "no send queue limit", "sndhwm = 0" },
+    { "sndhwm", "send queue limit {sndhwm}", NULL },
+    { "rcvhwm", "no receive queue limit", "rcvhwm = 0" },
+    { "rcvhwm", "receive queue limit {rcvhwm}", NULL },
+    { "sndbuf", "send buffer {sndbuf}", NULL },
+    { "rcvbuf", "receive buffer {rcvbuf}", NULL },
+    { "relaxed", "may send the next request without a reply", "relaxed = yes" },
+    { "relaxed", "needs a reply before the next request", NULL },
+    { "heartbeat", "no heartbeats", "heartbeat is not set" },
+    { "heartbeat", "heartbeat interval/timeout {heartbeat}", NULL })
+
+KEY_FACTS(zmq_params,
+    { "sndhwm", KEY_HEADING, "send queue limit" },
+    { "rcvhwm", KEY_HEADING, "receive queue limit" },
+    { "sndbuf", KEY_HEADING, "send buffer" },
+    { "rcvbuf", KEY_HEADING, "receive buffer" },
+    { "reconnect-ivl", KEY_HEADING, "reconnection delay" },
+    { "at", KEY_HEADING, "delay before bind or connect" })
+
+TCP_CONTRASTS(zmq_params)
+ROUTE_CONTRASTS(zmq_params)
 
 KEY_CONDITIONS(zmq_params,
     { "sndhwm", "type != PULL" },

@@ -135,6 +135,20 @@ static char *time_of(double nanoseconds)
     return duration_setting((SimTime)fmin(nanoseconds, 0x1p62));
 }
 
+/* Uses the largest unit of which the size is a multiple. */
+static char *size_of(double bytes)
+{
+    static const struct {
+        double factor;
+        const char *name;
+    } units[] = { { 1e9, "GB" }, { 1e6, "MB" }, { 0x1p20, "MiB" }, { 1e3, "kB" }, { 0x1p10, "KiB" } };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
+        if (bytes > 0 && fmod(bytes, units[i].factor) == 0)
+            return g_strdup_printf("%.0f %s", bytes / units[i].factor, units[i].name);
+    return g_strdup_printf("%.0f B", bytes);
+}
+
 char *setting_text(Setting setting)
 {
     if (!setting.param)
@@ -147,8 +161,14 @@ char *setting_text(Setting setting)
         g_autofree char *mean = time_of(distribution_mean(setting.field));
         return g_strconcat(mean, " on average", NULL);
     }
+    if (type == PARAM_SIZE_LAW && is_random(setting)) {
+        g_autofree char *mean = size_of(round(distribution_mean(setting.field)));
+        return g_strconcat(mean, " on average", NULL);
+    }
 
     double number = number_of(setting);
+    if (!isnan(number) && (type == PARAM_SIZE || type == PARAM_SIZE_LAW))
+        return size_of(number);
     if (!isnan(number) && (type == PARAM_DURATION || type == PARAM_DURATION_LAW))
         return time_of(number);
     if (!isnan(number) && type == PARAM_SHARE) {

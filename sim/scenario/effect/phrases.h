@@ -8,7 +8,7 @@
 
 /* All texts are interned. */
 typedef struct {
-    const char *section;  /* "overlay", "protocol" or "network" */
+    const char *section;  /* "overlay", "protocol", "network", or a title such as "producer seller" */
     const char *text;     /* may be "" */
     const char *keys;     /* the keys whose values it tells, separated by blanks: "kind arity" */
     const char *contrast; /* the key, if it is from KEY_CONTRASTS; else "" */
@@ -17,6 +17,7 @@ typedef struct {
 /* What is true of all nodes of a variant at all sweep points. */
 typedef struct {
     GArray *phrases;      /* Phrase */
+    GArray *of_models;    /* the Phrase of the sections of communication models (model/role.h) */
     bool catches_up;      /* nodes restart, and then fetch earlier publications */
     const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
     bool restarts;        /* nodes restart */
