@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/account.h"
+
+#include "core/metric_text.h"
+#include "ipc/host/drops.h"
+#include "model/role.h"
+#include "registry.h"
+#include "report/stored/headline.h"
+#include "report/stored/settings.h"
+#include "report/stored/work.h"
+#include "scenario/ini.h"
+#include "scenario/metrics.h"
+
+const char *account_metric(const char *metric, const char *section)
+{
+    g_autofree char *name = section ? g_strdup_printf("%s[%s]", metric, section) : g_strdup(metric);
+    return g_intern_string(name);
+}
+
+double account_count(const Samples *samples, guint variant, guint point, const char *metric, const char *section)
+{
+    return samples_value(samples, variant, point, account_metric(metric, section));
+}
+
+bool account_occurs(const Samples *samples, const char *metric)
+{
+    int index = measure_is_built_in(metric) ? samples_find(samples->metrics, metric) : -1;
+    double min, max;
+    return index >= 0 && samples_extremes(samples, (guint)index, &min, &max) && max > 0;
+}
+
+/* ---- states ---- */
+
+static GPtrArray *declared_states(void)
+{
+    GPtrArray *states = g_ptr_array_new();
+    for (guint i = 0; models[i]; i++)
+        for (const MetricName *metric = models[i]->metrics; metric->name; metric++)
+            if (g_strcmp0(metric_text(metric, METRIC_PART_OF), ACCOUNT_PLANNED) == 0)
+                g_ptr_array_add(states, (gpointer)g_intern_string(metric->name));
+    return states;
+}
+
+bool account_is_recorded(const Samples *samples)
+{
+    if (!headline_has(samples, ACCOUNT_PLANNED) || !measure_is_built_in(ACCOUNT_EXTRA))
+        return false;
+
+    g_autoptr(GPtrArray) states = declared_states();
+    for (guint i = 0; i < states->len; i++)
+        if (!measure_is_built_in(states->pdata[i]))
+            return false;
+    return true;
+}
+
+GPtrArray *account_states(const Samples *samples)
+{
+    GPtrArray *states = declared_states();
+    for (guint i = states->len; i-- > 1;)
+        if (!account_occurs(samples, states->pdata[i]))
+            g_ptr_array_remove_index(states, i);
+    return states;
+}
+
+/* ---- senders ---- */
+
+/* Returns NULL unless the section is a sender. */
+static const char *item_of(const Section *section)
+{
+    const KindRole *role = section->name ? section_role(section->kind) : NULL;
+    return role ? role->item : NULL;
+}
+
+/* Earlier results have only the ratios. */
+static bool plans_items(const Samples *samples, guint variant, guint point, const char *sender)
+{
+    return account_count(samples, variant, point, ACCOUNT_PLANNED, sender) > 0 ||
+           account_count(samples, variant, point, ACCOUNT_EXTRA, sender) > 0 ||
+           samples_named(samples, variant, point, account_metric(WORK_COMPLETED, sender)).count ||
+           samples_named(samples, variant, point, account_metric(WORK_RECEIVED, sender)).count;
+}
+
+GPtrArray *account_senders(const Samples *samples, guint variant, guint point)
+{
+    GPtrArray *senders = g_ptr_array_new();
+    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        const char *name = item_of(section) ? g_intern_string(section->name) : NULL;
+        if (name && plans_items(samples, variant, point, name) && !g_ptr_array_find(senders, name, NULL))
+            g_ptr_array_add(senders, (gpointer)name);
+    }
+    return senders;
+}
+
+const char *account_item(const Samples *samples, guint variant, guint point, const char *sender)
+{
+    const char *found = NULL;
+    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        const char *item = g_strcmp0(section->name, sender) == 0 ? item_of(section) : NULL;
+        if (item && found && !g_str_equal(item, found))
+            return "item";
+        if (item)
+            found = item;
+    }
+    return found ? found : "item";
+}
+
+/* ---- copies ---- */
+
+/* A model with senders of its own counts bytes or packets, which the states of these senders already explain. */
+static bool counts_copies(const Model *model)
+{
+    for (const Variant *const *kind = model->sections; *kind; kind++)
+        if (model_kind(*kind)->senders)
+            return false;
+    return model->books != NULL;
+}
+
+static void add_if_occurs(GPtrArray *found, const Samples *samples, const Model *model, const char *counter)
+{
+    g_autofree char *name = g_strdelimit(g_strconcat(model->books, "_", counter, NULL), "-", '_');
+    if (account_occurs(samples, name))
+        g_ptr_array_add(found, (gpointer)g_intern_string(name));
+}
+
+GPtrArray *account_drops(const Samples *samples)
+{
+    GPtrArray *found = g_ptr_array_new();
+    for (guint i = 0; models[i]; i++) {
+        for (int reason = 0; counts_copies(models[i]) && reason < IPC_DROP_REASONS; reason++) {
+            g_autofree char *counter = g_strconcat("dropped_", ipc_drop_names[reason], NULL);
+            add_if_occurs(found, samples, models[i], counter);
+        }
+    }
+    return found;
+}
+
+GPtrArray *account_backlog(const Samples *samples)
+{
+    GPtrArray *found = g_ptr_array_new();
+    for (guint i = 0; models[i]; i++)
+        for (const MetricName *counter = accounting_metrics(models[i]); counter->name; counter++)
+            if (counts_copies(models[i]) && g_strcmp0(metric_text(counter, METRIC_SUMMARY), SUMMARY_UNDELIVERED) == 0)
+                add_if_occurs(found, samples, models[i], counter->name);
+    return found;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the account of a messaging scenario.  An item is a call, or a message for one receiver.  Each planned item ends
+ * in exactly one state, so the states add up to the plan, plus any calls beyond it.
+ *
+ * The names in the returned arrays are interned.  Free the arrays. */
+#pragma once
+#include "report/stored/samples.h"
+
+#define ACCOUNT_PLANNED "work_planned"
+#define ACCOUNT_EXTRA "work_extra"
+#define ACCOUNT_COMPLETED "work_completed"
+
+/* False for the results of releases before 1.2.0, and if a user's own metric has the name of a state. */
+bool account_is_recorded(const Samples *samples);
+
+/* Returns the metrics of the states that occur in some row.  ACCOUNT_COMPLETED is always the first. */
+GPtrArray *account_states(const Samples *samples);
+
+/* Returns the names of the sections that plan items in a row, in the order of the scenario. */
+GPtrArray *account_senders(const Samples *samples, guint variant, guint point);
+
+/* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
+const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
+
+/* Returns "metric[section]", or `metric` if `section` is NULL.  The text is interned. */
+const char *account_metric(const char *metric, const char *section);
+
+/* Returns the mean of a count, or 0.  `section` is NULL for the whole run. */
+double account_count(const Samples *samples, guint variant, guint point, const char *metric, const char *section);
+
+/* Returns the metrics of the drop reasons of queues, brokers and ZeroMQ that occur in some row.  They count copies. */
+GPtrArray *account_drops(const Samples *samples);
+
+/* Likewise for their other copies that were not delivered: queued, in flight, returned, expired and dead-lettered. */
+GPtrArray *account_backlog(const Samples *samples);
+
+/* True if a built-in metric is above 0 in some row. */
+bool account_occurs(const Samples *samples, const char *metric);
