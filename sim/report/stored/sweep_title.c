@@ -102,6 +102,24 @@ static char *title_of(const KeyPath *path, bool names_section)
     return g_strconcat(words, " of ", owner, NULL);
 }
 
+const char *sweep_model_heading(const char *path)
+{
+    const char *first = strchr(path, '.'), *last = strrchr(path, '.');
+    g_autofree char *keyword = g_strndup(path, strcspn(path, "."));
+    const SectionKind *section = first != last ? section_kind(keyword) : NULL;
+    if (!section || !section->model)
+        return NULL;
+
+    const char *declared = key_fact_value(params_find(section->params, last + 1), KEY_HEADING);
+    if (!declared)
+        return NULL;
+
+    g_autofree char *name = g_strndup(first + 1, (gsize)(last - first - 1));
+    g_autoptr(GString) heading = g_string_new(declared);
+    g_string_replace(heading, "{name}", name, 1);
+    return g_intern_string(heading->str);
+}
+
 char *sweep_title(const char *path, const char *kind, bool names_section)
 {
     const char *first = strchr(path, '.'), *last = path_key_dot(path);

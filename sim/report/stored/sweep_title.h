@@ -7,3 +7,7 @@
  * section, or NULL if it has none or several.  With `names_section`, the title has the NAME of [section NAME] in any
  * case.  Free the text. */
 char *sweep_title(const char *path, const char *kind, bool names_section);
+
+/* Returns the KEY_HEADING of a key of a communication model, in which {name} stands for the name of the section: "worker
+ * processes" for "process.worker.count".  NULL if it has none.  The text is interned. */
+const char *sweep_model_heading(const char *path);
