@@ -12,10 +12,18 @@
  *     {#nodes}      the number of nodes that the runs took down, or else the KEY_AMOUNT that counts them
  *     {#periods}    all keys with KEY_PERIOD
  *     {#permanent}  "" if no other section can restart nodes
+ *     {#s}, {#es}   the ending of a verb, if its subject is a single node
+ *
+ * Captions have this terse form.  After ON_SCREEN, a whole sentence can follow for the set-up of screens and reports.
  *
  * Written keys that the phrase has not printed are quoted after it. */
 #pragma once
 #include "core/phrase.h"
+
+#define ON_SCREEN "\n"
+
+/* The keys of FAILURE_SELECTION as the subject of a sentence. */
+#define SUBJECT_SELECTION "{fraction} of the nodes|{nodes}|{#nodes}|{nodes?}|nodes"
 
 /* The keys of FAILURE_SELECTION.  `word` is "of" or "on". */
 #define CLAUSE_SELECTION(word) \
@@ -26,4 +34,6 @@
 
 #define CLAUSE_TIME "[ at {at}| at varying times]"
 #define CLAUSE_RESTART "[, downtime {recover-after?}|, no restart{#permanent}]"
+#define CLAUSE_AND_RESTART \
+    "[ and restart{#s} after {recover-after}|, downtime {recover-after?}| and stay{#s} down{#permanent}]"
 #define CLAUSE_KEEP_STATE "[, state kept{keep-state}|, keep-state {keep-state?}]"

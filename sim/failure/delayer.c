@@ -39,4 +39,5 @@ const Failure failure_delayer = {
 };
 
 KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })
-KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} publications late]" CLAUSE_SPAN("from"))

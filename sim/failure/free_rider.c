@@ -35,4 +35,5 @@ const Failure failure_free_rider = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} only some publications]" CLAUSE_SPAN("from"))

@@ -39,4 +39,5 @@ const Failure failure_mute = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} no publications]" CLAUSE_SPAN("from"))

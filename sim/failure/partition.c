@@ -165,4 +165,5 @@ const Failure failure_partition = {
 };
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
-KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_SPAN("at"))
+KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_SPAN("at")
+    ON_SCREEN "a partition[ cuts off {fraction} of the nodes| cuts off {nodes?}| splits the network]" CLAUSE_SPAN("at"))

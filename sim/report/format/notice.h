@@ -8,12 +8,14 @@ typedef enum {
     NOTICE_NOTE,
     NOTICE_FOOTNOTE,   /* printed below a table */
     NOTICE_DEFINITION, /* a footnote only in documents, whose readers may lack `banyan explain` */
+    NOTICE_LEGEND,     /* a footnote that defines a heading; a screen has it directly below its table */
 } NoticeKind;
 
 typedef struct {
     NoticeKind kind;
     const char *mark; /* the symbol that a footnote explains, or "" */
     char *text;
+    char *advice; /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
 } ResultNotice;
 
 /* Returns an empty array that owns its ResultNotice *. */
@@ -24,3 +26,6 @@ ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *forma
 
 /* Returns the text with its prefix: "warning: ", "note: " or the mark.  Free it. */
 char *notice_line(const ResultNotice *notice);
+
+/* Returns the text, followed by the advice.  Free it. */
+char *notice_with_advice(const ResultNotice *notice);

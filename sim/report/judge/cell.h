@@ -19,6 +19,7 @@ typedef enum {
     MARK_UNENDED,
     MARK_ENDLESS,
     MARK_OVERLOADED,
+    MARK_BRIEF_OVERLOAD,
     MARK_LOAD_UNCHECKED,
     MARK_FEW_RUNS,
     MARK_STARTS_WITH_CRASH,
@@ -48,7 +49,7 @@ const char *cell_why_empty(const Samples *samples, guint variant, guint point, c
 /* Returns "all 20 runs", which stands in place of the interval of equal runs.  The text is never freed. */
 const char *equal_runs_text(size_t runs);
 
-/* If a share is 100 % or 0 % in all random runs of a row, adds a footnote on how far its true mean may be off. */
+/* If all runs of a row have the same value of the metric, adds a footnote on what "all 20 runs" means. */
 void equal_runs_explain(const Samples *samples, const char *metric, GPtrArray *footnotes);
 
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */

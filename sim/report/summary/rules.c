@@ -78,14 +78,16 @@ char *transport_text(const Description *setup, guint place)
         const Ini *settings = settings_of_variant(setup->samples, description_row(setup, place)->variant);
         const Entry *over = settings_entry(settings, "protocol", "over");
         bool is_own_key = over && over->layer == LAYER_VARIANT;
-        return setup->transports == BY_DATAGRAMS || is_own_key ? g_strdup("datagrams") : NULL;
+        bool is_only_transport = setup->transports == BY_DATAGRAMS;
+        bool is_needless = !setup->is_caption && !description_values(setup, "protocol", "over").text;
+        return (is_only_transport && !is_needless) || is_own_key ? g_strdup("datagrams") : NULL;
     }
 
     if (own & BY_DATAGRAMS)
         return swept_transport_text(setup, place);
     if (own == BY_CONNECTIONS)
-        return g_strdup("connections");
-    return own ? g_strdup("partly connections") : NULL;
+        return g_strdup(setup->is_caption ? "connections" : "over connections");
+    return own ? g_strdup("partly over connections") : NULL;
 }
 
 bool transports_differ(const Description *setup)
@@ -122,7 +124,12 @@ static guint count_rows(const Description *setup, RowTest *test)
     return count;
 }
 
-/* Names the rows that pass a test, such as "tree and mesh", or "some rows of tree".  Free the text. */
+bool all_send_datagrams(const Description *setup)
+{
+    return count_rows(setup, sends_datagrams) == setup->rows->len;
+}
+
+/* Names the rows that pass a test, such as `"tree" and some rows of "mesh"`.  Free the text. */
 static char *rows_text(const Description *setup, RowTest *test)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
@@ -131,7 +138,8 @@ static char *rows_text(const Description *setup, RowTest *test)
         for (guint i = place; i < setup->rows->len; i += setup->variants)
             passed += test(setup, i);
 
-        g_autofree char *label = phrase_unbroken(samples_label(setup->samples, description_row(setup, place)->variant));
+        g_autofree char *name = phrase_unbroken(samples_label(setup->samples, description_row(setup, place)->variant));
+        g_autofree char *label = g_strdup_printf("\"%s\"", name);
         if (passed * setup->variants == setup->rows->len)
             g_ptr_array_add(names, g_steal_pointer(&label));
         else if (passed && setup->variants == 1)
@@ -159,13 +167,16 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     if (setup->transports <= BY_DATAGRAMS)
         return;
 
-    g_autoptr(GString) text = g_string_new("Connections resend losses, report crashes, and add 80 B per segment.");
-    if (transports_differ(setup)) {
-        append_datagram_rows(text, setup);
-        g_string_append(text,
-                        "; [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
+    g_autoptr(GString) text = g_string_new("Connections resend lost messages, report crashes, and add 80 B per segment.");
+    if (!transports_differ(setup)) {
+        notices_add(footnotes, NOTICE_DEFINITION, "%s", text->str);
+        return;
     }
-    notices_add(footnotes, transports_differ(setup) ? NOTICE_FOOTNOTE : NOTICE_DEFINITION, "%s", text->str);
+
+    append_datagram_rows(text, setup);
+    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
+    footnote->advice =
+        g_strdup("Setting [protocol]" NO_BREAK "over" NO_BREAK "=" NO_BREAK "connection gives connections to all.");
 }
 
 static void explain_carriers(const Description *setup, GPtrArray *footnotes)
@@ -175,19 +186,22 @@ static void explain_carriers(const Description *setup, GPtrArray *footnotes)
         return;
 
     g_autofree char *rows = carried < setup->rows->len ? rows_text(setup, has_carrier) : g_strdup("each row");
-    notices_add(footnotes, NOTICE_FOOTNOTE,
-                "The cost of %s lacks the headers and retransmissions of the communication model; "
-                "--metric" NO_BREAK "packet_bytes shows all its bytes.",
-                rows);
+    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE,
+                "The cost of %s lacks the headers and retransmissions of the communication model.", rows);
+    footnote->advice = g_strdup("To see all its bytes, add --metric" NO_BREAK "packet_bytes.");
+}
+
+static bool catches_up(const Description *setup, guint i)
+{
+    const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
+    return phrases && phrases->catches_up;
 }
 
 static bool some_catch_up(const Description *setup)
 {
-    for (guint i = 0; i < setup->variants; i++) {
-        const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, i)->variant);
-        if (phrases && phrases->catches_up)
+    for (guint i = 0; i < setup->variants; i++)
+        if (catches_up(setup, i))
             return true;
-    }
     return false;
 }
 
@@ -237,23 +251,21 @@ static bool has_catch_up_key(const Description *setup, guint i)
 static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
 {
     const char *line = catch_up_line(setup);
-    bool has_others = some_cannot_catch_up(setup);
-    if (!line && !has_others)
+    if (!line && !some_cannot_catch_up(setup))
         return;
 
-    g_autoptr(GString) text = g_string_new("Restarted nodes fetch earlier publications only in some rows");
-    if (line) {
-        /* A [protocol] with a kind accepts only the keys of that kind. */
-        bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
-        g_autofree char *unbroken = phrase_unbroken(line);
-        g_autofree char *rows =
-            has_others ? rows_text(setup, has_catch_up_key) : g_strdup("the rows with \"no catch-up\"");
-        g_string_append_printf(text, "; %s%s lets %s do so too", has_kind ? "protocol." : "[protocol]" NO_BREAK,
-                               unbroken, rows);
-    } else {
-        g_string_append(text, ", not in those with \"no catch-up\"");
-    }
-    notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
+    g_autofree char *fetching = rows_text(setup, catches_up);
+    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE,
+        "In %s, a restarted node fetches what it has missed. With \"no catch-up\", it does not.", fetching);
+    if (!line)
+        return;
+
+    /* A [protocol] with a kind accepts only the keys of that kind. */
+    bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
+    g_autofree char *unbroken = phrase_unbroken(line);
+    g_autofree char *others = rows_text(setup, has_catch_up_key);
+    footnote->advice = g_strdup_printf("Setting %s%s lets %s do so too.", has_kind ? "protocol." : "[protocol]" NO_BREAK,
+                                       unbroken, others);
 }
 
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes)

@@ -63,19 +63,25 @@ static void add_publications(Description *setup, const Extents *all)
     if (!(count.max > 0))
         return;
 
-    phrase_count(setup, due_count_varies(setup) ? "; on average " : "; ", count, "publication");
+    g_string_append(setup->text, "; ");
+    if (!setup->is_caption && setup_only_source(setup)) {
+        phrase_value(setup, "node ", setup_only_source(setup));
+        g_string_append(setup->text, " sends ");
+    }
+    phrase_count(setup, due_count_varies(setup) ? "on average " : "", count, "publication");
     setup_add_payload(setup);
 
+    const char *from = setup->is_caption ? ", due from " : " from ";
     Range first = all->first_publication, last = all->last_publication;
-    if (setup->is_caption && first.max == 0 && setup_has_constant_interval(setup)) {
+    if (first.max == 0 && setup_has_constant_interval(setup)) {
         /* The times follow from the number of publications and their pace. */
     } else if (first.min == last.min && first.max == last.max) {
-        phrase_range(setup, ", due at ", first, "s");
+        phrase_range(setup, setup->is_caption ? ", due at " : " at ", first, "s");
     } else if (last.min <= first.max && last.min < last.max) { /* some row can have all publications at once */
-        phrase_range(setup, ", due from ", first, "s");
+        phrase_range(setup, from, first, "s");
         phrase_range(setup, " to at most ", (Range){ last.max, last.max }, "s");
     } else {
-        phrase_range(setup, ", due from ", first, "s");
+        phrase_range(setup, from, first, "s");
         phrase_range(setup, all->is_estimate ? " to about " : " to ", last, "s");
     }
     setup_add_pace(setup);
@@ -124,6 +130,8 @@ static void add_timeline(Description *setup, const char *shared)
     if (all.settle.max > 0 && (setup->is_caption || writes_settle(setup)))
         phrase_range(setup, ", started ", all.settle, "s before time 0");
     g_string_append(setup->text, shared);
+    setup_tell_stored_phrases(setup);
+    setup_add_multicast(setup);
     setup_add_network(setup);
 
     end_paragraph(setup);
@@ -205,6 +213,7 @@ static void add_scenario(Description *setup, const Extents *all)
 static void add_workload(Description *setup, const Extents *all)
 {
     add_publications(setup, all);
+    phrase_new_line(setup);
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
     phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
     phrase_key(setup, "; deadline ", "scenario", "deadline");
@@ -222,9 +231,13 @@ GPtrArray *setup_fields(const Samples *samples)
     if (!samples->metrics->len)
         return fields;
 
-    g_string_append(setup.text, lines.shared);
+    setup_tell_stored_phrases(&setup);
     setup_add_network(&setup);
     end_field(&setup, "Network", fields);
+
+    g_string_append(setup.text, lines.shared);
+    setup_add_multicast(&setup);
+    end_field(&setup, description_publications(&setup).max > 0 ? "Multicast" : "Overlay", fields);
 
     add_workload(&setup, &all);
     end_field(&setup, "Workload", fields);

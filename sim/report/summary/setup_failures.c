@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/phrase.h"
+#include "failure/clauses.h"
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
@@ -86,6 +87,7 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
     if (isnan(hit.min))
         return false;
 
+    setup->is_singular = hit.min == 1 && hit.max == 1;
     if (hit.min == round(hit.min) && hit.max == round(hit.max))
         phrase_count(setup, "", hit, "node");
     else
@@ -96,11 +98,16 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
 }
 
 /* A time that could have been random, but is the same for all nodes, makes a failure repeat in a fixed rhythm. */
+static bool is_exact_period(const Param *param, const char *text)
+{
+    return key_is(param, KEY_PERIOD) && param->type == PARAM_DURATION_LAW && text && parse_duration(text, &(SimTime){ 0 }, NULL);
+}
+
 static void add_period(Description *setup, const Section *section, const Param *param)
 {
     KeyValues values = description_values(setup, section->title, param->name);
     const char *text = values.varies ? values.base : values.text;
-    bool is_exact = param->type == PARAM_DURATION_LAW && text && parse_duration(text, &(SimTime){ 0 }, NULL);
+    bool is_exact = is_exact_period(param, text);
 
     g_autofree char *words = g_strconcat(", ", param->name, is_exact ? " exactly " : " ", NULL);
     phrase_key(setup, words, section->title, param->name);
@@ -139,7 +146,10 @@ static bool add_common_value(Description *setup, const Section *section, const P
     if (param->type == PARAM_NODES)
         return phrase_node_list(setup, "", text);
 
-    phrase_value(setup, "", text);
+    if (setup->is_caption)
+        phrase_value(setup, "", text);
+    else
+        phrase_distribution(setup, is_exact_period(param, text) ? "exactly " : "", text);
     return true;
 }
 
@@ -165,6 +175,10 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
 {
     if (strcmp(name, "#nodes") == 0)
         return add_nodes_hit(setup, section, kind);
+    if (strcmp(name, "#s") == 0 || strcmp(name, "#es") == 0) {
+        g_string_append(setup->text, setup->is_singular ? name + 1 : "");
+        return true;
+    }
     if (strcmp(name, "#permanent") == 0)
         return !has_restart_section(setup);
     if (strcmp(name, "#periods") == 0) {
@@ -205,7 +219,11 @@ static bool add_alternative(Description *setup, const Section *section, const Va
 static void add_phrase(Description *setup, const Section *section, bool only_name)
 {
     const Variant *kind = built_in_kind(setup, section);
-    g_auto(GStrv) parts = g_strsplit_set(kind && kind_phrase(kind) ? kind_phrase(kind) : "", "[]", -1);
+    g_auto(GStrv) forms = g_strsplit(kind && kind_phrase(kind) ? kind_phrase(kind) : "", ON_SCREEN, 2);
+    bool is_sentence = forms[0] && forms[1] && !setup->is_caption && !only_name;
+    g_auto(GStrv) parts = g_strsplit_set(forms[0] ? forms[is_sentence] : "", "[]", -1);
+
+    setup->is_singular = false;
     if (!parts[0] || !*parts[0]) {
         g_autofree char *name = g_strdup(description_shared(setup, section->title, "kind"));
         phrase_value(setup, "", g_strdelimit(name, "-", ' '));
@@ -333,6 +351,7 @@ static void add_failure(Description *setup, const Section *section)
     if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
         return;
 
+    phrase_new_line(setup);
     g_string_append(setup->text, "; ");
     description_tell(setup, section->title, "kind");
     if (description_shared(setup, section->title, "kind"))
@@ -367,6 +386,7 @@ static void add_period_covered(Description *setup)
     if (!periods_differ || !headline_is_of_failure(setup->samples))
         return;
 
+    phrase_new_line(setup);
     phrase_count(setup, "; 'during failure' covers ", count, "publication");
     phrase_range(setup, " from ", first, "s");
     phrase_range(setup, " to ", last, "s");
@@ -375,10 +395,12 @@ static void add_period_covered(Description *setup)
 void setup_add_failures(Description *setup)
 {
     if (!phrase_sections(setup, "failure", "failures", add_failure))
-        g_string_append(setup->text, "; no failures");
+        g_string_append(setup->text, setup->is_caption ? "; no failures" : "; none");
 
     SourceRisk risk = source_risk(setup);
-    if (risk != SOURCES_UNKNOWN)
+    if (risk != SOURCES_UNKNOWN && !setup->is_caption && setup_only_source(setup))
+        g_string_append(setup->text, risk == SOURCES_SPARED ? "; the source stays up" : "; the source can fail too");
+    else if (risk != SOURCES_UNKNOWN)
         g_string_append(setup->text, risk == SOURCES_SPARED ? "; sources stay up" : "; sources can fail");
     add_period_covered(setup);
 }

@@ -2,6 +2,7 @@
 /* Reads what the described rows have in common, and writes it as phrases. */
 #include <string.h>
 
+#include "registry.h"
 #include "report/format/layout.h"
 #include "report/summary/setup_private.h"
 #include "report/format/table.h"
@@ -199,7 +200,8 @@ bool phrase_node_list(Description *setup, const char *words, const char *nodes)
         return false;
 
     g_string_append(setup->text, words);
-    phrase_value(setup, strchr(nodes, ',') || strstr(nodes, "..") ? "nodes " : "node ", nodes);
+    setup->is_singular = !strchr(nodes, ',') && !strstr(nodes, "..");
+    phrase_value(setup, setup->is_singular ? "node " : "nodes ", nodes);
     return true;
 }
 
@@ -256,6 +258,31 @@ void phrase_key(Description *setup, const char *words, const char *section, cons
 {
     if (!phrase_known(setup, words, section, key) && description_values(setup, section, key).varies)
         phrase_value(setup, words, "varies");
+}
+
+void phrase_shared(Description *setup, const char *words, const char *section, const char *key)
+{
+    if (description_shared(setup, section, key))
+        (void)phrase_known(setup, words, section, key);
+}
+
+void phrase_section(Description *setup, const Section *section)
+{
+    gsize start = setup->text->len;
+    phrase_value(setup, "; ", section->title);
+
+    gsize without_keys = setup->text->len;
+    phrase_other_keys(setup, ", ", section, section_kind(section->kind)->params);
+    if (setup->text->len == without_keys)
+        g_string_truncate(setup->text, start);
+    else
+        setup->text->str[without_keys] = ':';
+}
+
+void phrase_new_line(Description *setup)
+{
+    if (!setup->is_caption)
+        g_string_append_c(setup->text, '\n');
 }
 
 static char *number_text(double value)

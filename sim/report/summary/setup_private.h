@@ -20,7 +20,8 @@ typedef struct {
     const GPtrArray *sections; /* the Section * that any of their variants has */
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
-    bool is_caption;  /* it has room for more than the terminal */
+    bool is_caption;  /* one paragraph of terse phrases; else the fields of a screen */
+    bool is_singular; /* the latest nodes in the text are a single one */
 } Description;
 
 typedef struct {
@@ -82,6 +83,15 @@ void phrase_key(Description *setup, const char *words, const char *section, cons
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
 
+/* Like phrase_known(), but only for a value that all rows have. */
+void phrase_shared(Description *setup, const char *words, const char *section, const char *key);
+
+/* On a screen, the next phrase begins a new line. */
+void phrase_new_line(Description *setup);
+
+/* Names a section with the keys that the text has not covered; says nothing if there are none. */
+void phrase_section(Description *setup, const Section *section);
+
 NodesKind written_nodes_kind(const char *text);
 
 /* Appends `words` and "node 3" or "nodes 1, 5..7".  Returns false for a selector or a long list. */
@@ -104,7 +114,7 @@ void phrase_other_keys(Description *setup, const char *separator, const Section 
 guint phrase_sections(Description *setup, const char *kind, const char *plural,
                       void (*describe)(Description *, const Section *));
 
-/* ---- setup_failures.c, setup_model.c ---- */
+/* ---- setup_failures.c, setup_model.c, setup_network.c ---- */
 
 void setup_add_failures(Description *setup);
 
@@ -112,11 +122,18 @@ void setup_add_failures(Description *setup);
  * section, or if they fit another one too.  Free them. */
 char *setup_failure_words(const Description *setup, const Section *section);
 
+void setup_add_multicast(Description *setup); /* the keys of overlay and protocol that no phrase covers */
 void setup_add_network(Description *setup); /* with sites, node sets, links, and the keys that no phrase covers */
 void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);    /* and the other keys of the workloads and groups */
 
-/* True if the pace in a caption is a constant time between publications. */
+/* Returns the name of the only source of the only workload; else NULL. */
+const char *setup_only_source(const Description *setup);
+
+/* Records the keys that the stored phrases of the variants cover. */
+void setup_tell_stored_phrases(Description *setup);
+
+/* True if the pace is a constant time between publications. */
 bool setup_has_constant_interval(const Description *setup);
 
 /* ---- variants.c ---- */
@@ -138,6 +155,7 @@ const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
 /* The set of the transports that the rows have used. */
 guint description_transports(const Description *setup);
 bool transports_differ(const Description *setup);
+bool all_send_datagrams(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
 char *transport_text(const Description *setup, guint place);

@@ -7,6 +7,7 @@
 #include "report/answer/answer.h"
 #include "report/judge/expectation.h"
 #include "report/format/layout.h"
+#include "report/stored/absence.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
@@ -32,10 +33,16 @@ void setup_add_to_screen(Screen *screen, const Samples *samples)
 
 void notices_add_to_screen(Screen *screen, const GPtrArray *footnotes)
 {
+    guint legends = 0;
     for (guint i = 0; i < footnotes->len; i++) {
         const ResultNotice *footnote = footnotes->pdata[i];
-        if (footnote->kind != NOTICE_DEFINITION)
-            screen_note(screen, footnote->mark, "%s", footnote->text);
+        g_autofree char *text = notice_with_advice(footnote);
+        if (footnote->kind == NOTICE_LEGEND && legends++ == 0)
+            screen_paragraph(screen, "%s", text);
+        else if (footnote->kind == NOTICE_LEGEND)
+            screen_line(screen, "%s", text);
+        else if (footnote->kind != NOTICE_DEFINITION)
+            screen_note(screen, footnote->mark, "%s", text);
     }
 }
 
@@ -119,22 +126,33 @@ static void add_table(Screen *screen, const Summary *summary, const SummaryTable
 
 /* ---- the lines below the notes ---- */
 
+static bool omits_publications(const Samples *samples, const Verdict *verdict)
+{
+    int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
+    int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
+    return variant >= 0 && point >= 0 && absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
+}
+
 static void add_expectations(Screen *screen, const Samples *samples, const GArray *verdicts)
 {
     g_autoptr(GString) failed = g_string_new("");
+    g_autoptr(GString) caveats = g_string_new("");
     guint met = 0;
     bool has_mean_cost = false;
     for (guint i = 0; i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
         has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
+        if (verdict->holds && omits_publications(samples, verdict))
+            g_string_append_printf(caveats, " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
+                                   verdict->expect->name);
         if (verdict->holds)
             met++;
         else
             g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
     }
 
-    screen_closing(screen, "Expectations met: %u of %u%s.%s", met, verdicts->len, failed->str,
-                   has_mean_cost ? " They use mean costs, not pooled ones." : "");
+    screen_closing(screen, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str,
+                   has_mean_cost ? " They use mean costs, not pooled ones." : "", caveats->str);
 }
 
 /* `why` repeats runs in the simulator. */
@@ -179,6 +197,11 @@ Screen *summary_screen(const Summary *summary, const GArray *verdicts, const cha
     setup_add_to_screen(screen, samples);
     if (!samples->metrics->len)
         return screen;
+
+    g_autoptr(GPtrArray) definitions = notices_new();
+    if (summary->overview)
+        notes_define_headline(samples, definitions);
+    notices_add_to_screen(screen, definitions);
 
     for (guint i = 0; i < summary->tables->len; i++)
         add_table(screen, summary, summary->tables->pdata[i]);
