@@ -9,14 +9,44 @@
 
 typedef struct Receivers Receivers;
 
-/* Declare all consumers before the first call of receivers_find().  `outlet` and `key` must stay valid. */
-void receivers_add_consumer(Ipc *ipc, const void *source);
-void receivers_add_relay(Ipc *ipc, const void *source, const Program *relay, const Outlet *outlet, const char *key);
+/* The destination of a producer or relay. */
+typedef struct {
+    Outlet outlet;
+    const char *key; /* the routing key of a destination BROKER.QUEUE; else NULL */
+    bool copies;     /* the result of Outlet.copies() */
+} Target;
 
-/* Returns the receivers of a message that is put into `outlet`.  The run owns the result. */
-const Receivers *receivers_find(Ipc *ipc, const Outlet *outlet, const Envelope *envelope);
+/* The items of one section of final consumers. */
+typedef struct {
+    uint64_t planned, completed;
+} ConsumerCounts;
+
+typedef struct {
+    const uint32_t *numbers; /* as from receivers_index() */
+    uint32_t count;
+} ReceiverList;
+
+/* Declare all consumers before the first call of receivers_find().  `section` and `to` must stay valid. */
+void receivers_add_consumer(Ipc *ipc, const void *source, ConsumerCounts *section);
+void receivers_add_relay(Ipc *ipc, const void *source, const Program *relay, const Target *to);
+
+/* Returns the receivers of a message that is sent to `to`.  The run owns the result. */
+const Receivers *receivers_find(Ipc *ipc, const Target *to, const Envelope *envelope);
 
 uint32_t receivers_count(const Receivers *receivers);
 
-/* Returns the number, from 0, of the receiver that reads from `source`; -1 if there is none. */
+/* True if the message passes a destination that copies messages. */
+bool receivers_get_copies(const Receivers *receivers);
+
+/* Returns the number of items of a message: one for each receiver.  Without receivers, a message that is not copied is
+ * still one item, which belongs to whoever reads it. */
+uint32_t receivers_items(const Receivers *receivers);
+
+/* Returns the number, from 0, of the item for the final consumers of `source`; -1 if there is none. */
 int receivers_index(const Receivers *receivers, const void *source);
+
+/* Returns the items that pass the relays of `source`. */
+ReceiverList receivers_behind(const Receivers *receivers, const void *source);
+
+/* Adds the items of so many messages to ConsumerCounts.planned of each section that may get them. */
+void receivers_plan(Ipc *ipc, const Receivers *receivers, uint64_t messages);

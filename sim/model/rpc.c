@@ -211,8 +211,8 @@ static const MetricName metrics[] = {
       "latency of successful calls, 95th percentile" },
     { "rpc_latency_p99_ms", "ms", "call latency p99", BETTER_LOWER, 0,
       "latency of successful calls, 99th percentile" },
-    { "rpc_throughput", "calls/s", "successful calls per second", BETTER_HIGHER, 0,
-      "successful calls per second of the run" },
+    { "rpc_throughput", "calls/s", "successful calls per second over the whole run", BETTER_HIGHER, 0,
+      "successful calls per second of the run, including idle time; completed_per_s covers only the active time" },
     { "rpc_blocked_s", "s", "time callers were blocked", BETTER_LOWER, 0,
       "total time that callers waited for results, including the calls that never finished" },
     { "rpc_transmissions", "messages", "call messages", BETTER_LOWER, 0,
@@ -258,6 +258,7 @@ METRIC_TEXTS(metrics, { "rpc_calls rpc_ok", METRIC_SUMMARY, SUMMARY_TRAFFIC },
              { "rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 METRIC_TEXTS(metrics,
+    { "rpc_throughput", METRIC_FILE_NAME, "successful-calls-per-second" },
     { "rpc_repeated_effects", METRIC_FILE_NAME, "work-done-again" },
     { "rpc_copies_filtered", METRIC_FILE_NAME, "copies-not-executed" },
     { "rpc_utilisation", METRIC_FILE_NAME, "utilisation-of-the-server" })

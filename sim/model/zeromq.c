@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "core/metric_text.h"
-#include "model/completion.h"
+#include "model/items.h"
 #include "model/zeromq_route.h"
 
 /* ---- sockets ---- */
@@ -21,7 +21,7 @@ typedef struct {
     char **subscriptions;       /* topic prefixes */
     bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
     bool has_producer;
-    uint32_t requester;         /* REQ: from completion_requester() */
+    uint32_t requester;         /* REQ: from items_requester() */
     uint64_t requests;          /* REQ: requests that the socket has accepted */
     Histogram *round_trip;      /* REQ: times until their replies */
 } Sockets;
@@ -213,12 +213,12 @@ static int outlet_put(void *handle, IpcMessage *message, const char *key)
     SimTime sent = ipc_now(ipc);
     IpcMessage *reply;
     own->all->requests++;
-    completion_request(ipc, id, own->all->requester);
+    items_request(items_of(ipc), id, own->all->requester, sending->role);
     error = zeromq_recv(own->socket, &reply, 0);
     if (error) return error;
 
     /* Without `correlate`, this can be the late reply to an earlier request. */
-    if (reply->id == id) completion_reply(ipc, id, own->all->requester);
+    if (reply->id == id) items_reply(items_of(ipc), id, own->all->requester, sending->role);
     histogram_add(own->all->round_trip, (uint64_t)(ipc_now(ipc) - sent));
     ipc_message_drop(reply);
     return 0;
@@ -343,7 +343,7 @@ static void *build_sockets(const ModelSection *section, ModelScope *scope)
     *all = (Sockets){ .config = section->config, .name = section->name, .sockets = ipc_list(model_ipc(scope), NULL) };
     all->round_trip = model_histogram(scope);
     all->subscriptions = ipc_adopt(model_ipc(scope), subscriptions_of(all->config), (GDestroyNotify)g_strfreev);
-    if (all->config->type == ZEROMQ_REQ) all->requester = completion_requester(model_ipc(scope));
+    if (all->config->type == ZEROMQ_REQ) all->requester = items_requester(items_of(model_ipc(scope)));
     all->strict = all->config->options.strict_rfc || model_strict(scope);
     g_autoptr(GPtrArray) programs = model_programs(scope, all->config->processes);
     for (guint i = 0; i < programs->len; i++) build_socket(scope, all, programs->pdata[i]);

@@ -204,6 +204,8 @@ int socket_set(Process *self, int fd, SocketOption option, int64_t value)
 
 void socket_count_sent(Process *self, int fd, uint64_t *total) { socket_find(self, fd)->sent = total; }
 
+void socket_watch_reads(Process *self, int fd, const SocketReceipt *receipt) { socket_find(self, fd)->receipt = receipt; }
+
 int64_t socket_option(Process *self, int fd, SocketOption option)
 {
     Socket *socket = socket_find(self, fd);

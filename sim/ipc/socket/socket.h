@@ -62,6 +62,18 @@ int64_t socket_option(Process *self, int fd, SocketOption option);
 /* Adds to *total every byte that the send buffer of a stream accepts from now on, even while a send still blocks. */
 void socket_count_sent(Process *self, int fd, uint64_t *total);
 
+/* Tells a simulation, but not the sending process, when the peer has read the last byte of a send. */
+typedef struct SocketReceipt SocketReceipt;
+typedef struct { void (*read)(const SocketReceipt *receipt, SimTime now); } SocketReadWatch;
+struct SocketReceipt {
+    SocketReadWatch *watch;                 /* NULL: nobody is told */
+    SimTime time;                           /* this and `number` are for the watch */
+    uint32_t number;
+};
+
+/* Each later send takes along a copy of *receipt as it is then. */
+void socket_watch_reads(Process *self, int fd, const SocketReceipt *receipt);
+
 int socket_bind(Process *self, int fd, Address at);         /* port 0: any free port */
 int socket_listen(Process *self, int fd, int backlog);
 int socket_accept(Process *self, int fd, Address *peer);    /* returns a new descriptor; peer may be NULL */

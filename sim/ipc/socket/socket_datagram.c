@@ -7,6 +7,7 @@
 typedef enum { KIND_DATAGRAM, KIND_UNREACHABLE } Kind;
 
 typedef struct {
+    SocketReceipt receipt;
     Address from;
     uint32_t size;
     bool filled;
@@ -31,6 +32,7 @@ int64_t socket_datagram_send(Socket *socket, const void *data, size_t size, Addr
     socket_bind_port(socket, 0);
     Datagram *datagram = g_malloc(sizeof(Datagram) + (data ? size : 0));
     *datagram = (Datagram){ .from = socket->here, .size = (uint32_t)size, .filled = data != NULL };
+    if (socket->receipt) datagram->receipt = *socket->receipt;
     if (data) memcpy(datagram->data, data, size);
     if (!all->datagrams) all->datagrams = ipc_account(all->ipc, "socket", "datagram");
     all->datagrams->published += size;
@@ -109,6 +111,7 @@ int64_t socket_datagram_receive(Socket *socket, void *data, size_t size, int fla
     else if (data) memset(data, 0, got);
     if (from) *from = datagram->from;
     socket->all->datagrams->delivered += datagram->size;    /* includes bytes that did not fit into the buffer */
+    socket_tell_read(socket, &datagram->receipt);
     g_free(datagram);
     return (int64_t)got;
 }

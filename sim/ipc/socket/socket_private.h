@@ -25,6 +25,7 @@ struct Socket {
     unsigned calls;             /* number of calls recorded by socket_called() */
     bool bound, shut_read, shut_write, fin_reported, blocked;
     uint64_t *sent;                     /* from socket_count_sent(), or NULL */
+    const SocketReceipt *receipt;       /* from socket_watch_reads(), or NULL */
     bool unreported;            /* true if connect() returned early and its result was not reported yet */
     /* True if the socket can never connect again.  This happens if connect() fails and the process calls shutdown()
      * before it has read the error. */
@@ -61,9 +62,16 @@ typedef struct {
     SocketLibrary *all;
     NodeId from, to;
     uint32_t size, read;
+    SocketReceipt receipt;      /* only the last piece of a send has a watch */
     bool filled;
     char data[];
 } SocketPiece;
+
+static inline void socket_tell_read(const Socket *reader, const SocketReceipt *receipt)
+{
+    if (receipt->watch)
+        receipt->watch->read(receipt, ipc_now(reader->all->ipc));
+}
 
 /* socket.c */
 Socket *socket_find(Process *self, int fd);                 /* NULL: bad descriptor */

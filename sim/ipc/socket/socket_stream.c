@@ -188,14 +188,15 @@ void socket_piece_free(void *content)
     g_free(piece);
 }
 
-static size_t send_piece(Socket *socket, const char *data, size_t size)
+static size_t send_piece(Socket *socket, const char *data, size_t left)
 {
     uint64_t space = connection_room(socket->connection), window = MAX(connection_window(socket->connection), 1);
-    size = MIN(size, MIN(MIN(space, window), PIECE));
+    size_t size = MIN(left, MIN(MIN(space, window), PIECE));
     if (size == 0) return 0;
     SocketPiece *piece = g_malloc(sizeof(SocketPiece) + (data ? size : 0));
     *piece = (SocketPiece){ .all = socket->all, .from = socket->here.host, .to = socket->peer.host,
                             .size = (uint32_t)size, .filled = data };
+    if (socket->receipt && size == left) piece->receipt = *socket->receipt;
     if (data) memcpy(piece->data, data, size);
     if (!socket->all->bytes) socket->all->bytes = ipc_account(socket->all->ipc, "socket", "stream");
     socket->all->bytes->published += size;
@@ -246,6 +247,7 @@ static size_t read_some(Socket *socket, char *data, size_t size)
         else if (data) memset(data + done, 0, take);
         piece->read += take;
         done += take;
+        if (piece->read == piece->size) socket_tell_read(socket, &piece->receipt);
         connection_read(socket->connection, take);
     }
     if (done) socket->all->bytes->delivered += done;

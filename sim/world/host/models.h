@@ -19,6 +19,7 @@ typedef struct Models {
     GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
     GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
+    GHashTable *extended;       /* the set of names for models_extend() */
     struct FailureFreeRun *failure_free;        /* NULL unless a section has asked for it in its report() */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
 } Models;
@@ -33,6 +34,9 @@ void models_settle(World *world);                           /* runs the processe
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
 void models_sample(World *world);       /* adds to the series of the messages that wait; needs World.models */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
+
+/* True if 1.1.0 had the metric with this full name, but not for such a run. */
+bool models_extend(const World *world, const char *name);
 
 /* Returns a new array with the nodes of all producers and clients, in ascending order. */
 NodeId *models_senders(const World *world, uint32_t *count);

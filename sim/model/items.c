@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "model/items.h"
+
+enum { INDEX_BITS = 32 }; /* of a message id; the higher bits are its producer, plus 1 */
+
+typedef struct {
+    uint8_t state : 4;        /* ItemState; ITEM_UNATTEMPTED until a consumer or relay has received it */
+    uint8_t is_received : 1;  /* by a final consumer */
+    uint8_t is_processed : 1; /* likewise */
+    uint8_t holder;           /* the lowest bits of the number of the reader that has received it last */
+} Item;
+
+typedef struct {
+    SimTime planned;
+    const Receivers *receivers;
+    uint64_t first_item;
+    uint32_t awaited;     /* a bit for each requester that has no reply yet */
+    bool producer_awaits; /* the producer is one of them */
+    uint8_t requester;    /* Item.holder of the relay that has sent the last request */
+    uint8_t at_producer;  /* ItemState: the outcome of the send */
+    uint8_t at_requester; /* ItemState: the outcome of that request */
+} Work;
+
+typedef struct {
+    Completion *completion;
+    GArray *messages; /* Work; NULL: this process is no producer */
+} Producer;
+
+struct Items {
+    Ipc *ipc;
+    GArray *producers; /* Producer, by number */
+    GArray *items;     /* Item; those of a message are adjacent, in the order of its receivers */
+    unsigned requesters;
+};
+
+static GArray *array_new(Ipc *ipc, guint element_size)
+{
+    return ipc_adopt(ipc, g_array_new(FALSE, TRUE, element_size), (GDestroyNotify)g_array_unref);
+}
+
+static void start(Ipc *ipc, void *state)
+{
+    Items *all = state;
+    all->ipc = ipc;
+    all->producers = array_new(ipc, sizeof(Producer));
+    all->items = array_new(ipc, sizeof(Item));
+}
+
+Items *items_of(Ipc *ipc)
+{
+    static const Library library = { .name = "items", .size = sizeof(Items), .start = start };
+    return ipc_library(ipc, &library);
+}
+
+static Producer *producer_at(const Items *all, uint64_t number)
+{
+    return &g_array_index(all->producers, Producer, number);
+}
+
+static Item *item_at(const Items *all, const Work *work, uint32_t receiver)
+{
+    return &g_array_index(all->items, Item, work->first_item + receiver);
+}
+
+/* Returns NULL if the id is unknown. */
+static Work *work_of(const Items *all, uint64_t id)
+{
+    uint64_t number = (id >> INDEX_BITS) - 1;
+    uint32_t index = (uint32_t)id - 1;
+    const GArray *messages = number < all->producers->len ? producer_at(all, number)->messages : NULL;
+    return messages && index < messages->len ? &g_array_index(messages, Work, index) : NULL;
+}
+
+static Completion *completion_of(const Items *all, uint64_t id)
+{
+    return producer_at(all, (id >> INDEX_BITS) - 1)->completion;
+}
+
+static void item_set(Item *item, ItemState state)
+{
+    if (item->state != ITEM_COMPLETED)
+        item->state = state & 0xfU;
+}
+
+static void complete_if_done(const Items *all, uint64_t id, const Work *work, Item *item)
+{
+    if (!item->is_processed || work->awaited || item->state == ITEM_COMPLETED)
+        return;
+
+    item->state = ITEM_COMPLETED;
+    completion_add(completion_of(all, id), work->planned, ipc_now(all->ipc));
+}
+
+/* ---- producers ---- */
+
+void items_add_producer(Items *all, uint32_t producer, Completion *completion)
+{
+    g_array_set_size(all->producers, MAX(all->producers->len, producer + 1));
+    *producer_at(all, producer) = (Producer){ completion, array_new(all->ipc, sizeof(Work)) };
+}
+
+uint64_t items_send(Items *all, uint32_t producer, SimTime planned, const Receivers *receivers)
+{
+    GArray *messages = producer_at(all, producer)->messages;
+    Work work = {
+        .planned = planned, .receivers = receivers, .first_item = all->items->len, .at_producer = ITEM_UNFINISHED
+    };
+    g_array_append_val(messages, work);
+    g_array_set_size(all->items, all->items->len + receivers_items(receivers));
+    return (uint64_t)(producer + 1) << INDEX_BITS | messages->len;
+}
+
+void items_end_send(Items *all, uint32_t producer, ItemState state)
+{
+    GArray *messages = producer_at(all, producer)->messages;
+    g_array_index(messages, Work, messages->len - 1).at_producer = (uint8_t)state;
+}
+
+static ItemState final_state(const Work *work, const Item *item)
+{
+    if (work->producer_awaits || item->state == ITEM_UNATTEMPTED)
+        return (ItemState)work->at_producer;
+    return (ItemState)(work->awaited ? work->at_requester : item->state);
+}
+
+void items_count(const Items *all, uint32_t producer)
+{
+    const Producer *own = producer_at(all, producer);
+    for (guint i = 0; i < own->messages->len; i++) {
+        const Work *work = &g_array_index(own->messages, Work, i);
+        uint32_t count = receivers_items(work->receivers);
+        for (uint32_t receiver = 0; receiver < count; receiver++) {
+            const Item *item = item_at(all, work, receiver);
+            if (item->state != ITEM_COMPLETED)
+                own->completion->states[final_state(work, item)]++;
+        }
+    }
+}
+
+/* ---- consumers and relays ---- */
+
+static void item_hold(Item *item, const ItemReader *reader)
+{
+    item_set(item, ITEM_UNFINISHED);
+    item->holder = (uint8_t)reader->number;
+}
+
+/* Returns NULL if the message was not meant for this consumer, as a dead letter is not. */
+static Item *item_for(const Items *all, const Work *work, const ItemReader *consumer)
+{
+    int receiver = receivers_index(work->receivers, consumer->source);
+    return receiver < 0 ? NULL : item_at(all, work, (uint32_t)receiver);
+}
+
+static void consumer_receive(const Items *all, uint64_t id, const Work *work, const ItemReader *consumer)
+{
+    Item *item = item_for(all, work, consumer);
+    if (!item)
+        return;
+
+    item_hold(item, consumer);
+    if (item->is_received)
+        return;
+
+    item->is_received = true;
+    if (receivers_count(work->receivers))
+        completion_of(all, id)->received++;
+    else
+        consumer->counts->planned++;
+}
+
+static void consumer_release(const Items *all, uint64_t id, const Work *work, const ItemReader *consumer,
+                             ItemState state)
+{
+    Item *item = item_for(all, work, consumer);
+    if (!item || item->is_processed)
+        return;
+    if (state != ITEM_COMPLETED) {
+        item_set(item, state);
+        return;
+    }
+
+    item->is_processed = true;
+    consumer->counts->completed++;
+    complete_if_done(all, id, work, item);
+}
+
+static void relay_receive(const Items *all, const Work *work, const ItemReader *relay)
+{
+    ReceiverList behind = receivers_behind(work->receivers, relay->source);
+    for (uint32_t i = 0; i < behind.count; i++)
+        item_hold(item_at(all, work, behind.numbers[i]), relay);
+}
+
+/* The next reader may have the message before the relay's send returns. */
+static void relay_release(const Items *all, Work *work, const ItemReader *relay, ItemState state)
+{
+    if (work->requester == (uint8_t)relay->number)
+        work->at_requester = (uint8_t)state;
+
+    ReceiverList behind = receivers_behind(work->receivers, relay->source);
+    for (uint32_t i = 0; i < behind.count; i++) {
+        Item *item = item_at(all, work, behind.numbers[i]);
+        if (item->holder == (uint8_t)relay->number)
+            item_set(item, state);
+    }
+}
+
+void items_receive(Items *all, uint64_t id, const ItemReader *reader)
+{
+    const Work *work = work_of(all, id);
+    if (!work)
+        return;
+
+    if (reader->counts)
+        consumer_receive(all, id, work, reader);
+    else
+        relay_receive(all, work, reader);
+}
+
+void items_release(Items *all, uint64_t id, const ItemReader *reader, ItemState state)
+{
+    Work *work = work_of(all, id);
+    if (!work)
+        return;
+
+    if (reader->counts)
+        consumer_release(all, id, work, reader, state);
+    else
+        relay_release(all, work, reader, state);
+}
+
+/* ---- requests ---- */
+
+uint32_t items_requester(Items *all)
+{
+    enum { BITS = 32 }; /* of Work.awaited; further sections share them */
+    return 1U << all->requesters++ % BITS;
+}
+
+void items_request(Items *all, uint64_t id, uint32_t requester, SenderRole role)
+{
+    Work *work = work_of(all, id);
+    if (!work || receivers_get_copies(work->receivers))
+        return;
+
+    work->awaited |= requester;
+    if (role == SENDER_PRODUCER) {
+        work->producer_awaits = true;
+    } else {
+        work->requester = item_at(all, work, 0)->holder;
+        work->at_requester = ITEM_UNFINISHED;
+    }
+}
+
+void items_reply(Items *all, uint64_t id, uint32_t requester, SenderRole role)
+{
+    Work *work = work_of(all, id);
+    if (!work || !work->awaited)
+        return;
+
+    work->awaited &= ~requester;
+    if (role == SENDER_PRODUCER)
+        work->producer_awaits = false;
+    complete_if_done(all, id, work, item_at(all, work, 0));
+}
