@@ -8,6 +8,7 @@
 #include "core/duration.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
+#include "report/released_order.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
 #include "report/judge/result_warnings.h"
@@ -80,7 +81,8 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     const Plan *plan = sensitivity->plan;
     settings_load(samples, question_options.sets);
     char *given[] = { metric, NULL };
-    g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = metric ? given : NULL }, error);
+    g_autoptr(GArray) chosen =
+        metric ? print_metrics(samples, &(PrintOrder){ .metrics = given }, error) : released_key_metrics(samples);
     if (!chosen)
         return false;
     if (!chosen->len)

@@ -31,6 +31,7 @@ typedef struct {
     Estimate other;             /* the value of `variant` */
     double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
     guint point;
+    guint original;             /* the first sweep point that compares the same runs; only that counts as a test */
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
     bool is_void;               /* the difference has no value, because cells_have_difference() is false */
 } Finding;
