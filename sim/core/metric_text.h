@@ -22,6 +22,12 @@ typedef enum {
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
     METRIC_REPLACED_BY,     /* the summary shows it only for earlier results, which lack this metric */
     METRIC_FOOTNOTE,        /* of a communication model: the summary has this sentence unless the metric is 0 */
+
+    /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these three. */
+    METRIC_COVERED_CASES, /* the counts that add up to its cases, separated by blanks; "-NAME" is subtracted */
+    METRIC_ALL_CASES,     /* the count of the cases that it could cover */
+    METRIC_CAVEAT,        /* a sentence that says which cases it covers */
+
     METRIC_ENDLESS, /* it is the length of a period, and has no value if the period does not end.  So a goal needs a value
                      * in every run.  The text says what the other runs do, such as "never recover" */
     METRIC_UNDEFINED_IF, /* in this case, a run stores it without a value, and exports have an empty field */
@@ -55,6 +61,10 @@ typedef struct {
 } MetricText;
 
 #define METRIC_TEXTS(names, ...) FACTS_DECLARE(MetricText, metric_texts_add, names, __VA_ARGS__)
+
+#define METRIC_COUNTED_CASES(names, metrics, covered, all, caveat) \
+    METRIC_TEXTS(names, { metrics, METRIC_COVERED_CASES, covered }, { metrics, METRIC_ALL_CASES, all }, \
+                 { metrics, METRIC_CAVEAT, caveat })
 
 void metric_texts_add(const MetricName *names, const MetricText *rows, size_t count);
 

@@ -357,6 +357,10 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
+METRIC_COUNTED_CASES(metrics, "mq_wait_mean_ms",
+                     "mq_published -mq_queued", "mq_published",
+                     "The time in the queue counts only the messages that have left it.")
+
 METRIC_TEXTS(metrics, { "mq_depth_mean", METRIC_FILE_NAME, "mean-length-of-the-queue" })
 
 static void report_queue(void *port, ModelScope *scope)

@@ -401,6 +401,10 @@ METRIC_TEXTS(metrics, { "zmq_missed_early zmq_missed_filtered", METRIC_SUMMARY, 
              { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_SUMMARY, SUMMARY_REQUESTS },
              { "zmq_requests", METRIC_FOOTNOTE, "A request counts as sent only when its reply has arrived." })
 
+METRIC_COUNTED_CASES(metrics, "zmq_round_trip_mean_ms",
+                     "zmq_replies", "zmq_requests",
+                     "The round trip counts only the requests that were answered.")
+
 METRIC_FACTS(metrics, { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_SINCE_0_9 })
 
 static void report(void *built, ModelScope *scope)

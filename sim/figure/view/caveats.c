@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The caveats in the caption of a figure.  They follow the marks of the summary's tables. */
-#include "core/declared.h"
 #include "figure/view/view.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
@@ -168,7 +167,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         add_caveat(sheet, sentence, rows_text(samples, rows, MARK_NO_VALUE, row->missing));
     }
 
-    const char *omits = marks & MARKS_PARTIAL ? metric_cases(measure_find(metric))->caveat : caveat_of(samples, metric);
+    const char *omits = marks & MARKS_PARTIAL ? caveat_sentence(metric) : caveat_of(samples, metric);
     g_autofree char *absence = marks & 1U << MARK_ABSENCE ? absence_sentence(samples) : NULL;
     if (omits)
         plot_sheet_explain(sheet, "%s", omits);

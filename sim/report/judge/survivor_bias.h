@@ -24,3 +24,9 @@ char *caveat_setting(const Samples *samples, guint variant, guint point, const c
 
 /* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Says why caveat_is_partial() holds in a row, such as "delivery ratio below 99 %".  The text is never freed. */
+const char *caveat_condition(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* Returns the sentence on which cases a metric covers, whatever the results are; NULL if it declares none. */
+const char *caveat_sentence(const char *metric);
