@@ -5,6 +5,7 @@
 # labels: marked = 1 marks the points; bands = 1 fills from low to high; steps = 1 draws a histogram, 2 a curve in steps
 #         block, from, until, ends (repeated): a failure in the panel that begins with this block; ends is 0 if it lasts
 #         beyond the axis
+#         hollow: the column of the data that is 1 where a point has a hollow mark
 # before: `others`: draw the curves of the other panels in grey; the only curve of a panel is then solid
 if (!exists("others")) { others = 0 }
 steps = number("steps", 1); marked = number("marked", 1) == 1; bands = number("bands", 1) == 1
@@ -37,6 +38,8 @@ pen(b) = look_of[at_[b]]
 # Marks have a white edge, and later ones are smaller, so that marks at the same place remain visible.
 shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(at_[b] - first_[p])/(last_[p] - first_[p]) : 1)
 mark_at = "(placed($2)):(unmarked[pen(b)] ? NaN : lifted($3))"
+hollow = count("hollow") ? int(number("hollow", 1)) : 0
+hollow_at = "(placed($2)):(column(hollow) == 1 ? lifted($3) : NaN)"
 spans = count("from"); array span_block[spans + 1]
 do for [i = 1:spans] { span_block[i] = number("block", i) }
 set clip two
@@ -74,6 +77,9 @@ do for [p = 1:panels] {
     if (marked) { command = command.", ".each.mark_at." with points pointtype 7 linecolor rgb '#ffffff' ".\
         "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each.mark_at." with points ".\
         "pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
+    if (hollow) { command = command.", for [b = lowest:highest] for [inner = 0:1] data index at_[b] using ".hollow_at.\
+        " with points pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)]*(inner ? 0.6 : 1.15) ".\
+        "linecolor rgb (inner ? '#ffffff' : tint[pen(b)])" }
     eval lowest <= highest ? command : empty
     if (p == 1) { unset label; eval drawn }
 }

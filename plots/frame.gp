@@ -15,7 +15,7 @@
 #   xaxis, yaxis   low, high, logarithmic, the low end is 0: for the next panels, if the figure has the label `parts`
 #   xtick, ytick   a value with a line of the grid
 #        A colour is a look, or 0 black, -1 grey, -2 red, -3 white, -4 light grey, -5 black and dashed.
-# before: if `filled_marks` exists, no look has a hollow mark
+# before: if `filled_marks` or the label `hollow` exists, no look has a hollow mark
 # sets:  labels and arrows for all texts, marks and lines; panels; place(p): the command that puts the plot at panel p;
 #        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
@@ -61,6 +61,7 @@ unset label 98; unset label 99
 if (number("xlog", 1) == 1) { set logscale x }
 if (number("ylog", 1) == 1) { set logscale y }
 set xtics (); set ytics (); unset mxtics; unset mytics; set format xy ""
+all_filled = exists("filled_marks") || count("hollow")
 looks = 0; blocks = 0; panels = 0; axes = ""; xrow = 0; yrow = 0; parts = count("parts")
 do for [i = 1:items] {
     if (kind_[i] eq "look") {
@@ -69,7 +70,7 @@ do for [i = 1:items] {
         name_tint[looks] = own ? word(words_[i], 2) : named[k + 1]
         dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i]; unmarked[looks] = c_[i] == 1
         dot[looks] = s < 8 ? shape[s + 1] : more_shapes[s - 7]
-        if (exists("filled_marks")) { dot[looks] = dot[looks] | 1 }
+        if (all_filled) { dot[looks] = dot[looks] | 1 }
         dot_size[looks] = s < 8 ? size_[s + 1] : 0.62
     }
     if (kind_[i] eq "block") { blocks = blocks + 1; look_of[blocks] = int(a_[i]); hollow_[blocks] = int(b_[i]) }

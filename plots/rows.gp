@@ -1,5 +1,5 @@
 # A value per row: means or paired differences with their 95 % confidence intervals, bars, or boxes.  A hollow mark is a
-# difference that is not significant.
+# mean that leaves out cases, or a difference that is not significant.
 #
 # usage: gnuplot -c rows.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:  a header, then a block per row, two blank lines between: row, y (counted from below), value, low, high, inner
@@ -7,6 +7,7 @@
 # labels: for each panel, form: 0 marks, 1 bars, 2 boxes; stack: the number of parts of a bar; shade: their colours
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 here = ARG0[1:strlen(ARG0)-strlen("rows.gp")]
+filled_marks = 1                               # hollow marks have a meaning here
 load here."style.gp"
 load here."frame.gp"
 set grid noytics xtics back linetype 1 linecolor rgb rule linewidth 0.6

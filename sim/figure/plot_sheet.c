@@ -101,9 +101,10 @@ void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    if (sheet->omitted->len) g_string_append_c(sheet->omitted, ' ');
-    g_string_append_vprintf(sheet->omitted, format, values);
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
     va_end(values);
+    if (!strstr(sheet->omitted->str, sentence))
+        g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", sentence);
 }
 
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)

@@ -54,7 +54,7 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...);
 /* Adds a sentence on how to read the figure, unless the caption has it already. */
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* Adds a sentence to the lines that are drawn below the figure. */
+/* Adds a sentence to the lines that are drawn below the figure, unless they have it already. */
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Adds a line for the user who draws the figure. */

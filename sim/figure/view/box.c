@@ -80,8 +80,10 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
         FrameRow row = rows_start(&rows, i);
         const char *sign = view_is_bound(samples, plot_cell(rows.roles, i), quantity.p99) ? ">" : "";
         g_autofree char *median = measure_number(value[MEDIAN], scale), *high = measure_number(value[HIGH], scale);
-        row.more = rows_keep(&rows, g_strconcat(sign, median, NULL));
-        row.words = rows_keep(&rows, g_strconcat(sign, high, NULL));
+        bool is_partial =
+            view_mark_partial(rows.sheet, PARTIAL_STAR, samples, plot_cell(rows.roles, i), quantity_metric(&quantity));
+        row.more = rows_keep(&rows, g_strconcat(sign, median, is_partial ? "*" : "", NULL));
+        row.words = rows_keep(&rows, g_strconcat(sign, high, is_partial ? "*" : "", NULL));
 
         row.value = scale.factor * value[MEDIAN];
         row.low = scale.factor * fmin(value[LOW], value[MEDIAN]); /* bins are rounded up, and metrics are not */

@@ -222,3 +222,47 @@ void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles)
     if (rows)
         plot_sheet_remark(sheet, "Overloaded: %s.", *rows ? rows : "all settings shown");
 }
+
+/* ---- values that leave out cases; the figure itself explains them, because it may be shown without its caption ---- */
+
+const char *view_why_partial(const Samples *samples, const PlotCell *cell, const char *metric)
+{
+    guint marks = plot_cell_judge(samples, cell, metric).marks;
+    if (marks & MARKS_PARTIAL)
+        return caveat_condition(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
+    return marks & 1U << MARK_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
+}
+
+void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)
+{
+    if (symbol == PARTIAL_HOLLOW)
+        plot_sheet_remark(sheet, "Hollow: %s.", reason);
+    else
+        plot_sheet_remark(sheet, "*\u00a0%c%s.", g_ascii_toupper(*reason), reason + 1);
+}
+
+bool view_mark_partial(PlotSheet *sheet, PartialSymbol symbol, const Samples *samples, const PlotCell *cell,
+                       const char *metric)
+{
+    const char *reason = view_why_partial(samples, cell, metric);
+    if (!reason)
+        return false;
+
+    view_remark_partial(sheet, symbol, reason);
+    if (caveat_sentence(metric))
+        plot_sheet_remark(sheet, "%s", caveat_sentence(metric));
+    return true;
+}
+
+void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
+{
+    g_autoptr(GPtrArray) all = rows_of(roles, metric);
+    g_autofree char *rows = rows_text(roles->samples, all, MARK_DELIVERED_ONLY, NULL);
+    if (!rows)
+        return;
+
+    const MarkedRow *first = all->pdata[0];
+    const char *reason = caveat_condition(roles->samples, first->variant, first->point, metric);
+    plot_sheet_remark(sheet, "%c%s%s%s. %s", g_ascii_toupper(*reason), reason + 1, *rows ? ": " : "", rows,
+                      caveat_sentence(metric));
+}

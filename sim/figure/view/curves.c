@@ -187,8 +187,13 @@ PlotSheet *curves_sheet(PlotCurves *chart)
 
     chart->split = needs_split(chart);
     bool wide = chart->split ? chart->curves->len > 2 : chart->roles->titles->len > 1 && !curves_in_column(chart);
-    g_autofree char *header = g_strconcat("curve\tx\tmean\tlow\thigh\tpanel",
-                                          chart->kind == CURVES_SWEEP ? "\tin words" : chart->numbers, NULL);
+    const char *further = chart->numbers;
+    if (chart->kind == CURVES_SWEEP)
+        further = "\tin words\thollow";
+    else if (chart->kind == CURVES_TIME || chart->kind == CURVES_TRADEOFF)
+        further = "\thollow";
+
+    g_autofree char *header = g_strconcat("curve\tx\tmean\tlow\thigh\tpanel", further, NULL);
     return view_sheet(chart->ask, plot_sheet_new(chart->split ? "panels.gp" : scripts[chart->kind],
                                                  view_width(chart->ask, wide), chart->ask->height, header));
 }

@@ -12,6 +12,7 @@ typedef struct {
     const char *printed;   /* the formatted mean, for the data file; NULL: none */
     bool ring, mark;       /* it is the best point; it has a mark although the other points have none */
     bool x_bound, y_bound; /* the coordinate is a lower bound */
+    bool hollow;           /* it leaves out cases */
 } PlotCurvePoint;
 
 /* The time that a [failure] section covers in all runs of a cell, s.  The texts are interned. */

@@ -10,6 +10,7 @@
 #define NEAR_END 0.85    /* a curve that ends before this share of the x axis is too far from a name beside it */
 
 enum { MOST_MARKED = 15 }; /* a curve shows symbols at its points only up to this number of points */
+enum { HOLLOW_COLUMN = 7 }; /* of the data; a sweep has its words before it */
 enum { STEPS_NONE, STEPS_HISTOGRAM, STEPS_STAIRS }; /* the values of `steps` for the gnuplot scripts */
 
 #define WIDTH_STEP 0.7 /* pt; each metric has a line this much wider than the previous one */
@@ -21,6 +22,7 @@ typedef struct {
     GPtrArray *texts; /* owns the titles of the panels */
     bool stairs;      /* the line goes right and then up from point to point */
     bool gaps;        /* values are missing */
+    bool hollow;      /* some points are */
 } CurveWriter;
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
@@ -66,8 +68,10 @@ static void write_row(const CurveWriter *writer, const PlotCurve *curve, const P
     const double *numbers = curve->numbers;
     if (!*name)
         name = "-";
-    if (point->printed)
-        plot_sheet_row(writer->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
+    if (chart->kind == CURVES_SWEEP)
+        plot_sheet_row(writer->sheet, "snnnnssn", name, x, y, low, high, title, point->printed, (double)point->hollow);
+    else if (chart->kind == CURVES_TIME || chart->kind == CURVES_TRADEOFF)
+        plot_sheet_row(writer->sheet, "snnnnsn", name, x, y, low, high, title, (double)point->hollow);
     else
         plot_sheet_row(writer->sheet, chart->numbers ? "snnnnsnnns" : "snnnns", name, x, y, low, high, title,
                        numbers[0], numbers[1], numbers[2], curve->printed);
@@ -91,6 +95,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         if (!drawn.joined && !sheet->block_empty)
             g_string_append_c(sheet->data, '\n'); /* interrupts the line */
         write_row(writer, curve, point);
+        writer->hollow |= point->hollow;
 
         drawn.x = point->x * chart->x.scale.factor;
         drawn.mark = drawn.x_bound = drawn.y_bound = 0;
@@ -221,6 +226,8 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
 
     writer.grid.marks = has_marks(&writer);
     plot_sheet_number(sheet, "marked", writer.grid.marks);
+    if (writer.hollow)
+        plot_sheet_number(sheet, "hollow", chart->kind == CURVES_SWEEP ? HOLLOW_COLUMN + 1 : HOLLOW_COLUMN);
     plot_sheet_number(sheet, "bands", curves_have_bands(chart));
     int steps = writer.stairs ? STEPS_STAIRS : STEPS_NONE;
     plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? STEPS_HISTOGRAM : steps);

@@ -9,16 +9,18 @@ enum { FEW_ROWS = 12 }; /* up to this number of comparisons, all sweep points ar
 
 #define AXIS_MARGIN 0.08 /* of the range, at each end */
 
-/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
-static void name_difference(Rows *rows)
+/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse".  A mean that leaves
+ * out cases is neither: a tree that loses its far nodes has a lower latency. */
+static void name_difference(Rows *rows, bool is_partial)
 {
     static const char *const words[][2] = {
-        [BETTER_NEITHER] = { "less", "more" },
+        [BETTER_NEITHER] = { "lower", "higher" },
         [BETTER_HIGHER] = { "worse", "better" },
         [BETTER_LOWER] = { "better", "worse" },
     };
     const PlotRoles *roles = rows->roles;
     const MetricName *metric = measure_find(rows->ask->y);
+    const char *const *sides = words[metric && !is_partial ? metric->better : BETTER_NEITHER];
     guint variant = plot_cell(roles, 0)->variant;
     bool two = true;
     for (guint i = 0; i < roles->cells->len; i++)
@@ -27,7 +29,7 @@ static void name_difference(Rows *rows)
     const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
     for (int i = 0; i < 2; i++)
         rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "",
-                                                           words[metric ? metric->better : BETTER_NEITHER][i], NULL));
+                                                           sides[i], NULL));
 
     PlotAxis *axis = &rows->frame.axis;
     if (!axis->wish.label)
@@ -36,7 +38,7 @@ static void name_difference(Rows *rows)
 }
 
 /* Formats a difference as "+4.0 ± 3.5 sig.", or with a range if `range` is true.  Free the text. */
-static char *difference_text(const Finding *finding, double factor, bool range)
+static char *difference_text(const Finding *finding, double factor, bool range, bool is_partial)
 {
     if (finding->is_void)
         return g_strdup(CELL_UNFINISHED);
@@ -45,7 +47,7 @@ static char *difference_text(const Finding *finding, double factor, bool range)
     bool exact = mean.count && !(estimate_half_width(&mean) > 0) && mean.value != round(mean.value);
     g_auto(Printed) printed = digits_signed(&mean, exact ? MAX(2 - (int)floor(log10(fabs(mean.value))), 0) : -1);
     g_autofree char *text = printed_text(&printed, range);
-    return g_strconcat(text, *finding_mark(finding) ? " " : "", finding_mark(finding), NULL);
+    return g_strconcat(text, is_partial ? "*" : "", *finding_mark(finding) ? " " : "", finding_mark(finding), NULL);
 }
 
 /* Returns the finding of each cell; its metric is NULL if the results lack it.  Free the array. */
@@ -71,8 +73,19 @@ static Finding *findings_of_cells(const Rows *rows)
     return of_cells;
 }
 
+/* True if one of the two means of difference number `i` leaves out cases. */
+static bool mark_partial(const Rows *rows, guint i)
+{
+    const PlotCell *cell = plot_cell(rows->roles, i);
+    PlotCell base = *cell;
+    base.variant = rows->roles->first;
+
+    return view_mark_partial(rows->sheet, PARTIAL_STAR, rows->samples, cell, rows->ask->y) ||
+           view_mark_partial(rows->sheet, PARTIAL_STAR, rows->samples, &base, rows->ask->y);
+}
+
 /* Adds a row for each difference.  Returns true if one may be due to chance, although its interval excludes 0. */
-static bool add_rows(Rows *rows, RunCount *pairs)
+static bool add_rows(Rows *rows, RunCount *pairs, bool *has_partial)
 {
     g_autofree Finding *findings = findings_of_cells(rows);
     double factor = rows->frame.axis.scale.factor;
@@ -89,12 +102,15 @@ static bool add_rows(Rows *rows, RunCount *pairs)
             continue;
 
         Estimate mean = digits_scaled(findings[i].paired.difference, factor);
+        bool is_partial = !findings[i].is_void && mean.count && mark_partial(rows, i);
+        *has_partial |= is_partial;
+
         FrameRow row = rows_start(rows, i);
         row.value = mean.value;
         row.low = mean.low;
         row.high = mean.high;
         row.hollow = finding_kind(&findings[i]) != FINDING_DIFFERENT;
-        row.words = rows_keep(rows, difference_text(&findings[i], factor, range));
+        row.words = rows_keep(rows, difference_text(&findings[i], factor, range, is_partial));
         rows_add(rows, row);
         run_count_include(pairs, (guint)mean.count);
         if (findings[i].is_void)
@@ -124,8 +140,9 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (cell_is_median(samples, ask->y)) /* differences are means, run by run */
         axis_rename(&rows.frame.axis, measure_find(ask->y)->label);
     RunCount pairs = { 0 };
-    bool doubtful = add_rows(&rows, &pairs);
-    name_difference(&rows);
+    bool has_partial = false;
+    bool doubtful = add_rows(&rows, &pairs, &has_partial);
+    name_difference(&rows, has_partial);
 
     /* The caveats of the baseline also qualify the differences. */
     for (guint i = 0, drawn = rows.roles->cells->len; i < drawn; i++) {

@@ -25,6 +25,7 @@ typedef struct {
     bool hollow;   /* it fails in another way, and is on the front only if all are hollow */
     bool winner;
     Paint paint;
+    const char *why_partial; /* as view_why_partial(); it is drawn hollow too, but may be on the front */
 } FrontPoint;
 
 typedef struct {
@@ -187,7 +188,7 @@ static void write_point(Front *front, const FrontPoint *point, double ceiling)
 
     int look = frame_look(front->sheet, &point->paint, 0);
     plot_sheet_row(front->sheet, "snnnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
-                   (double)point->hollow, (double)look);
+                   (double)(point->hollow || point->why_partial), (double)look);
 
     g_autofree char *value = measure_value(front->ask->y, point->y.value);
     g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
@@ -252,6 +253,8 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     for (guint i = 0; i < front->points->len; i++) {
         write_point(front, point_at(front, i), ceiling);
         hollow |= point_at(front, i)->hollow;
+        if (point_at(front, i)->why_partial)
+            view_remark_partial(sheet, PARTIAL_HOLLOW, point_at(front, i)->why_partial);
         bound |= point_at(front, i)->x.cut || point_at(front, i)->y.cut;
     }
 
@@ -260,7 +263,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
 
     if (hollow) {
         plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
-        plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
+        view_remark_partial(sheet, PARTIAL_HOLLOW, hollow_means);
     }
     if (bound)
         plot_sheet_remark(sheet, "Arrow: lower bound.");
@@ -360,12 +363,14 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
+        const char *why_partial = view_why_partial(samples, cell, ask->y);
         points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
                                   plot_cell_judge(samples, cell, ask->x).estimate,
                                   plot_cell_mean(samples, roles, cell),
                                   may_be_hollow && reached < DELIVERY_RATIO_MIN,
                                   cell == winner,
-                                  plot_cell_paint(samples, roles, cell) };
+                                  plot_cell_paint(samples, roles, cell),
+ why_partial ? why_partial : view_why_partial(samples, cell, ask->x) };
     }
 
     g_autofree char *heading = plot_roles_heading(roles);

@@ -67,7 +67,8 @@ static char *text_of(const Heat *heat, const PlotCell *cell)
     Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
     mean.low = mean.high = NAN;
     g_autofree char *interval = NULL, *number = measure_aligned(&mean, heat->value.scale, heat->places, &interval);
-    return g_strconcat(number, has_star(heat, cell) ? "*" : NULL, NULL);
+    bool is_partial = view_why_partial(heat->samples, cell, heat->roles->metrics[cell->y]);
+    return g_strconcat(number, is_partial || has_star(heat, cell) ? "*" : NULL, NULL);
 }
 
 static double widest_tick(const SweepKey *key)
@@ -246,6 +247,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < roles->cells->len; i++) {
         g_autofree char *text = text_of(&heat, plot_cell(roles, i));
         heat.text = fmax(heat.text, frame_width(text));
+        view_mark_partial(sheet, PARTIAL_STAR, samples, plot_cell(roles, i), ask->y);
         heat.stars |= has_star(&heat, plot_cell(roles, i));
     }
 
@@ -256,8 +258,10 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
     view_caveat(sheet, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);
-    if (heat.stars)
+    if (heat.stars) {
         plot_sheet_explain(sheet, "A star marks a 95\u00a0%% confidence interval wider than ±\u00a05 points.");
+        plot_sheet_remark(sheet, "*\u00a0The confidence interval is wide.");
+    }
 
     place(sheet, &heat, ask);
     return sheet;

@@ -127,6 +127,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     g_autofree char *what = g_strdup_printf("%s, with the %s in descending order%s", quantity.label,
                                             quantity_population(&quantity), *chart.roles->by ? "," : "");
     view_describe(sheet, what, NULL, chart.roles, NULL);
+    view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
     empirical_explain(sheet, samples, &quantity);
     plot_sheet_explain(sheet, "A mark shows the highest value.");
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);

@@ -143,6 +143,11 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     rows_add(rows, row);
 }
 
+static bool mark_partial(const Rows *rows, const PlotCell *cell, const char *metric)
+{
+    return view_mark_partial(rows->sheet, rows->ask->bars ? PARTIAL_STAR : PARTIAL_HOLLOW, rows->samples, cell, metric);
+}
+
 /* True if two means that differ have the same text with so many decimal places. */
 static bool looks_equal(const GArray *means, const PlotAxis *axis, int places)
 {
@@ -190,6 +195,8 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN, .cut = row->bound };
         if (!*row->words)
             row->words = rows_keep(rows, rows_text(axis, &alone, places));
+        if (row->hollow && rows->ask->bars)
+            row->words = rows_keep(rows, g_strconcat(row->words, "*", NULL));
     }
 }
 
@@ -255,6 +262,7 @@ static PlotSheet *draw_means(Rows *rows)
         const PlotCell *cell = plot_cell(rows->roles, i);
         row.words = plot_cell_judge(rows->samples, cell, rows->roles->metrics[cell->y]).missing;
         row.printed = row.words ? row.words : printed->pdata[i];
+        row.hollow = mark_partial(rows, cell, rows->roles->metrics[cell->y]);
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);
     }
@@ -341,6 +349,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
             add_title(&rows, rows_keep(&rows, plot_picture_name(rows.roles, cell)));
         add_mean(&rows,
                  (FrameRow){ .name = rows_keep(&rows, measure_object(found->pdata[i % found->len])),
+                             .hollow = mark_partial(&rows, cell, found->pdata[i % found->len]),
                              .inner_low = NAN,
                              .inner_high = NAN,
                              .paint = paint_of_variant(samples, cell->variant) },

@@ -35,6 +35,21 @@ static const char *words_of(const char *metric, const Estimate *mean, const Plot
     return g_intern_string(whole);
 }
 
+/* Makes the points hollow that leave out cases of y, or of the metric `x` unless that is NULL. */
+static void mark_partial(PlotCurves *chart, PlotSheet *sheet, const char *x)
+{
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++) {
+            const PlotCell *cell = curve->cell + i;
+            const char *y = chart->roles->metrics[cell->y];
+            PlotCurvePoint *point = &g_array_index(curve->points, PlotCurvePoint, i);
+            point->hollow = view_mark_partial(sheet, PARTIAL_HOLLOW, chart->samples, cell, y);
+            point->hollow |= x && view_mark_partial(sheet, PARTIAL_HOLLOW, chart->samples, cell, x);
+        }
+    }
+}
+
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 {
     int key = sweep_find(samples, ask->x);
@@ -73,6 +88,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
     set_x(&chart, sheet, axis);
+    mark_partial(&chart, sheet, NULL);
 
     view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
                   chart.y.missed ? NULL : view_only_metric(chart.roles));
@@ -173,6 +189,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     g_autofree char *heading = key && !with_keys ? g_strconcat("labels: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);
     view_caveat(sheet, chart.roles, ask->x);
+    mark_partial(&chart, sheet, ask->x);
     if (winner)
         plot_front_explain_winner(sheet, chart.roles->names->pdata[winner->curve]);
     if (with_keys)

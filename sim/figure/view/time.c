@@ -9,6 +9,7 @@
 
 #include "core/duration.h"
 #include "figure/view/curves.h"
+#include "report/judge/survivor_bias.h"
 #include "report/stored/row_facts.h"
 
 #define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
@@ -299,6 +300,46 @@ static void add_curves(PlotCurves *chart, Binning *binning)
         add_curve(chart, binning, chart->curves->pdata[c]);
 }
 
+/* The mean of the readings whose steps end after `from` and by `until`; NaN if there is none. */
+static double mean_between(const GArray *readings, double length, double from, double until)
+{
+    double sum = 0, count = 0;
+    for (guint i = 0; i < readings->len; i++) {
+        const Reading *reading = &g_array_index(readings, Reading, i);
+        if (reading->step > from / length + TOLERANCE && reading->step <= until / length + TOLERANCE) {
+            sum += reading->value;
+            count++;
+        }
+    }
+    return count ? sum / count : NAN;
+}
+
+/* Gives hollow marks to the stairs in which a metric leaves out cases, as far as they do not crowd each other. */
+static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCurve *curve, Binning binning)
+{
+    enum { MOST_MARKS = 20 };
+    const PlotCell *cell = curve->cell;
+    const char *metric = plot_cell_metric(chart->roles, cell);
+    int share = caveat_share(chart->samples, metric);
+    if (share < 0)
+        return;
+
+    g_autoptr(GArray) shares = readings_of(chart->samples, curve, samples_metric(chart->samples, (guint)share), &binning);
+    Extent times = curves_extent(chart, EXTENT_X, 1);
+    double free_from = -INFINITY;
+    for (guint i = 0; i + 1 < curve->points->len; i += 2) {
+        PlotCurvePoint *start = &g_array_index(curve->points, PlotCurvePoint, i);
+        start->hollow = start->x >= free_from && isfinite(start->value) &&
+                        mean_between(shares, binning.length, start->x, start[1].x) < CAVEAT_FULL_COVERAGE - TOLERANCE;
+        if (!start->hollow)
+            continue;
+
+        free_from = start->x + (times.most - times.least) / MOST_MARKS;
+        view_remark_partial(sheet, PARTIAL_HOLLOW, caveat_condition(chart->samples, cell->variant, cell->point, metric));
+        plot_sheet_remark(sheet, "%s", caveat_sentence(metric));
+    }
+}
+
 /* Sets the ends of an axis that covers the `times` that have data. */
 static void axis_ends(const Extent *times, double *first, double *last)
 {
@@ -384,6 +425,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
 
     describe(&chart, sheet, &binning);
+    for (guint c = 0; by_sending && c < chart.curves->len; c++)
+        mark_partial(&chart, sheet, chart.curves->pdata[c], binning);
     if (marks_are_automatic(ask))
         curves_add_failures(&chart, sheet, binning.last);
     curves_finish(&chart, sheet);

@@ -65,6 +65,22 @@ bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *met
 /* The same for the marks of whole rows.  `shown` lists the metrics of the figure, and ends with NULL. */
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown);
 
+/* If the mean of a metric leaves out cases in this cell, says why, as caveat_condition() does; else NULL. */
+const char *view_why_partial(const Samples *samples, const PlotCell *cell, const char *metric);
+
+/* The symbols of such a value.  A star follows the number where there is no mark, or hollow has another meaning. */
+typedef enum { PARTIAL_HOLLOW, PARTIAL_STAR } PartialSymbol;
+
+/* Explains the symbol below the figure, once for each reason. */
+void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason);
+
+/* True if the value leaves out cases.  Then explains the symbol, which the caller draws. */
+bool view_mark_partial(PlotSheet *sheet, PartialSymbol symbol, const Samples *samples, const PlotCell *cell,
+                       const char *metric);
+
+/* For curves without marks or numbers: names the rows that leave out cases below the figure. */
+void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *metric);
+
 /* Names the overloaded rows below the figure. */
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles);
 
