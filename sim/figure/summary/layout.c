@@ -420,9 +420,14 @@ static double left_margin(const SummaryChart *chart)
 
 static guint panels_across(const SummaryChart *chart)
 {
-    double narrowest = fmax(MIN_PANEL_WIDTH, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);
+    /* The additional panel must not double the lines of a figure that is short of height. */
+    bool has_groups = chart->has_curves && chart->roles->titles->len > 1;
+    bool keeps_line = chart->adds_recovery && (chart->ask->height > 0 || has_groups);
+    double least = keeps_line ? MIN_PANEL_WIDTH * MAX_ACROSS / (MAX_ACROSS + 1) : MIN_PANEL_WIDTH;
+
+    double narrowest = fmax(least, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);
     double fitting = fmax(floor((chart->sheet->width - left_margin(chart)) / narrowest), 1);
-    return is_narrow(chart) ? 1 : grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS));
+    return is_narrow(chart) ? 1 : grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS + keeps_line));
 }
 
 /* Draws a line of panels from `top` downwards, and returns its height. */
