@@ -34,7 +34,8 @@ static void explain_option(const Command *command, GError **error)
     g_autofree char *name = g_strndup(dashes, strcspn(dashes, "="));
     g_autofree char *hint = suggest_from(name, names);
     g_clear_error(error);
-    error_set(error, SIM_ERROR_UNKNOWN, "unknown option '%s'%s", name, hint);
+    g_autofree char *help = g_strjoin("\n", hint, command->option_hint, NULL);
+    error_set(error, SIM_ERROR_UNKNOWN, "unknown option '%s'%s", name, help);
 }
 
 /* Splits words such as -j4, because GOption requires a space between a short option and its value. */

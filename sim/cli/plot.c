@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <stdio.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "cli/plugin.h"
+#include "cli/print.h"
 #include "experiment/outputs.h"
 #include "figure/plot.h"
 #include "report/stored/source.h"
+#include "report/format/layout.h"
 #include "report/format/table.h"
 
 static char *directory, *format, *style, *results;
+static char **metric_lists;
 static int columns;
 static gboolean animate;
 
@@ -17,6 +22,8 @@ static const GOptionEntry options[] = {
       "directory for the figures (default: plots/ next to the results)", "DIR" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
       "svg (default), pdf, png or tex; separate several with commas", "FORMAT" },
+    { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &metric_lists,
+      "draw only this metric, as metric-NAME.svg, or `all`; may be repeated, or list several with commas", "NAME" },
     { "style", 0, 0, G_OPTION_ARG_FILENAME, &style, "gnuplot commands that replace the built-in style.gp", "FILE" },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &animate,
       "draw only an animation of one publication, as film.gif; with --format svg or png, its frames", NULL },
@@ -28,24 +35,92 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
+static void note_image_as_directory(GPtrArray *advice)
+{
+    static const char *const endings[] = { ".svg", ".pdf", ".png", ".tex", NULL };
+    const char *dot = directory ? strrchr(directory, '.') : NULL;
+    g_autofree char *ending = g_ascii_strdown(dot ? dot : "", -1);
+    if (g_strv_contains(endings, ending))
+        g_ptr_array_add(advice, g_strdup_printf("-o names a directory, so the figures are in %s/; --format %s chooses "
+                                                "the format, and --metric NAME draws a single figure",
+                                                directory, ending + 1));
+}
+
+/* Adds the main figures, or else the others.  Returns their number. */
+static guint list_figures(Screen *screen, const GArray *entries, bool unlisted)
+{
+    guint count = 0;
+    for (guint i = 0; i < entries->len; i++) {
+        const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
+        if (entry->unlisted != unlisted)
+            continue;
+
+        g_autofree char *file = g_path_get_basename(entry->path);
+        screen_field(screen, file, "%s", entry->topic);
+        count++;
+    }
+    return count;
+}
+
+static void add_next_commands(Screen *screen, const char *argument)
+{
+    g_autofree char *word = layout_shell(argument), *stored = results ? layout_shell(results) : NULL;
+    g_autofree char *source = g_strjoin(" --results ", word, stored, NULL);
+    if (!metric_lists)
+        screen_command(screen, "draw any other metric", "banyan plot %s --metric NAME", source);
+    if (!metric_lists && !format)
+        screen_command(screen, "draw the figures as PDF", "banyan plot %s --format pdf", source);
+    screen_command(screen, "set a title, labels and ranges", "banyan explain plot");
+}
+
+/* A pipe gets only the paths of the main figures, for scripts.  If there are more, the list goes to standard error. */
+static void print_figures(const GArray *entries, const GPtrArray *paths, const char *argument)
+{
+    bool is_for_reader = isatty(STDOUT_FILENO) && !animate;
+    for (guint i = 0; !is_for_reader && i < paths->len; i++)
+        puts(paths->pdata[i]);
+    fflush(stdout);
+    if (!entries->len || outputs_are_temporary())
+        return;
+
+    g_autoptr(Screen) screen = screen_new();
+    g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
+    screen_title(screen, "Figures in %s", place);
+    list_figures(screen, entries, false);
+    guint unlisted = list_figures(screen, entries, true);
+    screen_closing(screen, "Each has its caption in NAME.caption.md.");
+
+    if (is_for_reader) {
+        add_next_commands(screen, argument);
+        print_screen(screen);
+    } else if (unlisted) {
+        g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+        fputs(text, stderr);
+    }
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (columns < 0 || columns > 2)
         return error_set(error, SIM_ERROR_RANGE, "--columns: %d is out of range; use 1 or 2", columns);
+    if (animate && metric_lists)
+        return error_set(error, SIM_ERROR_SYNTAX, "--animate draws no metric; use either --animate or --metric");
+
     g_auto(ResultsSource) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
-    guint unlisted = 0;
+    g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(PlotEntry));
     PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
-                        .advice = advice, .unlisted = &unlisted, .add_figures = plot_choice_sensitivity };
+                        .advice = advice, .entries = entries, .only_metrics = metric_lists,
+                        .add_figures = plot_choice_sensitivity };
     order.all_defaults = !outputs_are_temporary();      /* Python programs unpack the list of the figures */
     bool done = plot_results(&order, drawn, error);
-    for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
-    fflush(stdout);             /* it has only paths, for scripts */
-    if (unlisted && drawn->len && !outputs_are_temporary())
-        g_printerr("%u more %s in the same directory.\n", unlisted, unlisted == 1 ? "figure is" : "figures are");
+
+    print_figures(entries, drawn, arguments[0]);
+    if (entries->len)
+        note_image_as_directory(advice);
     for (guint i = 0; i < advice->len; i++) {
         g_autofree char *clean = table_clean(advice->pdata[i]);
         g_printerr("note: %s\n", clean);
@@ -61,12 +136,17 @@ const Command command_plot = {
     .task = TASK_PRESENT,
     .leads = true,
     .synonyms = "draw",
+    .option_hint = "Set the title, labels and ranges of a figure in a [plot NAME] section of the scenario; see "
+                   "'banyan explain plot'.",
     .example = "first.ini --format pdf",
-    .usage = "SCENARIO|RESULTS [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] [--style FILE] [--animate]",
+    .usage = "SCENARIO|RESULTS [--metric NAME] [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] "
+             "[--style FILE] [--animate]",
     .summary = "draw the figures of a scenario",
     .details =
         "With a SCENARIO, the figures show its stored results with the file's current labels, colours and [plot] "
         "sections; no run is repeated. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
+        "On a terminal, the command lists all figures. A pipe gets only the paths of the main ones. --metric NAME "
+        "draws the same as a [plot] section with 'y = NAME'; 'banyan run --all' shows the names.\n\n"
         "A [plot NAME] section of the scenario describes a figure. Its key `x` can have these values:\n"
         "  KEY                 a key of the sweep: curves, or rows if its values are names\n"
         "  KEY, KEY            two keys of the sweep: a heat map with a value in each cell\n"
@@ -82,8 +162,8 @@ const Command command_plot = {
         "goal 400 ms'. `curves` and `panels` take 'variant', 'sets' or a key of the sweep, and `at` fixes the other "
         "keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. The figure "
         "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. The latency CDF and other "
-        "default figures are drawn too. [plot NAME] replaces the default figure of that name; the others are then "
-        "written but not listed.\n\n"
+        "default figures are drawn too. [plot NAME] replaces the default figure of that name; the others are still "
+        "written.\n\n"
         "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above [variant "
         "NAME] or [plot NAME]. The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
         "The directory data/ next to the figures contains their data and scripts. To redraw a figure after a change:\n"

@@ -105,6 +105,23 @@ static void note_metrics(GHashTable *drawn, const Samples *samples, const PlotAs
     }
 }
 
+static const char *topic_of(const PlotAsk *ask, const PlotSheet *sheet)
+{
+    if (ask->make == plot_film)
+        return "animation of how one publication spreads";
+    if (ask->make == plot_overlay)
+        return sheet->is_map ? "map of the nodes and links" : "how one publication spreads, and which nodes it misses";
+    if (ask->make == plot_sequence)
+        return "sequence chart of the messages in one run";
+    return sheet->topic ? sheet->topic : ask->name;
+}
+
+static void add_entry(GArray *entries, const PlotAsk *ask, const PlotSheet *sheet, const char *path)
+{
+    PlotEntry entry = { g_intern_string(path), topic_of(ask, sheet), ask->unlisted };
+    g_array_append_val(entries, entry);
+}
+
 static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArray *drawn, GError **error)
 {
     if (ask->fault) return error_set(error, ask->fault_code, "%s", ask->fault);
@@ -121,6 +138,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
+        if (order->entries && i == 0) add_entry(order->entries, ask, sheet, drawn->pdata[drawn->len - 1]);
         if (ask->unlisted) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
         if (order->captions) g_ptr_array_add(order->captions, plot_caption_in_report(ask, sheet));
     }
@@ -200,6 +218,11 @@ static void explain_absent_ratio(const Samples *samples, GPtrArray *advice)
 /* Returns the number of the first requests that the scenario or the command asks for; the others are defaults. */
 static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples *samples)
 {
+    if (order->only_metrics) {
+        plot_choice_metrics(requests, samples, order->only_metrics);
+        return requests->len;
+    }
+
     plot_choice_asked(requests, samples);
     guint asked = requests->len;
 
@@ -237,7 +260,6 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         if (order->for_page && is_interactive) continue;
         if (order->captions && ask->unlisted) continue;
         bool done = draw(order, samples, ask, drawn, &why);
-        if (done && ask->unlisted && order->unlisted) ++*order->unlisted;
         if (done || (failures && strstr(failures->message, why->message))) continue;
         bool is_unwritten = why->code == SIM_ERROR_FILE || why->code == SIM_ERROR_DISK;
         bool is_default = i >= asked && ask->make != order->draw_why;

@@ -13,6 +13,13 @@
 
 #define PLOT_NARROW_SUMMARY "summary+narrow"     /* with `for_page`; no [plot] section can have this name */
 
+/* A figure that was written.  The texts are never freed. */
+typedef struct {
+    const char *path;           /* of its image in the first format */
+    const char *topic;          /* a few words on what it shows */
+    bool unlisted;
+} PlotEntry;
+
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
     const char *directory;      /* directory for the figures; NULL: plots/ next to the database */
@@ -25,7 +32,8 @@ typedef struct {
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the ReportCaption of each image */
     GHashTable *metrics;        /* if not NULL: a set that gets the names of the metrics whose means are drawn */
-    guint *unlisted;            /* if not NULL: counts the figures that are written, but not listed */
+    GArray *entries;            /* if not NULL: gets a PlotEntry for each figure, listed or not */
+    char *const *only_metrics;  /* if not NULL: draw only a figure of each metric in these lists; ended by NULL */
     bool all_defaults;          /* also write the default figures, unlisted, if the scenario has [plot] sections */
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
     /* If not NULL: requests the figures of a higher layer, with plot_choice_add(). */

@@ -19,6 +19,9 @@ PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make,
  * that the results do not have, its figure gets a `fault` and no `make`. */
 void plot_choice_asked(GPtrArray *requests, Samples *samples);
 
+/* Adds the figure metric-NAME for each metric in `lists`, which ends with NULL.  An unknown one gets a `fault`. */
+void plot_choice_metrics(GPtrArray *requests, Samples *samples, char *const *lists);
+
 /* Adds the default figures other than the summary.  Adds the phases of a failure to `samples`. */
 void plot_choice_default(GPtrArray *requests, Samples *samples);
 

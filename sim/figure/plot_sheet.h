@@ -22,6 +22,7 @@ typedef struct {
     double width, height;       /* size on paper, mm; height 0: as high as the content needs */
     GString *key;               /* what the figure shows and how to read it, in sentences; a part of its caption */
     const char *subject;        /* interned: the sentences of `key` that name the axes; NULL if it has none */
+    const char *topic;          /* interned: a few words on what it shows, for a list of figures; may be NULL */
     GString *statistics;        /* the last part of the caption, such as "Means of 5 runs." */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */

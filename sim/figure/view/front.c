@@ -248,6 +248,9 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
                         front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
 
+    g_autofree char *topic = g_strdup_printf("%s versus %s", front->y.noun, front->x.noun);
+    sheet->topic = g_intern_string(topic);
+
     bool hollow = false, bound = false;
     frame_block(sheet, FRAME_SOFT, false);
     for (guint i = 0; i < front->points->len; i++) {

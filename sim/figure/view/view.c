@@ -245,6 +245,10 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, " (%s)", roles->listed);
     if (by)
         g_string_append_printf(text, " versus %s", by);
+
+    g_autofree char *topic = g_strconcat(sheet->topic ? sheet->topic : "", sheet->topic ? "; " : "", text->str, NULL);
+    sheet->topic = g_intern_string(topic);
+
     if (*roles->by)
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
