@@ -90,6 +90,7 @@ def restarts() -> None:
     equal(outcome(churn), (0, True), "a run does not wait for churn that would fetch a publication, and says so")
     equal(outcome(churn, "scenario.drain = 110 s"), (1, False), "the longer drain that it advises delivers")
     equal(outcome(), (0, False), "no note without restarts")
+    equal(outcome(churn, "failure.c.until = 2 s"), (0, False), "nor if the churn has ended within the run")
     equal(outcome(churn, "protocol.recover = no"), (0, False), "nor if a restart fetches nothing")
     equal(outcome(churn, "protocol.repair = grandparent"), (1, False), "nor if a heartbeat shows the loss")
 
