@@ -1,7 +1,7 @@
 /* Draws one metric: as curves against the settings of a sweep, or as one row per variant.
  *
  * The argument `spec` has the members lines, unit, scale, title and big (true for the large figure).  A line is
- * { name, color, isReference, points, missing }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
+ * { name, color, isReference, points, missing, hollow }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
  * of the single runs at a setting, and the index of the run that the overlays show. */
 "use strict";
 
@@ -35,6 +35,9 @@ function drawRuns(g, spec, line, place, at) {
             stroke: i === drawn ? "var(--ink)" : "none", "stroke-width": 1.5 });
     });
 }
+
+/* The attributes that make the mark of a line hollow, if its value at this setting leaves out cases. */
+const hollowed = (line, place) => line.hollow?.[place] ? { fill: "var(--paper)", stroke: "var(--c)", "stroke-width": 1.5 } : {};
 
 /* Moves texts down until they do not overlap.  Then moves up those that are below `bottom`. */
 function apart(texts, gap, bottom) {
@@ -91,7 +94,7 @@ function sweepChart(box, spec) {
                 "stroke-width": big ? 3 : 2, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
         }
         for (const p of line.isReference ? [] : at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
-            transform: `translate(${p[0]},${p[1]})` });
+            transform: `translate(${p[0]},${p[1]})`, ...hollowed(line, all.indexOf(p)) });
     }
     /* Writes the name of each curve at its end. */
     function drawNames(x, room) {
@@ -115,7 +118,7 @@ function sweepChart(box, spec) {
             if (!p) continue;
             drawRuns(g, spec, line, chosen, (value, i) => [cx + (i % 2 ? 7 : -7), y.pinned(value)]);
             if (y.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7.5 : 4.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
-                stroke: "var(--paper)", "stroke-width": 2 });
+                stroke: "var(--paper)", "stroke-width": 2, ...hollowed(line, chosen) });
             const same = labels.find((label) => label.text === p[3]);
             if (same) same.line = null;
             else labels.push({ line, text: p[3], p });
@@ -220,7 +223,7 @@ function rowChart(box, spec) {
             el(g, "rect", { x: low, y: y - half, width: Math.max(0, high - low), height: 2 * half, fill: "var(--c)",
                 "fill-opacity": .2 });
             if (x.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7 : 4.5), fill: "var(--c)", stroke: "var(--paper)", "stroke-width": 2,
-                transform: `translate(${x(p[0])},${y})` });
+                transform: `translate(${x(p[0])},${y})`, ...hollowed(line, 0) });
         }
         const margin = big ? 10 : 4, base = y + size * .36;
         squeeze(el(g, "text", { x: margin, y: base, style: `${bold};fill:var(--t)` }, line.name), size, left - margin - 6);

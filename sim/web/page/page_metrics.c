@@ -3,7 +3,8 @@
  *
  * "shown":   [variant, …]                                  the variants that the charts show, in their order
  * "metrics": [{ "label", "unit", "scale": { "low", "high", "log", "zero", "cut" }, "cells": [cell, …],
- *               "missing": [words in place of a cell, …], "runs": a sentence, "notes": [footnote, …] }]
+ *               "missing": [words in place of a cell, …], "hollow": [1 if the cell leaves out cases, …],
+ *               "runs": a sentence, "notes": [footnote, …] }]
  * "runs": N, "dots": [[value, …], …]                       the value of each run, for the first metric
  *
  * The metric of the answer is first.  "zero": the low end of a logarithmic axis stands for 0; "cut": some means are
@@ -152,6 +153,15 @@ static PlotAxis add_metric(JsonBuilder *json, const View *view, guint metric, co
         json_add(json, "%s", cells[i].missing ? cells[i].missing : "");
     }
 
+    json_add(json, "], hollow: [");
+    const char *why_hollow = NULL;
+    for (guint i = 0; i < count; i++) {
+        PlotCell cell = { .variant = i / points, .point = i % points, .set = "" };
+        const char *reason = view_why_partial(samples, &cell, name);
+        json_add(json, "%d", reason != NULL);
+        why_hollow = why_hollow ? why_hollow : reason;
+    }
+
     bool cut;
     PlotAxis axis = axis_of(view, name, cells, ask, &cut);
     json_add(json, "], label: %s, unit: %s, scale: { low: %f, high: %f, log: %d, zero: %d, cut: %d }, cells: [",
@@ -171,6 +181,8 @@ static PlotAxis add_metric(JsonBuilder *json, const View *view, guint metric, co
     json_add(json, "], runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     g_autoptr(GPtrArray) footnotes = notices_new();
     marks_explain(samples, marks, footnotes);
+    if (why_hollow)
+        notices_add(footnotes, NOTICE_FOOTNOTE, "Hollow: %s.", why_hollow);
     if (runs.are_medians && findings)
         json_add(json, "%s", "Differences compare means, also beside medians.");
     for (guint i = 0; i < footnotes->len; i++) {

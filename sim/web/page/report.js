@@ -17,6 +17,7 @@ let lines = linesOf(0);
 const indexOf = (line, place) => line.points[place] < 0 ? -1 : line.variant * data.points + line.points[place];
 const curves = (metric) => lines.map((line) => ({ name: line.name, color: line.color, isReference: data.references.includes(line.variant),
     points: line.points.map((_, i) => metric.cells[indexOf(line, i)] || null),
+    hollow: line.points.map((_, i) => metric.hollow[indexOf(line, i)]),
     missing: line.points.map((_, i) => metric.missing[indexOf(line, i)]) }));
 const runsOf = (curve, place) => {
     const i = indexOf(lines.find((line) => line.color === curve.color), place);
