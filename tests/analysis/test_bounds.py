@@ -38,7 +38,7 @@ answer = answer_of("why", f"{HERE}/bounds/heartbeats.ini")
 equal((untried(answer)[:1], list(answer.get("causes", []))), ([([], "stopped")], ["run_ended"]),
       "copies behind growing queues are under way, and not the fault of the protocol")
 said = " ".join(bounded("why", f"{HERE}/bounds/shared-uplink.ini").split())
-check("Not tried" in said and "still queued or in flight" in said, "the text says what was not tried", said)
+check("--force" in said and "still queued or in flight" in said, "the text says what was not tried", said)
 answer = answer_of("why", f"{HERE}/bounds/window.ini")
 check(any("protocol.window" in without for without, _ in untried(answer)), "a capacity whose lifting collapses", answer)
 

@@ -104,7 +104,8 @@ def remedies() -> None:
           "a short stream needs repair and recovery")
     rows = run(short, "--set", pair[0], "--set", pair[1])
     equal(rows("SELECT min(value) FROM metric WHERE name = 'delivery_ratio'"), [(1,)], "which prevent all misses")
-    check("Tried, and helps: set repair = grandparent and recover = yes" in text("why", short), "the screen says so")
+    screen = text("why", short).replace("\u00a0", " ")
+    check(re.search(r"(?s)no change.*repair = grandparent.*with.*recover = yes", screen), "the screen says so", screen)
 
 
 for test in strict, silenced_source, drop_as_goal, whole_stream, remedies:

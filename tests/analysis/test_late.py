@@ -121,16 +121,15 @@ says(0, "stopped at node 0", "and its place", *case("why-hop-limit"))
 late = ask(*case("why-one-node"), *HOLD)["late"]
 equal((late["causes"], late.get("rejected"), late.get("most_at")), ([], [{"name": "protocol.period", "node": None}], 2),
       "a node that holds each copy")
-says(0, "Tried, but not the cause: [protocol] period.", "the suspects are listed", *case("why-one-node"), *HOLD)
+says(0, "changes to [protocol] period, but none", "the suspects are listed", *case("why-one-node"), *HOLD)
 got = ask(*case("why-short-deadline"))
 equal((got["causes"], [(d["missed"], d["matters"]) for d in got["disturbances"]]), ({"too_late": 8}, [(0, False)]),
       "a crash whose removal saves no delivery is not blamed")
 says(0, "The deadline of 5 ms is shorter than the fastest delivery", "but the deadline", *case("why-short-deadline"))
 
 file = scenario(overlay="chain\nnodes = 8", workload="publications = 1")
-says(0, "The slowest of 7 deliveries takes 140 ms. No failure, limit or timer could be tried as a cause. "
-     "The path has 7 hops of 20 ms.",
-     "a chain has no cause", "why", file)
+for words in "The slowest of 7 deliveries took 140 ms and 7 hops.", "found no failure, limit or timer":
+    says(0, words, "a chain has no cause", "why", file)
 equal(ask("why", scenario(DEADLINE))["late"], None, "nothing is late")
 
 # ---- the numbers, against those of `run` ----
@@ -153,10 +152,11 @@ first, place = got["disturbances"][0], got["culprits"][0]
 equal((first["name"], first["missed"], first["late"], first["without"], first["alone"], first["matters"]),
       ("failure.gc", 30 * 13 + 12, 30 * 13 + 12, 1, 30 * 13 + 12, True), "late deliveries are charged to a pause")
 equal((place["node"], place["part"], place["missed"], place["nodes_hit"]), (1, "pause", 402, 13), "and to its node")
-says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms propagation 1 → 4: 20 ms propagation", "each hop is told",
+says(0, "0 → 1 waiting in the pause of node 1 1.98 s propagation 20 ms 1 → 4 propagation 20 ms", "each hop is told",
      "why", "s.ini", "--node", 13, "--publication", 20)
-says(0, "copies waited in the upload queue of node 2: this hit 12 nodes", "a slow relay is named like a crashed one",
+says(0, "copies waited in the upload queue of node 2", "a slow relay is named like a crashed one",
      "why", scenario(DEADLINE + UPLINK), "--only", "default:0:0")
+equal(ask("why", "s.ini", "--only", "default:0:0")["culprits"][0]["nodes_hit"], 12, "with the nodes below it")
 with open("results/s-why/why.svg", encoding="utf-8") as figure:
     check({"where the time goes", "upload queue", "cause removed"} <= set(re.findall(r">([^<>]+)<", figure.read())),
           "the picture has the parts")

@@ -66,14 +66,14 @@ for limit, upload in (0, "2 Mbit/s"), (1, "1.4 Mbit/s"):
 
 file = case("why-buffer-gets-zero")
 equal(misses(file, "--replications", 1, "--set", "protocol.buffer=1000"), 0, "a large buffer recovers all")
-says(0, "Joint cause: [protocol] buffer. Without this limit, nothing is missing.",
-     "so it is a joint cause", "why", file)
+says(0, "[protocol] buffer does its harm together with another cause. Without this limit, no delivery is missed.",
+     "so it is a joint cause", "why", file, "--variant=default")
 
 file = case("why-false-suspicion")
 equal(ask("why", file).get("miss_causes", [None])[0],
       {"name": "protocol.timeout", "changed_to": "880 ms",
        "missed": misses(file, "--replications", 1, "--set", "protocol.timeout=880ms")}, "a short timeout is a cause")
-says(0, "Cause: [protocol] timeout. With the value 880 ms", "which the text names", "why", file)
+says(0, "is [protocol] timeout. With the value 880 ms", "which the text names", "why", file, "--variant=default")
 
 file = case("why-overlay-forming")
 done = banyan("why", file, "--format", "json")

@@ -147,9 +147,10 @@ equal(ask("why", chain(protocol="flood\nhop-limit = 4"))["causes"], {"limit": 5}
 story = ask("why", chain(network="upload = 80 kbit/s\nprocessing = 7 ms\nheader = 0 B"), "--node", 3)["story"]
 equal([story[key] for key in ("path", "latency_ms", "waiting_ms", "queueing_ms", "sending_ms", "travelling_ms")],
       [[0, 1, 2, 3], 621, 0, 21, 300, 300], "the time of a path is divided: 3 * (7 + 100 + 100) ms")
-says(0, "first copy would have come via 0 → 1 → 2 → 3 → 4 → 5 → 6 → 7 → 8, but node 7 was down from 0 s. "
-     "copy from 7: not sent: node 7 was down", "the story of a miss", "why", chain(more=SEVENTH), "--node", 8)
-says(0, "Node 7 was down at the time of publication 0", "a node that was down", "why", "chain.ini", "--node", 7)
+for words in ("would have come along 0 → 1 → 2 → 3 → 4 → 5 → 6 → 7 → 8, but node 7 was down (since 0 s).",
+              "7 not sent: node 7 was down"):
+    says(0, words, "the story of a miss", "why", chain(more=SEVENTH), "--node", 8)
+says(0, "node 7 was down at the time of publication 0", "a node that was down", "why", "chain.ini", "--node", 7)
 got = ask("why", chain())
 equal((got["missed"], got["expected"]), (0, 9), "nothing is missed")
 
@@ -162,7 +163,7 @@ says(0, "Oslo → Riga → Kiel → Visby, but node Riga was down", "names of no
 says(0, "or report, why", "run points to why", "run", towns, "-o", "out", "--fresh")
 text("report", "out")
 with open("out/report.html", encoding="utf-8") as page:
-    check("node Riga was down from 0" in page.read(), "the report page has the reason")
+    check("node Riga was down (since 0" in page.read(), "the report page has the reason")
 equal(ask("why", "out")["variant"], "broken", "of stored results, it takes the variant that misses most")
 equal(ask("why", "out", "--only", "whole:0:3")["missed"], 0, "--only chooses another run")
 write("towns.csv", "source,target\nOslo,Riga\nRiga,Kiel\nKiel,Oslo\n")

@@ -113,7 +113,7 @@ def choice_of_the_run():
     down = [first for first, in run(file, "--set=protocol.kind=flood")(
         "SELECT replication FROM event JOIN run ON run.id = event.run WHERE kind = 'down' AND node = 0")]
     done = banyan("why", file, "--set=protocol.kind=flood", f"--set=scenario.first-replication={down[0]}")
-    check("none of 4 deliveries" in done.stdout, "a first run whose source is down gives way to the next", done)
+    check("slowest of 4 deliveries" in done.stdout, "a first run whose source is down gives way to the next", done)
 
     always = "--set=failure.c.nodes=0", "--set=failure.c.at=0 s"
     equal(why("crash-in-flight", *always)["expected"], 0, "a source that is always down is no error")
@@ -135,8 +135,8 @@ def remedies():
     with subprocess.Popen([BANYAN, "why", f"{HERE}/why/many-sources.ini", "-j", "1"], stdout=subprocess.PIPE,
                           stderr=subprocess.PIPE) as command:
         first = command.stdout.read1().decode()
-        notes = command.communicate()[1].decode()
-    check("never forwarded" in first and "helps" not in first, "the table is printed before the trials", first)
+        notes = command.communicate()[0].decode()
+    check("was not used" in first and "helps" not in first, "the table is printed before the trials", first)
     check("left out" in notes and "protocol.repair" in notes, "a remedy that is too large is named", notes)
 
 

@@ -35,34 +35,42 @@ def once(count: int, what: str, *words: str) -> None:
     equal((len(done), len(set(done))), (count, count), what)
 
 
-# The hub serves two of four leaves.  There are 4 runs for the table, 1 with a doubled fanout, 2 + 2 that confirm it
-# with other random numbers, and 2 more of the three runs that a remedy needs.
+# The hub serves two of four leaves.  There are 4 runs for the table, and 3 with a doubled fanout.
 file = scenario(STAR, "fanout = 2")
-once(11, "a scenario: the table, the explanation, its notes and the remedy share their runs", "why", file)
-once(11, "also for one workload", "why", file, "--workload", "w")
-once(11, "and for one publication", "why", file, "--publication", "1")
-says(0, "Tried, and helps: raise fanout", "the remedy is found", "why", file, *PLUGIN)
-once(11, "a written drain", "why", scenario(STAR, "fanout = 2", "replications = 4\ndrain = 5 s"))
+once(7, "a scenario: the table, the example, its notes and the remedy share their runs", "why", file)
+once(7, "also for one workload", "why", file, "--workload", "w")
+once(7, "and for one publication", "why", file, "--publication", "1")
+says(0, "[protocol] fanout = 4", "the remedy is found", "why", file, *PLUGIN)
+once(7, "a written drain", "why", scenario(STAR, "fanout = 2", "replications = 4\ndrain = 5 s"))
 run(scenario(STAR, "fanout = 2"), *PLUGIN)
-once(11, "stored results", "why", "out")
-once(11, "with two workers", "why", "out", "-j", "2")
+once(7, "stored results", "why", "out")
+once(7, "with two workers", "why", "out", "-j", "2")
+once(1, "the story of a node needs no search for causes", "why", "out", "--node", "1")
 
 # An answer that explains the latency also tries the default of each written parameter.
 once(1 + 5 + 1, "one run: its remedy needs no further one", "why", "out", "--only", "default:0:2")
 
 run(scenario(STAR, FANOUTS), *PLUGIN)
-once(8 + 1, "without misses, the runs of the table also give the times of the variants", "why", "out")
+once(2 + 1, "without stored misses, one run of each variant gives its times", "why", "out")
 
 # A scenario with several variants does not tell which run is the worst, and only one run's trace is kept.
 counts = Counter(simulations("why", "s.ini"))
 equal(sorted(counts.values()), [1] * 8 + [2], "only a run that is chosen by comparison is simulated again")
+
+# ---- the first screen needs one rerun, for its example ----
+
+# The leaves 2 to 4 are cut off.  The last copy for leaf 1 is in flight at the end, but latency is not the subject.
+CUTS = "".join(f"[failure c{leaf}]\nkind = link-cut\nlinks = 0-{leaf}\n" for leaf in (2, 3, 4))
+run(scenario(STAR, f"fanout = 4\n{CUTS}", "replications = 1\ndrain = 10 ms"), *PLUGIN)
+equal(ask("why", "out", *PLUGIN)["causes"], {"link_cut": 9, "run_ended": 1}, "few misses are in flight")
+equal(len(simulations("why", "out")), 1 + 1 + 2, "the run, one without all cuts, a doubled fanout and a longer drain")
 
 # ---- the notes of `run` need no run of their own ----
 
 file = scenario(CHAIN, "", "replications = 1\ndrain = 100 ms")
 run(file, *PLUGIN)
 for source in file, "out":
-    says(0, "note: the run ended", f"the note of `run`, from {source}", "why", source, *PLUGIN)
+    says(0, "run 0: the run ended", f"the note of `run`, from {source}", "why", source, *PLUGIN)
 
 # ---- a dynamic overlay: its parameters are both causes and remedies ----
 
@@ -89,6 +97,6 @@ run(write("large.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind 
           "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = partition\n"
           "nodes = 1\n"))
 text("report", "out", "--format", "md")
-check("leaves out the figure of missed deliveries by mechanism." in Path("out/report.md").read_text(),
+check("leaves out the figure of missed deliveries by cause." in Path("out/report.md").read_text(),
       "a report says that its budget has left out the figure")
 end()

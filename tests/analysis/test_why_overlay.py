@@ -39,21 +39,21 @@ def mean(metric: str, *words: str) -> float:
     return float(run("s.ini", "-j1", "--seed=5", *words)("SELECT avg(value) FROM metric WHERE name = ?", metric)[0][0])
 
 
-said = why(SILENT)
-check("Cause: [overlay] resend. With the value no" in said, "copies that are resent after a timeout", said)
-check(", but " in said.split("With the value no")[-1][:50], "it adds that they are then missing", said)
+said = why(SILENT, "--variant=default")
+check("cause is [overlay] resend. With the value no" in said, "copies that are resent after a timeout", said)
+check(", but " in said.split("With the value no")[-1][:60], "it adds that they are then missing", said)
 check(mean("latency_max_ms", SILENT) > 25000 > 10 * mean("latency_max_ms", SILENT, NO_RESEND),
       "without `resend`, no copy waits for the timeout of 30 s")
 
 said = why()
-check("set keep-alive = 5 s" in said, "idle connections hide the crashes, and the table names the remedy", said)
+check("keep-alive = 5 s a failure is noticed sooner" in said, "idle connections hide the crashes, and the table names the remedy", said)
 worst = run("s.ini", "-j1")("SELECT replication FROM metric JOIN run ON run = id WHERE name = 'delivery_ratio' "
                             "ORDER BY value LIMIT 1")[0][0]
 said = why(f"--only=default:0:{worst}")
-check("Cause: [overlay] keep-alive. With the value 5 s" in said, "a rerun of the worst run confirms it", said)
+check("is [overlay] keep-alive. With the value 5 s" in said, "a rerun of the worst run confirms it", said)
 check("resend" not in said, "`resend` is not blamed if connections close at once", said)
 check(1 - mean("delivery_ratio") > 2 * (1 - mean("delivery_ratio", KEEP_ALIVE)), "`keep-alive` halves the misses")
 
-said = why(SILENT, KEEP_ALIVE, NO_RESEND)
-check("Cause: [overlay]" not in said and "set keep-alive" not in said, "neither is named once it is set", said)
+said = why(SILENT, KEEP_ALIVE, NO_RESEND, "--variant=default")
+check("is [overlay]" not in said and "keep-alive = 5 s" not in said, "neither is named once it is set", said)
 end()

@@ -34,14 +34,14 @@ def first_screen() -> None:
     ratios = dict(run(case("student"))("SELECT variant, avg(value) FROM outcome WHERE metric = 'delivery_ratio' "
                                        "GROUP BY 1"))
     missed = 100 * (1 - ratios["tree"])
-    equal([line.split() for line in lines[1:3]], [["tree", "mesh"], f"{missed:.2f} – cut off from the source".split()],
+    equal([lines[3].split(), lines[5].split()],
+          [["cause", "tree", "mesh"], f"no working path from the source {missed:.1f} 0".split()],
           "the table comes first, and has the mean of `run`")
-    check("mean of 10 runs" in lines[0] and len(lines) <= 9 and "this hit" not in str(lines),
-          "it lists no nodes", lines)
+    check("mean of 10 runs" in lines[1] and "nodes and links" not in str(lines), "it lists no nodes", lines)
 
-    wanted = {"tree", "mesh", "cut off from the source", f"{missed:.1f}"}
+    wanted = {"tree", "mesh", "no working path from the source", f"{missed:.1f}"}
     check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
-    equal(text("why", "out").splitlines()[:3], lines[:3], "stored results give the same table")
+    equal(text("why", "out").splitlines()[:8], lines[:8], "stored results give the same table")
     text("report", "out")
     figure = Path("out/report.html").read_text().partition('data-name="why"')[2].partition("</figure>")[0]
     check(wanted <= labels(figure), "the report includes the figure")
@@ -49,11 +49,11 @@ def first_screen() -> None:
     run(case("student"), "--set", "failure.crashes.fraction=0", "--replications", 2)
     text("report", "out")
     check('data-name="why"' not in Path("out/report.html").read_text(), "but not without a miss")
-    says(0, "No delivery is missed in 2 runs of each variant.", "the stored runs are repeated", "why", "out")
+    says(0, "No delivery was missed in 2 runs of each variant.", "the stored runs are repeated", "why", "out")
 
-    for name, most in ("crashes", 15), ("partition-and-loss", 22), ("overload", 22), ("dynamic-overlays", 24):
+    for name in "crashes", "partition-and-loss", "overload", "dynamic-overlays":
         lines = text("why", case(name), "-o", "figure").splitlines()
-        check(len(lines) <= most and max(map(len, lines)) <= 80, f"{name} fits into {most} lines", "\n".join(lines))
+        check(max(map(len, lines)) <= 80, f"{name} fits into 80 columns", "\n".join(lines))
 
 
 def many_variants() -> None:
@@ -62,20 +62,22 @@ def many_variants() -> None:
     file = write("many.ini", f"{NETWORK}[scenario]\nreplications = 1\n[overlay]\nkind = chain\nnodes = 4\n"
                  "[protocol]\nkind = flood\n[workload w]\nkind = publish\n[failure c]\nkind = crash\nnodes = 2\n" +
                  "".join(f"[variant {name}]\nnetwork.latency = {i + 1} ms\n" for i, name in enumerate(names)))
-    rows = [line.split() for line in text("why", file).splitlines() if line.startswith("variant-")]
-    equal(rows[:8], [[name, "50.00"] for name in names], "variants that do not fit side by side get one row each")
+    lines = text("why", file).splitlines()
+    headings = [line.split()[1:] for line in lines if line.startswith("cause ")]
+    cells = [line.split()[3:] for line in lines if line.startswith("missed in total")]
+    check(len(headings) > 1 and max(map(len, lines)) <= 80, "a table that is too wide continues below", lines)
+    equal((sum(headings, []), sum(cells, [])), (names, ["50.0"] * 8), "with its row labels, and all variants")
 
 
 def long_times() -> None:
     file = write("slow.ini", "[scenario]\nreplications = 1\ndrain = 2 h\n[network]\nlatency = 2545 s\n[overlay]\n"
                  "kind = chain\nnodes = 2\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
-    heading, row = text("why", file).replace("\u00a0", " ").splitlines()[-3:-1]
-    equal((heading.index("part"), row), (row.index("propagation"), "42 min 25 s   propagation"),
-          "a long time widens its column")
+    says(0, "propagation 42 min 25 s 42 min 25 s", "where nothing is missed, the latency is explained", "why", file)
+    says(0, "propagation 42 min 25 s", "also if it meets a deadline", "why", file, "--set=scenario.deadline=1 h")
 
 
 def chosen_variant() -> None:
-    says(0, "was down: this hit", "--variant lists the nodes of one run", "why", case("student"), "--variant", "tree")
+    says(0, "The nodes and links behind", "--variant lists the nodes of one run", "why", case("student"), "--variant", "tree")
     answer = ask("why", case("crashes"), "--variant", "mesh")
     equal((answer["variant"], [column["variant"] for column in answer["mechanisms"]], answer["missed"] > 0),
           ("mesh", ["mesh"], True), "and takes a run of this variant that has misses")
@@ -91,11 +93,11 @@ def large_runs() -> None:
     """A flood of one publication over 1,001 complete nodes has 1,000,000 messages."""
     file = write("large.ini", f"{NETWORK}[overlay]\nkind = complete\nnodes = 1001\n[protocol]\nkind = flood\n"
                  "[workload w]\nkind = publish\npublications = 5\n[failure c]\nkind = partition\nnodes = 1\n")
-    says(0, "Missed deliveries (% of all; run 0)", "runs with many events are not repeated ten times", "why", file)
+    says(0, "expected deliveries; run 0", "runs with many events are not repeated ten times", "why", file)
 
 
 def stories() -> None:
-    says(0, "the overlay: no path leads to it from the source", "a disconnected overlay is not blamed on the protocol",
+    says(0, "the overlay has no path from the source", "a disconnected overlay is not blamed on the protocol",
          "why", case("overlay-disconnected"), "--variant", "default")
 
     answer = ask("why", case("settled-churn"))

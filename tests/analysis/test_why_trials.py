@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`banyan why` blames only what did harm.  The right answers come from runs without the disturbance, or by hand."""
 import os
+import re
 import subprocess
 
 from lab import HERE, ask, check, end, equal, run, says, text, write
@@ -41,14 +42,16 @@ got, real = ask("why", file), misses(file)
 equal(got["causes"], {"partition": real}, "a mesh survives loss and crashes, but not a partition")
 equal(table(got)["failure.split"][:2], (real, misses(file, "failure.split.at=1000s")), "the run without the partition")
 equal(table(got)["network.loss"][:2], (0, misses(file, "network.loss=0")), "the run without loss")
+says(0, "but a partition cut link", "the example names it, too", "why", file)
 equal(got["runs"], 8, "three disturbances need eight runs")
-check("where" not in text("why", file, *DETAILS), "no link is named for a partition")
+check("nodes and links" not in text("why", file, *DETAILS), "no link is named for a partition")
 
 REPAIRED = "tree\nrepair = grandparent", "publications = 100\nstart = 60 s\ninterval = 100 ms"
 file = scenario(VARYING + "loss = 1 %", "kary-tree\nnodes = 200\narity = 3", *REPAIRED,
                 failure("crashes", "crash", "fraction = 20 %\nat = 1 s\nspare = source"))
 equal((ask("why", file)["causes"], misses(file, "network.loss=0")), ({"loss": misses(file)}, 0),
       "crashes that were repaired are not blamed for loss")
+says(0, "a copy was lost on link", "not in the example either", "why", file)
 
 file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", *REPAIRED,
                 failure("old", "crash", "nodes = 1\nat = 1 s") +
@@ -58,8 +61,9 @@ equal((table(got), culprits(got)), ({"failure.cut": (20, 0, 20), "failure.old": 
                                     [("link_cut", [4, 13], 20)]), "nor for a cut of 2 s, in which 20 are published")
 equal(table(ask("why", file, "--publication", 25)), {"failure.cut": (1, 0, 1), "failure.old": (0, 1, 0)},
       "the table counts only the publications of the question")
-says(0, "20 [failure cut] 0 20 0 [failure old] 20 0 Without any of them, nothing is missing.", "the table",
-     "why", file)
+says(0, "[failure cut] 20 0 20 [failure old] 0 20 0 Without [failure old] and [failure cut], no delivery is missed.",
+     "the table", "why", file, *DETAILS)
+says(0, "link 4–13 was cut", "the example names the cut, too", "why", file)
 
 file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", REPAIRED[0], "publications = 1\nstart = 60 s",
                 failure("old", "crash", "nodes = 1\nat = 1 s") +
@@ -77,7 +81,7 @@ got = ask("why", file)
 check(got["causes"]["partition"] == table(got)["failure.split"][2] > 15 and got["disturbances"][0]["indirect"] == 0,
       "a connection that gives up behind a partition is charged to it, also if its last attempt was lost", got)
 
-says(0, "note: the failure 'few' hit nothing", "a failure that hits nothing is not just harmless", "why",
+says(0, "the failure 'few' hit nothing", "a failure that hits nothing is not just harmless", "why",
      scenario("latency = 10 ms", "chain\nnodes = 4", "flood", "", failure("few", "crash", "fraction = 1 %")))
 
 # ---- disturbances that need each other, or stand in for each other ----
@@ -94,7 +98,7 @@ file = scenario("latency = 10 ms", "star\nnodes = 61", "flood", "publications = 
 got = ask("why", file)
 equal((got["causes"], sum(d["without"] is None for d in got["disturbances"])), ({"link_cut": 55}, 8),
       "of 55 disturbances, the last are tried together")
-says(0, "8 were not tried alone", "and the answer says so", "why", file)
+says(0, "8 causes were not tried alone", "and the answer says so", "why", file, *DETAILS)
 
 # ---- misses of the protocol itself ----
 
@@ -157,7 +161,8 @@ got = ask("why", scenario(*CHAIN, failure("short", "pause", "nodes = 2\nat = 0 s
                           failure("long", "pause", "nodes = 6\nat = 1 s")))
 equal((table(got), culprits(got)), ({"failure.long": (4, 0, 4), "failure.short": (0, 4, 0)}, [("pause", 6, 4)]),
       "a pause that does not end is blamed, and one that ends is not")
-says(0, "but node 6 was paused from 1 s. copy from 5: node 6 was paused", "its story", "why", "s.ini", "--node", 6)
+for words in "but node 6 was paused (since 1 s).", "5 node 6 was paused":
+    says(0, words, "its story", "why", "s.ini", "--node", 6)
 equal(culprits(ask("why", scenario(*CHAIN, failure("p", "pause", "nodes = 0\nat = 0 s")))), [("pause", 0, 9)],
       "a paused source")
 
@@ -194,7 +199,7 @@ file = scenario(VARYING, "complete\nnodes = 100", "gossip\nfanout = 2", "")
 equal(ask("why", file).get("low_parameter"),
       {"name": "protocol.fanout", "value": 2, "changed_to": 4, "missed": misses(file, "protocol.fanout=4")},
       "a small fanout is blamed")
-says(0, "fanout = 2 is too small", "and the answer says so", "why", file)
+says(0, "fanout = 2 is too small", "and the answer says so", "why", file, *DETAILS)
 
 file = scenario(VARYING, "erdos-renyi\nnodes = 100\ndegree = 2", "gossip\nfanout = 20", "")
 got = ask("why", file)
@@ -203,8 +208,8 @@ equal((got["causes"], got.get("low_parameter")), ({"never_sent": misses(file, "p
 
 file = scenario(VARYING, "kary-tree\nnodes = 40\narity = 3", "tree", "",
                 failure("crash", "crash", "nodes = 1") + failure("split", "partition", "fraction = 20 %\nat = 5 s"))
-places = text("why", file, *DETAILS).split("where\n")[1].split("\n\n")[0].splitlines()
-equal(sum(int(line.split()[0]) for line in places), misses(file), "the places add up to all misses")
+places = text("why", file, *DETAILS).split("affected\n")[1].split("\n\n")[0].splitlines()
+equal(sum(int(re.split("  +", line)[1]) for line in places[1:]), misses(file), "the places add up to all misses")
 
 # The source sends 10 copies of 1 Mbit/s from site 0 to site 1.
 for key, site, direction in ("site-upload", "0", "uplink"), ("site-download", "1", "downlink"):

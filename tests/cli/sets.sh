@@ -119,7 +119,7 @@ interval = 1 ms
 size = 20 kB
 END
 "$BANYAN" run queue.ini -o queue --format none 2> /dev/null
-shows 0 'Without (it|any of them), nothing is missing' "why lifts a capacity that only a set has" "$BANYAN" why queue
+shows 0 '"undisturbed": ?0[,}]' "why lifts a capacity that only a set has" "$BANYAN" why queue --format json
 
 cat > own.c << 'END'
 #include "core/facts.h"

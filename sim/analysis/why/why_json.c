@@ -247,7 +247,9 @@ static char *page_reason(const Why *why, const Blame *blame)
 {
     g_autofree char *reason = why_reason(why, blame);
     g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
-    return g_strconcat(reason, causes ? "; the late deliveries are due to " : NULL, causes, NULL);
+    bool tried = blame->suspect == SUSPECT_NONE || suspect_is_measured(why_suspect(why, blame->suspect));
+    return g_strconcat(reason, tried ? "" : " (this was not tried alone)",
+                       causes ? "; the late deliveries are due to " : NULL, causes, NULL);
 }
 
 /* The index of a node among those that a page shows; -1 if it is not shown. */

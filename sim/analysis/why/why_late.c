@@ -78,59 +78,54 @@ char *why_causes_text(const Why *why)
 static char *trial_text(const LateCause *cause)
 {
     if (cause->joint)
-        return g_strdup("Without all suspects");
+        return g_strdup("Without it and all other possible causes");
     if (cause->sort == LATE_SETTING)
         return cause->value ? g_strconcat("With the value ", cause->value, NULL) : g_strdup("With its default");
     return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");
 }
 
-static void cause_add(GString *out, const Why *why, const LateCause *cause, guint width)
+static void cause_add(Screen *screen, const Why *why, const LateCause *cause)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
     g_autofree char *load = cause->load ? table_clean(cause->load) : NULL;
     g_autofree char *trial = trial_text(cause);
 
-    g_autoptr(GString) text = g_string_new("Cause: ");
+    g_autoptr(GString) text = g_string_new(why->late->causes->len > 1 ? "One cause is " : "The cause is ");
     g_string_append(text, title);
     if (load)
-        g_string_append_printf(text, " (%s)", load);
-    g_string_append_printf(text, ".  %s, the slowest take %s", trial, after);
+        g_string_append_printf(text, ": %s", load);
+    g_string_append_printf(text, ". %s, the slowest deliveries take %s", trial, after);
     if (cause->handles_failure && cause->missed > why->missed) {
         g_autofree char *missing = why_missing_text(cause->missed);
         g_string_append_printf(text, ", but %s", missing);
     }
-    g_string_append_c(text, '.');
-    layout_paragraph(out, text->str, width);
+    screen_paragraph(screen, "%s.", text->str);
 }
 
-void why_miss_causes_add(GString *out, const Why *why, guint width)
+void why_miss_causes_add(Screen *screen, const Why *why)
 {
     for (guint i = 0; i < why->miss_causes->len; i++) {
         const LateCause *cause = &g_array_index(why->miss_causes, LateCause, i);
         g_autofree char *title = cause_title(why, cause), *trial = trial_text(cause);
         g_autofree char *missing = why_missing_text(cause->missed);
-        g_autofree char *text = g_strdup_printf("Cause: %s.  %s, %s.", title, trial, missing);
-        layout_paragraph(out, text, width);
+        screen_paragraph(screen, "One cause of the misses is %s. %s, %s.", title, trial, missing);
     }
 }
 
-static void no_cause_add(GString *out, const Why *why, guint width)
+static void no_cause_add(Screen *screen, const Why *why)
 {
     const Slowest *slowest = &why->late->slowest;
     g_autofree char *tried = titles_text(why, why->late->rejected);
-    g_autoptr(GString) text = g_string_new("");
     if (tried)
-        g_string_printf(text, "Tried, but not the cause: %s.", tried);
-    else
-        g_string_assign(text, "No failure, limit or timer could be tried as a cause.");
+        screen_paragraph(screen,
+                         "Banyan found no single cause. It repeated the run with changes to %s, but none reliably "
+                         "made the slowest deliveries a third faster.",
+                         tried);
+    else if (!why->late->too_large)
+        screen_paragraph(screen, "Banyan found no failure, limit or timer that could delay these deliveries.");
 
-    double hops = fmax(slowest->hops, 1);
-    g_autofree char *count = format_number(hops < 10 ? round(10 * hops) / 10 : round(hops));
-    g_autofree char *each = mean_time_text(slowest->latency / hops);
-    g_string_append_printf(text, "  The path has %s hop%s of %s.", count, strcmp(count, "1") ? "s" : "", each);
     if (why->deadline >= 0 && slowest->parts[TIME_TRAVELLING] > (double)why->deadline)
-        g_string_append(text, "  Propagation alone exceeds the deadline.");
-    layout_paragraph(out, text->str, width);
+        screen_paragraph(screen, "Propagation alone exceeds the deadline.");
 }
 
 /* Returns the node at which more than half of the latency arises, or NODE_NONE. */
@@ -140,7 +135,7 @@ static NodeId holder_of(const Slowest *slowest)
 }
 
 /* Names the node that accounts for most of the time, unless a cause has a more precise place. */
-static void holder_add(GString *out, const Why *why, guint width)
+static void holder_add(Screen *screen, const Why *why)
 {
     const Late *late = why->late;
     bool has_place = late->causes->len && g_array_index(late->causes, LateCause, 0).sort != LATE_SETTING;
@@ -148,86 +143,112 @@ static void holder_add(GString *out, const Why *why, guint width)
         return;
 
     g_autofree char *node = why_node_name(why, late->slowest.holder);
-    g_autofree char *text = g_strdup_printf("Most of the latency (%.0f" NO_BREAK "%%) arises at node" NO_BREAK "%s.",
-                                            100 * late->slowest.holder_share, node);
-    layout_paragraph(out, text, width);
+    screen_paragraph(screen,
+                     "Of the latency of the slowest deliveries, %.0f" NO_BREAK "%% arises at node" NO_BREAK "%s.",
+                     100 * late->slowest.holder_share, node);
 }
 
 /* ---- the parts ---- */
 
-/* Returns the longest part that has at least 1 % of the whole, and sets it to 0; TIME_PARTS if none is left. */
-static TimePart longest_take(double *parts, double whole)
+/* Returns the longest part, and sets it to 0; TIME_PARTS if none is left. */
+static TimePart longest_take(double *parts)
 {
     TimePart longest = 0;
     for (TimePart part = 0; part < TIME_PARTS; part++)
         longest = parts[part] > parts[longest] ? part : longest;
-    if (parts[longest] == 0 || parts[longest] < whole / 100)
+    if (parts[longest] == 0)
         return TIME_PARTS;
 
     parts[longest] = 0;
     return longest;
 }
 
-static void parts_add(GString *out, const Why *why, guint most)
+static Table *part_table(const Late *late)
 {
-    const Slowest *slowest = &why->late->slowest;
-    Slowest left = *slowest;
     Table *table = table_new("");
-    guint part_width = layout_width(why_part_words(TIME_PROTOCOL));
-    table_add_column(table, (TableColumn){ .align = 'r' }, "   time"); /* as wide as "missing" above it, or wider */
-    table_add_column(table, (TableColumn){ .align = 'l', .gap = 3, .width = part_width }, "part");
-    table_add_column(table, (TableColumn){ .align = 'l', .gap = 4 }, "most at");
+    table_column(table, 'l', "component", "");
+    table_column(table, 'r', "all deliveries", "");
+    table_column(table, 'r', "the slowest", "");
 
-    for (TimePart part; most-- > 0 && (part = longest_take(left.parts, slowest->latency)) != TIME_PARTS;) {
-        g_autofree char *time = mean_time_text(slowest->parts[part]);
-        g_autofree char *node = why_node_name(why, slowest->most_at[part]);
-        g_autofree char *place = g_strdup_printf("node %s (%.0f" NO_BREAK "%%)", node, 100 * slowest->most_share[part]);
-        bool has_place = slowest->most_share[part] > MAJORITY && time_is_at_node(part);
-        table_row(table, time, why_part_words(part), has_place ? place : "", NULL);
+    double left[TIME_PARTS];
+    for (TimePart part = 0; part < TIME_PARTS; part++)
+        left[part] = late->slowest.parts[part] + late->mean.parts[part];
+
+    for (TimePart part; (part = longest_take(left)) != TIME_PARTS;) {
+        table_add(table, why_part_words(part));
+        table_take(table, mean_time_text(late->mean.parts[part]));
+        table_take(table, mean_time_text(late->slowest.parts[part]));
     }
-    table_end(table, TABLE_PLAIN, g_string_append_c(out, '\n'));
+
+    table_begin_totals(table);
+    table_add(table, "mean latency");
+    table_take(table, mean_time_text(late->mean.latency));
+    table_take(table, mean_time_text(late->slowest.latency));
+    return table;
 }
 
-void why_late_add(GString *out, const Why *why, guint parts, guint width)
+static void slowest_add(Screen *screen, const Why *why)
 {
-    enum { CAUSES_MOST = 3 };
-    const Late *late = why->late;
-    g_autofree char *count = why_count_text(late->slowest.count), *all = why_count_text(late->slowest.all);
-    g_autofree char *time = mean_time_text(late->slowest.latency);
-    const char *noun = late->slowest.all == 1 ? "delivery" : "deliveries";
-    g_autofree char *head =
-        late->slowest.count == 1
-            ? g_strdup_printf("The slowest of %s %s takes %s.", all, noun, time)
-            : g_strdup_printf("The %s slowest of %s deliveries take %s on average.", count, all, time);
-    layout_paragraph(out, head, width);
-    if (late->slowest.after_end) {
-        g_autofree char *after_end = why_count_text(late->slowest.after_end);
-        g_autofree char *text =
-            g_strdup_printf("These times are from a longer run, which delivers %s more.", after_end);
-        layout_paragraph(out, text, width);
+    const Slowest *slowest = &why->late->slowest;
+    g_autofree char *count = why_count_text(slowest->count);
+    g_autofree char *all = why_count_text(slowest->all);
+    g_autofree char *time = mean_time_text(slowest->latency);
+    g_autofree char *hops = format_number(round(10 * fmax(slowest->hops, 1)) / 10);
+    const char *unit = strcmp(hops, "1") ? "hops" : "hop";
+
+    if (slowest->all == 1)
+        screen_line(screen, "The only delivery took %s and %s %s.", time, hops, unit);
+    else if (slowest->count == 1)
+        screen_line(screen, "The slowest of %s deliveries took %s and %s %s.", all, time, hops, unit);
+    else
+        screen_line(screen, "The %s slowest of %s deliveries took %s and %s %s on average.", count, all, time, hops,
+                    unit);
+
+    if (slowest->after_end) {
+        g_autofree char *after_end = why_count_text(slowest->after_end);
+        screen_line(screen, "These times are from a longer run, which delivers %s more.", after_end);
     }
+}
+
+static void deadline_add(Screen *screen, const Why *why)
+{
+    g_autofree char *deadline = duration_of_time(why->deadline);
+    g_autofree char *fastest = duration_of_time(why->late->mean.fastest);
+    if (why->late->mean.fastest > why->deadline)
+        screen_line(screen, "The deadline of %s is shorter than the fastest delivery, which takes %s.", deadline,
+                    fastest);
+    else
+        screen_line(screen, "The deadline is %s.", deadline);
+}
+
+bool why_is_about_latency(const Why *why)
+{
+    uint64_t delayed = why->causes[CAUSE_TOO_LATE] + why->causes[CAUSE_RUN_ENDED];
+    return why->late && !(why->story && why->story->copies) && 2 * delayed >= why->missed;
+}
+
+void why_late_add(Screen *screen, const Why *why, const WhyRun *run)
+{
+    const Late *late = why->late;
+    g_autofree char *name = why_run_text(run);
+    screen_title(screen, "Where the time goes in %s", name);
+    slowest_add(screen, why);
+    if (why->deadline >= 0)
+        deadline_add(screen, why);
     if (late->slowest.latency == 0)
         return;
 
-    guint shown = 0;
-    for (guint i = 0; i < late->causes->len; i++) {
-        const LateCause *cause = &g_array_index(late->causes, LateCause, i);
-        if (i >= (parts ? CAUSES_MOST : 1) && !cause->handles_failure)
-            continue;
-        cause_add(out, why, cause, width);
-        shown++;
-    }
-    if (shown < late->causes->len)
-        g_string_append_printf(out, "(%u of %u causes; --format json lists all)\n", shown, late->causes->len);
-    if (!shown)
-        no_cause_add(out, why, width);
+    screen_table(screen, NULL, part_table(late));
+    holder_add(screen, why);
 
-    holder_add(out, why, width);
+    screen_title(screen, "What delays the slowest deliveries");
+    for (guint i = 0; i < late->causes->len; i++)
+        cause_add(screen, why, &g_array_index(late->causes, LateCause, i));
+    if (!late->causes->len)
+        no_cause_add(screen, why);
     if (late->too_large)
-        g_string_append_printf(out, "Not tried, because it is too large without --force: %u repeated run%s.\n",
-                               late->too_large, late->too_large > 1 ? "s" : "");
-    if (parts)
-        parts_add(out, why, parts);
+        screen_paragraph(screen, "To save time, Banyan left out %u trial%s of possible causes. Add --force to run all.",
+                         late->too_large, late->too_large > 1 ? "s" : "");
 }
 
 /* ---- the hops of the story ---- */
@@ -240,29 +261,30 @@ static SimTime hop_time(const StoryHop *hop)
     return sum;
 }
 
-static char *hop_text(const Why *why, const StoryHop *hop)
+static char *activity_text(const Why *why, const StoryHop *hop, TimePart part)
 {
-    g_autofree char *from = why_node_name(why, hop->from), *to = why_node_name(why, hop->to);
-    GString *text = g_string_new("");
-    g_string_printf(text, "%s" NO_BREAK "→" NO_BREAK "%s: ", from, to);
+    if (part == TIME_TRAVELLING || part == TIME_SENDING)
+        return g_strdup(why_part_words(part));
 
+    g_autofree char *where = why_wait_text(why, part, hop->at[part]);
+    if (part != TIME_PROTOCOL || !hop->request)
+        return g_strconcat("waiting ", where, NULL);
+    return g_strdup_printf("waiting %s; the copy answered %s", where, *hop->request ? hop->request : "a request");
+}
+
+static void hop_rows_add(Table *table, const Why *why, const StoryHop *hop)
+{
+    g_autofree char *from = why_node_name(why, hop->from);
+    g_autofree char *to = why_node_name(why, hop->to);
     double left[TIME_PARTS];
     for (TimePart part = 0; part < TIME_PARTS; part++)
         left[part] = (double)hop->parts[part];
-    guint told = 0;
-    for (TimePart part; (part = longest_take(left, (double)hop_time(hop))) != TIME_PARTS; told++) {
-        bool waits = part != TIME_TRAVELLING && part != TIME_SENDING;
-        g_autofree char *time = duration_of_time(hop->parts[part]);
-        g_autofree char *where = waits ? why_wait_text(why, part, hop->at[part]) : g_strdup(why_part_words(part));
-        g_string_append_printf(text, "%s%s %s%s", told ? ", " : "", time,
-                               part == TIME_PROTOCOL || part == TIME_PROCESSOR ? "waiting " : "", where);
-    }
 
-    if (!told)
-        g_string_append(text, "no time");
-    if (hop->request)
-        g_string_append_printf(text, "; it answered %s", *hop->request ? hop->request : "a request");
-    return g_string_free(text, FALSE);
+    for (TimePart part; (part = longest_take(left)) != TIME_PARTS;) {
+        table_take(table, g_strconcat(from, " → ", to, NULL));
+        table_take(table, activity_text(why, hop, part));
+        table_take(table, duration_of_time(hop->parts[part]));
+    }
 }
 
 static gint longest_first(gconstpointer a, gconstpointer b)
@@ -278,28 +300,33 @@ static gint by_address(gconstpointer a, gconstpointer b)
     return (x > y) - (x < y);
 }
 
-void why_hops_add(GString *out, const Why *why, guint most, guint width)
+void why_hops_add(Screen *screen, const Why *why)
 {
+    enum { HOPS_MOST = 12 };
     const GArray *hops = why->story->hops;
     g_autoptr(GPtrArray) shown = g_ptr_array_new();
     for (guint i = 0; i < hops->len; i++)
         g_ptr_array_add(shown, &g_array_index(hops, StoryHop, i));
 
     g_ptr_array_sort(shown, longest_first);
-    if (hops->len > most)
-        g_ptr_array_set_size(shown, (gint)MAX(most, 2) - 1);
+    if (hops->len > HOPS_MOST)
+        g_ptr_array_set_size(shown, HOPS_MOST);
     g_ptr_array_sort(shown, by_address);
 
-    for (guint i = 0; i < shown->len; i++) {
-        g_autofree char *text = hop_text(why, shown->pdata[i]);
-        g_autoptr(GPtrArray) lines = layout_wrap(text, MAX(width, 24) - 4);
-        for (guint l = 0; l < lines->len; l++)
-            g_string_append_printf(out, "%s%s\n", l ? "    " : "  ", (const char *)lines->pdata[l]);
-    }
+    g_autoptr(Table) table = table_new("");
+    table_column(table, 'l', "hop", "");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "component");
+    table_column(table, 'r', "time", "");
+    table_set_labels(table, 2);
+    for (guint i = 0; i < shown->len; i++)
+        hop_rows_add(table, why, shown->pdata[i]);
+    if (!table_rows(table))
+        return;
 
+    screen_table(screen, "Where the time went", g_steal_pointer(&table));
     if (shown->len < hops->len)
-        g_string_append_printf(out, "  %u more hop%s, none longer: see --format json\n", hops->len - shown->len,
-                               hops->len - shown->len > 1 ? "s" : "");
+        screen_paragraph(screen, "These are the %u slowest of %u hops; --format json lists all.", shown->len,
+                         hops->len);
 }
 
 /* ---- JSON ---- */

@@ -6,11 +6,6 @@
 #pragma once
 #include "analysis/why/why_text.h"
 
-/* ---- words of why_text.c; free the texts ---- */
-char *why_node_name(const Why *why, NodeId node);
-char *why_count_text(uint64_t count);
-char *why_missing_text(uint64_t count); /* such as "nothing is missing" */
-
 /* Returns, for example, "upload queue". */
 const char *why_part_words(TimePart part);
 
@@ -20,14 +15,14 @@ char *why_wait_text(const Why *why, TimePart part, NodeId node);
 /* Names the causes of Why.late, as in "the uplink of node 2"; NULL if there are none.  Free it. */
 char *why_causes_text(const Why *why);
 
-/* Appends the time of the slowest deliveries and its causes, and a table of its `parts` largest parts. */
-void why_late_add(GString *out, const Why *why, guint parts, guint width);
+/* Adds the parts of the latency, and the causes of the slowest deliveries.  Why.late must not be NULL. */
+void why_late_add(Screen *screen, const Why *why, const WhyRun *run);
 
-/* Appends a line for each of Why.miss_causes. */
-void why_miss_causes_add(GString *out, const Why *why, guint width);
+/* Adds a paragraph for each of Why.miss_causes. */
+void why_miss_causes_add(Screen *screen, const Why *why);
 
-/* Appends the `most` longest hops of the story. */
-void why_hops_add(GString *out, const Why *why, guint most, guint width);
+/* Adds a table with the times of the story's hops. */
+void why_hops_add(Screen *screen, const Why *why);
 
 /* Add the member "late", and the members of the story that tell its time. */
 void why_late_json(JsonBuilder *json, const Why *why);

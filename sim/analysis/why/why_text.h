@@ -1,21 +1,49 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The answer of `why`, as text and as JSON.
  *
- * A miss is an expected delivery that was late or did not happen.  A suspect, printed as "disturbance", is a possible
+ * A miss is an expected delivery that was late or did not happen.  A suspect, or "disturbance" in JSON, is a possible
  * cause that is tested by repeating the run without it.  A culprit is a node or link to which misses are attributed.
  * The story describes one publication at one node. */
 #pragma once
 #include "analysis/why/miss_table.h"
 
-enum { WHY_LINES = 22 };
+/* ---- why_text.c: words; free the texts ---- */
 
-typedef struct {
-    guint width, lines; /* of the terminal; the text is shortened to fit these lines if that is possible */
-    bool detailed;      /* the user has chosen the run, so the text lists its nodes and links, and all causes */
-} WhyLayout;
+char *why_node_name(const Why *why, NodeId node);
+char *why_count_text(uint64_t count);
+char *why_missing_text(uint64_t count); /* such as "3 deliveries are missed" */
+char *why_percent_text(double share);   /* without the unit; it never looks like none or all unless it is */
 
-/* Explains one run, with the marks of report/format/layout.h.  Free the text. */
-char *why_text(const Why *why, const WhyRun *run, const WhyLayout *layout);
+/* Returns `before` and the name of a variant in quotes; "" if the plan has no other. */
+char *why_variant_text(const Plan *plan, uint32_t variant, const char *before);
+
+/* Returns, for example, `run 5 of "tree" with fraction = 20 %`. */
+char *why_run_text(const WhyRun *run);
+
+/* Returns, for example, " of publication 3"; "" if the question is about all. */
+char *why_selection_text(const WhyQuestion *question);
+
+/* Says what happened at a node, or on a link if `other` is a node too: "link 2–7 was cut". */
+char *why_event(const Why *why, int cause, NodeId node, NodeId other);
+
+/* Says what a miss is charged to, as in "node 4 was down (since 0 s)". */
+char *why_reason(const Why *why, const Blame *blame);
+
+/* ---- the parts of a screen about one run ---- */
+
+/* why_text.c: the table of the culprits. */
+void why_places_add(Screen *screen, const Why *why);
+
+/* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
+void why_causes_add(Screen *screen, const Why *why, const WhyRun *run);
+void why_settings_add(Screen *screen, const Why *why);
+void why_untried_add(Screen *screen, const Why *why);
+
+/* why_story.c: the example, or what happened at the node of the question. */
+void why_story_add(Screen *screen, const Why *why, const WhyRun *run);
+
+/* ---- the rest ---- */
+
 char *why_json(const Why *why, const WhyRun *run, const MissTable *table);
 
 /* True if the slowest deliveries are the subject of the answer: no node is asked about, and delay explains enough. */
@@ -23,9 +51,6 @@ bool why_is_about_latency(const Why *why);
 
 /* Returns the indexes of the suspects, the one with the most misses first.  Free it. */
 int *why_suspects_order(const Why *why);
-
-/* Says what a miss is charged to, as in "node 4 was down from 0 s".  Free it. */
-char *why_reason(const Why *why, const Blame *blame);
 
 /* Adds the member "why" for a page: { reasons: [text, …], reason: [index or -1, …], parent: [node or -1, …] }.  The
  * lists have one item for each of the `count` nodes in `shown`, which is ascending; NULL stands for all nodes.  Parents

@@ -27,12 +27,6 @@ static const Param *remedy_next(const Scenario *scenario, guint *index)
     return NULL;
 }
 
-bool why_tries_remedies(const Scenario *scenario)
-{
-    guint index = 0;
-    return remedy_next(scenario, &index) != NULL;
-}
-
 /* What some runs have added up to. */
 typedef struct {
     double missed, latency;

@@ -33,8 +33,10 @@ void late_prepare(Ablation *ablation)
 {
     const World *world = &ablation->real->world;
     uint64_t late = ablation_asked(ablation, ablation_real_trial(ablation)->late);
-    if (world->scenario->settings.deadline >= 0 ? !late : ablation->question->each)
+    bool is_wanted_anyway = ablation->question->explains_timely && !mechanisms_missed(&ablation->mechanisms);
+    if (world->scenario->settings.deadline >= 0 ? !late && !is_wanted_anyway : ablation->question->each)
         return;
+
     ablation->mean = slowest_of(ablation, world, (Selection){ UINT64_MAX, 0 }, NULL);
     ablation->slow_count = ablation->mean.all ? MAX(late, (ablation->mean.all + 99) / 100) : 0;
 }

@@ -6,3 +6,6 @@
 
 /* Also fills `marks`, unless it is NULL. */
 Mechanisms mechanisms_classify(const Ablation *ablation, const MissMarks *marks);
+
+/* True if a cause can lead to the mechanism by which a run misses most deliveries, during the failure if it has any. */
+bool mechanisms_suggest(const Mechanisms *mechanisms, int cause);

@@ -21,12 +21,6 @@ typedef struct {
     GArray *of_partitions, *of_disturbances; /* for each of these in the World: index in `list` */
 } Suspects;
 
-/* Like suspect_name(), but for people: "[link 0-2] loss". */
-char *suspect_title(const Edit *removal);
-
-/* The edit that removes the loss of a link; that of [network] if `rule` is NULL or has no loss of its own. */
-Edit suspect_lossless(const LinkRule *rule);
-
 /* Reads the plan of the failures of a world that is set up. */
 Suspects *suspects_new(const World *world);
 void suspects_free(Suspects *all);

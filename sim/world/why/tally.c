@@ -2,7 +2,9 @@
 /* Counts the misses of a run by cause, by disturbance, and by node or link. */
 #include <string.h>
 
+#include "world/observe/measure/phases.h"
 #include "world/why/blame.h"
+#include "world/why/mechanism.h"
 
 typedef struct {
     Culprit culprit;
@@ -14,6 +16,7 @@ typedef struct {
     GHashTable *charged;       /* a set of CulpritEntry */
     GHashTable *pairs;         /* a set of Pair: which nodes miss something because of which culprit */
     const CulpritEntry **last; /* for each node: the culprit of its last miss */
+    const bool *eligible;      /* for each publication: it can serve as the example; NULL: all can */
 } Tally;
 
 typedef struct {
@@ -146,8 +149,37 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
         if (each)
             why->blames[v] = blame;
         blame_count(why, &blame);
-        tally_add(tally, &blame, index, v);
+        if (!tally->eligible || tally->eligible[index])
+            tally_add(tally, &blame, index, v);
     }
+}
+
+/* Marks the publications during a failure.  Returns NULL if these have no miss. */
+static bool *publications_during_failure(const Ablation *ablation)
+{
+    uint64_t missed = 0;
+    for (MissKind kind = 0; kind < MISS_KINDS; kind++)
+        missed += ablation->mechanisms.missed_during[kind];
+    if (!missed)
+        return NULL;
+
+    const World *world = &ablation->real->world;
+    g_autofree PublishedWhen *phases = phases_of(world);
+    bool *during = g_new0(bool, world->publication_count);
+    for (guint i = 0; i < world->publishing->due->len; i++)
+        during[g_array_index(world->publishing->due, uint32_t, i)] = phases[i] == PUBLISHED_DURING;
+    return during;
+}
+
+/* Returns the largest culprit that illustrates the main mechanism, or else the largest. */
+static const CulpritEntry *typical_culprit(const GList *sorted, const Mechanisms *mechanisms)
+{
+    for (const GList *item = sorted; item; item = item->next) {
+        const CulpritEntry *entry = item->data;
+        if (mechanisms_suggest(mechanisms, entry->culprit.cause))
+            return entry;
+    }
+    return sorted->data;
 }
 
 void attribution_count(Attribution *attribution, Why *why, uint32_t *publication, NodeId *node)
@@ -156,7 +188,9 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
     g_autoptr(GHashTable) charged = g_hash_table_new_full(culprit_hash, culprit_equal, g_free, NULL);
     g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
     g_autofree const CulpritEntry **last = g_new0(const CulpritEntry *, world->nodes);
-    Tally tally = { charged, pairs, last };
+    bool is_example = attribution->ablation->question->scope == WHY_EXAMPLE;
+    g_autofree bool *eligible = is_example ? publications_during_failure(attribution->ablation) : NULL;
+    Tally tally = { charged, pairs, last, eligible };
 
     attribution_find_own(attribution);
     for (uint32_t i = 0; i < world->publication_count; i++)
@@ -166,11 +200,13 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
     g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
     for (const GList *item = sorted; item; item = item->next) {
         const CulpritEntry *one = item->data;
-        if (item == sorted) {
-            *publication = one->publication;
-            *node = one->node;
-        }
         if (one->culprit.node != NODE_NONE || one->culprit.site_link.site)
             g_array_append_val(why->culprits, one->culprit);
+    }
+
+    if (sorted) {
+        const CulpritEntry *example = is_example ? typical_culprit(sorted, &why->mechanisms) : sorted->data;
+        *publication = example->publication;
+        *node = example->node;
     }
 }

@@ -42,7 +42,7 @@ def endless_drop_moves_no_column():
 
 
 case("tools/columns", endless_drop_moves_no_column)
-case("tools/why-root", says, scenario(fail=ROOT), "why", must="missing in the whole stream")
+case("tools/why-root", says, scenario(fail=ROOT), "why", must="Nothing could be delivered during the failure")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
 case("tools/expect-all", call, expecting(fail=ALL), "run", allowed=(3,))
 case("tools/expect-ring", call, expecting(shapes="ring", fail=INNER), "run")

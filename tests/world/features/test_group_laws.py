@@ -228,12 +228,12 @@ def explanations():
     members = set(rng.sample(range(1, N), 15))
     study(group('g', listed(members), 'all', min(members)) + variant('gossipsub') + variant('flood'), record='')
     _, screen = banyan('why', 's.ini', '-j', '1')
-    law('9 why names the cause', 'overlay = members' in screen and re.search('no path|cut off', screen),
+    law('9 why names the cause', 'overlay = members' in screen and re.search('no working path', screen),
         ('gossipsub', 'why'), screen)
     for mode in ('all', 'members'):
         crash = '[failure f]\nkind = crash\nnodes = 1, %d\nat = 0 s\n' % min(members - {1})
         _, rows = study(group('g', listed(members), mode, 0) + crash + variant('tree'), record='')
-        _, screen = banyan('why', 's.ini', '-j', '1')
+        _, screen = banyan('why', 's.ini', '-j', '1', '--variant', rows[0]['variant'])
         up = len(members - {1, min(members - {1})}) * PUBLICATIONS
         missed = round(up * (1 - float(rows[0]['delivery_ratio'])))
         law('9 why names the cause', missed < up and (not missed or f'{missed} of {up}' in screen),

@@ -105,7 +105,7 @@ def members_apart() -> None:
     screen = run(file, "--strict")
     has(screen, "no path of members to the source. Set overlay = members in [group]", "a note names cause and remedy")
     screen = said("why", file, "-j", "1")
-    check("cut off" in screen and "set overlay = members" in screen, "so does why", screen)
+    check("no working path" in screen and "the members link to each other" in screen, "so does why", screen)
     has(json.dumps(ask("why", file, "-j", 1)), '"group.g.overlay=members"', "its JSON has the assignment")
 
     screen = run(file, "--set", "group.g.overlay=members")
@@ -177,7 +177,8 @@ def other_commands() -> None:
     check(" 62 62 11 " in worst and "All choices" in worst, "worst needs 2 runs and one for each member", worst)
 
     file = scenario(TREE, "91..99", "members", "[failure f]\nkind = crash\nnodes = 91\nat = 0 s\n")
-    has(said("why", file, "-j", "1"), "30 of 80", "why counts the members")
+    answer = ask("why", file, "-j", "1")
+    check((answer["missed"], answer["expected"]) == (30, 80), "why counts the members", answer)
 
     write("relay.py", "import banyan\nclass Relay(banyan.Protocol):\n"
                       "    def publish(self, publication):\n"

@@ -115,7 +115,7 @@ def test_why():
 
     for publication, words in (0, "was not subscribed"), (101, "not yet in effect"), (200, "unsubscribed before"):
         story = " ".join(text("why", *changed("pruned-chain"), "--node", 4, "--publication", publication).split())
-        check(words in story and "the protocol:" not in story, f"the story of publication {publication}", story)
+        check(words in story and "no node sent" not in story, f"the story of publication {publication}", story)
 
 
 def test_map():

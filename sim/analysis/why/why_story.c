@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Tells what happened between one publication and one node. */
+#include "analysis/why/why_late.h"
+#include "core/duration.h"
+#include "report/format/layout.h"
+
+enum { COPIES_MOST = 20, PATH_MOST = 9 };
+
+static void add_path(GString *text, const Why *why, const GArray *path)
+{
+    bool is_short = path->len <= PATH_MOST / 2 && !why->names;
+    const char *arrow = is_short ? NO_BREAK "→" NO_BREAK : NO_BREAK "→ ";
+    for (guint i = 0; i < path->len; i++) {
+        NodeId node = g_array_index(path, NodeId, i);
+        const Blame *blame = &why->story->blame;
+        bool blamed = why->story->kind == STORY_MISSED && (node == blame->from || node == blame->to);
+        bool shown = path->len <= PATH_MOST || i < 3 || i + 3 >= path->len || blamed;
+        g_autofree char *name = why_node_name(why, node);
+        if (shown || !g_str_has_suffix(text->str, "…"))
+            g_string_append_printf(text, "%s%s", i ? arrow : "", shown ? name : "…");
+    }
+
+    if (path->len > PATH_MOST)
+        g_string_append_printf(text, " (%u hops)", path->len - 1);
+}
+
+static void add_miss(GString *text, const Why *why, const Story *story)
+{
+    g_autofree char *reason = why_reason(why, &story->blame);
+    bool own = story->blame.cause == CAUSE_NEVER_SENT;
+    bool of_subscription = story->blame.cause == CAUSE_JOINING || story->blame.cause == CAUSE_LEFT;
+    if (!story->path->len || own || of_subscription) {
+        g_string_append_printf(text, ", because %s.", reason);
+        if (own && !story->anyway)
+            g_string_append(text, " Without failures and loss, the protocol misses other nodes instead.");
+        else if (own && why->suspects->len)
+            g_string_append(text, " No failure or loss was found to cause this.");
+        return;
+    }
+
+    g_string_append(text, story->earlier ? ". An earlier copy " : ". Its copy ");
+    if (!story->earlier && story->packet != UINT32_MAX)
+        g_string_append_printf(text, "of packet %u ", story->packet);
+    g_string_append(text, story->arrived || story->earlier ? "came along " : "would have come along ");
+    add_path(text, why, story->path);
+
+    bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
+    g_string_append_printf(text, ", but %s%s.", story->earlier ? "then " : "",
+                           refused ? "the protocol did not deliver it" : reason);
+
+    if (story->blame.cause == CAUSE_LIMIT && story->blame.node == NODE_NONE && story->last != NODE_NONE) {
+        g_autofree char *last = why_node_name(why, story->last);
+        g_string_append_printf(text, " The publication stopped at node %s.", last);
+    }
+}
+
+static char *story_text(const Why *why, const WhyRun *run)
+{
+    static const char *const verbs[] = { "missed",
+                                         "got",
+                                         "is the source of",
+                                         "was down at the time of",
+                                         "was not subscribed at the time of",
+                                         "is not a member of the group of" };
+    const Story *story = why->story;
+    g_autofree char *name = why_node_name(why, story->node), *workload = table_clean(story->workload);
+    GString *text = g_string_new("");
+    g_string_printf(text, "In run %u, node %s %s publication %u", run->replication, name, verbs[story->kind],
+                    story->publication);
+    if (why->several_workloads)
+        g_string_append_printf(text, " of \"%s\"", workload);
+
+    g_autofree char *published = duration_of_time(MAX(story->published, 0));
+    g_string_append_printf(text, " (sent at %s)", published);
+
+    if (story->kind == STORY_MISSED) {
+        add_miss(text, why, story);
+    } else if (story->kind == STORY_REACHED) {
+        g_autofree char *latency = duration_of_time(story->latency);
+        g_string_append_printf(text, " after %s", latency);
+        if (story->packet != UINT32_MAX)
+            g_string_append_printf(text, ", with packet %u", story->packet);
+        if (story->path->len) {
+            g_string_append(text, ", along ");
+            add_path(text, why, story->path);
+        }
+        g_string_append_c(text, '.');
+    } else {
+        g_string_append(text, ", so it is not expected to get it.");
+    }
+    return g_string_free(text, FALSE);
+}
+
+static char *fate_of(const Why *why, const Copy *copy)
+{
+    g_autofree char *ended = duration_of_time(MAX(copy->ended - why->story->published, 0));
+    if (copy->end == COPY_ARRIVED)
+        return g_strdup_printf("arrived after %s", ended);
+    if (copy->end == COPY_UNDER_WAY)
+        return g_strdup("still in flight when the run ended");
+    if (copy->end == COPY_LACKED)
+        return g_strdup("not sent: the sender never got it");
+    if (copy->end == CAUSE_NEVER_SENT)
+        return g_strdup("not sent");
+
+    g_autofree char *event = copy->node != NODE_NONE ? why_event(why, copy->end, copy->node, NODE_NONE)
+                                                     : why_event(why, copy->end, copy->from, copy->to);
+    return copy->sent < 0 ? g_strconcat("not sent: ", event, NULL) : g_strdup_printf("%s, after %s", event, ended);
+}
+
+static void add_copies(Screen *screen, const Why *why, const char *receiver)
+{
+    Table *table = table_new("");
+    table_column(table, 'l', "from node", "");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "what happened");
+
+    const GArray *copies = why->story->copies;
+    for (guint i = 0; i < MIN(copies->len, COPIES_MOST); i++) {
+        const Copy *copy = &g_array_index(copies, Copy, i);
+        table_take(table, why_node_name(why, copy->from));
+        table_take(table, fate_of(why, copy));
+    }
+
+    screen_title(screen, "The copies for node %s", receiver);
+    screen_table(screen, NULL, table);
+    if (copies->len > COPIES_MOST)
+        screen_paragraph(screen, "These are %d of %u copies; --format json lists all.", COPIES_MOST, copies->len);
+}
+
+void why_story_add(Screen *screen, const Why *why, const WhyRun *run)
+{
+    const Story *story = why->story;
+    bool is_asked = story->copies != NULL;
+    g_autofree char *node = why_node_name(why, story->node);
+    g_autofree char *variant = why_variant_text(run->plan, run->variant, is_asked ? " of " : " from ");
+    const char *point = run->plan->points[run->point].label;
+    if (is_asked)
+        screen_title(screen, "What happened at node %s%s%s%s", node, variant, *point ? " with " : "", point);
+    else
+        screen_title(screen, "An example%s", variant);
+
+    g_autofree char *text = story_text(why, run);
+    screen_paragraph(screen, "%s", text);
+    if (story->hops)
+        why_hops_add(screen, why);
+    if (is_asked && story->copies->len)
+        add_copies(screen, why, node);
+}

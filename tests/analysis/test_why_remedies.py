@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The effect that `why` prints for a remedy is the one that `run` measures in the same runs."""
+import re
+from statistics import mean
+
+from lab import ask, check, end, equal, run, says, text, write
+
+TREE = write("s.ini", """[scenario]
+defaults = 3
+replications = 6
+[network]
+latency = uniform(10 ms, 100 ms)
+[overlay]
+kind = kary-tree
+arity = 3
+nodes = 13
+[protocol]
+kind = tree
+[workload w]
+kind = publish
+publications = 40
+interval = 500 ms
+[failure c]
+kind = crash
+count = 3
+at = 2 s
+recover-after = 15 s
+""")
+
+
+def missed(*settings):
+    rows = run(TREE, "-j1", *(f"--set={setting}" for setting in settings))
+    return dict(rows("SELECT replication, 1 - value FROM outcome WHERE metric = 'delivery_ratio_failure' ORDER BY 1"))
+
+
+def printed(screen, label):
+    return float(re.search(rf"{label} .* ([\d.]+)$", screen.replace("\u00a0", " "), re.M)[1]) / 100
+
+
+screen = text("why", TREE, "-j1")
+remedies = ask("why", TREE, "-j1")["mechanisms"][0]["remedies"]
+unchanged = missed()
+runs = [number for number, share in unchanged.items() if share > 0][:3]
+equal([remedy["replications"] for remedy in remedies], [runs, runs], "two remedies, on the first runs with misses")
+
+before = mean(unchanged[number] for number in runs)
+check(abs(printed(screen, "no change") - before) < 0.00051, '"no change" covers the same runs', (before, screen))
+for remedy in remedies:
+    changed = missed(remedy["set"])
+    after = mean(changed[number] for number in runs)
+    label = remedy["set"].partition(".")[2].replace("=", " = ")
+    check(abs(remedy["missed_share"] - after) + abs(remedy["unchanged_share"] - before) < 1e-9, f"{label}: JSON", remedy)
+    check(abs(printed(screen, label) - after) < 0.00051, f"{label}: the screen", (after, screen))
+
+check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the period of the failure", screen)
+says(0, "during the failure In %", "but not if it differs between the runs", "why", TREE, "-j1",
+     "--set=failure.c.at=uniform(1 s, 3 s)")
+end()
