@@ -110,6 +110,7 @@ static void turn_bars(Reader *reader, SimTime time, guint column, const char *ev
 
 static const struct { const char *event, *words; bool with_reason; } notes[] = {
     { "rpc.dup", "duplicate: not executed again", false }, { "rpc.late", "too late", false },
+    { "rpc.timeout", "attempt timed out", false },
     { "rpc.cancelled", "cancelled", false },               { "rpc.exec.stop", "execution stopped", false },
     { "sock.refused", "connection refused", false },       { "sock.timeout", "connection timed out", false },
     { "sock.rst", "connection reset", false },             { "stream.timeout", "gives up", false },

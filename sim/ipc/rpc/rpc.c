@@ -42,7 +42,6 @@ Totals *totals_of(Rpc *rpc, const char *name)
         if (totals->account == account) return totals;
     }
     Totals *totals = g_new0(Totals, 1);
-    totals->executed = ipc_adopt(rpc->ipc, g_hash_table_new(id_hash, NULL), (GDestroyNotify)g_hash_table_unref);
     totals->account = account;
     g_ptr_array_add(rpc->totals, totals);
     return totals;
@@ -58,6 +57,7 @@ static void rpc_open(Ipc *ipc, void *state)
     rpc->channels = ipc_list(ipc, NULL);
     rpc->futures = slots_new(ipc);
     rpc->log = g_array_new(FALSE, FALSE, sizeof(Logged));
+    rpc->executed = ipc_adopt(ipc, g_hash_table_new(id_hash, NULL), (GDestroyNotify)g_hash_table_unref);
     rpc->next_port = 1u << 16;
 }
 
@@ -81,6 +81,13 @@ RpcPdu *pdu_new(PduKind kind, uint64_t call)
 {
     RpcPdu *pdu = g_slice_new(RpcPdu);
     *pdu = (RpcPdu){ .kind = kind, .call = call };
+    return pdu;
+}
+
+RpcPdu *pdu_of_attempt(PduKind kind, uint64_t call, unsigned attempt)
+{
+    RpcPdu *pdu = pdu_new(kind, call);
+    pdu->attempt = attempt;
     return pdu;
 }
 
@@ -125,7 +132,8 @@ static void rpc_arrive(void *state, Packet *packet)
         server_receive(server, from, pdu, NULL);
         return;
     }
-    if (pdu->kind == PDU_CALL) pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call), packet->overlay);
+    if (pdu->kind == PDU_CALL)
+        pdu_post(rpc, to, from, pdu_of_attempt(PDU_UNREACHABLE, pdu->call, pdu->attempt), packet->overlay);
     pdu_free(pdu);
 }
 

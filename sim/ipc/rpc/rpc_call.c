@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Pending calls: transmission, retransmission, retries, deadlines. */
+/* Pending calls: transmission, retransmission, retries, failover, deadlines. */
 #include <math.h>
 
 #include "ipc/rpc/rpc_private.h"
@@ -40,6 +40,7 @@ static void future_free(RpcFuture *future)
 static void detach(RpcFuture *future)
 {
     ipc_cancel(future->rpc->ipc, &future->deadline);
+    ipc_cancel(future->rpc->ipc, &future->timeout);
     ipc_cancel(future->rpc->ipc, &future->again);
     ipc_cancel(future->rpc->ipc, &future->backoff);
     g_queue_unlink(&future->channel->calls, &future->link);
@@ -67,11 +68,10 @@ static void finish(RpcFuture *future, RpcStatus status, IpcMessage *reply)
 static RpcPdu *call_pdu(const RpcFuture *future, PduKind kind)
 {
     const RpcChannel *channel = future->channel;
-    RpcPdu *pdu = pdu_new(kind, future->item.id);
+    RpcPdu *pdu = pdu_of_attempt(kind, future->item.id, future->attempt - 1);
     pdu->process = channel->process;
     pdu->method = future->request.method;
     pdu->priority = future->request.priority;
-    pdu->attempt = future->attempt - 1;
     pdu->incarnation = channel->incarnation;
     return pdu;
 }
@@ -119,26 +119,68 @@ static SimTime backoff_of(RpcChannel *channel, unsigned attempt)
     return (SimTime)bound;
 }
 
+static bool has_attempts_left(const RpcFuture *future)
+{
+    return future->attempt < MIN(future->channel->policy.max_attempts, ATTEMPTS_MOST);
+}
+
+static bool is_retried_after(const RpcFuture *future, RpcStatus status)
+{
+    return has_attempts_left(future) && future->channel->policy.retryable >> status & 1;
+}
+
+bool call_can_fail_over(const RpcFuture *future)
+{
+    return future->channel->failover && is_retried_after(future, RPC_UNAVAILABLE);
+}
+
+static void fail_over(RpcFuture *future)
+{
+    g_queue_unlink(&future->channel->calls, &future->link);
+    future->channel = future->channel->failover;
+    g_queue_push_tail_link(&future->channel->calls, &future->link);
+
+    future->abandoned = future->attempt;
+    if (future->request.server) ++*future->request.server;
+}
+
 static void retry(void *subject)
 {
     RpcFuture *future = subject;
     future->backoff = 0;
     future->channel->totals->calls.retries++;
+    if (future->channel->failover) fail_over(future);
     attempt(future);
+}
+
+/* Ends the current attempt, and schedules the next. */
+static void back_off(RpcFuture *future)
+{
+    RpcChannel *channel = future->channel;
+    ipc_cancel(channel->rpc->ipc, &future->timeout);
+    ipc_cancel(channel->rpc->ipc, &future->again);
+    future->sent = false;
+    future->backoff = ipc_after(channel->rpc->ipc, channel->host, backoff_of(channel, future->attempt), retry, future);
 }
 
 void call_attempt_failed(RpcFuture *future, RpcStatus status)
 {
-    RpcChannel *channel = future->channel;
-    const RpcPolicy *policy = &channel->policy;
-    ipc_cancel(channel->rpc->ipc, &future->again);
-    bool last = future->attempt >= MIN(policy->max_attempts, ATTEMPTS_MOST);
-    if (last || !(policy->retryable >> status & 1)) {
-        finish(future, status, NULL);
+    if (is_retried_after(future, status)) back_off(future);
+    else finish(future, status, NULL);
+}
+
+static void attempt_timed_out(void *subject)
+{
+    RpcFuture *future = subject;
+    future->timeout = 0;
+    if (!has_attempts_left(future)) {
+        finish(future, RPC_DEADLINE_EXCEEDED, NULL);
         return;
     }
-    future->sent = false;
-    future->backoff = ipc_after(channel->rpc->ipc, channel->host, backoff_of(channel, future->attempt), retry, future);
+
+    tell(future, "rpc.timeout", future->attempt, NULL);
+    future->abandoned = future->attempt;
+    back_off(future);
 }
 
 /* ---- calls ---- */
@@ -149,15 +191,20 @@ static void attempt(RpcFuture *future)
     RpcChannel *channel = future->channel;
     const RpcPolicy *policy = &channel->policy;
     future->attempt++;
+    if (policy->attempt_timeout > 0)
+        future->timeout = ipc_after(channel->rpc->ipc, channel->host, policy->attempt_timeout, attempt_timed_out, future);
+
     if (policy->transport == RPC_DATAGRAM) {
         call_send(future);
         if (policy->retry_interval > 0)
             future->again = ipc_after(channel->rpc->ipc, channel->host, policy->retry_interval, send_again, future);
         return;
     }
+
+    bool waits = policy->wait_for_ready && !call_can_fail_over(future);
     if (channel->state == CHANNEL_READY) call_send(future);
     else if (channel->state == CHANNEL_IDLE) channel_connect(channel);
-    else if (channel->state == CHANNEL_FAILED && !policy->wait_for_ready) call_attempt_failed(future, RPC_UNAVAILABLE);
+    else if (channel->state == CHANNEL_FAILED && !waits) call_attempt_failed(future, RPC_UNAVAILABLE);
 }
 
 static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, NULL); }
@@ -237,6 +284,7 @@ void channel_receive(Rpc *rpc, NodeId host, RpcPdu *pdu)
 {
     RpcFuture *future = slots_find(&rpc->futures, pdu->call);
     if (future && !future->channel) future = NULL;      /* the call has ended, but its caller has not resumed yet */
+    if (future && pdu->attempt < future->abandoned) future = NULL;
     switch (pdu->kind) {
     case PDU_REPLY: reply_arrive(rpc, host, future, pdu); break;
     case PDU_UNREACHABLE: if (future && !future->backoff) call_attempt_failed(future, RPC_UNAVAILABLE); break;

@@ -18,7 +18,8 @@ typedef struct {
     const char *method;
     IpcMessage *message;        /* request or reply; NULL: empty */
     int priority;
-    unsigned attempt, incarnation;
+    unsigned attempt;           /* from 0; an answer has that of its request */
+    unsigned incarnation;
     RpcStatus status;
     Account *account;           /* only for PDU_REPLY: the account in which this reply is counted */
 } RpcPdu;
@@ -27,7 +28,6 @@ typedef struct {
 typedef struct {
     unsigned starts;            /* of the servers */
     RpcServerCounts counts;
-    GHashTable *executed;       /* ids of all calls that were executed */
     RpcChannelCounts calls;     /* counts of the channels with this name; unused for servers */
     Account *account;
 } Totals;
@@ -40,6 +40,7 @@ struct Rpc {
     GPtrArray *channels;        /* open channels; elements: RpcChannel * */
     Slots futures;               /* all calls of all clients; elements: RpcFuture */
     GArray *log;                /* for ORPHANS_EXTERMINATED: calls that were pending when their clients crashed */
+    GHashTable *executed;       /* ids of all calls that were executed */
     uint32_t next_port;
 };
 
@@ -60,6 +61,7 @@ struct RpcChannel {
     Address server;             /* address of the server */
     uint64_t process;           /* id of `owner`: hash of its name (upper 32 bits), number of starts (lower 32 bits) */
     Totals *totals;
+    RpcChannel *failover;       /* takes the next attempt of a call; NULL: this channel does */
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
@@ -77,11 +79,12 @@ typedef struct {
     RpcChannel *channel;        /* NULL if the call has ended, or if this struct is unused */
     RpcRequest request;
     unsigned attempt;           /* number of the current attempt, from 1 */
+    unsigned abandoned;         /* answers to this many attempts, from the first on, are ignored */
     bool sent;                  /* true if the call was sent in the current attempt */
     RpcStatus status;
     IpcMessage *reply;
     WaitList waiting;
-    IpcTimer deadline, again, backoff;
+    IpcTimer deadline, timeout, again, backoff;
     GList link;                 /* links the calls in channel->calls */
 } RpcFuture;
 
@@ -126,6 +129,7 @@ struct RpcServer {
 
 /* rpc.c */
 RpcPdu *pdu_new(PduKind kind, uint64_t call);
+RpcPdu *pdu_of_attempt(PduKind kind, uint64_t call, unsigned attempt);
 void pdu_free(void *pdu);                   /* frees a message after it was handled */
 void pdu_lose(void *pdu);                   /* frees a lost message; a lost reply is counted as dropped */
 uint32_t pdu_size(const RpcPdu *pdu);
@@ -142,6 +146,7 @@ void channel_close(RpcChannel *channel, bool host_down);
 /* rpc_call.c */
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
+bool call_can_fail_over(const RpcFuture *future);       /* then it does not wait for a server that is unavailable */
 void call_abandon(RpcFuture *future);                   /* ends the call because its process has ended */
 /* Asks the server how often it has started.  Blocks until the answer arrives, for at most `retry_interval` or 1 s. */
 void channel_greet(RpcChannel *channel);
@@ -159,8 +164,8 @@ void server_integrate(RpcServer *server);
  * them. */
 void server_enqueue(RpcServer *server, RpcExecution *execution, bool interrupted);
 void server_dispatch(RpcServer *server);                /* executes waiting calls while threads are free */
-void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, RpcStatus status,
-                   IpcMessage *reply);
+void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, unsigned attempt,
+                   RpcStatus status, IpcMessage *reply);
 void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *pdu);
 void server_tell(const RpcServer *server, const char *event, uint64_t call, uint64_t number);
 void execution_free(RpcExecution *execution);

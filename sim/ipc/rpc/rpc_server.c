@@ -48,7 +48,7 @@ static bool is_duplicate(RpcServer *server, Address from, const RpcPdu *pdu)
     server_tell(server, "rpc.dup", pdu->call, entry->finished);
     if (!entry->finished) return true;
     server->totals->counts.resent++;
-    server_answer(server, from, NULL, pdu->call, entry->status, entry->reply);
+    server_answer(server, from, NULL, pdu->call, pdu->attempt, entry->status, entry->reply);
     return true;
 }
 
@@ -71,7 +71,7 @@ static void call_arrive(RpcServer *server, Address from, RpcPdu *pdu, Connection
     RpcStatus status = refusal(server, pdu);
     if (status != RPC_OK) {
         server->totals->counts.refused++;
-        server_answer(server, from, connection, pdu->call, status, NULL);
+        server_answer(server, from, connection, pdu->call, pdu->attempt, status, NULL);
         return;
     }
     if (filtered) remember_call(server, pdu->call);

@@ -50,10 +50,10 @@ void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *
     else pdu_post(server->rpc, server->at, to, pdu, server->settings.overlay);
 }
 
-void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, RpcStatus status,
-                   IpcMessage *reply)
+void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, unsigned attempt,
+                   RpcStatus status, IpcMessage *reply)
 {
-    RpcPdu *pdu = pdu_new(PDU_REPLY, call);
+    RpcPdu *pdu = pdu_of_attempt(PDU_REPLY, call, attempt);
     pdu->status = status;
     pdu->incarnation = server->incarnation;
     pdu->message = reply ? ipc_message_hold(reply) : NULL;
@@ -75,8 +75,8 @@ static void reply(RpcExecution *execution)
         account->dropped[IPC_DROP_LATE_REPLY]++;
         return;
     }
-    server_answer(server, execution->client, execution->connection, execution->call, execution->status,
-                  execution->reply);
+    server_answer(server, execution->client, execution->connection, execution->call, execution->attempt,
+                  execution->status, execution->reply);
 }
 
 /* ---- service ---- */
@@ -111,7 +111,7 @@ static void complete(void *subject)
     execution->status = status;
     RpcServerCounts *counts = &server->totals->counts;
     counts->finished++;
-    counts->repeated += !g_hash_table_add(server->totals->executed, (gpointer)(uintptr_t)execution->call);
+    counts->repeated += !g_hash_table_add(server->rpc->executed, (gpointer)(uintptr_t)execution->call);
     server_tell(server, "rpc.exec.end", execution->call, 0);
     if (!step(execution, settings->reply_first ? 2 : 1)) return;
     if (!settings->reply_first) {
@@ -169,7 +169,8 @@ static void quantum_over(void *subject)
     server_tell(server, "rpc.exec.stop", execution->call, 0);
     execution->quantum = ipc_after(server->rpc->ipc, server->at.host, server->settings.quantum, not_renewed, execution);
     if (!execution->by_connection || execution->connection)
-        server_post(server, execution->client, execution->connection, pdu_new(PDU_ASK, execution->call));
+        server_post(server, execution->client, execution->connection,
+                    pdu_of_attempt(PDU_ASK, execution->call, execution->attempt));
 }
 
 static void start_quantum(RpcExecution *execution)
