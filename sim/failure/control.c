@@ -4,10 +4,12 @@
 #include "core/condition.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef struct {
     char *target, *value;
     SimTime at, until;
+    Distribution recover_after;
 } Config;
 
 #define TARGET { "target", PARAM_TEXT, FIELD(target), NULL, 0, 0, \
@@ -16,8 +18,11 @@ typedef struct {
 static const Param span_params[] = {
     TARGET,
     FAILURE_SPAN(Config),
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
+
+SPAN_FACTS(span_params, "until")
 
 #define COMMAND_TIME { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "time of the command", NULL }
 
@@ -40,8 +45,8 @@ static const Param value_params[] = {
 
 static void check_span(void *data, const Keys *keys)
 {
-    const Config *config = data;
-    failure_check_span(keys, config->at, config->until);
+    Config *config = data;
+    span_resolve(keys, config->at, &config->recover_after, &config->until);
 }
 
 static void check_value(void *data, const Keys *keys)
@@ -64,7 +69,7 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
     failure_control(scope, repair, config->target, until, config->until);
 }
 
-#define CLAUSE_OF_span_params CLAUSE_SPAN("at")
+#define CLAUSE_OF_span_params CLAUSE_LASTING("at")
 #define CLAUSE_OF_command_params CLAUSE_TIME
 #define CLAUSE_OF_value_params CLAUSE_TIME
 

@@ -3,19 +3,30 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
+    Distribution recover_after;
     Distribution delay;
 } Config;
 
 static const Param params[] = {
     { "delay", PARAM_DURATION_LAW, FIELD(delay), NULL, 0, 0, "delay of each forwarded message", NULL },
     FAILURE_COMMON,
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
 
+SPAN_FACTS(params, "until")
 KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
+
+static void check(void *data, const Keys *keys)
+{
+    Config *config = data;
+    failure_check_one(keys, "nodes fraction count", "no nodes selected");
+    span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
+}
 
 static void plan(const void *data, FailureScope *scope)
 {
@@ -33,11 +44,11 @@ const Failure failure_delayer = {
         .note = "links keep messages in order, so with a random delay each message also waits for earlier, slower "
                 "ones; for independent delays, set reorder = yes in [network].  After `until`, new messages "
                 "overtake those that a node still holds",
-        .params = params, .config_size = sizeof(Config), .check = failure_common_check,
+        .params = params, .config_size = sizeof(Config), .check = check,
     },
     .plan = plan,
 };
 
 KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })
-KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} publications late]" CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} publications late]" CLAUSE_LASTING("from"))

@@ -3,19 +3,30 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
+    Distribution recover_after;
     double forwards;
 } Config;
 
 static const Param params[] = {
     { "forwards", PARAM_SHARE, FIELD(forwards), "0", 0, 0, "share of the messages that the nodes forward", NULL },
     FAILURE_COMMON,
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
 
+SPAN_FACTS(params, "until")
 KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
+
+static void check(void *data, const Keys *keys)
+{
+    Config *config = data;
+    failure_check_one(keys, "nodes fraction count", "no nodes selected");
+    span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
+}
 
 static void plan(const void *data, FailureScope *scope)
 {
@@ -30,10 +41,10 @@ const Failure failure_free_rider = {
         .name = "free-rider",
         .summary = "nodes forward only a share of the publications they receive",
         .source = "E. Adar, B. Huberman, Free riding on Gnutella, First Monday 5(10), 2000",
-        .params = params, .config_size = sizeof(Config), .check = failure_common_check,
+        .params = params, .config_size = sizeof(Config), .check = check,
     },
     .plan = plan,
 };
 
-KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} only some publications]" CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} only some publications]" CLAUSE_LASTING("from"))

@@ -4,10 +4,12 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef struct {
     char *target;
     SimTime at, until;
+    Distribution recover_after;
     Loss value;                 /* loss of packets; only used by link-loss */
 } Config;
 
@@ -19,8 +21,11 @@ typedef struct {
 static const Param host_params[] = {
     HOST,
     FAILURE_SPAN(Config),
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
+
+SPAN_FACTS(host_params, "until")
 
 static const Param restart_params[] = {
     HOST,
@@ -31,8 +36,11 @@ static const Param restart_params[] = {
 static const Param link_params[] = {
     LINK,
     FAILURE_SPAN(Config),
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
+
+SPAN_FACTS(link_params, "until")
 
 static const Param loss_params[] = {
     LINK,
@@ -40,22 +48,25 @@ static const Param loss_params[] = {
       "packet loss rate, or burst loss in each direction; same syntax as `loss` in [network]",
       NULL },
     FAILURE_SPAN(Config),
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
 
+SPAN_FACTS(loss_params, "until")
+
 static void check_host(void *data, const Keys *keys)
 {
-    const Config *config = data;
-    failure_check_span(keys, config->at, config->until);
+    Config *config = data;
+    span_resolve(keys, config->at, &config->recover_after, &config->until);
 }
 
 static void check_link(void *data, const Keys *keys)
 {
-    const Config *config = data;
+    Config *config = data;
     NodeId a, b;
     if (!failure_link_read(config->target, &a, &b))
         keys_fault(keys, "target", "'%s' is not a link; write two different nodes, for example 0-5", config->target);
-    failure_check_span(keys, config->at, config->until);
+    span_resolve(keys, config->at, &config->recover_after, &config->until);
 }
 
 /* Restarts the crashed processes of a host even if the host is up, except those that have their own key `restart`. */
@@ -112,8 +123,8 @@ const Failure failure_host_crash = {
     .target = FAILURE_HOST, .plan = plan_crash,
 };
 
-KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set" })
-KIND_PHRASE(failure_host_crash, "host crash[ of {#nodes}]" CLAUSE_SPAN("at"))
+KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set or recover-after is set" })
+KIND_PHRASE(failure_host_crash, "host crash[ of {#nodes}]" CLAUSE_LASTING("at"))
 
 const Failure failure_host_restart = {
     .variant = {
@@ -134,7 +145,7 @@ const Failure failure_link_broken = {
     .target = FAILURE_LINK, .plan = plan_cut,
 };
 
-KIND_PHRASE(failure_link_broken, "link down" CLAUSE_SPAN("at"))
+KIND_PHRASE(failure_link_broken, "link down" CLAUSE_LASTING("at"))
 
 const Failure failure_link_loss = {
     .variant = {
@@ -144,4 +155,4 @@ const Failure failure_link_loss = {
     .target = FAILURE_LINK, .plan = plan_loss,
 };
 
-KIND_PHRASE(failure_link_loss, "link loss" CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_link_loss, "link loss" CLAUSE_LASTING("from"))

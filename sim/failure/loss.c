@@ -3,9 +3,11 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
+    Distribution recover_after;
     Loss loss;
     int ends;
 } Config;
@@ -17,16 +19,18 @@ static const Param params[] = {
       "which messages are affected; from: those that the selected nodes send; to: those that they receive; any: both",
       "any|from|to" },
     FAILURE_COMMON,
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
 
+SPAN_FACTS(params, "until")
 KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {
-    const Config *config = data;
+    Config *config = data;
     failure_check_one(keys, "nodes fraction count", NULL);
-    failure_check_span(keys, config->common.at, config->common.until);
+    span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
 }
 
 static void plan(const void *data, FailureScope *scope)
@@ -50,4 +54,4 @@ const Failure failure_loss = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_loss, "{loss} loss|loss" CLAUSE_SELECTION("on") CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_loss, "{loss} loss|loss" CLAUSE_SELECTION("on") CLAUSE_LASTING("from"))

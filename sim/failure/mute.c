@@ -3,11 +3,13 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/span.h"
 
 typedef enum { KEEPS_FORWARDED, KEEPS_ALL } Keeps;
 
 typedef struct {
     FailureCommon common;       /* must be the first member */
+    Distribution recover_after;
     int keeps;
 } Config;
 
@@ -16,10 +18,19 @@ static const Param params[] = {
       "messages that the nodes withhold; forwarded: publications of other nodes; all: every message",
       "forwarded|all" },
     FAILURE_COMMON,
+    SPAN_RECOVERY(Config),
     PARAM_END
 };
 
+SPAN_FACTS(params, "until")
 KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
+
+static void check(void *data, const Keys *keys)
+{
+    Config *config = data;
+    failure_check_one(keys, "nodes fraction count", "no nodes selected");
+    span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
+}
 
 static void plan(const void *data, FailureScope *scope)
 {
@@ -34,10 +45,10 @@ const Failure failure_mute = {
         .name = "mute",
         .summary = "nodes receive publications but never forward them",
         .source = "omission failures; V. Hadzilacos, S. Toueg, 1994",
-        .params = params, .config_size = sizeof(Config), .check = failure_common_check,
+        .params = params, .config_size = sizeof(Config), .check = check,
     },
     .plan = plan,
 };
 
-KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_SPAN("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} no publications]" CLAUSE_SPAN("from"))
+KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
+    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} no publications]" CLAUSE_LASTING("from"))

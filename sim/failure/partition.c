@@ -9,6 +9,7 @@
 #include "dataset/trace.h"
 #include "failure/clauses.h"
 #include "failure/metric_names.h"
+#include "failure/span.h"
 
 typedef enum { BY_RANDOM, BY_NUMBER } By;
 
@@ -18,6 +19,7 @@ typedef struct {
     Nodes nodes;
     double fraction;
     SimTime at, until;
+    Distribution recover_after;
     char *path;
     double speed;
     Trace *trace;
@@ -33,6 +35,7 @@ static const Param params[] = {
       "split the network in two, with this share of the nodes on one side", NULL },
     { "nodes", PARAM_NODES, FIELD(nodes), "", 0, 0, "split the network in two, with these nodes on one side", NULL },
     FAILURE_SPAN(Config),
+    SPAN_RECOVERY(Config),
     { "trace", PARAM_FILE, FIELD(path), "", 0, 0,
       "OverSim trace file with the partitions; its replay starts at time `at`", NULL },
     { "speed", PARAM_NUMBER, FIELD(speed), "1", 1e-9, 1e12,
@@ -40,12 +43,14 @@ static const Param params[] = {
     PARAM_END
 };
 
+SPAN_FACTS(params, "until trace")
 KEY_FACTS(params, { "fraction", KEY_AMOUNT, NULL }, { "fraction", KEY_HEADING, "nodes cut off" })
 
 static void check_trace(Config *config, const Keys *keys, bool two)
 {
     g_autoptr(GError) error = NULL;
     if (keys_given(keys, "until")) keys_fault(keys, "until", "not supported with 'trace'; remove 'until'");
+    failure_check_one(keys, "trace recover-after", NULL);
     config->trace = trace_load(config->path, TRACE_OVERSIM, &error);
     if (!config->trace) {
         keys_fault(keys, "trace", "%s", error->message);
@@ -65,10 +70,10 @@ static void check_trace(Config *config, const Keys *keys, bool two)
 
 static void check(void *data, const Keys *keys)
 {
-    const Config *config = data;
+    Config *config = data;
     failure_check_one(keys, "groups fraction nodes", NULL);
     failure_check_one(keys, "nodes by", NULL);
-    failure_check_span(keys, config->at, config->until);
+    span_resolve(keys, config->at, &config->recover_after, &config->until);
     if (config->path) check_trace(data, keys, keys_given(keys, "fraction") || keys_given(keys, "nodes"));
     else if (keys_given(keys, "speed"))
         keys_fault(keys, "speed", "only used with 'trace'; set 'trace' or remove 'speed'");
@@ -165,5 +170,5 @@ const Failure failure_partition = {
 };
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
-KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_SPAN("at")
-    ON_SCREEN "a partition[ cuts off {fraction} of the nodes| cuts off {nodes?}| splits the network]" CLAUSE_SPAN("at"))
+KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_LASTING("at")
+    ON_SCREEN "a partition[ cuts off {fraction} of the nodes| cuts off {nodes?}| splits the network]" CLAUSE_LASTING("at"))

@@ -47,6 +47,8 @@ static const Term title_starts[] = {
     { "failure", NULL, "count", "nodes affected by" },
     { "failure", NULL, "at", "start time of" },
     { "failure", NULL, "until", "end time of" },
+    { "failure", "attack", "recover-after", "downtime after" },
+    { "failure", NULL, "recover-after", "duration of" },
     { NULL, NULL, "session", "session length of" },
     { NULL, NULL, "arrivals", "mean time between arrivals at" },
     { 0 },

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "failure/span.h"
+
+void span_resolve(const Keys *keys, SimTime at, const Distribution *recover_after, SimTime *until)
+{
+    failure_check_span(keys, at, *until);
+    if (recover_after->kind == LAW_ABSENT)
+        return;
+
+    failure_check_one(keys, "until recover-after", NULL);
+    *until = failure_later(at, (SimTime)fmin(recover_after->a, 0x1p62));
+}

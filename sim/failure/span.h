@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The key `recover-after` of the failures that have FAILURE_SPAN.  It is another way to write `until`.  Not part of the
+ * contract for plug-ins. */
+#pragma once
+#include "core/facts.h"
+#include "failure/failure.h"
+
+/* The key has the same type as in a crash, so that one line can serve variants of both kinds. */
+/* clang-format off */
+#define SPAN_RECOVERY(Config) \
+    { "recover-after", PARAM_DURATION_LAW, offsetof(Config, recover_after), "off", 0, 0, \
+      "time from the start of the failure to its end, in place of `until`", "constant" }
+
+/* `winners` are the other keys that set the end. */
+#define SPAN_FACTS(params, winners) \
+    KEY_FACTS(params, { "recover-after", KEY_SINCE, "1.2.0" }, { "recover-after", KEY_VARIED_IF_WRITTEN, NULL }, \
+              { "recover-after", KEY_GIVES_WAY, winners })
+/* clang-format on */
+
+/* Checks the times of a failure.  If it has `recover_after`, sets *until, which is all that the run reads. */
+void span_resolve(const Keys *keys, SimTime at, const Distribution *recover_after, SimTime *until);
