@@ -27,9 +27,6 @@ char *unknown_kind_text(const Category *category, const char *name);
 /* True if the section names a kind that does not exist.  Then nothing can be said about its other keys. */
 bool has_unknown_kind(const Section *section);
 
-/* True if the kinds of all workloads are errors that name a communication model.  These need no [protocol]. */
-bool workloads_mean_models(const Ini *setting);
-
 /* Reports and corrects the titles of sections, the key `kind`, and incomplete keys of variants and the sweep.  Leaves
  * errors without a probable correction to layers_read(). */
 void correct_file(Ini *file, Faults *faults);
@@ -39,6 +36,12 @@ void correct_path(const Ini *file, const char *title, Entry *entry, Faults *faul
 
 /* Corrects the unknown keys of a section, after they have been reported. */
 void correct_keys(const Ini *file, const Section *section);
+
+/* ---- model_guess.c ---- */
+
+/* If a workload or protocol has a kind such as `rpc`, returns the error that leads to an example; else NULL.  Free it.
+ * It replaces all other errors, because they ask for the parts of a multicast scenario. */
+char *model_guess_error(const Layers *layers, const char *path);
 
 /* ---- defaults.c ---- */
 
