@@ -110,6 +110,16 @@ static char *normalize_range(const ValueContext *context, const char *text)
                            step ? parts[2] : g_strdelimit(groups[5], ",", '.'));
 }
 
+/* Rewrites "FROM .. TO" of a key that counts.  Returns NULL for other keys and texts. */
+static char *normalize_count_range(const ValueContext *context, const char *text)
+{
+    if (context->param->type != PARAM_COUNT || !g_regex_match_simple("^\\d\\w*\\s*\\.\\.\\s*\\d\\w*$", text, 0, 0))
+        return NULL;
+
+    g_autofree char *stepped = g_strconcat(text, " step 1", NULL);
+    return normalize_range(context, stepped);
+}
+
 /* Returns the first item of `loose` that is one number with a comma, such as 0,5 % or 1,000; NULL if the commas between
  * digits are rather those of a list, as in 2,4,8 and 100,200. */
 static const char *comma_number(const ValueContext *context, char *const *loose)
@@ -205,6 +215,8 @@ char *normalize_sweep(const ValueContext *context, const char *text, bool repeat
     g_strstrip(plain);
 
     char *range = context_is_numeric(context) && !strchr(plain, '(') ? normalize_range(context, plain) : NULL;
+    if (!range)
+        range = normalize_count_range(context, plain);
     if (range)
         return range;
     if (context_is_numeric(context))
