@@ -1,0 +1,114 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Attempts, their timeouts and their servers.  A round trip takes 20 ms, and call number n begins at n seconds."""
+from lab import check, end, equal, says, write
+from rows import run, scenario, values
+
+BASE = """scenario: defaults = 3; duration = 60 s
+network: latency = 10 ms
+overlay: nodes = 4
+process client: node = 0
+process replica: count = 3; node = 1..3
+rpc r: server = replica
+rpc-client c: processes = client; rpc = r; calls = 1"""
+STREAM = "rpc r: transport = stream"
+BOTH = "sweep: rpc.r.transport = datagram, stream"
+ONE_SERVER = "rpc r: server = replica[0]"
+SILENT = "failure f: kind = crash; nodes = 1; at = 0.5 s"
+REFUSING = "failure f: kind = process-crash; target = replica[0]; at = 0.5 s"
+RETRIES = "rpc-client c: max-attempts = 3; initial-backoff = 0 s"
+FAILOVER = RETRIES + "; failover = yes"
+TIMEOUT = "rpc-client c: attempt-timeout = 300 ms"
+SLOW_SERVER = "rpc r: service-time = 400 ms"
+SECTIONS = ONE_SERVER + "\nrpc other: server = replica[1]\nrpc-client c: rpc = r, other"
+
+
+def file(*lines):
+    return write("s.ini", scenario(BASE, *lines))
+
+
+def measure(metrics, *lines):
+    return values(run(file(*lines), "--format", "none")[1], *metrics.split())
+
+
+def failover():
+    calls = "rpc-client c: calls = 30\nsweep: rpc-client.c.loop = open, closed"
+    equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, RETRIES, calls), [(20, 20)] * 4, "retries stay at their server")
+    equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, FAILOVER, calls), [(30, 10)] * 4, "failover completes all calls")
+    equal(measure("rpc_unavailable rpc_retries", BOTH, REFUSING, FAILOVER, "failure f: target = replica"), [(1, 2)] * 2,
+          "unless all servers are down")
+    equal(measure("rpc_ok", REFUSING, FAILOVER, "failure f: target = replica[2]", "rpc-client c: calls = 3"), [3],
+          "the first server follows the last")
+    equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, "rpc-client c: wait-for-ready = yes"), [3 * 20],
+          "a call does not wait for a server that has refused it")
+    equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, SLOW_SERVER, "rpc r: idempotent = yes",
+                  "failure f: at = 1.1 s"), [100 + 10 + 2 * 20 + 400], "nor for one that has crashed during the call")
+    equal(measure("rpc_interrupted", BOTH, SILENT, FAILOVER, TIMEOUT, "failure g: kind = crash; nodes = 0; at = 1.31 s"),
+          [1, 1], "a caller can crash after a failover")
+
+
+def timeouts():
+    equal(measure("rpc_latency_mean_ms", BOTH, SILENT, FAILOVER, TIMEOUT), [300 + 20, 300 + 2 * 20],
+          "a silent server costs the timeout; then follows one round trip, and one more to connect")
+    equal(measure("rpc_latency_mean_ms", SILENT, FAILOVER, TIMEOUT, "failure f: nodes = 1, 2",
+                  "rpc-client c: initial-backoff = 50 ms; jitter = none; retryable = RESOURCE_EXHAUSTED"),
+          [300 + 50 + 300 + 100 + 20], "the backoff follows each timeout, whatever is retryable")
+    equal(measure("rpc_deadline_exceeded rpc_blocked_s", SILENT, RETRIES, TIMEOUT,
+                  "sweep: rpc-client.c.deadline = 700 ms, 5 s"), [(1, 0.7), (1, 0.9)],
+          "the deadline or the last timeout ends the call")
+    equal(measure("rpc_transmissions rpc_retransmissions", SILENT, RETRIES, TIMEOUT, "rpc-client c: retry-interval = 100 ms"),
+          [(3 * 3, 3 * 2)], "each attempt has its own retransmissions")
+    equal(measure("rpc_ok rpc_executions rpc_repeated_effects", BOTH, SLOW_SERVER, FAILOVER, TIMEOUT), [(0, 3, 2)] * 2,
+          "abandoned attempts are executed, and their replies ignored")
+    equal(measure("rpc_latency_mean_ms rpc_repeated_effects", SECTIONS, SLOW_SERVER, FAILOVER, TIMEOUT), [(320, 1)],
+          "a second execution counts in another section too")
+    equal(measure("rpc_latency_mean_ms rpc_executions", SLOW_SERVER, RETRIES, TIMEOUT), [(2 * 300 + 20, 1)],
+          "at-most-once answers a later attempt from its cache")
+    equal(measure("rpc_deadline_exceeded rpc_blocked_s", REFUSING, RETRIES, "rpc-client c: attempt-timeout = 15 ms"),
+          [(1, 0.045)], "a late refusal does not end the next attempt")
+
+
+def restarts():
+    reissue = (SECTIONS, STREAM, "rpc other: transport = stream", "rpc-client c: reissue = always", REFUSING)
+    executions = "rpc_executions[r] rpc_executions[other]"
+    equal(measure(executions, *reissue, "failure f: at = 5 s; until = 6 s"), [(2, 0)],
+          "a call is reissued at the server that has restarted")
+    equal(measure(executions, *reissue, FAILOVER,
+                  "failure g: kind = process-crash; target = replica[1]; at = 5 s; until = 6 s"), [(0, 2)],
+          "also after a failover")
+
+    calls = (STREAM, ONE_SERVER, REFUSING, "rpc-client c: calls = 10; loop = open")
+    equal(measure("rpc_ok", *calls, "failure f: at = 4.7 s; until = 4.8 s"), [10], "a break starts no backoff")
+    equal(measure("rpc_ok", *calls, "rpc-client c: arrivals = 700 ms", "failure f: at = 1 s; until = 1.5 s"), [10 - 2],
+          "a refusal starts one of 0.8 to 1.2 s")
+
+
+def described_behavior():
+    equal(measure("rpc_blocked_s", STREAM, SILENT, "scenario: duration = 200 s"), [127], "connecting fails after 127 s")
+    for words in "127 s", "20 s", "at the same server", "retransmissions belong to one attempt":
+        says(0, words, f"explain says '{words}'", "explain", "rpc-client")
+
+    once, repeated = measure("rpc_success_ratio", "network: loss = 40 %", "sweep: rpc.r.semantics = maybe, at-most-once",
+                             "rpc-client c: calls = 2000; loop = open; arrivals = 20 ms; deadline = 5 s")
+    check(abs(once - 0.6 ** 2) < 0.04 and abs(repeated - (1 - (1 - 0.6 ** 2) ** 5)) < 0.03,
+          "one attempt retransmits, unless the semantics are maybe", (once, repeated))
+
+    equal(measure("rpc_ok", "rpc-client c: calls = 20; loop = open; start = 30 s",
+                  "failure f: kind = crash; nodes = 0; at = 33.5 s; recover-after = 1 s"), [3],
+          "a restart waits for start again")
+    for section in "rpc-client", "producer", "consumer", "socket-client":
+        says(0, "also after a restart", f"explain says so of a {section}", "explain", f"{section}.start")
+
+
+def idle_keys():
+    for cause, lines in (("only one server", (FAILOVER, ONE_SERVER)), ("max-attempts", ("rpc-client c: failover = yes",)),
+                         ("spread is turns", (FAILOVER, "rpc-client c: spread = all")),
+                         ("ends the call first", (TIMEOUT, "rpc-client c: deadline = 300 ms"))):
+        says(0, cause, f"a key without an effect is reported: {cause}", "check", file(*lines))
+
+
+failover()
+timeouts()
+restarts()
+described_behavior()
+idle_keys()
+end()

@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""gRPC and Banyan complete equally many calls if servers crash; usage: compare.py BANYAN DIRECTORY"""
+import json
+import subprocess
+import sys
+import time
+from contextlib import ExitStack
+
+import grpc
+
+BANYAN, DIRECTORY = sys.argv[1:]
+CALLS = 30
+CALLS_BEFORE = 6
+
+FAILOVER = {
+    "loadBalancingConfig": [{"round_robin": {}}],
+    "methodConfig": [{
+        "name": [{"service": "store"}],
+        "retryPolicy": {"maxAttempts": 3, "initialBackoff": "0.05s", "maxBackoff": "10s", "backoffMultiplier": 2,
+                        "retryableStatusCodes": ["UNAVAILABLE"]},
+    }],
+}
+FAILOVER_KEYS = "max-attempts = 3\ninitial-backoff = 50 ms\nfailover = yes"
+
+
+class Server:
+    def __init__(self, stack):
+        self.port = 0
+        self.process = stack.enter_context(subprocess.Popen([sys.executable, "-B", "server.py"], text=True,
+                                                            stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        stack.callback(self.crash)
+        self.process.stdout.readline()
+
+    def listen(self, port=0):
+        print(port, file=self.process.stdin, flush=True)
+        self.port = int(self.process.stdout.readline())
+        return self
+
+    def crash(self):
+        self.process.kill()
+        self.process.wait()
+
+
+def connect(stack, servers, config):
+    """Returns the method to call, as soon as each server has answered."""
+    target = "ipv4:" + ",".join(f"127.0.0.1:{server.port}" for server in servers)
+    options = [("grpc.service_config", json.dumps(config)), ("grpc.enable_http_proxy", 0)]
+    put = stack.enter_context(grpc.insecure_channel(target, options)).unary_unary("/store/put")
+
+    answered = set()
+    deadline = time.monotonic() + 60
+    while len(answered) < len(servers):
+        answered.add(put(b"0", timeout=deadline - time.monotonic(), wait_for_ready=True))
+    return put
+
+
+def completed(put, calls, crashing_port=0):
+    return sum(put.future(str(crashing_port).encode(), timeout=20).code() == grpc.StatusCode.OK for _ in range(calls))
+
+
+def crash_between_calls(crashes):
+    with ExitStack() as stack:
+        servers = [Server(stack).listen() for _ in range(3)]
+        put = connect(stack, servers, FAILOVER)
+        before = completed(put, CALLS_BEFORE)
+        for server in servers[:crashes]:
+            server.crash()
+        return before + completed(put, CALLS - CALLS_BEFORE)
+
+
+def crash_during_call():
+    with ExitStack() as stack:
+        servers = [Server(stack).listen() for _ in range(3)]
+        put = connect(stack, servers, FAILOVER)
+        count = completed(put, CALLS_BEFORE) + completed(put, CALLS - CALLS_BEFORE, servers[0].port)
+        assert servers[0].process.wait(20) == 1
+        return count
+
+
+def restart_between_calls():
+    with ExitStack() as stack:
+        server = Server(stack).listen()
+        successor = Server(stack)
+        put = connect(stack, [server], {})
+        before = completed(put, CALLS_BEFORE)
+        server.crash()
+        successor.listen(server.port)
+        time.sleep(0.3)
+        return before + completed(put, CALLS - CALLS_BEFORE)
+
+
+def simulated(servers, client_keys, crashes, times):
+    """Call number n begins at n seconds, and takes 100 ms."""
+    path = f"{DIRECTORY}/calls.ini"
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("[scenario]\ndefaults = 3\nduration = 60 s\n[network]\nlatency = 50 us\n[overlay]\nnodes = 4\n"
+                   f"[process client]\nnode = 0\n[process replica]\ncount = {servers}\nnode = 1..{servers}\n"
+                   "[rpc store]\nserver = replica\ntransport = stream\nservice-time = 100 ms\n"
+                   f"[rpc-client puts]\nprocesses = client\nrpc = store\ncalls = {CALLS}\nloop = open\n{client_keys}\n")
+        for i in range(crashes):
+            file.write(f"[failure f{i}]\nkind = process-crash\ntarget = replica[{i}]\n{times}\n")
+
+    command = [BANYAN, "run", path, "-o", f"{DIRECTORY}/results", "--fresh", "-j", "1", "--format", "json"]
+    return json.loads(subprocess.check_output(command))["variants"][0]["metrics"]["rpc_ok"]["mean"]
+
+
+rows = [(f"{crashes} of 3 servers crash between calls", crash_between_calls(crashes),
+         simulated(3, FAILOVER_KEYS, crashes, "at = 6.5 s")) for crashes in (1, 2, 3)]
+rows.append(("a server crashes during a call", crash_during_call(), simulated(3, FAILOVER_KEYS, 1, "at = 7.05 s")))
+rows.append(("the only server restarts; no retries", restart_between_calls(),
+             simulated(1, "", 1, "at = 6.6 s\nuntil = 6.7 s")))
+
+for what, real, model in rows:
+    print(f"{what}: gRPC completes {real} of {CALLS} calls, Banyan {model:g}")
+agreeing = sum(real == model for _, real, model in rows)
+print(f"gRPC {grpc.__version__}: {agreeing} of {len(rows)} rows agree")
+sys.exit(agreeing != len(rows))
