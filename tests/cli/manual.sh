@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Executes every page of the manual, each in an empty directory.  PAGES="results details/database" selects pages;
-# "topologies" is topologies/README.md.
+# "topologies" is topologies/README.md, and "course" is scenarios/ipc/README.md.
 # With REWRITE=1, as in `make manual`, outdated pictures and quoted outputs are replaced.
 set -u
 # shellcheck source=tests/cli/document
@@ -24,6 +24,12 @@ if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
     mkdir "$scratch/input-files" && cd "$scratch/input-files" || exit 1
     ln -s "$tree/topologies" .
     PATH=$HOME/.local/bin:$PATH check_page "$tree/topologies/README.md" topologies
+fi
+
+if [[ " ${PAGES:-course} " == *" course "* ]]; then
+    mkdir "$scratch/course" && cd "$scratch/course" || exit 1
+    ln -s "$tree/scenarios" .
+    PATH=$HOME/.local/bin:$PATH check_page "$tree/scenarios/ipc/README.md" course
 fi
 
 for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
