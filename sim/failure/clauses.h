@@ -33,7 +33,7 @@
 #define CLAUSE_SPAN(word) "[ from {at} to {until}| from {at}, end {until?}| " word " {at}| at varying times]"
 
 /* The same with `recover-after` (span.h). */
-#define CLAUSE_LASTING(word) CLAUSE_SPAN(word) "[, duration {recover-after?}]"
+#define CLAUSE_LASTING(word) CLAUSE_SPAN(word) "[ for {recover-after}|, duration {recover-after?}]"
 
 #define CLAUSE_TIME "[ at {at}| at varying times]"
 #define CLAUSE_RESTART "[, downtime {recover-after?}|, no restart{#permanent}]"

@@ -270,9 +270,8 @@ static void rpc_09(void)
     lab_run(lab, 100 * S);
     g_assert_cmpint(caller.status[0], ==, RPC_UNAVAILABLE);
     g_assert_cmpint(caller.at[0], ==, 2 * S + 10 * MS);
-    g_assert_cmpint(caller.status[1], ==, RPC_UNAVAILABLE);             /* fails at once, because the connection is
-                                                                         * broken */
-    g_assert_cmpint(caller.at[1], ==, 2 * S + 10 * MS);
+    g_assert_cmpint(caller.status[1], ==, RPC_UNAVAILABLE);             /* it reconnects at once, and is refused */
+    g_assert_cmpint(caller.at[1], ==, caller.at[0] + 20 * MS);
     lab_free(lab);
     Service gone = a_service(RPC_STREAM, RPC_MAYBE, 50 * S);
     Caller waits = a_caller(RPC_STREAM, 0, 20 * S);
