@@ -14,10 +14,10 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 #include "report/format/layout.h"
+#include "report/listing.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/terminal.h"
-#include "report/traffic.h"
 #include "report/judge/violation.h"
 #include "scenario/metrics.h"
 
@@ -119,9 +119,34 @@ static bool could_have(const Samples *samples, const char *name)
     return known && metric_find(name) && (!g_str_has_prefix(name, "failure_") || has_failure_of(samples, name));
 }
 
+/* Returns the names that --metric has given, one by one.  Free them with g_strfreev(). */
+static char **asked_names(const Samples *samples, const PrintOrder *order)
+{
+    GPtrArray *names = g_ptr_array_new();
+    for (char *const *value = order->metrics; value && *value; value++) {
+        if (!strchr(*value, ',') || samples_find(samples->metrics, *value) >= 0) {
+            g_ptr_array_add(names, g_strdup(*value));
+            continue;
+        }
+
+        g_auto(GStrv) items = parse_list(*value);
+        for (char **item = items; *item; item++)
+            g_ptr_array_add(names, g_strdup(*item));
+    }
+
+    g_ptr_array_add(names, NULL);
+    return (char **)g_ptr_array_free(names, FALSE);
+}
+
+static bool asks_for_all(const Samples *samples, const PrintOrder *order)
+{
+    g_auto(GStrv) names = asked_names(samples, order);
+    return order->all || g_strv_contains((const char *const *)names, "all");
+}
+
 GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 {
-    bool all = order->all || (order->metrics && g_strv_contains((const char *const *)order->metrics, "all"));
+    bool all = asks_for_all(samples, order);
     if (!all && !order->metrics) return choice_key_metrics(samples);
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; all && m < samples->metrics->len; m++) {
@@ -129,7 +154,9 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
         bool alias = strcmp(name, "delivery_ratio_at_send") == 0;       /* has the same values as delivery_ratio */
         if (!alias && !samples_measures_machine(name)) g_array_append_val(chosen, m);
     }
-    for (char *const *name = order->metrics; !all && *name; name++) {
+
+    g_auto(GStrv) names = asked_names(samples, order);
+    for (char **name = names; !all && *name; name++) {
         if (choice_add_named(samples, *name, chosen)) continue;
         if (could_have(samples, *name)) {
             guint empty = samples_add_empty(samples, *name);
@@ -198,6 +225,11 @@ static char *complete_text(Samples *samples, const GArray *verdicts, const Print
     bool every = print_is_data(order) && (!order->metrics || order->all);
     g_autoptr(GArray) chosen = every ? NULL : print_metrics(samples, order, error);
     if (!every && !chosen) return NULL;
+
+    if (is_format(order, "table")) {
+        g_autoptr(Screen) screen = listing_screen(samples, chosen, verdicts, asks_for_all(samples, order));
+        return screen_text(screen, print_width(), print_colored());
+    }
     return is_format(order, "none") ? g_strdup("") :
            is_format(order, "json") ? export_json_of(samples, chosen, verdicts) :
            is_format(order, "csv") ? export_csv_of(samples, chosen) :
@@ -217,11 +249,6 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
     g_autofree char *text = complete_text(samples, verdicts, order, error);
     if (!text) return false;
     fputs(text, stdout);
-    if (is_format(order, "table") && order->all) {
-        g_autoptr(Screen) traffic = screen_new();
-        traffic_add_to_screen(traffic, samples);
-        print_screen(traffic);
-    }
     warnings_of_results(samples);
     return true;
 }

@@ -19,7 +19,7 @@ typedef struct {
       "output format: table (default), json, csv, markdown, latex or none", "FORMAT" }, \
     { "all", 0, 0, G_OPTION_ARG_NONE, &(order).all, "print every metric for every variant and sweep point", NULL }, \
     { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &(order).metrics, \
-      "print this metric for every variant and sweep point, or `all`; may be repeated", "NAME" }
+      "print these metrics, separated by commas, or `all`; may be repeated", "NAME" }
 
 /* Fails if the format is unknown. */
 bool print_check(const PrintOrder *order, GError **error);

@@ -38,5 +38,5 @@
 #define CLAUSE_TIME "[ at {at}| at varying times]"
 #define CLAUSE_RESTART "[, downtime {recover-after?}|, no restart{#permanent}]"
 #define CLAUSE_AND_RESTART \
-    "[ and restart{#s} after {recover-after}|, downtime {recover-after?}| and stay{#s} down{#permanent}]"
+    "[ and restart{#s} {recover-after} later|, downtime {recover-after?}| and stay{#s} down{#permanent}]"
 #define CLAUSE_KEEP_STATE "[, state kept{keep-state}|, keep-state {keep-state?}]"

@@ -40,8 +40,3 @@ bool export_write(const Samples *samples, const char *directory, const GArray *v
 /* Ends every command that stores runs: judges the goals, and writes the exports.  Returns the verdicts; NULL after a
  * failure. */
 GArray *export_finish(const Plan *plan, Samples *samples, const char *directory, GError **error);
-
-/* Makes complete tables as plain text (options --all and --metric), Markdown or LaTeX, with the means for all variants
- * and sweep points, and with the paired differences to the first variant.  `chosen` holds the indices of the metrics (a
- * GArray of guint).  `verdicts` may be NULL.  Free the text. */
-char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style);

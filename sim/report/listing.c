@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/export.h"
+#include "report/listing.h"
 
 #include <math.h>
 
@@ -7,6 +7,8 @@
 #include "report/format/prose.h"
 #include "report/format/rounding.h"
 #include "report/judge/cell.h"
+#include "report/judge/comparison.h"
+#include "report/judge/expectation.h"
 #include "report/judge/survivor_bias.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep.h"
@@ -19,7 +21,7 @@ typedef struct {
     guint first, end;           /* the variants of its columns */
 } Sheet;
 
-static Scale scale_of(const Samples *samples, guint metric)
+Scale listing_scale(const Samples *samples, guint metric)
 {
     double most = 0;
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++)
@@ -40,50 +42,65 @@ static Estimate rounded(Estimate estimate, bool is_share)
     return estimate;
 }
 
-static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, const char *metric, double factor)
+char *listing_heading(const Samples *samples, guint metric, Scale scale)
 {
-    JudgedCell cell = cell_judge(sheet->samples, variant, point, metric);
-    if (cell.marks & 1U << MARK_NO_VALUE) {
-        table_add(table, cell_why_empty(sheet->samples, variant, point, metric));
+    g_autofree char *label = measure_heading(samples_metric(samples, metric), scale);
+    return g_strconcat(label, cell_is_median(samples, samples_metric(samples, metric)) ? ", median" : "", NULL);
+}
+
+Printed listing_value(const Samples *samples, guint variant, guint point, guint metric, Scale scale)
+{
+    const char *name = samples_metric(samples, metric);
+    JudgedCell cell = cell_judge(samples, variant, point, name);
+    if (cell.marks & 1U << MARK_NO_VALUE)
+        return printed_alone(g_strdup(cell_why_empty(samples, variant, point, name)));
+
+    bool is_share = measure_is_share(name);
+    Estimate value = rounded(digits_scaled(cell.estimate, scale.factor), is_share);
+    return is_share ? digits_share(&value) : digits_printed(&value);
+}
+
+Printed listing_difference(const Samples *samples, guint variant, guint point, guint metric, Scale scale)
+{
+    Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, variant, 0, point, metric);
+    if (finding_why_empty(&finding))
+        return printed_alone(g_strdup(finding_why_empty(&finding)));
+
+    Estimate difference = rounded(finding_difference(&finding, scale.factor), false);
+    return digits_signed(&difference, -1);
+}
+
+static void add_value(const Samples *samples, Table *table, guint variant, guint point, guint metric, Scale scale)
+{
+    const char *name = samples_metric(samples, metric);
+    JudgedCell cell = cell_judge(samples, variant, point, name);
+    if (!measure_is_share(name) || !cell_has_equal_runs(&cell)) {
+        table_printed(table, listing_value(samples, variant, point, metric, scale), "");
         return;
     }
 
-    bool is_share = measure_is_share(metric);
-    Estimate value = rounded(digits_scaled(cell.estimate, factor), is_share);
-    table_printed(table, is_share ? digits_share(&value) : digits_printed(&value), "");
+    g_auto(Printed) printed = listing_value(samples, variant, point, metric, scale);
+    g_autofree char *runs = g_strdup_printf("(%s)", equal_runs_text(cell.estimate.count));
+    table_add_pair(table, printed.number, runs);
 }
 
-static void add_difference(const Sheet *sheet, Table *table, guint variant, guint point, guint metric, double factor)
-{
-    Finding finding = comparison_finding(DIFFERENCE_REPORTED, sheet->samples, variant, 0, point, metric);
-    if (finding_why_empty(&finding)) {
-        table_add(table, finding_why_empty(&finding));
-        return;
-    }
-
-    Estimate difference = rounded(finding_difference(&finding, factor), false);
-    table_printed(table, digits_signed(&difference, -1), "");
-}
-
-static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric, double factor)
+static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric, Scale scale)
 {
     for (guint v = sheet->first; v < sheet->end; v++) {
         if (sheet->differences)
-            add_difference(sheet, table, v, point, metric, factor);
+            table_printed(table, listing_difference(sheet->samples, v, point, metric, scale), "");
         else
-            add_value(sheet, table, v, point, samples_metric(sheet->samples, metric), factor);
+            add_value(sheet->samples, table, v, point, metric, scale);
     }
 }
 
-/* Starts a table with one column per variant.  If `named` is true, adds a column with the names of the metrics, which
- * users need for the option --metric. */
-static Table *start(const Sheet *sheet, const char *corner, bool named)
+/* Starts a table with one column per variant. */
+static Table *start(const Sheet *sheet, const char *corner)
 {
     Table *table = table_new("");
     table_column(table, 'l', corner, "");
     for (guint v = sheet->first; v < sheet->end; v++)
         table_column(table, 'r', samples_label(sheet->samples, v), "");
-    if (named) table_column(table, 'l', "name", "");
     return table;
 }
 
@@ -91,19 +108,17 @@ static Table *start(const Sheet *sheet, const char *corner, bool named)
 static void write_part(const Sheet *sheet, const GArray *chosen, GString *out)
 {
     const Samples *samples = sheet->samples;
-    bool swept = samples->points->len > 1, named = !swept && sheet->style == TABLE_PLAIN;
+    bool swept = samples->points->len > 1;
     Table *table = NULL;
     for (guint i = 0; i < chosen->len; i++) {
         guint m = g_array_index(chosen, guint, i);
-        Scale scale = scale_of(samples, m);
-        g_autofree char *label = measure_heading(samples_metric(samples, m), scale);
-        bool is_median = !sheet->differences && cell_is_median(samples, samples_metric(samples, m));
-        g_autofree char *heading = g_strconcat(label, is_median ? ", median" : NULL, NULL);
-        if (!table) table = start(sheet, swept ? heading : "", named);
+        Scale scale = listing_scale(samples, m);
+        g_autofree char *heading = sheet->differences ? measure_heading(samples_metric(samples, m), scale)
+                                                      : listing_heading(samples, m, scale);
+        if (!table) table = start(sheet, swept ? heading : "");
         for (guint p = 0; p < samples->points->len; p++) {
             table_take(table, swept ? sweep_phrase(samples, samples->order[p]) : g_strdup(heading));
-            add_cells(sheet, table, samples->order[p], m, scale.factor);
-            if (named) table_add(table, samples_metric(samples, m));
+            add_cells(sheet, table, samples->order[p], m, scale);
         }
         if (!swept && i + 1 < chosen->len) continue;
         prose_table(g_steal_pointer(&table), sheet->style, out);
@@ -120,7 +135,7 @@ static void write_sheet(Sheet *sheet, const GArray *chosen, GString *out)
     }
 }
 
-static void write_verdicts(const GArray *verdicts, TableStyle style, GString *out)
+Table *listing_verdicts(const GArray *verdicts)
 {
     Table *table = table_new("llrll");
     table_row(table, "expectation", "metric", "value", "expected", "result", NULL);
@@ -135,14 +150,17 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
         table_take(table, expectation_text(verdict->expect));
         table_add(table, verdict->holds ? "holds" : "fails");
     }
-    prose_table(table, style, out);
+    return table;
 }
 
 static void write_equal_runs(const Samples *samples, const GArray *chosen, TableStyle style, GString *out)
 {
     g_autoptr(GPtrArray) footnotes = notices_new();
-    for (guint i = 0; i < chosen->len && !footnotes->len; i++)
-        equal_runs_explain(samples, samples_metric(samples, g_array_index(chosen, guint, i)), footnotes);
+    for (guint i = 0; i < chosen->len && !footnotes->len; i++) {
+        const char *metric = samples_metric(samples, g_array_index(chosen, guint, i));
+        if (measure_is_share(metric))
+            equal_runs_explain(samples, metric, footnotes);
+    }
     if (footnotes->len)
         prose_paragraph(((const ResultNotice *)footnotes->pdata[0])->text, style, out);
 }
@@ -164,7 +182,7 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
         sheet.differences = true;
         write_sheet(&sheet, chosen, out);
     }
-    if (verdicts && verdicts->len) write_verdicts(verdicts, style, out);
+    if (verdicts && verdicts->len) prose_table(listing_verdicts(verdicts), style, out);
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (char **caveat = caveats; *caveat; caveat++) prose_paragraph(*caveat, style, out);
     write_equal_runs(samples, chosen, style, out);

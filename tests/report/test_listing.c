@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/format/measure.h"
-#include "report/export.h"
+#include "report/listing.h"
 #include "results.h"
 
 static void digits_follow_the_interval(void)
@@ -55,16 +55,21 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; m < 3; m++)
         g_array_append_val(chosen, m);
-    g_autofree char *plain = listing_text(samples, chosen, NULL, TABLE_PLAIN);
-    g_assert_nonnull(strstr(plain, "                             tree  mesh  name\n"
-                                   "maximum hops                    9     9  hops_max\n"
-                                   "delivery ratio (%)  60 (35 to 81)   100  delivery_ratio\n"
-                                   "latency p99 (s)            0.3914   2.6  latency_p99_ms\n"));
-    g_assert_nonnull(strstr(plain, "No miss in 3 runs; the true mean may be as low as 99.8 %."));
-    g_assert_nonnull(strstr(plain, "Differences to tree, paired by replication:\n\n"
-                                   "                        mesh  name\n"
-                                   "maximum hops               0  hops_max\n"
-                                   "delivery ratio (%)  +40 ± 25  delivery_ratio\n"));
+
+    g_autoptr(Screen) screen = listing_screen(samples, chosen, NULL, false);
+    g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+    static const char *const patterns[] = {
+        "hops_max: maximum hops\n.*\ntree +9 +all 3 runs\nmesh +9 +all 3 runs +0",
+        "delivery_ratio: delivery ratio \\(%\\)\n.*\ntree +60 +35 to 81\nmesh +100 +all 3 runs +\\+40 +± 25\n",
+        "latency_p99_ms: latency p99 \\(s\\)\n.*\ntree +0.3914\\* .*\nmesh +2.6 ",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(patterns); i++)
+        if (!g_regex_match_simple(patterns[i], text, G_REGEX_DOTALL, 0))
+            g_error("/%s/ is not in\n%s", patterns[i], text);
+
+    g_autofree char *markdown = listing_text(samples, chosen, NULL, TABLE_MARKDOWN);
+    g_assert_nonnull(strstr(markdown, "100 (all 3 runs)"));
+    g_assert_null(strstr(markdown, "99.8"));
 }
 
 #define CASE(name, swept) g_test_add("/listing/" #name, Results, swept, results_set_up, name, results_tear_down)

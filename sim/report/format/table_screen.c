@@ -16,9 +16,11 @@ enum {
 typedef struct {
     guint gap;           /* between two columns; a mark of one character stands in it */
     guint heading_width; /* a heading is wrapped if it is wider than this, and than its cells */
+    guint group_width;   /* the same for the heading of a group */
 } Spacing;
 
-static const Spacing ROOMY = { .gap = 3, .heading_width = 14 };
+static const Spacing ROOMY = { .gap = 3, .heading_width = 14, .group_width = 28 };
+static const Spacing SNUG = { .gap = 2, .heading_width = 9, .group_width = 20 };
 static const Spacing TIGHT = { .gap = 2, .heading_width = 0 };
 
 typedef struct {
@@ -164,7 +166,7 @@ static Grid grid_measure(const Table *table, Spacing spacing)
         if (!grid.columns[c].group)
             continue;
         guint room = span_width(&grid, c, group_end(&grid, c));
-        guint needed = wrapped_width(grid.columns[c].group, MAX(room, 2 * spacing.heading_width));
+        guint needed = wrapped_width(grid.columns[c].group, MAX(room, spacing.group_width));
         grid.columns[c].width += MAX(needed, room) - room;
     }
     return grid;
@@ -197,10 +199,23 @@ static bool fit_whole(Grid *grid, guint width)
     return grid_width(grid) <= width;
 }
 
-/* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest. */
+static guint longest_word(const Grid *grid, guint c)
+{
+    guint longest = 0;
+    for (guint row = 1; row <= table_rows(grid->table); row++) {
+        guint own = wrapped_width(table_cell(grid->table, row, c)->unbroken, 1);
+        longest = MAX(longest, own);
+    }
+    return longest;
+}
+
+/* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest.  A single
+ * column of labels gets up to two thirds if that keeps a name in one piece. */
 static void fit_parts(Grid *grid, guint width)
 {
-    for (guint limit = width / 2; limit >= MIN_LABEL_WIDTH && span_width(grid, 0, grid->labels) > width / 2; limit--)
+    guint word = grid->labels == 1 ? longest_word(grid, 0) : 0;
+    guint room = word <= 2 * width / 3 ? MAX(word, width / 2) : width / 2;
+    for (guint limit = room; limit >= MIN_LABEL_WIDTH && span_width(grid, 0, grid->labels) > room; limit--)
         for (guint c = 0; c < grid->labels; c++)
             narrow(&grid->columns[c], G_MAXUINT, limit);
 
@@ -378,7 +393,8 @@ void table_write_screen(const Table *table, guint width, GString *out)
 {
     g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
     Table view = table_in_one_notation(table, table_rows(table), table_columns(table));
-    if (write_whole(out, &view, ROOMY, width) || write_whole(out, &view, TIGHT, width))
+    if (write_whole(out, &view, ROOMY, width) || write_whole(out, &view, SNUG, width) ||
+        write_whole(out, &view, TIGHT, width))
         return;
 
     g_auto(Grid) grid = grid_measure(&view, ROOMY);

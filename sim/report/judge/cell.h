@@ -46,6 +46,9 @@ JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const 
 /* Returns static words that say why a cell has no number, such as "no delivery". */
 const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
 
+/* True if all of several runs have the same value, although something in them is random. */
+bool cell_has_equal_runs(const JudgedCell *cell);
+
 /* Returns "all 20 runs", which stands in place of the interval of equal runs.  The text is never freed. */
 const char *equal_runs_text(size_t runs);
 

@@ -84,9 +84,8 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
     }
 }
 
-Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
+Table *screen_table_with_labels(const Samples *samples)
 {
-    const Samples *samples = summary->samples;
     bool has_variants = samples->variants->len > 1;
     Table *table = table_new("");
     table_set_labels(table, samples->keys->len + has_variants);
@@ -95,6 +94,12 @@ Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
         table_column(table, sweep_key(samples, k)->numeric ? 'r' : 'l', sweep_key(samples, k)->heading, "");
     if (has_variants)
         table_column(table, 'l', "variant", "");
+    return table;
+}
+
+Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
+{
+    Table *table = screen_table_with_labels(summary->samples);
     for (guint c = 0; c < columns->len; c++)
         add_headings(table, columns->pdata[c]);
 

@@ -7,6 +7,9 @@
 /* Adds the labelled set-up: Scenario, Network, Workload, Failures and Variants. */
 void setup_add_to_screen(Screen *screen, const Samples *samples);
 
+/* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
+Table *screen_table_with_labels(const Samples *samples);
+
 /* Makes a table with the labels of the summary's rows, and these columns (SummaryColumn *). */
 Table *summary_screen_table(const Summary *summary, const GPtrArray *columns);
 

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the parts of a printed screen, for the tests whose subject it is.  Other tests take numbers from JSON or CSV."""
+import re
+
+PHRASE = re.compile(r"\S+(?: \S+)*")
+
+
+def words(screen):
+    """Returns the screen as one line, without the rules of its tables."""
+    return " ".join(screen.replace("─", "").split())
+
+
+def fields(screen):
+    """Returns the text of each label of the set-up."""
+    return {label: words(text) for label, text in re.findall(r"^(\w+)(.*(?:\n .*)*)", screen.split("\n\n")[0], re.M)}
+
+
+def variants(screen):
+    """Returns the description of each variant."""
+    block = " " * len("Variants") + screen.split("\n\n")[0].partition("\nVariants")[2]
+    entries = re.findall(r"^ {11}(\S+(?: \S+)*)(.*(?:\n {12}.*)*)", block, re.M)
+    return {name: words(text) for name, text in entries}
+
+
+def column_spans(lines):
+    """Two blanks in all lines separate columns.  A mark can stand in the first of them."""
+    lines = [re.sub(r"(?<=\S)[*#!](?= |$)", " ", line) for line in lines]
+    width = max(map(len, lines))
+    ink = "".join(max(line.ljust(width)[x] for line in lines) for x in range(width))
+    return [found.span() for found in PHRASE.finditer(ink)]
+
+
+def heading_of(span, lines):
+    """Returns "group: heading", or the heading alone."""
+    pieces = []
+    for line in reversed(lines):
+        for found in PHRASE.finditer(line):
+            if found.start() < span[1] and span[0] < found.end():
+                is_rule = found[0].startswith("─")
+                pieces.insert(0, ":" if is_rule else found[0])
+                span = found.span() if is_rule else span
+    return " ".join(pieces).replace(" :", ":")
+
+
+def rows_of(block):
+    """Returns a dictionary for each line of a table; [] if the block is no table."""
+    lines = block.splitlines()
+    rules = [i for i, line in enumerate(lines) if re.fullmatch("─+", line) and len(line) + 1 >= max(map(len, lines))]
+    if not rules:
+        return []
+
+    first = rules[1] if rules[1:] and "95 % CI" in lines[rules[1] - 1] else rules[0]
+    head, body = lines[:first], [line for line in lines[first:] if not line.startswith("─")]
+    spans = column_spans(head[-1:] + body)
+    return [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body]
+
+
+def with_whole_labels(rows, labels):
+    """Joins the lines of a wrapped label, and fills in the labels that repeat those above them."""
+    whole = []
+    for row in rows:
+        names = list(row)[:labels]
+        is_continued = whole and not any(list(row.values())[labels:])
+        for name in names:
+            if is_continued:
+                whole[-1][name] = f"{whole[-1][name]} {row[name]}".strip()
+            elif not row[name]:
+                row[name] = whole[-1][name]
+        if not is_continued:
+            whole.append(row)
+    return whole
+
+
+def tables(screen, labels=0):
+    """Returns the rows of each table by its title, or by "".  The first `labels` columns name the rows, and each part
+    of a table that continues below must repeat them."""
+    found, title = {}, ""
+    for block in screen.split("\n\n")[1:]:
+        rows = with_whole_labels(rows_of(block), labels)
+        if not rows:
+            title = words(block)
+            continue
+
+        earlier = found.setdefault(title, rows)
+        assert [list(row.items())[:labels] for row in rows] == [list(row.items())[:labels] for row in earlier], screen
+        for row, more in zip(earlier, rows):
+            row.update(more)
+    return found
