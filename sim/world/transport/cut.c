@@ -2,6 +2,7 @@
 #include "world/transport/cut.h"
 
 #include "core/memory.h"
+#include "world/transport/channel.h"
 #include "world/transport/flap.h"
 #include "world/transport/pair_table.h"
 
@@ -48,9 +49,10 @@ bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
 
 static void partition_clear(gpointer partition) { g_free(((Partition *)partition)->part); }
 
-uint32_t partition_add(World *world, const uint32_t *part, uint32_t from, uint32_t to)
+uint32_t partition_add(World *world, const uint32_t *part, uint32_t from, uint32_t to, FailurePeriod period)
 {
-    Partition partition = { .part = g_memdup2(part, world->nodes * sizeof *part), .from = from, .to = to };
+    Partition partition = { .part = g_memdup2(part, world->nodes * sizeof *part), .from = from, .to = to,
+                            .period = period };
     if (!world->cuts.partitions) {
         world->cuts.partitions = g_array_new(FALSE, FALSE, sizeof(Partition));
         g_array_set_clear_func(world->cuts.partitions, partition_clear);
@@ -71,5 +73,22 @@ bool partition_divides(const World *world, NodeId from, NodeId to)
 {
     for (guint i = 0; world->cuts.partitions && i < world->cuts.partitions->len; i++)
         if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), from, to)) return true;
+    return false;
+}
+
+bool partition_foresee(World *world, NodeId from, NodeId to, uint32_t body, SimTime leaves)
+{
+    for (guint i = 0; i < world->cuts.partitions->len; i++) {
+        const Partition *partition = &g_array_index(world->cuts.partitions, Partition, i);
+        if (!partition_separates(partition, from, to))
+            continue;
+
+        /* A queue lets a message go after the failures of that instant.  A node can also send before them. */
+        bool is_planned = partition->period.begin <= leaves && leaves < partition->period.end;
+        if (leaves == world->now ? partition->active : is_planned) {
+            channel_foresee_drop(world, from, to, body, leaves, DROP_PARTITION);
+            return true;
+        }
+    }
     return false;
 }

@@ -2,14 +2,15 @@
 /* Uplinks that need no events.
  *
  * An unlimited first-in first-out queue lets a message leave at a time that is known when the message enters.  Crashes
- * are planned, so it is also known whether the sender is still up then.  Loss and jitter are drawn from the sender's
- * own random stream, in the order of the queue.  So the fate of a message can be computed when it is sent, with the
- * same result as with events. */
+ * and partitions are planned, so it is also known whether the sender is still up then, and can reach the receiver.  Loss
+ * and jitter are drawn from the sender's own random stream, in the order of the queue.  So the fate of a message can be
+ * computed when it is sent, with the same result as with events. */
 #pragma once
 #include "world/transport/access.h"
 
-/* Sets Access.foresees if the uplinks of this run need no events.  `steady` is true if nothing but [network] loss and
- * jitter affects messages between the nodes.  Returns true if, in addition, there are no other queues. */
+/* Sets Access.foresees if the uplinks of this run need no events.  `steady` is true if nothing but partitions and
+ * [network] loss and jitter affects messages between the nodes.  Returns true if, in addition, there are no other
+ * queues. */
 bool uplinks_foresee(World *world, bool steady);
 
 /* Sends one copy through the uplink and the network.  Needs Access.foresees.  Counts the copy in Body.copies. */
