@@ -2,6 +2,7 @@
 #include "world/failure_record.h"
 
 #include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
 #include "world/changes.h"
 #include "world/origin.h"
 
@@ -69,6 +70,71 @@ static void read_keys(const World *world, const Part *section, FailureRecord *re
     record->is_off = has_amount_zero(section);
 }
 
+/* ---- sections that change nothing ---- */
+
+/* Processes can run on any node, and talk to any other. */
+static bool is_outside_overlay(const World *world, const FailureRecord *record)
+{
+    return record->first_hit != SIM_NEVER && !record->hits_overlay && !world->scenario->models->len;
+}
+
+static bool is_surely_idle(const World *world, const FailureRecord *record)
+{
+    if (!is_outside_overlay(world, record))
+        return false;
+    if (!record->cuts_links && !record->loses_on_link)
+        return true;
+
+    const Part *protocol;
+    for (guint i = 0; (protocol = scenario_protocol_part(world->scenario, i)); i++)
+        if (!part_has_trait(world->scenario, protocol, TRAIT_KEEPS_TO_LINKS))
+            return false;
+    return true;
+}
+
+static bool any_hits_overlay(const World *world)
+{
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        if (failure_record(world, i)->hits && failure_record(world, i)->hits_overlay)
+            return true;
+    return false;
+}
+
+/* The counters do not tell which section has dropped a message. */
+static bool may_have_dropped_outside(const World *world)
+{
+    const uint64_t *dropped = world->counters.dropped;
+    for (guint i = 0; i < world->scenario->failures->len; i++) {
+        const FailureRecord *record = failure_record(world, i);
+        if (!is_outside_overlay(world, record))
+            continue;
+        if ((record->cuts_links && dropped[DROP_LINK_CUT]) || (record->loses_on_link && dropped[DROP_LOSS]))
+            return true;
+    }
+    return false;
+}
+
+bool failure_was_idle(const World *world, const FailureRecord *record)
+{
+    return is_surely_idle(world, record) || (is_outside_overlay(world, record) && !may_have_dropped_outside(world));
+}
+
+bool failure_may_be_idle(const World *world, const FailureRecord *record)
+{
+    return record->counts && is_outside_overlay(world, record) && any_hits_overlay(world);
+}
+
+bool failure_records_conclude(World *world)
+{
+    if (may_have_dropped_outside(world))
+        return true;
+
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        if (failure_may_be_idle(world, failure_record(world, i)))
+            world->changes->records[i].counts = false;
+    return false;
+}
+
 /* ---- filling ---- */
 
 FailureRecord *failure_records_new(const World *world)
@@ -128,6 +194,8 @@ void failure_records_complete(World *world)
         FailureRecord *record = &records[i];
         record->is_off = record->is_off && !record->hits;
         record->counts = record->hits || !any_hits;
+        if (is_surely_idle(world, record) && any_hits_overlay(world))
+            record->counts = false;
 
         if (record->recurs) {
             record->period = (FailurePeriod){ record->latest, record->until };
