@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/written.h"
+
+#include <math.h>
+
+#include "registry.h"
+#include "scenario/look.h"
+
+const Variant *written_kind(const Section *section)
+{
+    const char *name = written_value(section, "kind");
+    const Category *category = name ? category_of(section->kind) : NULL;
+    return category ? category_find(category, name, NULL) : NULL;
+}
+
+const char *written_value(const Section *section, const char *key)
+{
+    const Entry *entry = section ? section_entry(section, key) : NULL;
+    return entry ? entry->value : NULL;
+}
+
+double written_number(const Section *section, const char *key)
+{
+    const char *text = written_value(section, key);
+    double number;
+    Unit unit;
+    return text && look_value(text, &number, &unit) ? number : NAN;
+}

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the merged sections of a scenario with the help of what their kinds declare.  It opens no data file. */
+#pragma once
+#include "core/declared.h"
+#include "scenario/ini.h"
+
+/* Returns the kind of a section such as [failure NAME]; NULL if `section` is NULL, or its plug-in is not loaded. */
+const Variant *written_kind(const Section *section);
+
+/* Returns the value of a key; NULL if it is not written, or `section` is NULL. */
+const char *written_value(const Section *section, const char *key);
+
+/* Returns the value as a number; NaN if it is not written, or is no number. */
+double written_number(const Section *section, const char *key);
