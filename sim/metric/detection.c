@@ -51,6 +51,7 @@ METRIC_CASES(names,
       "Time to detect counts only the crashes that were detected." })
 
 METRIC_FACTS(names, { "detected_share", METRIC_OF_TRIALS }, { "false_victims", METRIC_OF_SETS })
+METRIC_FACTS(names, { "detected_share", METRIC_OF_FAILURES })
 
 static void report(const Observation *seen, Report *out)
 {

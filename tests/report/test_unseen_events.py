@@ -8,9 +8,14 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from lab import SLOW, ask, check, end, run, text, write
+from lab import SLOW, ask, check, end, run, says, text, write
 
 ONE = "[workload w]; kind = publish; publications = 1"
+CALLS = ("duration = 7 s; [network]; latency = 10 ms; [overlay]; nodes = 10; [process office]; node = 0; "
+         "[process shop]; node = 1; [rpc orders]; server = office; [rpc-client a]; processes = shop; rpc = orders; "
+         "calls = 500; arrivals = 10 ms; loop = open; deadline = 500 ms; [failure f]; kind = crash; at = 105 ms; ")
+STAR = ("[overlay]; kind = star; nodes = 3; [protocol]; kind = flood; [workload w]; kind = publish; "
+        "publications = 1000; [network]; latency = 10 ms; ")
 CASES = {  # the seed, the metric, its true mean, and the scenario
     "a lost copy costs its subtree": (
         2, "delivery_ratio", sum(2 ** depth * 0.999 ** depth for depth in range(1, 7)) / 126,
@@ -33,6 +38,12 @@ CASES = {  # the seed, the metric, its true mean, and the scenario
         "duration = 5 s; [network]; latency = 10 ms; loss = 70 %; [overlay]; nodes = 2; [process shop]; node = 0; "
         "[process office]; node = 1; [rpc orders]; server = office; [rpc-client caller]; processes = shop; "
         "rpc = orders; calls = 1; max-attempts = 1; deadline = 500 ms"),
+    "one crash costs nearly all calls of a run": (
+        1, "completed_ratio", 1 - (1 - 0.97 ** 2) * 491 / 500, CALLS + "probability = 3 %"),
+    "or all its publications": (
+        1, "atomic_ratio", 0.97,
+        "[network]; latency = 10 ms; [overlay]; kind = chain; nodes = 3; [protocol]; kind = flood; [workload w]; "
+        "kind = publish; publications = 100; [failure f]; kind = crash; nodes = 1; probability = 3 %"),
 }
 
 
@@ -57,8 +68,36 @@ def covers(found, truth):
     return found["ci95"][0] <= truth <= found["ci95"][1]
 
 
-for what, (seed, metric, truth, scenario) in CASES.items():
+def use(scenario):
     write("s.ini", f"[scenario]; defaults = 3; {scenario}\n".replace("; ", "\n"))
+
+
+def width(found):
+    return found["ci95"][1] - found["ci95"][0]
+
+
+# None of these crashes hits a process.  Without a miss in n trials, the bound is the n-th root of 0.025.
+for keys, trials in (("nodes = 5", 5000), ("fraction = 0 %", 5000), ("nodes = 5..9; fraction = 100 %", 5000),
+                     ("nodes = 5..9; count = 1", 10), ("nodes = 5; recover-after = exponential(1 s)", 10)):
+    use(CALLS + keys)
+    found = estimate(1, "completed_ratio")
+    check(abs(found["ci95"][0] - 0.025 ** (1 / trials)) < 1e-6, f"{keys}: {trials} trials", found)
+
+use(CALLS + "probability = 3 %; [expect e]; metric = completed_ratio; op = ge; value = 99.9 %")
+says(0, "is met, but not proven", "ten runs prove no three nines", "run", "s.ini", "--fresh", "--strict", "-j", 1)
+
+use(STAR + "loss = gilbert-elliott(0.001 %, 0.1 %)")
+check(width(estimate(1, "delivery_ratio")) > 0.1, "a burst of loss can cost a receiver its whole run")
+
+use(STAR + "loss = 1 %")
+found = estimate(1, "delivery_ratio")
+check(covers(found, 0.99) and 0.002 < width(found) < 0.005, "20,000 independent trials give about ±0.14 points", found)
+if SLOW:
+    covered = sum(covers(one, 0.99) and width(one) < 0.02 for one in experiments("delivery_ratio") if one["n"] == 10)
+    check(covered >= 180, f"{covered} of 200 narrow intervals contain 0.99")
+
+for what, (seed, metric, truth, scenario) in CASES.items():
+    use(scenario)
     found = estimate(seed, metric)
     check(found["mean"] in (0, 1) and covers(found, truth), what, found)
     if SLOW:
