@@ -99,6 +99,7 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
     cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
     doubt_mark(samples, variant, point, metric, &cell.mean);
     cell.pooled.few_runs = cell.mean.few_runs;
+    cell.pooled.cut = cell.pooled.count && validity_cuts_cost(samples, variant, point, name);
     return cell;
 }
 

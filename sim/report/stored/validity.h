@@ -15,6 +15,7 @@ typedef struct Doubt {
     Exposure exposure;      /* without `receivers`; use samples_exposure() */
     double runs_needed;     /* the replications to use if rare failures could change the result noticeably; else 0 */
     bool ended_early;       /* a run ended while publications were in flight */
+    bool lacks_rounds; /* a run ended while nodes repeated publications */
     bool load_unchecked;    /* the stream was too short for a check of the load */
     bool load_exceeds_briefly; /* but while it lasted, most runs needed more capacity than they had */
     bool starts_with_crash; /* most runs have the remark REMARK_START, */
@@ -33,6 +34,9 @@ bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
 
 /* True for the length of a gap or outage that had not ended in some run. */
 bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True for a cost per delivery that lacks the last rounds of some run. */
+bool validity_cuts_cost(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);

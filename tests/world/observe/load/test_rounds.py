@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The costs count each of a limited number of rounds, however long after the last delivery it comes."""
+import re
+
+from by_hand import expect, metrics, scenario
+from lab import check, end, equal, text
+
+TEN = "[overlay] kind = complete; nodes = 10; [workload w] publications = 1; "
+GOSSIP = TEN + "[protocol] kind = gossip; fanout = 5; infect = forever; "
+STRANDED = ("[workload w] publications = 1; [protocol] kind = rumour; k = 20; "
+            "[failure f] kind = crash; nodes = 1; at = 9 s; ")
+
+
+def cost(keys, seconds):
+    return metrics(f"{keys}[scenario] duration = {seconds} s")["messages_per_delivery"]
+
+
+def is_lower_bound(keys):
+    screen = text("run", scenario(keys), "--fresh", "-j", 1, "--metric", "messages_per_delivery")
+    return bool(re.search(r">\d", screen))
+
+
+for rounds, seconds in (10, 60), (20, 60), (40, 60), (40, 600):
+    expect(f"{rounds} rounds in a run of {seconds} s", f"{GOSSIP}rounds = {rounds}; [scenario] duration = {seconds} s",
+           messages_per_delivery=10 * 5 * rounds / 9)
+expect("a rumour is sent k times by each node",
+       TEN + "[protocol] kind = rumour; interest = blind; k = 40; [scenario] duration = 90 s",
+       messages_per_delivery=10 * 40 / 9)
+expect("with feedback, once more for each node that needed it",
+       "[overlay] nodes = 2; [workload w] publications = 1; [protocol] kind = rumour; k = 40; "
+       "[scenario] duration = 90 s", messages_per_delivery=2 * 40 + 1)
+
+equal(cost(GOSSIP, 60), cost(GOSSIP, 120), "endless rounds do not keep the window open")
+equal(cost(STRANDED, 60), cost(STRANDED, 120), "nor does a node that gets no answer")
+
+check(is_lower_bound(GOSSIP + "rounds = 40; [scenario] duration = 30 s"), "a run that ends first gives a lower bound")
+check(not is_lower_bound(GOSSIP + "rounds = 20; [scenario] duration = 30 s"), "one that is long enough does not")
+equal(metrics(GOSSIP + "rounds = 400")["messages"], metrics(GOSSIP)["messages"], "the run does not wait for the rounds")
+end()
