@@ -224,8 +224,8 @@ static void add_work(const Samples *samples, GArray *chosen)
     if (!leads_with_work(samples, some))
         return;
 
-    bool is_earlier = !measure_is_built_in(TIME) ||
-                      (headline_has(samples, EARLIER_TIME) && samples_find(samples->metrics, TIME) < 0);
+    bool is_earlier =
+        !measure_is_built_in(TIME) || (headline_has(samples, EARLIER_TIME) && samples_find(samples->metrics, TIME) < 0);
     if (is_earlier || !some.only_received || some.only_completed)
         add_named(samples, COMPLETED, chosen);
     if (!is_earlier && some.only_received)
@@ -322,7 +322,8 @@ static void add_multicast(const Samples *samples, GArray *chosen)
 {
     const char *ratio = "delivery_ratio";
     const char *latency = "latency_p99_ms";
-    if (headline_fails_in_mid_stream(samples) && failure_periods_differ(samples)) {
+    static const char *const time_keys[] = { "at", "until", "recover-after", "lasting", NULL };
+    if (headline_fails_in_mid_stream(samples) && failure_periods_differ_by(samples, time_keys)) {
         latency = "latency_max_ms";
     } else if (headline_fails_in_mid_stream(samples)) {
         ratio = "delivery_ratio_failure";

@@ -15,6 +15,7 @@ TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15; [protocol] kind = tre
 SPLIT = TREE + "recover = yes; [record] deliveries = yes; [workload w] publications = 600; " \
                "[failure f] kind = partition; nodes = 2, 5, 6, 11..14; at = 10 s; until = 20 s; "
 OUTAGE = TREE + "[workload w] publications = 60; [failure f] kind = crash; nodes = 1; at = 5 s; recover-after = 5 s; "
+ATTACK = "[failure a] kind = attack; count = 3; at = 5 s; recover-after = 2 s; "
 OF_FAILURE = ["delivery_ratio_failure", "latency_failure_p99_ms"]
 OF_STREAM = ["delivery_ratio", "latency_max_ms"]
 
@@ -74,6 +75,11 @@ def one_period():
             ("another start", "[sweep] failure.f.at = 5 s, 30 s", False),
             ("a start at 0 s", "[sweep] failure.f.at = 0 s, 30 s", False),
             ("a later failure", other + "failure.g.kind = crash; failure.g.nodes = 14; failure.g.at = 20 s", False),
+            ("a slower attack", ATTACK + "[sweep] failure.a.every = 2 s, 20 s", False),
+            ("a longer attack", ATTACK + "every = 9 s; [sweep] failure.a.count = 1, 3", False),
+            ("a larger attack at one time", ATTACK + "[sweep] failure.a.count = 1, 3", True),
+            ("a spike that recurs", "[failure s] kind = spike; extra = 1 s; at = 5 s; lasting = 2 s; " + other +
+             "failure.s.every = 20 s", False),
             ("another spelling", other + "failure.f.at = 5000 ms", True),
             ("other nodes", other + "failure.f.nodes = 2", True),
             ("another rate of publications", other + "workload.w.interval = 500 ms", True),
