@@ -41,9 +41,9 @@ CASES = {  # the seed, the metric, its true mean, and the scenario
     "one crash costs nearly all calls of a run": (
         1, "completed_ratio", 1 - (1 - 0.97 ** 2) * 491 / 500, CALLS + "probability = 3 %"),
     "or all its publications": (
-        1, "atomic_ratio", 0.97,
+        1, "atomic_ratio", 1 - 0.03 * 0.97 / (1 - 0.03 ** 2),  # without a receiver, a run has no value
         "[network]; latency = 10 ms; [overlay]; kind = chain; nodes = 3; [protocol]; kind = flood; [workload w]; "
-        "kind = publish; publications = 100; [failure f]; kind = crash; nodes = 1; probability = 3 %"),
+        "kind = publish; publications = 100; [failure f]; kind = crash; probability = 3 %"),
 }
 
 
@@ -76,10 +76,10 @@ def width(found):
     return found["ci95"][1] - found["ci95"][0]
 
 
-# None of these crashes hits a process.  Without a miss in n trials, the bound is the n-th root of 0.025.
-for keys, trials in (("nodes = 5", 5000), ("fraction = 0 %", 5000), ("nodes = 5..9; fraction = 100 %", 5000),
-                     ("nodes = 5..9; count = 1", 10), ("nodes = 5; recover-after = exponential(1 s)", 10)):
-    use(CALLS + keys)
+# None of these crashes meets a call.  Without a miss in n trials, the bound is the n-th root of 0.025.
+for keys, trials in (("nodes = 5", 5000), ("fraction = 0 %", 5000), ("fraction = 100 %", 5000), ("count = 1", 10),
+                     ("nodes = random(2)", 10), ("nodes = 5; recover-after = exponential(1 s)", 10)):
+    use(CALLS.replace("105 ms", "6 s") + keys)
     found = estimate(1, "completed_ratio")
     check(abs(found["ci95"][0] - 0.025 ** (1 / trials)) < 1e-6, f"{keys}: {trials} trials", found)
 
