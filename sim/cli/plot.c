@@ -116,6 +116,7 @@ static bool run(char **arguments, GError **error)
                         .advice = advice, .entries = entries, .only_metrics = metric_lists,
                         .add_figures = plot_choice_sensitivity };
     order.all_defaults = !outputs_are_temporary();      /* Python programs unpack the list of the figures */
+    order.flags_by_name = outputs_are_temporary();
     bool done = plot_results(&order, drawn, error);
 
     print_figures(entries, drawn, arguments[0]);

@@ -20,8 +20,7 @@ typedef enum {
     METRIC_POOLED,          /* it is a cost per this thing, which tables and figures pool over the runs */
     METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
-    METRIC_REPLACED_BY,     /* the summary shows it only for earlier results, which lack this metric */
-    METRIC_FOOTNOTE,        /* of a communication model: the summary has this sentence unless the metric is 0 */
+    METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
 
     /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these three. */
     METRIC_COVERED_CASES, /* the counts that add up to its cases, separated by blanks; "-NAME" is subtracted */
@@ -41,16 +40,9 @@ typedef enum {
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */
 
 /* Without publications: */
-#define SUMMARY_TRAFFIC "traffic"         /* sent, received and dropped; shown even if it is 0 */
-#define SUMMARY_UNDELIVERED "undelivered" /* the fate of the other messages or calls; shown unless it is 0 */
-#define SUMMARY_UNADDRESSED "unaddressed" /* messages that were never meant for a subscriber; likewise */
-#define SUMMARY_SURPLUS "surplus"         /* receipts of a message after its first; likewise */
-#define SUMMARY_REQUESTS "requests"       /* requests and their replies; it has a value only if there are any */
-#define SUMMARY_BLOCKED "blocked"         /* how long the senders waited; shown if calls are compared with messages */
-#define SUMMARY_LAST "last"               /* the time of the last receipt; follows the counts */
-#define SUMMARY_LATENCY "latency"         /* shown if SUMMARY_APPLICATION and the tables of the sections are not */
+#define SUMMARY_LEFTOVER "leftover" /* drops, backlog and duplicates; shown unless it is 0 */
 
-/* Without publications and without `answer`: */
+/* Without publications, planned items and `answer`, as in the results of early releases: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */
 #define SUMMARY_FALLBACK "fallback"       /* there is no application either */
 

@@ -139,9 +139,11 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
         if (order->entries && i == 0) add_entry(order->entries, ask, sheet, drawn->pdata[drawn->len - 1]);
-        if (ask->unlisted) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
+        if (ask->unlisted || (ask->by_name && !order->captions)) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
         if (order->captions) g_ptr_array_add(order->captions, plot_caption_in_report(ask, sheet));
     }
+    g_autofree char *flag = ask->by_name && order->flags_by_name ? g_strconcat(ask->name, ".by-name", NULL) : NULL;
+    if (flag && !plot_gnuplot_beside(directory, flag, "", error)) return false;
     if (order->metrics) note_metrics(order->metrics, samples, ask);
     if (!order->animate && *formats && !redraw_others(sheet, directory, order->style, ask->name, formats, error))
         return false;
@@ -236,6 +238,7 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
     else if (order->all_defaults) add_other_defaults(requests, samples);
+    if (choice_of_models(samples)) plot_choice_states(requests, samples);
     if (order->for_page) add_for_page(requests, samples);
     if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "")->data = order->why_data;
     return asked;

@@ -11,6 +11,7 @@
 #include "figure/plot_figure.h"
 #include "report/stored/samples.h"
 
+#define PLOT_STATES "final-states"
 #define PLOT_NARROW_SUMMARY "summary+narrow"     /* with `for_page`; no [plot] section can have this name */
 
 /* A figure that was written.  The texts are never freed. */
@@ -35,6 +36,7 @@ typedef struct {
     GArray *entries;            /* if not NULL: gets a PlotEntry for each figure, listed or not */
     char *const *only_metrics;  /* if not NULL: draw only a figure of each metric in these lists; ended by NULL */
     bool all_defaults;          /* also write the default figures, unlisted, if the scenario has [plot] sections */
+    bool flags_by_name;         /* write an empty file NAME.by-name beside each figure with PlotAsk.by_name */
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
     /* If not NULL: requests the figures of a higher layer, with plot_choice_add(). */
     void (*add_figures)(GPtrArray *requests, Samples *samples);

@@ -39,6 +39,7 @@ struct PlotAsk {
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
     bool unlisted;              /* it is written, but neither listed nor shown in reports */
+    bool by_name;               /* release 1.1.0 did not draw it, so readers see it, but the lists for programs lack it */
     bool optional;              /* a failure to draw it is only a note */
     bool listed_if_map;         /* it becomes unlisted if the overlay is too large for a map */
     bool alternative;           /* another default figure shows the same results, so it is never listed */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
+#include "report/released_order.h"
 #include "report/stored/settings.h"
 
 enum {
@@ -50,13 +51,23 @@ static bool is_latency_cdf(Samples *samples, const PlotAsk *ask)
     return ask->make == plot_distribution && strcmp(ask->x, "latency") == 0 && !ask->curves;
 }
 
+/* Programs rely on the list, so it follows the panels that the summary had in release 1.1.0. */
+static bool was_in_summary(const Samples *samples, const char *metric)
+{
+    g_autoptr(GArray) panels = released_work_metrics(samples);
+    for (guint i = 0; i < panels->len; i++)
+        if (g_str_equal(samples_metric(samples, g_array_index(panels, guint, i)), metric))
+            return true;
+    return !panels->len && plot_summary_shows(samples, metric);
+}
+
 /* True for a figure of a metric in `answer`, unless the summary shows all its values; and for a figure of the sweep
  * points that the summary leaves out. */
 static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
 {
     if (!plot_shows_means(ask) || ask->alternative || !is_informative(samples, ask))
         return false;
-    if (plot_summary_shows(samples, ask->y) && !ask->curves && ask->make != plot_sections)
+    if (was_in_summary(samples, ask->y) && !ask->curves && ask->make != plot_sections)
         return plot_summary_points(samples) < samples->points->len;
 
     const char *answer = settings_of_experiment(samples, "answer");
@@ -93,14 +104,15 @@ void plot_choice_list(GPtrArray *requests, Samples *samples)
     Listing listing = { requests, 0, samples };
     list(&listing, is_summary);
 
-    if (listing.listed) {
+    guint summaries = listing.listed;
+    if (summaries && !((const PlotAsk *)requests->pdata[0])->by_name) {
         list(&listing, is_latency_cdf);
         list(&listing, adds_to_summary);
         list(&listing, shows_declared);
         list(&listing, is_overlay);
     } else {
         list(&listing, is_main_figure);
-        listing.listed = CLAMP(listing.listed, 1, MAX_LISTED);
+        listing.listed = CLAMP(listing.listed, summaries + 1, summaries + MAX_LISTED);
     }
 
     for (guint i = 0; i < requests->len; i++) {

@@ -27,6 +27,9 @@ void plot_choice_default(GPtrArray *requests, Samples *samples);
 
 /* Adds the figure `summary` if the scenario has publications.  An earlier request keeps this name. */
 void plot_choice_summary(GPtrArray *requests, const Samples *samples);
+
+/* Adds the stacked bars of the final states, if the results have an account of calls or messages. */
+void plot_choice_states(GPtrArray *requests, const Samples *samples);
 bool plot_summary_applies(const Samples *samples);
 bool plot_summary_shows(const Samples *samples, const char *metric);
 guint plot_summary_points(Samples *samples); /* the number of sweep points that the default summary shows */

@@ -240,22 +240,16 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(metrics, { "rpc_calls rpc_ok", METRIC_SUMMARY, SUMMARY_TRAFFIC },
-             { "rpc_deadline_exceeded rpc_unavailable rpc_resource_exhausted", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
-             { "rpc_failed_precondition rpc_pending", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
-             { "rpc_interrupted rpc_unfinished", METRIC_SUMMARY, SUMMARY_UNDELIVERED },
-             { "rpc_interrupted", METRIC_HEADING, "failed calls, caller crashed" },
+METRIC_TEXTS(metrics, { "rpc_interrupted", METRIC_HEADING, "failed calls, caller crashed" },
              { "rpc_unfinished", METRIC_HEADING, "pending calls" },
              { "rpc_blocked_s", METRIC_HEADING, "callers blocked" },
-             { "rpc_blocked_s", METRIC_SUMMARY, SUMMARY_BLOCKED },
-             { "rpc_pending", METRIC_REPLACED_BY, "rpc_unfinished" },
-             { "rpc_calls rpc_unattempted", METRIC_PART_OF, "rpc_planned" },
              { "rpc_deadline_exceeded", METRIC_HEADING, "failed calls, deadline exceeded" },
              { "rpc_unavailable", METRIC_HEADING, "failed calls, server unavailable" },
              { "rpc_resource_exhausted", METRIC_HEADING, "failed calls, server full" },
              { "rpc_failed_precondition", METRIC_HEADING, "failed calls, server restarted" },
-             { "rpc_latency_mean_ms", METRIC_SUMMARY, SUMMARY_LATENCY },
-             { "rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
+             { "rpc_repeated_effects rpc_executions_lost", METRIC_SUMMARY, SUMMARY_LEFTOVER },
+             { "rpc_executions_lost", METRIC_HEADING, "executions lost in a crash" },
+             { "rpc_calls rpc_success_ratio rpc_latency_p99_ms", METRIC_SUMMARY, SUMMARY_APPLICATION })
 
 METRIC_TEXTS(metrics,
     { "rpc_throughput", METRIC_FILE_NAME, "successful-calls-per-second" },

@@ -397,9 +397,7 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(metrics, { "zmq_missed_early zmq_missed_filtered", METRIC_SUMMARY, SUMMARY_UNADDRESSED },
-             { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_SUMMARY, SUMMARY_REQUESTS },
-             { "zmq_requests", METRIC_FOOTNOTE, "A request counts as sent only when its reply has arrived." })
+METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER })
 
 METRIC_COUNTED_CASES(metrics, "zmq_round_trip_mean_ms",
                      "zmq_replies", "zmq_requests",

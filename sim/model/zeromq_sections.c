@@ -73,6 +73,7 @@ const Param zmq_params[] = {
 };
 
 KEY_PHRASES(zmq_params,
+    { "process", "", NULL },
     { "bind", "binds {bind}", NULL },
     { "connect", "connects to {connect}", NULL },
     { "at", "opens after {at}", "at is set" },

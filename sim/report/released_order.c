@@ -403,6 +403,13 @@ static void add_further(const Samples *samples, bool has_answer, GArray *chosen)
             add_if_informative(samples, m, chosen);
 }
 
+GArray *released_work_metrics(const Samples *samples)
+{
+    GArray *chosen = g_array_new(FALSE, FALSE, sizeof(guint));
+    add_work(samples, chosen);
+    return chosen;
+}
+
 GArray *released_key_metrics(const Samples *samples)
 {
     GArray *chosen = g_array_new(FALSE, FALSE, sizeof(guint));

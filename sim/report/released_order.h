@@ -12,5 +12,8 @@ GArray *released_key_metrics(const Samples *samples);
 /* The first rows in the CSV and JSON of `compare`. */
 GArray *released_compared_metrics(const Samples *samples);
 
+/* The panels of the figure `summary` of a messaging scenario; none if that release did not draw it. */
+GArray *released_work_metrics(const Samples *samples);
+
 /* Appends the metrics of `all` that `chosen` lacks, the newer ones last. */
 void released_append_rest(const Samples *samples, const GArray *all, GArray *chosen);

@@ -3,7 +3,7 @@
 #pragma once
 #include "figure/frame/frame.h"
 
-enum { ROWS_PARTS = 5 }; /* most parts of a bar */
+enum { ROWS_PARTS = 10 }; /* most parts of a bar */
 
 typedef struct {
     const char *name, *words; /* `words` is NULL in a row that is only the title of the rows below it */

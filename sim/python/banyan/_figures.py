@@ -119,6 +119,8 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
             figure = Figure(path.stem, path.read_text("utf-8"), text, _absolute(directory))
             if str(path) in listed:
                 found.append(figure)
+            elif path.with_suffix(".by-name").exists():
+                found._unlisted += (figure,)
             else:
                 found._appended += (figure,)
 

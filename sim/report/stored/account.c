@@ -93,6 +93,20 @@ GPtrArray *account_senders(const Samples *samples, guint variant, guint point)
     return senders;
 }
 
+GPtrArray *account_consumers(const Samples *samples, guint variant, guint point)
+{
+    GPtrArray *consumers = g_ptr_array_new();
+    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    bool is_recorded = measure_is_built_in(ACCOUNT_ADDRESSED) && measure_is_built_in(ACCOUNT_PROCESSED);
+    for (guint i = 0; is_recorded && i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (g_str_equal(section->kind, "consumer") &&
+            samples_named(samples, variant, point, account_metric(ACCOUNT_ADDRESSED, section->name)).count)
+            g_ptr_array_add(consumers, (gpointer)g_intern_string(section->name));
+    }
+    return consumers;
+}
+
 const char *account_item(const Samples *samples, guint variant, guint point, const char *sender)
 {
     const char *found = NULL;
@@ -119,6 +133,21 @@ static bool counts_copies(const Model *model)
     return model->books != NULL;
 }
 
+bool account_hides_counter(const char *metric)
+{
+    for (guint i = 0; models[i]; i++) {
+        if (!models[i]->books || counts_copies(models[i]))
+            continue;
+
+        for (const MetricName *counter = accounting_metrics(models[i]); counter->name; counter++) {
+            g_autofree char *name = g_strconcat(models[i]->books, "_", counter->name, NULL);
+            if (g_str_equal(name, metric))
+                return true;
+        }
+    }
+    return false;
+}
+
 static void add_if_occurs(GPtrArray *found, const Samples *samples, const Model *model, const char *counter)
 {
     g_autofree char *name = g_strdelimit(g_strconcat(model->books, "_", counter, NULL), "-", '_');
@@ -143,7 +172,7 @@ GPtrArray *account_backlog(const Samples *samples)
     GPtrArray *found = g_ptr_array_new();
     for (guint i = 0; models[i]; i++)
         for (const MetricName *counter = accounting_metrics(models[i]); counter->name; counter++)
-            if (counts_copies(models[i]) && g_strcmp0(metric_text(counter, METRIC_SUMMARY), SUMMARY_UNDELIVERED) == 0)
+            if (counts_copies(models[i]) && g_strcmp0(metric_text(counter, METRIC_SUMMARY), SUMMARY_LEFTOVER) == 0)
                 add_if_occurs(found, samples, models[i], counter->name);
     return found;
 }

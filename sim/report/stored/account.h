@@ -9,6 +9,9 @@
 #define ACCOUNT_PLANNED "work_planned"
 #define ACCOUNT_EXTRA "work_extra"
 #define ACCOUNT_COMPLETED "work_completed"
+#define ACCOUNT_UNWANTED "work_unwanted"
+#define ACCOUNT_ADDRESSED "consumer_planned"
+#define ACCOUNT_PROCESSED "consumer_completed"
 
 /* False for the results of releases before 1.2.0, and if a user's own metric has the name of a state. */
 bool account_is_recorded(const Samples *samples);
@@ -18,6 +21,9 @@ GPtrArray *account_states(const Samples *samples);
 
 /* Returns the names of the sections that plan items in a row, in the order of the scenario. */
 GPtrArray *account_senders(const Samples *samples, guint variant, guint point);
+
+/* The same for the consumers that complete items.  Relays are not among them. */
+GPtrArray *account_consumers(const Samples *samples, guint variant, guint point);
 
 /* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
 const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
@@ -33,6 +39,9 @@ GPtrArray *account_drops(const Samples *samples);
 
 /* Likewise for their other copies that were not delivered: queued, in flight, returned, expired and dead-lettered. */
 GPtrArray *account_backlog(const Samples *samples);
+
+/* True for a counter of RPC or sockets, such as rpc_dropped.  It counts packets or bytes, so reports leave it out. */
+bool account_hides_counter(const char *metric);
 
 /* True if a built-in metric is above 0 in some row. */
 bool account_occurs(const Samples *samples, const char *metric);

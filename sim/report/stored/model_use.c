@@ -7,6 +7,7 @@
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
+#include "scenario/rare_counts.h"
 
 static bool declares(const Model *model, const char *metric)
 {
@@ -21,9 +22,10 @@ static bool has_counter(const Model *model, const char *metric)
     if (!model->books)
         return false;
 
+    g_autofree char *total = rare_count_companion(metric);
     for (const MetricName *counter = accounting_metrics(model); counter->name; counter++) {
         g_autofree char *name = g_strconcat(model->books, "_", counter->name, NULL);
-        if (strcmp(name, metric) == 0)
+        if (strcmp(name, total ? total : metric) == 0)
             return true;
     }
     return false;

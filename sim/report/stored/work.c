@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 
 #define EARLIER_TIME "completion_mean_ms" /* takes the place of WORK_TIME in results before 1.1.0 */
@@ -41,16 +42,6 @@ bool work_is_measured(const Samples *samples)
     return has_completed || (headline_has(samples, WORK_RECEIVED) && measure_is_built_in(WORK_COMPLETED));
 }
 
-bool work_mixes_kinds(const Samples *samples)
-{
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (row_has(samples, v, p, WORK_COMPLETED) && samples_value(samples, v, p, "rpc_calls") > 0 &&
-                row_has(samples, v, p, "producer_planned"))
-                return true;
-    return false;
-}
-
 bool work_predates_plan(const Samples *samples)
 {
     return headline_has(samples, EARLIER_TIME) && samples_find(samples->metrics, WORK_TIME) < 0;
@@ -58,6 +49,7 @@ bool work_predates_plan(const Samples *samples)
 
 const char *const *work_metrics(const Samples *samples)
 {
+    static const char *const present[] = { WORK_COMPLETED, WORK_RATE, WORK_TIME, NULL };
     static const char *const earlier[] = { WORK_COMPLETED, EARLIER_TIME, NULL };
     static const char *const completed[] = { WORK_COMPLETED, WORK_TIME, NULL };
     static const char *const received[] = { WORK_RECEIVED, WORK_TIME, NULL };
@@ -66,7 +58,7 @@ const char *const *work_metrics(const Samples *samples)
     if (work_predates_plan(samples) || !measure_is_built_in(WORK_TIME))
         return earlier;
     if (!some_row_has_only(samples, WORK_RECEIVED, WORK_COMPLETED))
-        return completed;
+        return headline_has(samples, WORK_RATE) ? present : completed;
     return some_row_has_only(samples, WORK_COMPLETED, WORK_RECEIVED) ? both : received;
 }
 
@@ -78,28 +70,14 @@ bool work_lacks_ratio(const Samples *samples, guint variant, guint point, const 
 
 /* ---- counts ---- */
 
-bool work_lacks_connections(const Samples *samples)
-{
-    if (!measure_is_built_in(WORK_PLANNED_CONNECTIONS))
-        return false;
-
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (samples_value(samples, v, p, WORK_CONNECTIONS) < samples_value(samples, v, p, WORK_PLANNED_CONNECTIONS))
-                return true;
-    return false;
-}
-
 typedef struct {
     double done, planned; /* means over the runs; both are 0 if the row has no ratio */
 } Counts;
 
-/* `ratio` is the first of work_metrics().  A row without it has at most WORK_RECEIVED. */
 static Counts counts_of(const Samples *samples, guint variant, guint point, const char *ratio)
 {
     guint count;
-    const Sample *runs =
-        runs_with(samples, variant, point, row_has(samples, variant, point, ratio) ? ratio : WORK_RECEIVED, &count);
+    const Sample *runs = runs_with(samples, variant, point, ratio, &count);
 
     Counts counts = { 0 };
     for (guint i = 0; i < count; i++) {
@@ -109,9 +87,21 @@ static Counts counts_of(const Samples *samples, guint variant, guint point, cons
     return count ? (Counts){ counts.done / count, counts.planned / count } : counts;
 }
 
-bool work_plans_differ(const Samples *samples)
+double work_planned(const Samples *samples, guint variant, guint point, const char *sender)
 {
-    const char *ratio = *work_metrics(samples);
+    if (account_is_recorded(samples))
+        return account_count(samples, variant, point, ACCOUNT_PLANNED, sender);
+
+    double planned = counts_of(samples, variant, point, account_metric(WORK_COMPLETED, sender)).planned;
+    return planned > 0 ? planned : counts_of(samples, variant, point, account_metric(WORK_RECEIVED, sender)).planned;
+}
+
+bool work_plans_differ(const Samples *samples, const char *ratio)
+{
+    g_autofree char *base = measure_base(ratio);
+    if (!g_str_equal(base, WORK_COMPLETED) && !g_str_equal(base, WORK_RECEIVED))
+        return false;
+
     g_autofree char *first = NULL;
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         Counts counts = counts_of(samples, i / samples->points->len, i % samples->points->len, ratio);
@@ -127,9 +117,9 @@ bool work_plans_differ(const Samples *samples)
     return false;
 }
 
-char *work_counts(const Samples *samples, guint variant, guint point)
+char *work_counts(const Samples *samples, guint variant, guint point, const char *ratio)
 {
-    Counts counts = counts_of(samples, variant, point, *work_metrics(samples));
+    Counts counts = counts_of(samples, variant, point, ratio);
     if (!(counts.planned > 0))
         return NULL;
 

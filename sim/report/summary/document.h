@@ -5,7 +5,7 @@
 #include "report/format/table.h"
 
 /* Makes a table of the columns (SummaryColumn *) from `first` to `end` - 1. */
-Table *summary_document_table(const Summary *summary, const GPtrArray *columns, guint first, guint end);
+Table *summary_document_table(const Summary *summary, const SummaryTable *table, guint first, guint end);
 
 /* Return the first table alone, with its caption and footnotes, for the user's own document.  Free the text. */
 char *summary_latex(const Summary *summary);

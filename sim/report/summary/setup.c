@@ -8,6 +8,7 @@
 #include "report/stored/row_facts.h"
 #include "report/summary/setup_private.h"
 #include "report/format/table.h"
+#include "report/summary/setup_sections.h"
 
 enum { MAX_CAPTION_VARIANTS = 24 };
 
@@ -134,6 +135,10 @@ static void add_timeline(Description *setup, const char *shared)
     setup_add_multicast(setup);
     setup_add_network(setup);
 
+    g_auto(SectionEntries) sections = section_entries_new(setup);
+    for (Role role = 0; role < ROLE_COUNT; role++)
+        setup_add_role(setup, &sections, role);
+
     end_paragraph(setup);
     add_publications(setup, &all);
     phrase_key(setup, "; warm-up ", "scenario", "warmup");
@@ -242,11 +247,20 @@ GPtrArray *setup_fields(const Samples *samples)
     add_workload(&setup, &all);
     end_field(&setup, "Workload", fields);
 
+    g_auto(SectionEntries) sections = section_entries_new(&setup);
+    for (Role role = 0; role < ROLE_COUNT; role++) {
+        setup_add_role(&setup, &sections, role);
+        end_field(&setup, role_label(role), fields);
+    }
+
     setup_add_failures(&setup);
     end_field(&setup, "Failures", fields);
 
-    for (guint v = 0; v < lines.own->len; v++)
-        add_field(fields, "Variants", (int)v, lines.own->pdata[v]);
+    for (guint v = 0; v < lines.own->len; v++) {
+        g_auto(GStrv) entries = g_strsplit(lines.own->pdata[v], "\n", -1);
+        for (char **entry = entries; *entry; entry++)
+            add_field(fields, "Variants", (int)v, *entry);
+    }
     return fields;
 }
 

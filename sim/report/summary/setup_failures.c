@@ -9,10 +9,12 @@
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
+#include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/summary/setup_private.h"
+#include "report/summary/setup_sections.h"
 #include "scenario/look.h"
 
 /* Returns NULL if the kind varies, or is that of a plug-in, which need not be loaded when the results are read. */
@@ -143,8 +145,12 @@ static bool add_common_value(Description *setup, const Section *section, const P
         return false;
     if (param->type == PARAM_BOOL)
         return parse_bool(text, &is_on, NULL) && is_on;
-    if (param->type == PARAM_NODES)
-        return phrase_node_list(setup, "", text);
+    if (param->type == PARAM_NODES) {
+        bool is_listed = phrase_node_list(setup, "", text);
+        if (is_listed)
+            setup_add_residents(setup, text);
+        return is_listed;
+    }
 
     if (setup->is_caption)
         phrase_value(setup, "", text);
@@ -346,9 +352,31 @@ static SourceRisk source_risk(const Description *setup)
     return exposing ? SOURCES_EXPOSED : SOURCES_UNKNOWN;
 }
 
+bool failure_is_of_variants(const Description *setup, const Section *section)
+{
+    if (setup->variants < 2 || !g_str_equal(section->kind, "failure") || !choice_of_models(setup->samples))
+        return false;
+
+    for (guint v = 0; v < setup->variants; v++) {
+        const Ini *settings = settings_of_variant(setup->samples, description_row(setup, v)->variant);
+        const Section *own = settings_section(settings, section->title);
+        if (!own)
+            return true;
+
+        for (guint i = 0; i < own->entries->len; i++) {
+            const Entry *entry = &g_array_index(own->entries, Entry, i);
+            if (entry->layer == LAYER_VARIANT && description_values(setup, section->title, entry->key).varies)
+                return true;
+        }
+    }
+    return false;
+}
+
 static void add_failure(Description *setup, const Section *section)
 {
     if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
+        return;
+    if (failure_is_of_variants(setup, section))
         return;
 
     phrase_new_line(setup);
@@ -365,6 +393,30 @@ static void add_failure(Description *setup, const Section *section)
     phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
     if (kind) /* a plug-in can have its own metric of that name */
         add_sources_apart(setup, section);
+}
+
+GPtrArray *failures_of_variant(const Description *setup, guint place)
+{
+    GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
+    if (!choice_of_models(setup->samples))
+        return texts;
+
+    g_autoptr(GArray) variant = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_val(variant, description_row(setup, place)->variant);
+    for (guint i = place; i < setup->rows->len; i += setup->variants)
+        g_array_append_val(points, description_row(setup, i)->point);
+
+    g_auto(Description) own = description_new(setup->samples, variant, points);
+    own.is_caption = setup->is_caption;
+    for (guint i = 0; i < own.sections->len; i++) {
+        g_string_truncate(own.text, 0);
+        if (failure_is_of_variants(setup, own.sections->pdata[i]))
+            add_failure(&own, own.sections->pdata[i]);
+        if (own.text->len)
+            g_ptr_array_add(texts, g_strdup(own.text->str + strspn(own.text->str, "\n; ")));
+    }
+    return texts;
 }
 
 /* With several periods of failure, says which publications the headline covers. */
@@ -394,8 +446,11 @@ static void add_period_covered(Description *setup)
 
 void setup_add_failures(Description *setup)
 {
+    gsize start = setup->text->len;
     if (!phrase_sections(setup, "failure", "failures", add_failure))
         g_string_append(setup->text, setup->is_caption ? "; no failures" : "; none");
+    else if (setup->text->len == start && !setup->is_caption)
+        g_string_append(setup->text, "; see the variants");
 
     SourceRisk risk = source_risk(setup);
     if (risk != SOURCES_UNKNOWN && !setup->is_caption && setup_only_source(setup))

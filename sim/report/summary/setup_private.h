@@ -118,6 +118,12 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 
 void setup_add_failures(Description *setup);
 
+/* True for a failure of a messaging scenario in which the variants differ.  Their entries then describe it. */
+bool failure_is_of_variants(const Description *setup, const Section *section);
+
+/* Returns these descriptions (char *) for the variant of row number `place`.  Free the array. */
+GPtrArray *failures_of_variant(const Description *setup, guint place);
+
 /* The words by which the set-up introduces a section [failure NAME], such as "crash"; NULL if it does not describe the
  * section, or if they fit another one too.  Free them. */
 char *setup_failure_words(const Description *setup, const Section *section);

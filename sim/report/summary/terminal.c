@@ -8,6 +8,7 @@
 #include "report/judge/expectation.h"
 #include "report/format/layout.h"
 #include "report/stored/absence.h"
+#include "report/stored/account.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
@@ -53,7 +54,7 @@ static void add_headings(Table *table, const SummaryColumn *column)
     if (column->group)
         table_column(table, 'r', column->group, column->heading);
     else
-        table_column(table, 'r', column->heading, column->has_intervals ? "mean" : "");
+        table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? "mean" : "");
 
     if (column->has_intervals)
         table_column(table, 'l', column->group ? column->group : column->heading, SUMMARY_INTERVAL_HEADING);
@@ -73,6 +74,8 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
         table_take(table, g_strconcat(name, *row_marks ? NO_BREAK : "", row_marks, NULL));
         row_marks = "";
     }
+    if (summary->section_heading)
+        table_add(table, row->section ? row->section : "none");
 
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];
@@ -100,6 +103,10 @@ Table *screen_table_with_labels(const Samples *samples)
 Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
 {
     Table *table = screen_table_with_labels(summary->samples);
+    if (summary->section_heading) {
+        table_column(table, 'l', summary->section_heading, "");
+        table_set_labels(table, summary->samples->keys->len + (summary->samples->variants->len > 1) + 1);
+    }
     for (guint c = 0; c < columns->len; c++)
         add_headings(table, columns->pdata[c]);
 
@@ -108,24 +115,10 @@ Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
     return table;
 }
 
-/* Adds the tables of the producers, consumers, queues and other sections of a messaging scenario. */
-static void add_section_tables(Screen *screen, const Samples *samples)
-{
-    g_autoptr(GPtrArray) tables = exchange_tables(samples);
-    while (tables->len)
-        screen_table(screen, NULL, g_ptr_array_steal_index(tables, 0));
-}
-
 static void add_table(Screen *screen, const Summary *summary, const SummaryTable *table)
 {
-    g_autoptr(GPtrArray) columns = g_ptr_array_new();
-    for (guint i = 0; i < table->columns->len; i++)
-        if (!((const SummaryColumn *)table->columns->pdata[i])->in_sections)
-            g_ptr_array_add(columns, table->columns->pdata[i]);
-    if (!columns->len)
-        return;
-
-    screen_table(screen, summary->tables->len > 1 ? table->caption : NULL, summary_screen_table(summary, columns));
+    Summary view = summary_with_rows_of(summary, table);
+    screen_table(screen, summary->tables->len > 1 ? table->caption : NULL, summary_screen_table(&view, table->columns));
     notices_add_to_screen(screen, table->footnotes);
 }
 
@@ -175,6 +168,12 @@ static bool has_misses(const Samples *samples)
     return ratio >= 0 && samples_extremes(samples, (guint)ratio, &least, &most) && least < 1;
 }
 
+static bool has_incomplete_work(const Samples *samples)
+{
+    g_autoptr(GPtrArray) states = account_states(samples);
+    return choice_of_models(samples) && account_is_recorded(samples) && states->len > 1;
+}
+
 static void add_next_commands(Screen *screen, const Samples *samples, const char *results)
 {
     bool is_scenario = g_file_test(results, G_FILE_TEST_IS_REGULAR);
@@ -193,6 +192,10 @@ static void add_next_commands(Screen *screen, const Samples *samples, const char
     if (can_explain(samples))
         screen_command(screen, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                        "banyan why %s%s", stored, plugins);
+    if (has_incomplete_work(samples))
+        screen_command(screen, "explain what was not completed", "banyan why %s%s", stored, plugins);
+    if (choice_of_models(samples) && is_scenario && !(overrides && *overrides))
+        screen_command(screen, "list all metrics of each section", "banyan run %s%s --all", source, plugins);
 }
 
 Screen *summary_screen(const Summary *summary, const GArray *verdicts, const char *results)
@@ -210,8 +213,6 @@ Screen *summary_screen(const Summary *summary, const GArray *verdicts, const cha
 
     for (guint i = 0; i < summary->tables->len; i++)
         add_table(screen, summary, summary->tables->pdata[i]);
-    if (exchange_applies(samples))
-        add_section_tables(screen, samples);
     notices_add_to_screen(screen, summary->footnotes);
     traffic_add_to_screen(screen, samples);
 

@@ -202,11 +202,11 @@ char *page_metrics_without_figure(const Page *page, const PageFigures *figures)
     return g_string_free(places, FALSE);
 }
 
-void page_summary_figure(Page *page, PageFigures *figures)
+void page_named_figure(Page *page, PageFigures *figures, const char *name)
 {
-    int summary = find_figure(figures, "summary");
-    if (summary >= 0)
-        write_figure(page, figures, (guint)summary);
+    int index = find_figure(figures, name);
+    if (index >= 0)
+        write_figure(page, figures, (guint)index);
 }
 
 void page_other_figures(Page *page, PageFigures *figures)

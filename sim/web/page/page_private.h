@@ -46,7 +46,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
 /* Returns the places in Page.chosen of the metrics that no figure shows, such as "2 4".  Free the text. */
 char *page_metrics_without_figure(const Page *page, const PageFigures *figures);
 
-void page_summary_figure(Page *page, PageFigures *figures);     /* the results may have none */
+void page_named_figure(Page *page, PageFigures *figures, const char *name);     /* the results may have none */
 void page_other_figures(Page *page, PageFigures *figures);      /* a section with all others */
 
 /* Returns the style rules for the colours of the variants.  Free the text. */
@@ -71,7 +71,6 @@ void page_setup(Page *page, const Summary *summary);            /* its set-up, n
 void page_summary_tables(Page *page, const Summary *summary);   /* its tables with their footnotes */
 void page_notices(Page *page, const GPtrArray *notices);        /* a paragraph for each ResultNotice */
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
-void page_sections(Page *page);         /* tables of the producers, consumers, queues and other parts of the models */
 void page_numbers(Page *page);          /* the values of all metrics that are shown */
 void page_differences(Page *page);      /* differences to the first variant */
 void page_expectations(Page *page);     /* the comment of the scenario, and the results of [expect] */

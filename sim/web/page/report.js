@@ -96,12 +96,11 @@ function makeHero() {
         for (const [key, value] of [["role", "radiogroup"], ["aria-label", "variant"]]) $("#hero").setAttribute(key, value);
         hero = rowChart($("#hero"), { ...spec, pick: (i) => choose(0, { picked: i }) });
     } else {
-        const sections = $("#sections"), list = el($("#hero"), "dl", { class: "facts" });
+        const list = el($("#hero"), "dl", { class: "facts" });
         $("#hero").classList.add("list");
         $("#hero-title").textContent = "In numbers";
         $("#hero-note").textContent = data.runs > 1 ? `Mean of ${data.runs} runs.` : runs;
-        if (sections.children.length) $("#hero").append(sections);
-        else for (const metric of metrics) if (metric.cells[0] || metric.missing[0]) {
+        for (const metric of metrics) if (metric.cells[0] || metric.missing[0]) {
             el(list, "dt", {}, metric.label);
             el(list, "dd", {}, metric.missing[0] || metric.cells[0][3]);
         }

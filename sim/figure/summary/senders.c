@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/summary/senders.h"
+
+#include "report/stored/account.h"
+
+static guint curve_end(const PlotRoles *roles, guint first)
+{
+    const PlotCell *start = plot_cell(roles, first);
+    guint end = first;
+    while (end < roles->cells->len && plot_cell(roles, end)->panel == start->panel &&
+           plot_cell(roles, end)->curve == start->curve)
+        end++;
+    return end;
+}
+
+static GPtrArray *senders_of_curve(const PlotRoles *roles, guint first, guint end)
+{
+    GPtrArray *all = g_ptr_array_new();
+    for (guint i = first; i < end; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        g_autoptr(GPtrArray) senders = account_senders(roles->samples, cell->variant, cell->point);
+        for (guint s = 0; s < senders->len; s++)
+            if (!g_ptr_array_find(all, senders->pdata[s], NULL))
+                g_ptr_array_add(all, senders->pdata[s]);
+    }
+
+    if (!all->len)
+        g_ptr_array_add(all, NULL);
+    return all;
+}
+
+/* Returns the index of the name in `names`, to which it is added if it is new.  `sender` may be NULL. */
+static guint curve_named(GPtrArray *names, const char *curve, const char *sender)
+{
+    g_autofree char *name = g_strconcat(curve, *curve && sender ? ": " : "", sender, NULL);
+    guint index;
+    if (g_ptr_array_find_with_equal_func(names, name, g_str_equal, &index))
+        return index;
+
+    g_ptr_array_add(names, g_steal_pointer(&name));
+    return names->len - 1;
+}
+
+void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves, guint max_cells)
+{
+    g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint first = 0, end; first < roles->cells->len; first = end) {
+        end = curve_end(roles, first);
+        g_autoptr(GPtrArray) senders = senders_of_curve(roles, first, end);
+        for (guint s = 0; s < senders->len; s++) {
+            guint curve = curve_named(names, roles->names->pdata[plot_cell(roles, first)->curve], senders->pdata[s]);
+            for (guint i = first; i < end; i++) {
+                PlotCell cell = *plot_cell(roles, i);
+                cell.curve = curve;
+                cell.set = account_metric("", senders->pdata[s]);
+                g_array_append_val(cells, cell);
+            }
+        }
+    }
+
+    if (cells->len == roles->cells->len)
+        return;
+    if (names->len > max_curves || cells->len > max_cells) {
+        plot_sheet_remark(sheet, "The values cover all senders together.");
+        return;
+    }
+
+    g_array_unref(roles->cells);
+    g_ptr_array_unref(roles->names);
+    roles->cells = g_steal_pointer(&cells);
+    roles->names = g_steal_pointer(&names);
+    roles->curves_are_keys = true;
+}

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/messaging.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/metric_text.h"
+#include "report/format/rounding.h"
+#include "report/stored/account.h"
+#include "report/stored/work.h"
+#include "report/summary/summary_private.h"
+#include "scenario/metrics.h"
+
+enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
+
+typedef GPtrArray *SectionsOf(const Samples *samples, guint variant, guint point);
+
+/* A table under construction. */
+typedef struct {
+    SummaryTable *table;
+    Summary view; /* the summary with the rows of this table */
+} Draft;
+
+/* ---- tables ---- */
+
+static Draft draft_new(const Summary *summary, const char *caption)
+{
+    SummaryTable *table = g_new0(SummaryTable, 1);
+    table->caption = caption;
+    table->columns = g_ptr_array_new_with_free_func(column_free);
+    table->footnotes = notices_new();
+    return (Draft){ table, *summary };
+}
+
+/* Gives each section its own row.  A row without any section remains. */
+static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *heading)
+{
+    SummaryTable *table = draft->table;
+    bool omits = false;
+    table->rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    for (guint i = 0; i < draft->view.rows->len; i++) {
+        SummaryRow row = *summary_row(&draft->view, i);
+        g_autoptr(GPtrArray) sections = sections_of(draft->view.samples, row.variant, row.point);
+        omits |= sections->len > MAX_SECTIONS;
+        for (guint s = 0; s < CLAMP(sections->len, 1, MAX_SECTIONS); s++) {
+            row.section = sections->len ? sections->pdata[s] : NULL;
+            g_array_append_val(table->rows, row);
+            if (row.section != g_array_index(table->rows, SummaryRow, 0).section)
+                table->section_heading = heading;
+        }
+    }
+
+    if (omits)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "Only the first %d %ss are shown; summary.csv has all.",
+                    MAX_SECTIONS, heading);
+    draft->view = summary_with_rows_of(&draft->view, table);
+}
+
+static guint most_sections(const Summary *summary, SectionsOf *sections_of)
+{
+    guint most = 0;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        g_autoptr(GPtrArray) sections = sections_of(summary->samples, row->variant, row->point);
+        most = MAX(most, sections->len);
+    }
+    return most;
+}
+
+static SummaryColumn *add_metric(const Draft *draft, const char *metric, guint options)
+{
+    SummaryColumn *column = column_of_metric(&draft->view, metric, options);
+    g_ptr_array_add(draft->table->columns, column);
+    return column;
+}
+
+/* Adds a count, and the footnote that defines it. */
+static SummaryColumn *add_count(const Draft *draft, const char *metric)
+{
+    const char *footnote = metric_text(measure_find(metric), METRIC_FOOTNOTE);
+    if (footnote)
+        notices_add(draft->table->footnotes, NOTICE_FOOTNOTE, "%s", footnote);
+    return add_metric(draft, metric, 0);
+}
+
+/* `partial` explains the values that cover only some cases; NULL if the table can have none. */
+static void draft_end(const Draft *draft, Summary *summary, const char *partial)
+{
+    SummaryTable *table = draft->table;
+    guint marks = marks_of_table(&draft->view, table->columns);
+    columns_omit_repeated_reasons(table->columns);
+    columns_explain_words(&draft->view, table->columns, table->footnotes);
+
+    marks_explain(summary->samples, marks & ~(guint)MARKS_PARTIAL, table->footnotes);
+    if (partial && marks & MARKS_PARTIAL)
+        notices_add(table->footnotes, NOTICE_FOOTNOTE, "%s", partial)->mark = summary_symbols(marks & MARKS_PARTIAL);
+    g_ptr_array_add(summary->tables, table);
+}
+
+/* ---- senders ---- */
+
+static double count_in(const Samples *samples, const SummaryRow *row, const char *metric)
+{
+    return account_count(samples, row->variant, row->point, metric, row->section);
+}
+
+static void add_plan(const Draft *draft)
+{
+    const Samples *samples = draft->view.samples;
+    SummaryColumn *column = column_with_heading(NULL, "planned");
+    column->is_text = true;
+    g_ptr_array_add(draft->table->columns, column);
+
+    for (guint i = 0; i < draft->view.rows->len; i++) {
+        const SummaryRow *row = summary_row(&draft->view, i);
+        if (!row->section) {
+            column_add_empty_cell(column, WORK_NO_RATIO);
+            continue;
+        }
+
+        double planned = work_planned(samples, row->variant, row->point, row->section);
+        const char *item = account_item(samples, row->variant, row->point, row->section);
+        g_autofree char *count = measure_count(planned);
+        g_autofree char *text = g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s");
+        column_add_cell(column, text, 0, NULL);
+    }
+}
+
+/* Adds a time that only some kinds of senders have.  The cells of the others stay blank. */
+static void add_own_time(const Draft *draft, const char *metric, const char *words)
+{
+    g_autoptr(SummaryColumn) column = column_of_metric(&draft->view, metric, COLUMN_DECIMALS);
+    bool has_value = false;
+    for (guint i = 0; i < column->cells->len; i++) {
+        const SummaryCell *cell = summary_cell(column, i);
+        has_value |= !cell->is_empty;
+        if (cell->is_empty)
+            *cell->value = '\0';
+    }
+
+    column_rename(column, NULL, column_group(&draft->view, words, metric));
+    if (has_value)
+        g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
+}
+
+static void add_senders(Summary *summary)
+{
+    const Samples *samples = summary->samples;
+    Draft draft = draft_new(summary, "Completed work");
+    draft.table->is_headline = true;
+    divide_rows(&draft, account_senders, "sender");
+
+    add_plan(&draft);
+    for (const char *const *metric = work_metrics(samples); *metric; metric++)
+        add_metric(&draft, *metric, COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0));
+    if (messaging_has_closed_loop(samples))
+        add_own_time(&draft, "rpc_latency_mean_ms", "mean call duration");
+    add_own_time(&draft, WORK_ECHO_TIME, "mean round trip");
+
+    messaging_define_headline(samples, draft.table->footnotes);
+    draft_end(&draft, summary, metric_cases(metric_of_model(WORK_TIME))->caveat);
+}
+
+/* ---- final states ---- */
+
+static void add_total(const Draft *draft)
+{
+    const Samples *samples = draft->view.samples;
+    SummaryColumn *column = column_with_heading(NULL, "total");
+    g_ptr_array_add(draft->table->columns, column);
+
+    for (guint i = 0; i < draft->view.rows->len; i++) {
+        const SummaryRow *row = summary_row(&draft->view, i);
+        double total = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA);
+        g_autofree char *text = total == round(total) ? measure_count(total) : rounded_number(total);
+        column_add_cell(column, text, 0, NULL);
+    }
+}
+
+static void add_states(Summary *summary)
+{
+    g_autoptr(GPtrArray) states = account_states(summary->samples);
+    if (states->len == 1)
+        return;
+
+    Draft draft = draft_new(summary, "Final states");
+    divide_rows(&draft, account_senders, "sender");
+    for (guint i = 0; i < states->len; i++)
+        add_count(&draft, states->pdata[i]);
+    add_total(&draft);
+    if (account_occurs(summary->samples, ACCOUNT_EXTRA))
+        column_rename(add_count(&draft, ACCOUNT_EXTRA), NULL, "of these, beyond the plan");
+
+    messaging_advise(summary->samples, draft.table->footnotes);
+    draft_end(&draft, summary, NULL);
+}
+
+/* ---- consumers ---- */
+
+static void add_consumers(Summary *summary)
+{
+    if (most_sections(summary, account_consumers) < 2)
+        return;
+
+    Draft draft = draft_new(summary, "Messages of each consumer");
+    divide_rows(&draft, account_consumers, "consumer");
+    add_count(&draft, ACCOUNT_ADDRESSED);
+    add_count(&draft, ACCOUNT_PROCESSED);
+    add_own_time(&draft, "consumer_latency_mean_ms", "mean latency");
+
+    notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Latency lasts from sending a message to its first receipt.");
+    draft_end(&draft, summary, "The latency covers only the messages that were received.");
+}
+
+bool messaging_add_account(Summary *summary)
+{
+    if (!work_is_measured(summary->samples))
+        return false;
+
+    add_senders(summary);
+    if (account_is_recorded(summary->samples)) {
+        add_states(summary);
+        add_consumers(summary);
+    }
+    return true;
+}
+
+/* ---- drops, backlog and duplicates ---- */
+
+static GPtrArray *leftover_metrics(const Samples *samples)
+{
+    GPtrArray *found = account_drops(samples);
+    g_ptr_array_extend_and_steal(found, account_backlog(samples));
+    for (guint i = 0; models[i]; i++)
+        for (const MetricName *metric = models[i]->metrics; metric->name; metric++)
+            if (g_strcmp0(metric_text(metric, METRIC_SUMMARY), SUMMARY_LEFTOVER) == 0 &&
+                account_occurs(samples, metric->name))
+                g_ptr_array_add(found, (gpointer)metric->name);
+    return found;
+}
+
+void messaging_add_leftovers(Summary *summary, GHashTable *shown)
+{
+    g_autoptr(GPtrArray) found = leftover_metrics(summary->samples);
+    for (guint i = found->len; i-- > 0;)
+        if (g_hash_table_contains(shown, found->pdata[i]))
+            g_ptr_array_remove_index(found, i);
+    if (!found->len)
+        return;
+
+    Draft draft = draft_new(summary, "Drops, backlog and duplicates");
+    for (guint i = 0; i < found->len; i++)
+        add_count(&draft, found->pdata[i]);
+
+    g_autoptr(GPtrArray) drops = account_drops(summary->samples);
+    if (drops->len && work_is_measured(summary->samples))
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
+                    "Drops count copies. A message that is sent again can still be completed.");
+    draft_end(&draft, summary, NULL);
+}
+
+/* ---- for comparisons ---- */
+
+/* Returns the senders of the first row; an empty array unless all rows have the same. */
+static GPtrArray *common_senders(const Samples *samples)
+{
+    GPtrArray *first = account_senders(samples, 0, 0);
+    for (guint i = 1; first->len && i < row_count(samples); i++) {
+        g_autoptr(GPtrArray) other = account_senders(samples, i / samples->points->len, i % samples->points->len);
+        if (other->len != first->len || memcmp(other->pdata, first->pdata, first->len * sizeof(gpointer)) != 0)
+            g_ptr_array_set_size(first, 0);
+    }
+    return first;
+}
+
+GPtrArray *messaging_headline(const Samples *samples)
+{
+    enum { MAX_COMPARED = 4 };
+    g_autoptr(GPtrArray) senders = common_senders(samples);
+    if (senders->len < 2 || senders->len > MAX_COMPARED) {
+        g_ptr_array_set_size(senders, 0);
+        g_ptr_array_add(senders, NULL);
+    }
+
+    GPtrArray *names = g_ptr_array_new();
+    for (const char *const *metric = work_metrics(samples); *metric; metric++)
+        for (guint i = 0; i < senders->len; i++)
+            g_ptr_array_add(names, (gpointer)account_metric(*metric, senders->pdata[i]));
+    g_ptr_array_add(names, NULL);
+    return names;
+}
+
+SummaryColumn *messaging_counts_column(const Summary *summary, const char *ratio)
+{
+    SummaryColumn *column = column_with_heading(NULL, "completed of planned");
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        g_autofree char *counts = work_counts(summary->samples, row->variant, row->point, ratio);
+        if (counts)
+            column_add_cell(column, counts, 0, NULL);
+        else
+            column_add_empty_cell(column, WORK_NO_RATIO);
+    }
+    return column;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The tables of a messaging scenario, from its account (report/stored/account.h). */
+#pragma once
+#include "report/summary/summary.h"
+
+/* ---- messaging.c ---- */
+
+/* Appends the tables of the senders, of their final states and of the consumers.  Returns false, and appends none, if
+ * the results have no planned calls or messages. */
+bool messaging_add_account(Summary *summary);
+
+/* Appends the table of drops, backlog and duplicates, without the metrics in the set `shown`. */
+void messaging_add_leftovers(Summary *summary, GHashTable *shown);
+
+/* Returns the leading metrics (interned, ended by NULL), for each sender if all rows have the same few.  Free it. */
+GPtrArray *messaging_headline(const Samples *samples);
+
+/* Returns the column with the counts behind a ratio, such as "14 of 15". */
+SummaryColumn *messaging_counts_column(const Summary *summary, const char *ratio);
+
+/* ---- messaging_notes.c: these append footnotes ---- */
+
+/* Defines "completed" and its time, and says how a closed loop affects them. */
+void messaging_define_headline(const Samples *samples, GPtrArray *footnotes);
+
+/* Names a key that explains the unfinished calls, or the lost messages. */
+void messaging_advise(const Samples *samples, GPtrArray *footnotes);
+
+bool messaging_has_closed_loop(const Samples *samples);

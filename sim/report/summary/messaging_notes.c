@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The footnotes of the tables of a messaging scenario. */
+#include "report/stored/account.h"
+#include "report/stored/settings.h"
+#include "report/stored/work.h"
+#include "report/summary/messaging.h"
+#include "report/summary/summary_private.h"
+#include "scenario/ini.h"
+
+/* True if `metric` is above 0 in a row in which a section of this kind leaves `key` at its default, `usual`. */
+static bool occurs_by_default(const Samples *samples, const char *metric, const char *kind, const char *key,
+                              const char *usual)
+{
+    for (guint i = 0; measure_is_built_in(metric) && i < row_count(samples); i++) {
+        guint variant = i % samples->variants->len, point = i / samples->variants->len;
+        if (!(samples_value(samples, variant, point, metric) > 0))
+            continue;
+
+        const Ini *settings = settings_of(samples, variant, point);
+        for (guint s = 0; s < settings->sections->len; s++) {
+            const Section *section = settings->sections->pdata[s];
+            const Entry *entry = g_str_equal(section->kind, kind) ? section_entry(section, key) : NULL;
+            if (g_str_equal(section->kind, kind) && (!entry || g_ascii_strcasecmp(entry->value, usual) == 0))
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool has_section(const Samples *samples, const char *kind)
+{
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (g_str_equal(((const Section *)sections->pdata[i])->kind, kind))
+            return true;
+    return false;
+}
+
+static bool has_echoes(const Samples *samples)
+{
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (samples_has_value(samples, account_metric(WORK_ECHO_TIME, ((const Section *)sections->pdata[i])->name)))
+            return true;
+    return false;
+}
+
+bool messaging_has_closed_loop(const Samples *samples)
+{
+    return occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed");
+}
+
+static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
+{
+    return notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text);
+}
+
+static void define_completed(const Samples *samples, GPtrArray *footnotes)
+{
+    if (has_section(samples, "rpc-client"))
+        add_note(footnotes, "A call is completed when its reply arrives.");
+
+    if (has_section(samples, "producer"))
+        add_note(footnotes, samples_has_value(samples, ACCOUNT_UNWANTED)
+                                ? "A message counts once for each receiver, and is completed when that receiver has "
+                                  "processed it."
+                                : "A message is completed when its final receiver has processed it.");
+    if (account_occurs(samples, "zmq_requests"))
+        add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
+
+    if (has_section(samples, "socket-client") && account_is_recorded(samples))
+        add_note(footnotes, "A message on a socket is completed when the server has read it. If the server echoes "
+                            "messages, it is completed when the echo arrives.");
+}
+
+static void define_times(const Samples *samples, GPtrArray *footnotes)
+{
+    const char *const *leading = work_metrics(samples);
+    if (g_strv_contains(leading, WORK_RATE))
+        add_note(footnotes, "\"Per second\" refers to the time from the first planned sending until the work ends.");
+    if (!g_strv_contains(leading, WORK_TIME))
+        return;
+
+    const char *waiting = "";
+    if (messaging_has_closed_loop(samples))
+        waiting = " It includes the waiting behind earlier calls that were delayed.";
+    else if (has_echoes(samples))
+        waiting = " It includes the waiting for earlier echoes that were delayed.";
+    notices_add(footnotes, NOTICE_FOOTNOTE, "The time to complete counts from the planned moment of sending.%s", waiting);
+}
+
+static void explain_loop(const Samples *samples, GPtrArray *footnotes)
+{
+    if (work_predates_plan(samples) && has_section(samples, "failure")) {
+        ResultNotice *note = add_note(footnotes, "These earlier runs left out the calls that a blocked caller never made.");
+        note->advice = g_strdup("To count them, run the scenario with --update.");
+    } else if (account_occurs(samples, "producer_planned") && work_plans_differ(samples, *work_metrics(samples))) {
+        ResultNotice *note = add_note(footnotes, "A caller that waits for each reply can plan fewer calls than a "
+                                                 "producer plans messages.");
+        note->advice = g_strdup("For the same load, set loop = open in [rpc-client].");
+    }
+}
+
+void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
+{
+    if (!work_is_measured(samples))
+        return;
+
+    if (g_strv_contains(work_metrics(samples), WORK_COMPLETED))
+        define_completed(samples, footnotes);
+    if (g_strv_contains(work_metrics(samples), WORK_RECEIVED))
+        add_note(footnotes, "For \"received\", a message counts once for each subscriber, even for an absent one.");
+
+    define_times(samples, footnotes);
+    if (messaging_has_closed_loop(samples))
+        explain_loop(samples, footnotes);
+
+    if (samples_find(samples->metrics, ACCOUNT_PLANNED) < 0) {
+        ResultNotice *note = add_note(footnotes, "These runs are from a release that recorded no final states.");
+        note->advice = g_strdup("The option --all lists their counts.");
+    }
+}
+
+void messaging_advise(const Samples *samples, GPtrArray *footnotes)
+{
+    if (occurs_by_default(samples, "rpc_unfinished", "rpc-client", "deadline", "off"))
+        add_note(footnotes, "A call without a deadline can wait for ever.");
+
+    if (occurs_by_default(samples, "queue_dropped_peer_gone", "consumer", "ack", "auto") ||
+        occurs_by_default(samples, "mq_dropped_peer_gone", "consumer", "ack", "auto") ||
+        occurs_by_default(samples, "amqp_dropped_auto_ack", "consumer", "ack", "auto"))
+        add_note(footnotes, "With automatic acknowledgement, a queue forgets a message when it sends it. With "
+                            "ack = manual, it keeps the message until it is processed.");
+}

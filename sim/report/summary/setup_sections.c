@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/setup_sections.h"
+
+#include <string.h>
+
+#include "model/model.h"
+
+enum {
+    MAX_OF_ROLE = 24, /* further sections are only counted */
+    MAX_CLAUSE_LENGTH = 120,
+};
+
+static GPtrArray *texts_new(void)
+{
+    return g_ptr_array_new_with_free_func(g_free);
+}
+
+/* ---- the clauses of one section in one variant ---- */
+
+static void G_GNUC_PRINTF(2, 3) add_clause(GPtrArray *clauses, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+
+    g_autofree char *clean = phrase_unbroken(text);
+    g_autoptr(GString) clause = g_string_new(clean);
+    if (g_utf8_strlen(clean, -1) > MAX_CLAUSE_LENGTH) {
+        g_string_truncate(clause, (gsize)(g_utf8_offset_to_pointer(clean, MAX_CLAUSE_LENGTH) - clean));
+        g_string_append(clause, "…");
+    }
+    g_ptr_array_add(clauses, g_strdup(clause->str));
+}
+
+/* Returns NULL if the key is swept. */
+static const char *value_or(const Section *section, const char *key, const char *fallback)
+{
+    const Entry *entry = section_entry(section, key);
+    return entry ? entry->value : fallback;
+}
+
+static void add_place(GPtrArray *clauses, const Section *process)
+{
+    const char *count = value_or(process, "count", "1");
+    const char *nodes = value_or(process, "node", "0");
+    g_autoptr(GString) place = g_string_new("");
+    if (count && !g_str_equal(count, "1"))
+        g_string_printf(place, "(%s processes) ", count);
+
+    phrase_nodes(&(Description){ .text = place }, "on ", nodes);
+    add_clause(clauses, "%s", place->str);
+}
+
+static void add_process(GPtrArray *clauses, const Section *process)
+{
+    add_place(clauses, process);
+
+    const char *start = value_or(process, "start", NULL);
+    if (start)
+        add_clause(clauses, "starts at %s", start);
+
+    const char *restart = value_or(process, "restart", NULL);
+    g_autofree char *delay = NULL;
+    g_autofree char *function = restart ? parse_call(restart, &delay) : NULL;
+    if (g_strcmp0(restart, "never") == 0)
+        add_clause(clauses, "never restarts");
+    else if (restart)
+        add_clause(clauses, "restart delay %s", g_strcmp0(function, "after") == 0 ? delay : restart);
+}
+
+/* `merged` has the keys of all variants.  Adds the keys that the phrases cover to the set `told`. */
+static void add_phrases(GPtrArray *clauses, const VariantPhrases *stored, const Section *merged, GHashTable *told)
+{
+    const char *title = g_intern_string(merged->title);
+    for (guint i = 0; stored && i < stored->of_models->len; i++) {
+        const Phrase *phrase = &g_array_index(stored->of_models, Phrase, i);
+        if (phrase->section != title || (*phrase->contrast && !section_entry(merged, phrase->contrast)))
+            continue;
+
+        g_auto(GStrv) keys = g_strsplit(phrase->keys, " ", -1);
+        for (char **key = keys; *key; key++)
+            g_hash_table_add(told, g_strdup(*key));
+        if (*phrase->text)
+            add_clause(clauses, "%s", phrase->text);
+    }
+}
+
+/* A key without a phrase appears if the variants differ in it.  Earlier results have no phrases, and show all keys. */
+static void add_other_keys(GPtrArray *clauses, const Section *own, const Section *merged, GHashTable *told)
+{
+    bool is_described = g_hash_table_contains(told, "kind");
+    if (!is_described)
+        g_ptr_array_insert(clauses, 0, g_strdup(own->kind));
+
+    for (guint i = 0; i < own->entries->len; i++) {
+        const Entry *entry = &g_array_index(own->entries, Entry, i);
+        if (!entry->value || entry->layer == LAYER_SUPPLIED || g_hash_table_contains(told, entry->key))
+            continue;
+        if (!is_described || !value_or(merged, entry->key, NULL))
+            add_clause(clauses, "%s = %s", entry->key, entry->value);
+    }
+}
+
+static bool has_several_processes(const Ini *settings, const Section *section)
+{
+    const char *list = value_or(section, "processes", NULL);
+    g_auto(GStrv) names = parse_list(list ? list : "");
+    if (g_strv_length(names) != 1)
+        return *names != NULL;
+
+    uint32_t low, high;
+    g_autofree char *base = NULL;
+    g_autofree char *fault = process_name_read(*names, &base, &low, &high);
+    if (fault || low == high)
+        return false;
+
+    g_autofree char *title = g_strconcat("process ", base, NULL);
+    const Section *process = settings_section(settings, title);
+    return process && g_strcmp0(value_or(process, "count", "1"), "1") != 0;
+}
+
+/* The array is empty if the variant lacks the section. */
+static GPtrArray *clauses_of(const Samples *samples, guint variant, const Section *merged, Role role)
+{
+    GPtrArray *clauses = texts_new();
+    const Ini *settings = settings_of_variant(samples, variant);
+    const Section *own = settings_section(settings, merged->title);
+    if (!own)
+        return clauses;
+
+    if (role == ROLE_PROCESS) {
+        add_process(clauses, own);
+        return clauses;
+    }
+
+    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    add_phrases(clauses, variant_phrases(samples, variant), merged, told);
+    add_other_keys(clauses, own, merged, told);
+    if (role == ROLE_SENDER && clauses->len && has_several_processes(settings, own))
+        g_ptr_array_insert(clauses, 1, g_strdup("from each of its processes"));
+    return clauses;
+}
+
+/* ---- all variants ---- */
+
+static bool contains(GPtrArray *texts, const char *text)
+{
+    return g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL);
+}
+
+/* `all` has the clauses of each variant. */
+static GPtrArray *common_clauses(const GPtrArray *all)
+{
+    GPtrArray *common = g_ptr_array_new();
+    g_ptr_array_extend(common, all->pdata[0], NULL, NULL);
+    for (guint v = 1; v < all->len; v++)
+        for (guint i = common->len; i-- > 0;)
+            if (!contains(all->pdata[v], common->pdata[i]))
+                g_ptr_array_remove_index(common, i);
+    return common;
+}
+
+/* Adds an entry with the clauses that are not in `except`, which may be NULL. */
+static void add_entry(GPtrArray *entries, const Section *section, const GPtrArray *clauses, GPtrArray *except)
+{
+    g_autoptr(GString) list = g_string_new("");
+    for (guint i = 0; i < clauses->len; i++)
+        if (!except || !contains(except, clauses->pdata[i]))
+            g_string_append_printf(list, "%s%s", list->len ? ", " : "", (const char *)clauses->pdata[i]);
+    if (!list->len)
+        return;
+
+    g_autofree char *name = phrase_unbroken(section->name);
+    const char *separator = section_role(section->kind)->role == ROLE_PROCESS ? " " : ": ";
+    g_ptr_array_add(entries, g_strconcat(name, separator, list->str, NULL));
+}
+
+static void add_section(SectionEntries *entries, const Description *setup, const Section *merged, Role role)
+{
+    g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
+    for (guint v = 0; v < setup->variants; v++)
+        g_ptr_array_add(all, clauses_of(setup->samples, description_row(setup, v)->variant, merged, role));
+
+    g_autoptr(GPtrArray) common = common_clauses(all);
+    add_entry(entries->shared[role], merged, common, NULL);
+    for (guint v = 0; v < all->len; v++)
+        add_entry(entries->own->pdata[v], merged, all->pdata[v], common);
+}
+
+/* The figure of one variant still says how it differs, so the keys of all variants count. */
+static void add_role(SectionEntries *entries, const Description *setup, Role role)
+{
+    guint count = 0;
+    for (guint i = 0; setup->variants && i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        const KindRole *declared = section->name ? section_role(section->kind) : NULL;
+        if (declared && declared->role == role && count++ < MAX_OF_ROLE)
+            add_section(entries, setup, settings_section(settings_shared(setup->samples, NULL), section->title), role);
+    }
+
+    if (count > MAX_OF_ROLE)
+        g_ptr_array_add(entries->shared[role], g_strdup_printf("and %u more in the scenario", count - MAX_OF_ROLE));
+}
+
+SectionEntries section_entries_new(const Description *setup)
+{
+    SectionEntries entries = { .own = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref) };
+    for (guint v = 0; v < setup->variants; v++)
+        g_ptr_array_add(entries.own, texts_new());
+
+    for (Role role = 0; role < ROLE_COUNT; role++) {
+        entries.shared[role] = texts_new();
+        add_role(&entries, setup, role);
+    }
+    return entries;
+}
+
+void section_entries_clear(SectionEntries *entries)
+{
+    g_ptr_array_unref(entries->own);
+    for (Role role = 0; role < ROLE_COUNT; role++)
+        g_ptr_array_unref(entries->shared[role]);
+}
+
+const char *role_label(Role role)
+{
+    static const char *const labels[ROLE_COUNT] = { "Processes", "Senders", "Via", "Receivers" };
+    return labels[role];
+}
+
+void setup_add_role(Description *setup, const SectionEntries *entries, Role role)
+{
+    const char *separator = setup->is_caption || role == ROLE_PROCESS ? "; " : "\n; ";
+    for (guint i = 0; i < entries->shared[role]->len; i++)
+        g_string_append_printf(setup->text, "%s%s", separator, (const char *)entries->shared[role]->pdata[i]);
+}
+
+void setup_add_residents(Description *setup, const char *node)
+{
+    enum { MAX_NAMED = 3 };
+    g_autoptr(GString) names = g_string_new("");
+    guint count = 0;
+    for (guint i = 0; i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        if (!section_role(section->kind))
+            continue;
+
+        const Param *key = params_find(section_kind(section->kind)->params, "node");
+        if (g_strcmp0(description_effective(setup, section->title, key), node) == 0)
+            g_string_append_printf(names, "%s%s", count++ ? ", " : "", section->name);
+    }
+    if (!count || count > MAX_NAMED)
+        return;
+
+    phrase_value(setup, " (", names->str);
+    g_string_append_c(setup->text, ')');
+}

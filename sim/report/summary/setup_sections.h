@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Says who sends what to whom: an entry for each section of the communication models, from its stored phrases. */
+#pragma once
+#include "model/role.h"
+#include "report/summary/setup_private.h"
+
+typedef struct {
+    GPtrArray *shared[ROLE_COUNT]; /* the entries (char *) that hold for all described variants */
+    GPtrArray *own;                /* for each of these variants, an array with its other entries */
+} SectionEntries;
+
+SectionEntries section_entries_new(const Description *setup);
+void section_entries_clear(SectionEntries *entries);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SectionEntries, section_entries_clear)
+
+/* Returns the label of a field, such as "Senders". */
+const char *role_label(Role role);
+
+/* Appends the shared entries of a role to the text of the set-up.  On a screen, each has its own line. */
+void setup_add_role(Description *setup, const SectionEntries *entries, Role role);
+
+/* Appends " (office)" if a few processes, queues or brokers have exactly this value of `node`. */
+void setup_add_residents(Description *setup, const char *node);
