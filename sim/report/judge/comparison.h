@@ -6,15 +6,10 @@
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
-/* Writes one table with the differences of the other variants to variant number `against`, and its notes.  `chosen` holds
- * the indices of the metrics (a GArray of guint).  Plain text contains colour marks (report/format/layout.h).  Free it. */
-char *comparison_summary(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
+/* Returns, for each sweep point, the first one at which the two variants have the same runs.  Free the array. */
+guint *comparison_original_points(const Samples *samples, guint variant, guint against);
 
-/* Writes the complete tables: for each variant, metric and sweep point both means, their difference, its 95 %
- * confidence interval, and whether it is significant.  Free the text. */
-char *comparison_text(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
-
-/* Returns the contents of the complete tables, as a GArray of Finding.  Free it with g_array_unref(). */
+/* Returns a Finding for each metric in `chosen` (guint), other variant and sweep point.  Free the array. */
 GArray *comparison_list(DifferenceKind kind, const Samples *samples, guint against, const GArray *chosen);
 
 /* ---- sentences about a difference (sentence.c) ----
@@ -33,6 +28,7 @@ typedef struct {
     guint point;
     guint original;             /* the first sweep point that compares the same runs; only that counts as a test */
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
+    guint marks;                /* of its two values, those that follow a number */
     bool is_void;               /* the difference has no value, because cells_have_difference() is false */
 } Finding;
 

@@ -81,7 +81,8 @@ static char *amount_text(const Finding *finding, bool sign)
     Estimate size = digits_scaled(finding->paired.difference, turned ? -scale.factor : scale.factor);
     g_auto(Printed) printed = difference_printed(size);
     g_autofree char *number = printed_text(&printed, false);
-    return g_strconcat(number + (!sign && *number == '+'), *scale.unit ? " " : "", unit_of(scale), NULL);
+    return g_strconcat(number + (!sign && *number == '+'), *scale.unit ? " " : "", unit_of(scale),
+                       summary_symbols(finding->marks), NULL);
 }
 
 /* Formats a ratio: "6.1".  A ratio close to 1 gets more digits, such as "1.003", so that the text never says "1
