@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `choose`: finds the protocol, the overlay and the keys that meet the [expect] sections at the lowest cost. */
-#include <stdio.h>
-
 #include "cli/question.h"
 #include "analysis/choose/choice.h"
 #include "core/duration.h"
@@ -23,17 +21,19 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-static void print_next_steps(const char *place)
+static void print_answer(const Choice *choice, const char *place)
 {
-    g_autofree char *chosen = g_build_filename(place, CHOICE_FILE, NULL);
-    g_autofree char *file = layout_shell_path(chosen), *results = layout_shell_path(place);
-    g_autoptr(GString) plugins = g_string_new("");
-    for (char **path = plugin_paths; path && *path; path++) {
-        g_autofree char *quoted = layout_shell_path(*path);
-        g_string_append_printf(plugins, " --plugin %s", quoted);
+    g_autoptr(Screen) screen = choice_screen(choice);
+    if (choice->meeting) {
+        g_autofree char *chosen = g_build_filename(place, CHOICE_FILE, NULL);
+        g_autofree char *scenario = question_arguments(chosen, NULL);
+        g_autofree char *results = layout_shell_path(place);
+
+        screen_closing(screen, "The results are in %s.", place);
+        screen_command(screen, "draw latency against cost", "banyan plot %s", results);
+        screen_command(screen, "run all that meet the goal", "banyan run %s", scenario);
     }
-    printf("All that meet the goal: banyan run %s%s\n", file, plugins->str);
-    printf("Latency versus cost:    banyan plot %s\n", results);
+    print_screen(screen);
 }
 
 static void announce(const Choice *choice, unsigned workers)
@@ -87,9 +87,10 @@ static bool conclude(const Choice *choice, const Experiment *experiment, GError 
     if (!chosen_store(choice, experiment, notes, error))
         return false;
 
-    question_print(question_wants_json() ? choice_json(choice) : choice_text(choice, print_width()));
-    if (choice->meeting && !question_wants_json())
-        print_next_steps(experiment->directory);
+    if (question_wants_json())
+        question_print(choice_json(choice));
+    else
+        print_answer(choice, experiment->directory);
     question_notes(notes, NULL);
     if (choice->meeting)
         return conclude_strictly(choice, error);

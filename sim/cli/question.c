@@ -8,6 +8,7 @@
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "report/format/layout.h"
+#include "report/stored/plugins.h"
 
 QuestionOptions question_options;
 
@@ -83,15 +84,26 @@ void question_notes(const GPtrArray *remarks, const char *variant)
         g_printerr("note: %s%s%s\n", variant ? variant : "", variant ? ": " : "", (char *)remarks->pdata[i]);
 }
 
+char *question_arguments(const char *path, const char *const *overrides)
+{
+    g_autofree char *file = layout_shell_path(path);
+    GString *text = g_string_new(file);
+    for (const char *const *override = overrides; override && *override; override++) {
+        g_autofree char *quoted = layout_shell(*override);
+        g_string_append_printf(text, " --set %s", quoted);
+    }
+
+    g_autofree char *plugins = plugin_options_here(NULL);
+    return g_string_free(g_string_append(text, plugins), FALSE);
+}
+
 bool question_wants_json(void)
 {
     return g_strcmp0(question_options.format, "json") == 0;
 }
 
-void question_print(char *answer)
+void question_print(char *json)
 {
-    g_autofree char *shown =
-        question_wants_json() ? g_strconcat(answer, "\n", NULL) : layout_print(answer, print_colored());
-    fputs(shown, stdout);
-    g_free(answer);
+    puts(json);
+    g_free(json);
 }

@@ -46,7 +46,10 @@ bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **er
 /* Prints the remarks of the runs (report/judge/result_warnings.h) to standard error.  `variant` may be NULL. */
 void question_notes(const GPtrArray *remarks, const char *variant);
 
+/* Returns the scenario with its values of --set and its plug-ins, for a command to try next.  Free the text. */
+char *question_arguments(const char *path, const char *const *overrides);
+
 bool question_wants_json(void);
 
-/* Prints an answer, which is JSON or has the marks of report/format/layout.h, and frees it. */
-void question_print(char *answer);
+/* Prints an answer in JSON, and frees it. */
+void question_print(char *json);

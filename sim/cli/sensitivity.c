@@ -185,7 +185,7 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
     return true;
 }
 
-static bool draw(const char *place, GError **error)
+static bool draw(const char *place, const char *file, GError **error)
 {
     g_autoptr(Samples) samples = samples_read(place, SAMPLES_ALL, error);
     if (!samples)
@@ -197,12 +197,19 @@ static bool draw(const char *place, GError **error)
         return false;
     }
 
-    g_autofree char *file = g_build_filename(place, "sensitivity.svg", NULL), *quoted = layout_shell(file);
-    if (!plot_gnuplot_save(sheet, file, error))
-        return false;
-    if (!question_wants_json())
-        printf("Figure: %s\n", quoted);
-    return true;
+    return plot_gnuplot_save(sheet, file, error);
+}
+
+/* `figure` is NULL if none could be drawn. */
+static void print_answer(const Sensitivity *sensitivity, const char *figure)
+{
+    g_autoptr(Screen) screen = sensitivity_screen(sensitivity);
+    if (figure)
+        screen_closing(screen, "The figure is %s.", figure);
+
+    g_autofree char *next = layout_shell(sensitivity->next ? sensitivity->next : "NAME");
+    screen_closing(screen, "For another metric, use --metric" NO_BREAK "%s.", next);
+    print_screen(screen);
 }
 
 static bool run(char **arguments, GError **error)
@@ -228,9 +235,15 @@ static bool run(char **arguments, GError **error)
         return false;
 
     g_autofree char *json = sensitivity_json(&sensitivity);
-    question_print(question_wants_json() ? g_strdup(json) : sensitivity_text(&sensitivity, print_width()));
+    g_autofree char *figure = g_build_filename(place, "sensitivity.svg", NULL);
+    bool is_drawn = store_set_meta(place, SENSITIVITY_META, json, error) && draw(place, figure, error);
+
+    if (question_wants_json())
+        question_print(g_steal_pointer(&json));
+    else
+        print_answer(&sensitivity, is_drawn ? figure : NULL);
     (void)fflush(stdout);
-    return store_set_meta(place, SENSITIVITY_META, json, error) && draw(place, error);
+    return is_drawn;
 }
 
 const Command command_sensitivity = {
@@ -243,7 +256,7 @@ const Command command_sensitivity = {
         "Varies the applicable parameters one at a time, including those left at their defaults: each is halved, "
         "doubled, toggled or set to its other choices.  Lists those that reverse the ranking of the variants, "
         "eliminate a difference, or change the metric or the delivery ratio by at least 10 % (2 points for a "
-        "percentage).  An explicitly set parameter whose effect is at most proportional is counted but not listed.  "
+        "percentage).  An explicitly set parameter whose effect is at most proportional is only named in a note.  "
         "Without --metric, a table for latency_p99_ms is added unless the main metric is a time.\n\n"
         "One run screens each change; the top eight are tested with new seeds, and only these are reported.  The cost "
         "is printed first.  The runs are stored, so the same command resumes after Ctrl-C.  Draws sensitivity.svg; "

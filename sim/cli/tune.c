@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `tune`: finds the cheapest variant and sweep point that meets the [expect] sections. */
-#include <stdio.h>
-
 #include "cli/question.h"
 #include "report/judge/causes.h"
 #include "report/judge/expectation.h"
 #include "report/export.h"
-#include "report/format/layout.h"
 #include "report/stored/absence.h"
 #include "analysis/tune/tuning.h"
 
@@ -78,17 +75,21 @@ static bool run(char **arguments, GError **error)
     if (!verdicts)
         return false;
 
-    g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
+    g_autoptr(Screen) screen = question_wants_json() ? NULL : tuning_screen(&tuning);
     g_autoptr(GPtrArray) notices = notices_of(&tuning);
 
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error))
         return false;
 
-    question_print(g_steal_pointer(&answer));
-    g_autofree char *quoted = layout_shell(place);
-    if (!question_wants_json())
-        printf("Benefit against cost: banyan plot %s\n", quoted);
+    if (screen) {
+        g_autofree char *results = question_arguments(place, NULL);
+        screen_closing(screen, "The results are in %s.", place);
+        screen_command(screen, "draw benefit against cost", "banyan plot %s", results);
+        print_screen(screen);
+    } else {
+        question_print(tuning_json(&tuning));
+    }
     warnings_of_analysis(notices);
 
     if (!tuning.best)

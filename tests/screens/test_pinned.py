@@ -7,6 +7,7 @@ words and the layout; other tests check the numbers.
 """
 import difflib
 import os
+import random
 import re
 import shlex
 import shutil
@@ -40,6 +41,7 @@ def check_screen(file):
           "".join(difference) + "If you intend this change, run `make screens`.")
 
 
+os.sched_setaffinity(0, [random.choice([*os.sched_getaffinity(0)])])      # `check` prints the number of cores
 for scenario in SCENARIOS:
     shutil.copy(scenario, ".")
 for screen in sorted(Path(HERE).glob("*.txt")):

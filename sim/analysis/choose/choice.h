@@ -7,6 +7,7 @@
 #include "experiment/experiment.h"
 #include "analysis/choose/limit.h"
 #include "analysis/choose/search.h"
+#include "report/format/screen.h"
 
 #define CHOICE_COST "bytes_per_byte"
 #define CHOICE_LATENCY "latency_p99_ms"
@@ -73,8 +74,8 @@ bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray 
 
 /* ---- text.c ---- */
 
-/* The answer for a terminal of this width, with the marks of report/format/layout.h.  Free it. */
-char *choice_text(const Choice *choice, guint width);
+/* The answer, without the next commands. */
+Screen *choice_screen(const Choice *choice);
 char *choice_json(const Choice *choice);
 
 /* ---- notes.c ---- */

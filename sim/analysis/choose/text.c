@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The answer of `choose`, as text and as JSON. */
+/* The answer of `choose`, as a screen and as JSON. */
 #include <math.h>
 #include <string.h>
 
 #include "analysis/choose/choice.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
-#include "analysis/tune/tuning.h"
-#include "report/format/table.h"
+#include "analysis/plan_fields.h"
+#include "core/declared.h"
+#include "report/judge/survivor_bias.h"
 #include "scenario/sites.h"
-
-enum { GOALS_NAMED = 3, COLUMNS_MOST = 6 };
 
 static const Standing *standings_end(const Choice *choice)
 {
@@ -22,20 +21,6 @@ static char *name_of(const Choice *choice, const Standing *standing)
     if (standing->verdict != VERDICT_MEETS)
         return table_clean(standing->contender->name);
     return layout_variant(standing->contender->name, (guint)(standing - choice->standings));
-}
-
-/* Returns "the goal (delivery ratio ≥ 99 %)". */
-static char *goals_text(const Choice *choice)
-{
-    const GPtrArray *goals = choice->question->base->expects;
-    if (goals->len > GOALS_NAMED)
-        return g_strdup_printf("the %u goals", goals->len);
-
-    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < goals->len; i++)
-        g_ptr_array_add(texts, tuning_goal_text(goals->pdata[i]));
-    g_autofree char *list = layout_list(texts);
-    return g_strdup_printf("the goal%s (%s)", goals->len > 1 ? "s" : "", list);
 }
 
 /* Costs near 1 byte per byte differ only in their second decimal. */
@@ -58,13 +43,13 @@ static void add_cost(GString *text, const Choice *choice)
         return;
     g_autofree char *name = name_of(choice, second);
     bool faster = standing_mean(best, CHOICE_LATENCY) < standing_mean(second, CHOICE_LATENCY);
-    g_string_append_printf(text, "  %s costs the same within %.0f" NO_BREAK "%%%s.", name, 100 * CHOICE_TIE,
+    g_string_append_printf(text, "  \"%s\" costs the same within %.0f" NO_BREAK "%%%s.", name, 100 * CHOICE_TIE,
                            faster ? ", but was slower in these runs" : "");
 }
 
 static void add_headline(GString *text, const Choice *choice)
 {
-    g_autofree char *goals = goals_text(choice);
+    const char *goals = choice->question->base->expects->len > 1 ? "the goals" : "the goal";
     if (!choice->meeting) {
         g_string_append_printf(text, "No setting %smeets %s.", choice->runs ? "that was tried " : "", goals);
         if (choice->limit.beyond)
@@ -74,9 +59,9 @@ static void add_headline(GString *text, const Choice *choice)
 
     g_autofree char *name = name_of(choice, choice->standings);
     if (choice->meeting == 1)
-        g_string_append_printf(text, "%s is the only protocol found to meet %s.", name, goals);
+        g_string_append_printf(text, "\"%s\" is the only protocol found to meet %s.", name, goals);
     else
-        g_string_append_printf(text, "%s is the best of %u protocols that meet %s.", name, choice->meeting, goals);
+        g_string_append_printf(text, "\"%s\" is the best of %u protocols that meet %s.", name, choice->meeting, goals);
     add_cost(text, choice);
     if (choice->standings->unproven.runs_needed > 0) {
         g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
@@ -86,21 +71,13 @@ static void add_headline(GString *text, const Choice *choice)
 
 /* ---- the table ---- */
 
-typedef struct {
-    const char *metrics[COLUMNS_MOST];
-    guint count;
-} Columns;
-
-static void column_add(Columns *columns, const Choice *choice, const char *metric)
+static void column_add(GPtrArray *columns, const Choice *choice, const char *metric)
 {
     bool measured = false;
     for (const Standing *one = choice->standings; one < standings_end(choice); one++)
         measured |= !isnan(standing_mean(one, metric));
-    for (guint i = 0; i < columns->count; i++)
-        if (strcmp(columns->metrics[i], metric) == 0)
-            return;
-    if (measured && columns->count < COLUMNS_MOST)
-        columns->metrics[columns->count++] = metric;
+    if (measured && !g_ptr_array_find_with_equal_func(columns, metric, g_str_equal, NULL))
+        g_ptr_array_add(columns, (gpointer)metric);
 }
 
 static const char *const utilizations[] = { CHOICE_UPLOAD, CHOICE_SITE_UPLOAD, CHOICE_SITE_DOWNLOAD, NULL };
@@ -110,7 +87,7 @@ static bool is_utilization(const char *metric)
     return g_strv_contains(utilizations, metric);
 }
 
-/* The table has space for one utilization: the highest of the first row. */
+/* The table shows one utilization: the highest of the first row. */
 static const char *busiest_link(const Choice *choice)
 {
     const char *busiest = CHOICE_UPLOAD;
@@ -120,21 +97,21 @@ static const char *busiest_link(const Choice *choice)
     return busiest;
 }
 
-/* The goals come first.  The usual latency is shown only if no goal is about another. */
-static Columns columns_of(const Choice *choice)
+/* Returns the names of the metrics.  The goals come first.  The usual latency is shown only if no goal is about another. */
+static GPtrArray *columns_of(const Choice *choice)
 {
     const GPtrArray *goals = choice->question->base->expects;
-    Columns columns = { .count = 0 };
+    GPtrArray *columns = g_ptr_array_new();
     bool timed = false;
-    column_add(&columns, choice, choice->question->reach->metric);
-    for (guint i = 0; i < MIN(goals->len, GOALS_NAMED); i++) {
-        column_add(&columns, choice, ((const Expect *)goals->pdata[i])->metric);
+    column_add(columns, choice, choice->question->reach->metric);
+    for (guint i = 0; i < goals->len; i++) {
+        column_add(columns, choice, ((const Expect *)goals->pdata[i])->metric);
         timed |= scale_latency_of(goals->pdata[i]) != NULL;
     }
     if (!timed)
-        column_add(&columns, choice, CHOICE_LATENCY);
-    column_add(&columns, choice, choice->metric);
-    column_add(&columns, choice, busiest_link(choice));
+        column_add(columns, choice, CHOICE_LATENCY);
+    column_add(columns, choice, choice->metric);
+    column_add(columns, choice, busiest_link(choice));
     return columns;
 }
 
@@ -153,21 +130,12 @@ static char *cell_text(const Choice *choice, const char *metric, double value, S
     return shown >= 10 && !measure_is_share(metric) ? measure_count(round(shown)) : measure_number(value, scale);
 }
 
-/* The labels of the usual columns are too long for a table with so many. */
-static void add_heading(Table *table, const char *metric, Scale scale)
+static void add_heading(Table *table, const Choice *choice, const char *metric, Scale scale)
 {
-    g_autofree char *label = measure_label(metric), *unit = g_strdup_printf(*scale.unit ? "(%s)" : "%s", scale.unit);
-    if (strcmp(metric, "delivery_ratio") == 0)
-        table_column(table, 'r', "delivery", "ratio (%)");
-    else if (strcmp(metric, CHOICE_UPLOAD) == 0)
-        table_column(table, 'r', "max. uplink", "util. (%)");
-    else if (is_utilization(metric))
-        table_column(table, 'r', strcmp(metric, CHOICE_SITE_UPLOAD) == 0 ? "site uplink" : "site downlink",
-                     "util. (%)");
-    else if (strcmp(metric, CHOICE_COST) == 0)
-        table_column(table, 'r', "bytes", "per byte");
-    else
-        table_column(table, 'r', label, unit);
+    g_autofree char *words = strcmp(metric, CHOICE_UPLOAD) == 0 ? g_strdup("load of the busiest uplink (%)")
+                                                                : measure_heading(metric, scale);
+    g_autofree char *heading = g_strconcat(strcmp(metric, choice->metric) == 0 ? "cost: " : "", words, NULL);
+    table_column(table, 'r', heading, "");
 }
 
 static const char *verdict_text(const Standing *standing)
@@ -197,122 +165,145 @@ static double cell_value(const Choice *choice, const Standing *standing, const c
     return standing_mean(standing, metric);
 }
 
-static void add_table(GString *out, const Choice *choice)
+static Scale scale_of(const Choice *choice, const char *metric)
 {
-    Columns columns = columns_of(choice);
-    Scale scales[COLUMNS_MOST];
-    g_autoptr(Table) table = table_new("");
-    table_column(table, 'l', "", "");
-    table_column(table, 'l', "goal", "");
+    double best = standing_mean(choice->standings, metric);
+    return measure_scale(metric, isnan(best) ? 1 : fabs(best));
+}
 
-    for (guint c = 0; c < columns.count; c++) {
-        double best = standing_mean(choice->standings, columns.metrics[c]);
-        scales[c] = measure_scale(columns.metrics[c], isnan(best) ? 1 : fabs(best));
-        add_heading(table, columns.metrics[c], scales[c]);
-    }
+static void add_cell(Screen *screen, Table *table, const Choice *choice, const Standing *standing, const char *metric)
+{
+    double value = cell_value(choice, standing, metric);
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    bool is_partial = cases && !isnan(value) && standing_mean(standing, cases->share) < CAVEAT_FULL_COVERAGE;
+
+    g_autofree char *text = cell_text(choice, metric, value, scale_of(choice, metric));
+    table_add_marked(table, text, is_partial ? "*" : "");
+    if (is_partial)
+        screen_note(screen, "*", "%s", cases->caveat);
+}
+
+static void add_table(Screen *screen, const Choice *choice)
+{
+    g_autoptr(GPtrArray) columns = columns_of(choice);
+    Table *table = table_new("");
+    table_column(table, 'l', "protocol", "");
+    table_column(table, 'l', "verdict", "");
+    for (guint c = 0; c < columns->len; c++)
+        add_heading(table, choice, columns->pdata[c], scale_of(choice, columns->pdata[c]));
 
     for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
         table_take(table, name_of(choice, one));
         table_add(table, verdict_text(one));
-        for (guint c = 0; c < columns.count; c++)
-            table_take(table,
-                       cell_text(choice, columns.metrics[c], cell_value(choice, one, columns.metrics[c]), scales[c]));
+        for (guint c = 0; c < columns->len; c++)
+            add_cell(screen, table, choice, one, columns->pdata[c]);
     }
 
+    table_begin_totals(table);
     table_row(table, "physical limit", "", NULL);
-    for (guint c = 0; c < columns.count; c++) {
-        double value = choice_limit(choice, columns.metrics[c]);
-        table_take(table, isnan(value) ? g_strdup("unknown") : cell_text(choice, columns.metrics[c], value, scales[c]));
+    for (guint c = 0; c < columns->len; c++) {
+        const char *metric = columns->pdata[c];
+        double limit = choice_limit(choice, metric);
+        table_take(table,
+                   isnan(limit) ? g_strdup("unknown") : cell_text(choice, metric, limit, scale_of(choice, metric)));
     }
-
-    g_autofree char *text = table_screen(table, table_rows(table), G_MAXUINT);
-    g_string_append(out, text);
+    screen_table(screen, "Each protocol with the best setting that was found for it", table);
 }
 
-static void add_footnotes(GString *out, const Choice *choice, guint width)
+/* ---- the notes ---- */
+
+static void explain_verdict(Screen *screen, const Choice *choice, const Standing *standing)
 {
-    bool doubtful = false, overloaded = false;
-    for (const Standing *one = choice->standings; one < standings_end(choice); one++) {
-        doubtful |= one->too_few_runs;
-        overloaded |= one->verdict == VERDICT_OVERLOADED;
-    }
-
-    if (doubtful)
-        layout_paragraph(out, "not proven: met in these runs, but they are too few to rule out a rare miss.", width);
-    if (overloaded)
-        layout_paragraph(out,
-                         "overloaded: as a continuous stream, the workload exceeds the capacity of a link or "
-                         "processor.  " STREAM_ADVICE,
-                         width);
+    if (standing->too_few_runs)
+        screen_note(screen, "",
+                    "\"Not proven\" means that the runs met the goal, but are too few to rule out a rare miss.");
+    else if (standing->verdict == VERDICT_MEETS)
+        screen_note(screen, "", "\"Meets\" means that the setting met the goal again in %u runs with new random seeds.",
+                    choice->confirming);
+    else if (standing->verdict == VERDICT_OVERLOADED)
+        screen_note(screen, "",
+                    "\"Overloaded\" means that the workload, as a continuous stream, exceeds the capacity "
+                    "of a link or processor. " STREAM_ADVICE);
+    else if (standing->contender->family)
+        screen_note(screen, "",
+                    "\"None found\" means that no setting that was tried met the goal reliably. Another one might.");
 }
 
-static void add_assumptions(GString *out, const Choice *choice, guint width)
-{
-    g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
-    if (!assumptions->len)
-        return;
-
-    g_autofree char *list = layout_list(assumptions), *text = g_strdup_printf("The winner assumes %s.", list);
-    layout_paragraph(out, text, width);
-}
-
-static void add_confirmations(GString *text, const Choice *choice)
+static void explain_winner(Screen *screen, const Choice *choice)
 {
     const Standing *winner = choice->standings;
-    g_string_append_printf(text, "  Each \"meets\" was confirmed with %u new seeds", choice->confirming);
     if (winner->further_runs->len) {
         const char *metric = choice->question->reach->metric;
         double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
         g_autofree char *ratio = cell_text(choice, metric, mean, measure_scale(metric, 1));
         g_autofree char *label = measure_label(metric);
-        g_string_append_printf(text, ", and the winner with %u more (%s %s" NO_BREAK "%%)", winner->further_runs->len,
-                               label, ratio);
+        screen_note(screen, "", "The winner got %u further runs, in which its %s was %s" NO_BREAK "%%.",
+                    winner->further_runs->len, label, ratio);
     }
-    g_string_append_c(text, '.');
 
     if (winner->held_longer)
-        g_string_append_printf(text, "  The winner also sustained a stream %.4g times as long as written.",
-                               choice->question->longer.factor);
+        screen_note(screen, "", "The winner also sustained a stream %.4g times as long as written.",
+                    choice->question->longer.factor);
+
+    g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
+    if (assumptions->len) {
+        g_autofree char *list = layout_list(assumptions);
+        screen_note(screen, "", "The winner assumes %s.", list);
+    }
 }
 
-static void add_method(GString *text, const Choice *choice)
+static void explain_table(Screen *screen, const Choice *choice)
 {
-    g_autofree char *runs = measure_count((double)choice->runs);
-    g_string_append_printf(text, "%s runs.", runs);
-    if (choice->meeting)
-        add_confirmations(text, choice);
-    if (!choice->unfit->len)
+    for (const Standing *one = choice->standings; one < standings_end(choice); one++)
+        explain_verdict(screen, choice, one);
+    screen_note(screen, "",
+                "The physical limit is a bound from the latencies and bandwidths alone, which no protocol can beat.");
+
+    if (choice->unfit->len) {
+        g_autofree char *list = layout_list(choice->unfit);
+        screen_note(screen, "", "The table leaves out %s, which cannot run %s.", list,
+                    choice->question->overlay_stays ? "on this overlay" : "in this scenario");
+    }
+}
+
+/* ---- the screen ---- */
+
+static void add_setup(Screen *screen, const Choice *choice)
+{
+    plan_fields_scenario(screen, choice->question->written, PLAN_ALL_POINTS);
+    plan_fields_goals(screen, choice->question->base);
+    if (!choice->runs)
         return;
 
-    g_autofree char *list = layout_list(choice->unfit);
-    g_string_append_printf(text, "  %s cannot run %s.", list,
-                           choice->question->overlay_stays ? "on this overlay" : "in this scenario");
+    g_autofree char *cost = measure_label(choice->metric);
+    g_autofree char *runs = measure_grouped((double)choice->runs);
+    screen_field(screen, "Search", "for the lowest cost (%s) among %u protocol%s; %s runs in all", cost,
+                 choice->contenders->len, choice->contenders->len == 1 ? "" : "s", runs);
 }
 
-char *choice_text(const Choice *choice, guint width)
+Screen *choice_screen(const Choice *choice)
 {
-    g_autoptr(GString) headline = g_string_new(""), method = g_string_new("");
-    GString *out = g_string_new("");
-    add_headline(headline, choice);
-    if (!choice->runs)
-        g_string_append(headline, "  Nothing was searched; --force finds the closest setting.");
-    layout_paragraph(out, headline->str, width);
-    if (!choice->runs)
-        return g_string_free(out, FALSE);
+    Screen *screen = screen_new();
+    add_setup(screen, choice);
 
-    g_string_append_c(out, '\n');
-    add_table(out, choice);
-    add_footnotes(out, choice, width);
-    if (choice->meeting) {
-        g_autofree char *name = table_clean(choice->standings->contender->name);
-        g_string_append_printf(out, "\n[variant %s]\n%s", name, choice->standings->setup->text);
+    g_autoptr(GString) headline = g_string_new("");
+    add_headline(headline, choice);
+    screen_paragraph(screen, "%s", headline->str);
+    if (!choice->runs) {
+        screen_closing(screen, "Nothing was searched; --force finds the closest setting.");
+        return screen;
     }
 
-    g_string_append_c(out, '\n');
-    add_assumptions(out, choice, width);
-    add_method(method, choice);
-    layout_paragraph(out, method->str, width);
-    return g_string_free(out, FALSE);
+    add_table(screen, choice);
+    explain_table(screen, choice);
+    if (choice->meeting) {
+        const Standing *winner = choice->standings;
+        g_autofree char *section = g_strdup_printf("[variant %s]\n%s", winner->contender->name, winner->setup->text);
+        screen_title(screen, "The setting of the winner, as a section for your scenario");
+        screen_verbatim(screen, section);
+        explain_winner(screen, choice);
+    }
+    return screen;
 }
 
 /* ---- JSON ---- */

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The answer of `sensitivity`, as text and as JSON. */
+/* The answer of `sensitivity`, as a screen and as JSON. */
 #include <math.h>
 #include <string.h>
 
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
-#include "report/format/table.h"
+#include "analysis/plan_fields.h"
+#include "report/judge/survivor_bias.h"
 
-enum { LINES_MOST = 23, VARIANTS_NAMED = 6, RIVALS_NAMED = 3, VALUE_WIDEST = 16, EFFECT_NARROWEST = 24 };
+enum {
+    MAX_PAIRS_NAMED = 4,
+    MAX_VALUE_WIDTH = 16, /* the change of a longer value is told in words, such as "doubled" */
+};
 
 static const Effect *effect_at(const Sensitivity *sensitivity, guint i)
 {
@@ -30,233 +34,239 @@ char *sensitivity_value(const char *metric, Reading reading)
     return g_strconcat(reading.is_bound ? ">" : "", number, NULL);
 }
 
-static void append_taken(GString *text, char *part)
-{
-    g_string_append(text, part);
-    g_free(part);
-}
-
 static char *name_of(const Sensitivity *sensitivity, uint32_t variant)
 {
     return layout_variant(sensitivity->plan->variants[variant], variant);
 }
 
-/* ---- the headline ---- */
-
-static gint by_value(gconstpointer a, gconstpointer b, gpointer values)
+static bool has_variants(const Sensitivity *sensitivity)
 {
-    const Reading *readings = values;
-    double x = readings[*(const guint *)a].value, y = readings[*(const guint *)b].value;
-    return isnan(x) || isnan(y) ? !!isnan(x) - !!isnan(y) : (x > y) - (x < y);
+    return sensitivity->plan->variant_count > 1;
 }
 
-/* Such as "Delivery ratio, with fraction = 20 %: tree 38 %, mesh 100 %." */
-static char *headline(const Sensitivity *sensitivity)
+/* ---- the result as written ---- */
+
+static void add_result(Screen *screen, const Sensitivity *sensitivity)
 {
-    const Plan *plan = sensitivity->plan;
-    g_autofree char *label = measure_label(sensitivity->metrics[0]), *clean = table_clean(label);
-    g_autofree char *point = table_clean(plan->points[sensitivity->point].label);
-    GString *text = g_string_new(clean);
-    if (!strchr(clean, '_'))
-        *text->str = g_ascii_toupper(*text->str);
-    g_string_append_printf(text, "%s%s:", *point ? ", with " : "", point);
-
-    g_autoptr(GArray) order = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint v = 0; v < plan->variant_count; v++)
-        g_array_append_val(order, v);
-    g_array_sort_with_data(order, by_value, sensitivity->present);
-
-    for (guint i = 0; i < MIN(order->len, VARIANTS_NAMED); i++) {
-        guint v = g_array_index(order, guint, i);
-        g_string_append(text, i ? ", " : " ");
-        if (order->len > 1) {
-            append_taken(text, name_of(sensitivity, v));
-            g_string_append(text, NO_BREAK);
-        }
-        append_taken(text, sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]));
+    g_autofree char *label = measure_label(sensitivity->metrics[0]);
+    g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
+    for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
+        g_autofree char *name = name_of(sensitivity, v);
+        g_autofree char *value = sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]);
+        g_ptr_array_add(values,
+                        has_variants(sensitivity) ? g_strdup_printf("%s for \"%s\"", value, name) : g_strdup(value));
     }
-    if (order->len > VARIANTS_NAMED)
-        g_string_append_printf(text, ", and %u more", order->len - VARIANTS_NAMED);
-    g_string_append_c(text, '.');
 
-    if (!sensitivity->found->len)
-        g_string_append(text, "  Parameters that decide this answer: none found.");
-    else if (order->len > 1 && !sensitivity->ranked)
-        g_string_append(text, "  The variants do not differ clearly.");
-    else if (order->len > 1 && effect_at(sensitivity, 0)->order == ORDER_KEPT)
-        g_string_append(text, "  Parameters that change this order: none found.");
-    return g_string_free(text, FALSE);
+    g_autofree char *list = layout_list(values);
+    screen_title(screen, "Changes that affect the %s", label);
+    screen_line(screen, "Without any change, the result is %s.", list);
 }
 
-/* ---- the table ---- */
+/* ---- the changes ---- */
 
-/* Appends for example ": now slower than mesh". */
-static void add_order(GString *text, const Sensitivity *sensitivity, const Effect *effect)
+static bool has_long_value(const Effect *effect)
 {
-    const Gap *first = NULL;
-    g_autoptr(GPtrArray) others = g_ptr_array_new_with_free_func(g_free);
-    bool rose = effect->sign > 0;
-    for (guint i = 0; i < effect->gaps->len; i++) {
-        const Gap *gap = &g_array_index(effect->gaps, Gap, i);
-        if (gap->order != effect->order)
-            continue;
-        if (!first)
-            first = gap;
+    return layout_width(effect_varied(effect)->from) > MAX_VALUE_WIDTH;
+}
 
-        bool is_lower = effect->variant == gap->lower, is_in = is_lower || effect->variant == gap->higher;
-        if (!effect->metric && is_in && (is_lower == rose || gap->order == ORDER_ERASED))
-            g_ptr_array_add(others, name_of(sensitivity, is_lower ? gap->higher : gap->lower));
-    }
-    if (!first)
-        return;
+/* Returns "protocol.fanout = 6" or "network.latency doubled". */
+static char *setting_text(const Effect *effect)
+{
+    if (has_long_value(effect))
+        return g_strconcat(effect->variation->key, " ", effect->variation->how, NULL);
+    return g_strconcat(effect->variation->key, " = ", effect_varied(effect)->to, NULL);
+}
 
-    g_string_append(text, others->len ? ": now " : "; ");
-    if (!others->len) {
-        g_autofree char *name = name_of(sensitivity, first->lower), *label = measure_label(sensitivity->metrics[0]);
-        g_string_append_printf(text, "%s%s%s is now ", effect->metric ? label : "", effect->metric ? ": " : "", name);
-        g_ptr_array_add(others, name_of(sensitivity, first->higher));
-        rose = true;
-    }
-
-    bool lacking = isnan(g_array_index(effect->shifts, Shift, 0).after.value);
-    if (effect->order == ORDER_ERASED)
-        g_string_append(text, lacking ? "like " : "close to ");
-    else if (sensitivity_is_time(sensitivity->metrics[0]))
-        g_string_append(text, rose ? "slower than " : "faster than ");
+static void add_row(Table *table, const Sensitivity *sensitivity, const Effect *effect)
+{
+    const VariedScenario *varied = effect_varied(effect);
+    table_add(table, effect->variation->key);
+    if (has_long_value(effect))
+        table_add(table, effect->variation->how);
     else
-        g_string_append(text, rose ? "above " : "below ");
-    append_taken(text, others->len > RIVALS_NAMED ? g_strdup_printf("%u variants", others->len) : layout_list(others));
-}
+        table_take(table, g_strconcat(varied->from, " → ", varied->to, NULL));
+    if (has_variants(sensitivity))
+        table_take(table, name_of(sensitivity, effect->variant));
 
-static char *effect_text(const Sensitivity *sensitivity, const Effect *effect)
-{
     const char *metric = sensitivity->metrics[effect->metric];
     const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
-    GString *text = g_string_new(NULL);
-    if (sensitivity->plan->variant_count > 1) {
-        append_taken(text, name_of(sensitivity, effect->variant));
-        g_string_append(text, effect->metric ? ", " : " ");
-    }
-    if (effect->metric) {
-        append_taken(text, measure_label(metric));
-        g_string_append_c(text, ' ');
+    g_autofree char *after = sensitivity_value(metric, shift->after);
+    table_take(table, sensitivity_value(metric, shift->before));
+    table_add_marked(table, after, shift->lacking && !isnan(shift->after.value) ? "*" : "");
+}
+
+/* Returns the changes that move this one of sensitivity->metrics most; NULL if there are none. */
+static Table *table_of(const Sensitivity *sensitivity, guint metric)
+{
+    g_autofree char *label = measure_label(sensitivity->metrics[metric]);
+    g_autoptr(Table) table = table_new("");
+    table_column(table, 'l', "parameter", "");
+    table_column(table, 'l', "change", "");
+    if (has_variants(sensitivity))
+        table_column(table, 'l', "most affected variant", "");
+    table_column(table, 'r', label, "before");
+    table_column(table, 'r', label, "after");
+
+    for (guint i = 0; i < sensitivity->found->len; i++)
+        if (effect_at(sensitivity, i)->metric == metric)
+            add_row(table, sensitivity, effect_at(sensitivity, i));
+    return table_rows(table) ? g_steal_pointer(&table) : NULL;
+}
+
+/* ---- the order of the variants ---- */
+
+/* The sentence begins with the variant that has `moved`, if that is one of the two. */
+static char *gap_text(const Sensitivity *sensitivity, const Gap *gap, uint32_t moved)
+{
+    g_autofree char *lower = name_of(sensitivity, gap->lower);
+    g_autofree char *higher = name_of(sensitivity, gap->higher);
+    if (gap->order == ORDER_ERASED)
+        return g_strdup_printf("\"%s\" and \"%s\" no longer differ much", lower, higher);
+
+    bool is_time = sensitivity_is_time(sensitivity->metrics[0]);
+    if (moved == gap->higher)
+        return g_strdup_printf("\"%s\" is now %s \"%s\"", higher, is_time ? "faster than" : "below", lower);
+    return g_strdup_printf("\"%s\" is now %s \"%s\"", lower, is_time ? "slower than" : "above", higher);
+}
+
+static char *order_text(const Sensitivity *sensitivity, const Effect *effect)
+{
+    GString *text = g_string_new("");
+    guint pairs = 0;
+    for (OrderChange order = ORDER_REVERSED; order < ORDER_KEPT; order++) {
+        for (guint i = 0; i < effect->gaps->len; i++) {
+            const Gap *gap = &g_array_index(effect->gaps, Gap, i);
+            if (gap->order != order || pairs++ >= MAX_PAIRS_NAMED)
+                continue;
+
+            g_autofree char *clause = gap_text(sensitivity, gap, effect->variant);
+            g_string_append_printf(text, "%s%s", text->len ? "; " : "", clause);
+        }
     }
 
-    append_taken(text, sensitivity_value(metric, shift->before));
-    g_string_append(text, NO_BREAK "→" NO_BREAK);
-    append_taken(text, sensitivity_value(metric, shift->after));
-    if (shift->lacking && !isnan(shift->after.value))
-        g_string_append_printf(text, " (no value in %u of %u runs)", shift->lacking, shift->runs);
-
-    add_order(text, sensitivity, effect);
+    if (pairs > MAX_PAIRS_NAMED)
+        g_string_append_printf(text, "; --format json has %u more", pairs - MAX_PAIRS_NAMED);
     return g_string_free(text, FALSE);
 }
 
-static void add_table(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
+static void add_order(Screen *screen, const Sensitivity *sensitivity)
 {
-    Table *table = table_new("llll");
-    table_row(table, "  parameter", "from", "changed to", "effect", NULL);
-    for (guint i = 0; i < rows; i++) {
+    g_autoptr(Table) table = table_new("");
+    table_column(table, 'l', "change", "");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "consequence");
+    for (guint i = 0; i < sensitivity->found->len; i++) {
         const Effect *effect = effect_at(sensitivity, i);
-        const VariedScenario *varied = effect_varied(effect);
-        bool long_from = layout_width(varied->from) > VALUE_WIDEST;
-        table_take(table, g_strconcat(varied->written ? "  " : "* ", effect->variation->key, NULL));
-        table_add(table, long_from ? "…" : varied->from);
-        table_add(table, long_from ? effect->variation->how : varied->to);
-        table_take(table, effect_text(sensitivity, effect));
+        if (effect->order != ORDER_KEPT) {
+            table_take(table, setting_text(effect));
+            table_take(table, order_text(sensitivity, effect));
+        }
     }
-    table_end_wrapped(table, width, EFFECT_NARROWEST, out);
+
+    g_autofree char *label = measure_label(sensitivity->metrics[0]);
+    g_autofree char *title = g_strconcat("Changes that alter the ranking by ", label, NULL);
+    if (table_rows(table))
+        screen_table(screen, title, g_steal_pointer(&table));
+    else if (sensitivity->ranked)
+        screen_paragraph(screen, "No change was found to alter the ranking of the variants by %s.", label);
+    else
+        screen_paragraph(screen, "Without any change, the variants do not differ clearly in %s.", label);
 }
 
-/* ---- what was tried ---- */
-
-static void add_failed(GString *text, const GPtrArray *failed)
+static void add_answer(Screen *screen, const Sensitivity *sensitivity)
 {
-    if (!failed->len)
+    add_result(screen, sensitivity);
+    Table *own = table_of(sensitivity, 0);
+    if (own)
+        screen_table(screen, NULL, own);
+    else if (!sensitivity->found->len)
+        screen_line(screen, "No parameter was found that decides this result.");
+    else
+        screen_line(screen, "The changes that were found affect the delivery ratio more; see below.");
+
+    Table *of_delivery = sensitivity->metrics[1] ? table_of(sensitivity, 1) : NULL;
+    if (of_delivery)
+        screen_table(screen, "Changes that mainly affect the delivery ratio", of_delivery);
+    if (has_variants(sensitivity) && sensitivity->found->len)
+        add_order(screen, sensitivity);
+}
+
+/* ---- the notes ---- */
+
+static void explain_rows(Screen *screen, const Sensitivity *sensitivity)
+{
+    g_autoptr(GPtrArray) unwritten = g_ptr_array_new();
+    for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
+        for (guint i = 0; i < answer->found->len; i++) {
+            const Effect *effect = effect_at(answer, i);
+            const char *key = effect->variation->key;
+            if (!effect_varied(effect)->written && !g_ptr_array_find_with_equal_func(unwritten, key, g_str_equal, NULL))
+                g_ptr_array_add(unwritten, (gpointer)key);
+
+            const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
+            g_autofree char *setting = setting_text(effect);
+            if (shift->lacking && !isnan(shift->after.value))
+                screen_note(screen, "*", "With %s, %u of %u runs have no value. The mean covers only the rest.",
+                            setting, shift->lacking, shift->runs);
+        }
+    }
+    if (!unwritten->len)
         return;
 
-    const Variation *first = failed->pdata[0];
-    g_autofree char *why = g_strndup(first->obstacle, strcspn(first->obstacle, ";\n"));
-    g_autofree char *whole = g_strdup_printf("%s, %s (%s)", first->key, first->how, why), *clean = table_clean(whole);
-    g_string_append_printf(text, "  Could not be run: %s", clean);
-    if (failed->len > 1)
-        g_string_append_printf(text, ", and %u more", failed->len - 1);
-    g_string_append_c(text, '.');
+    g_autofree char *list = layout_list(unwritten);
+    screen_note(screen, "", "The scenario does not set %s. Check that %s your system.", list,
+                unwritten->len == 1 ? "its default matches" : "their defaults match");
 }
 
-static char *footer(const Sensitivity *sensitivity, guint rows, guint latency_rows)
+static void explain_omissions(Screen *screen, const Sensitivity *sensitivity)
 {
-    GString *text = g_string_new(NULL);
-    guint tried = sensitivity->tried->len, plain = sensitivity->proportional->len, more = sensitivity->untested->len;
-    bool unwritten = false;
-    for (guint i = 0; i < rows; i++)
-        unwritten |= !effect_varied(effect_at(sensitivity, i))->written;
-    for (guint i = 0; i < latency_rows; i++)
-        unwritten |= !effect_varied(effect_at(sensitivity->latency, i))->written;
-
-    if (unwritten)
-        g_string_append(text, "* not set in the scenario.  ");
-    if (rows < sensitivity->found->len)
-        g_string_append_printf(text, "The figure has %u more.  ", sensitivity->found->len - rows);
-    if (sensitivity->latency && latency_rows < sensitivity->latency->found->len)
-        g_string_append_printf(text, "--format json has %u more for latency.  ",
-                               sensitivity->latency->found->len - latency_rows);
-
-    g_string_append_printf(text, "%u parameter%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
-    g_string_append(text, ", with other seeds than those of `run`, so the values can differ from its answer.");
-    if (plain)
-        g_string_append_printf(text, "  %u %s not listed, because %s effect is no more than proportional.", plain,
-                               plain == 1 ? "is" : "are", plain == 1 ? "its" : "their");
-    if (more)
-        g_string_append_printf(text,
-                               "  %u more may matter, but only %u are tested with new seeds; --format json names "
-                               "all.",
-                               more, sensitivity->tested);
-
-    if (sensitivity->has_bounds || (sensitivity->latency && sensitivity->latency->has_bounds))
-        g_string_append(text, "  Some runs ended first, so their times are lower bounds (>), which can hide effects."
-                              "  Pending deliveries count as missed.");
-
-    add_failed(text, sensitivity->failed);
-    if (sensitivity->next && !sensitivity->ranked) {
-        g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
-        g_string_append_printf(text, "  Ask next with --metric" NO_BREAK "%s.", clean);
+    if (sensitivity->proportional->len) {
+        g_autofree char *list = layout_list(sensitivity->proportional);
+        g_autofree char *label = measure_label(sensitivity->metrics[0]);
+        screen_note(screen, "",
+                    "The %s also depends on %s, but at most in proportion to the change, so the table leaves that out.",
+                    label, list);
     }
-    return g_string_free(text, FALSE);
-}
 
-static void add_answer(GString *out, const Sensitivity *sensitivity, guint rows, guint width)
-{
-    g_autofree char *head = headline(sensitivity);
-    layout_paragraph(out, head, width);
-    g_string_append_c(out, '\n');
-    if (!rows)
-        return;
-
-    add_table(out, sensitivity, rows, width);
-    g_string_append_c(out, '\n');
-}
-
-char *sensitivity_text(const Sensitivity *sensitivity, guint width)
-{
-    guint rows = sensitivity->found->len;
-    guint latency_rows = sensitivity->latency ? sensitivity->latency->found->len : 0;
-
-    for (;;) {
-        g_autoptr(GString) out = g_string_new("");
-        g_autofree char *foot = footer(sensitivity, rows, latency_rows);
-        add_answer(out, sensitivity, rows, width);
-        if (sensitivity->latency)
-            add_answer(out, sensitivity->latency, latency_rows, width);
-        layout_paragraph(out, foot, width);
-
-        if (MAX(rows, latency_rows) <= 1 || layout_lines(out->str) <= LINES_MOST)
-            return g_strdup(out->str);
-        if (latency_rows >= rows)
-            latency_rows--;
-        else
-            rows--;
+    if (sensitivity->untested->len) {
+        g_autofree char *list = layout_list(sensitivity->untested);
+        screen_note(screen, "",
+                    "A first run suggests that %s may matter too. Only the %u most promising changes got "
+                    "further runs.",
+                    list, sensitivity->tested);
     }
+
+    for (guint i = 0; i < sensitivity->failed->len; i++) {
+        const Variation *failed = sensitivity->failed->pdata[i];
+        screen_note(screen, "", "The change of %s (%s) could not be run: %.*s.", failed->key, failed->how,
+                    (int)strcspn(failed->obstacle, ";\n"), failed->obstacle);
+    }
+}
+
+Screen *sensitivity_screen(const Sensitivity *sensitivity)
+{
+    Screen *screen = screen_new();
+    guint tried = sensitivity->tried->len;
+    g_autofree char *runs = measure_grouped((double)sensitivity->runs);
+    plan_fields_scenario(screen, sensitivity->plan, sensitivity->point);
+    screen_field(screen, "Search", "%u parameter%s halved, doubled or switched, one at a time; %s runs", tried,
+                 tried == 1 ? "" : "s", runs);
+
+    bool has_bounds = false;
+    for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
+        add_answer(screen, answer);
+        has_bounds |= answer->has_bounds;
+        if (caveat_sentence(answer->metrics[0]))
+            screen_note(screen, "", "%s", caveat_sentence(answer->metrics[0]));
+    }
+
+    explain_rows(screen, sensitivity);
+    explain_omissions(screen, sensitivity);
+    screen_note(screen, "", "These runs have other random seeds than \"banyan run\", so its values can differ.");
+    if (has_bounds)
+        screen_note(screen, "",
+                    "Some runs ended before all deliveries, so their times are lower bounds (>), which can "
+                    "hide effects. Pending deliveries count as missed.");
+    return screen;
 }
 
 /* ---- JSON ---- */

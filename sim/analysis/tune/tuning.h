@@ -11,6 +11,7 @@
 #pragma once
 #include "analysis/goal.h"
 #include "experiment/experiment.h"
+#include "report/format/screen.h"
 #include "report/stored/sweep.h"
 
 typedef enum {
@@ -87,6 +88,6 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error);
  * The keys `tune_variant` and `tune_point` identify that setting as in the table `run`. */
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error);
 
-/* The answer for a terminal of this width, in at most 24 lines, with the marks of report/format/layout.h.  Free it. */
-char *tuning_text(const Tuning *tuning, guint width);
+/* The answer, without its closing lines.  It needs `samples`. */
+Screen *tuning_screen(const Tuning *tuning);
 char *tuning_json(const Tuning *tuning);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The answer of `tune`, as text and as JSON. */
+/* The answer of `tune`, as a screen and as JSON. */
 #include <math.h>
 #include <string.h>
 
@@ -11,9 +11,10 @@
 #include "report/format/layout.h"
 #include "report/judge/overload.h"
 #include "analysis/tune/tuning.h"
-#include "report/format/table.h"
+#include "analysis/plan_fields.h"
+#include "report/summary/terminal.h"
 
-enum { LINES_MOST = 22, GOALS_NAMED = 2, ROWS_MOST = 10 };
+enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */
 
 /* Returns a name such as "mesh with fanout = 5". */
 static char *name_of(const Tuning *tuning, const Candidate *setting)
@@ -26,15 +27,21 @@ static char *name_of(const Tuning *tuning, const Candidate *setting)
     return g_strconcat(named ? variant : "", named && *label ? " with " : "", point, NULL);
 }
 
+/* Only shares and times have one; else "". */
+static const char *goal_unit(const Expect *goal)
+{
+    if (measure_is_share(goal->metric))
+        return "%";
+
+    const MetricName *metric = measure_find(goal->metric);
+    return metric && (!strcmp(metric->unit, "ms") || !strcmp(metric->unit, "s")) ? metric->unit : "";
+}
+
 /* Returns a value of a goal exactly, because "99.95 %" must not become ">99.9 %". */
 static char *goal_value(const Expect *goal, double value)
 {
-    const MetricName *metric = measure_find(goal->metric);
-    bool share = measure_is_share(goal->metric);
-    bool timed = metric && (!strcmp(metric->unit, "ms") || !strcmp(metric->unit, "s"));
-    g_autofree char *number = digits_format("%.10g", share ? 100 * value : value);
-    const char *unit = timed ? metric->unit : "";
-    return g_strconcat(number, share || timed ? NO_BREAK : "", share ? "%" : unit, NULL);
+    g_autofree char *number = digits_format("%.10g", measure_is_share(goal->metric) ? 100 * value : value);
+    return g_strconcat(number, *goal_unit(goal) ? NO_BREAK : "", goal_unit(goal), NULL);
 }
 
 char *tuning_goal_text(const Expect *goal)
@@ -52,22 +59,6 @@ char *tuning_goal_text(const Expect *goal)
     return g_string_free(text, FALSE);
 }
 
-/* Returns the goals that apply to a setting, or all if it is NULL: "the goal (delivery ratio ≥ 99 %)". */
-static char *goals_text(const Tuning *tuning, const Candidate *setting)
-{
-    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < tuning->plan->expects->len; i++) {
-        const Expect *goal = tuning->plan->expects->pdata[i];
-        if (!setting || expectation_applies(goal, tuning->plan, setting->variant, setting->point))
-            g_ptr_array_add(texts, tuning_goal_text(goal));
-    }
-
-    if (texts->len > GOALS_NAMED)
-        return g_strdup_printf("the %u goals", texts->len);
-    g_autofree char *list = layout_list(texts);
-    return g_strdup_printf("the goal%s (%s)", texts->len > 1 ? "s" : "", list);
-}
-
 /* Counts the settings in this state that precede `before` in the order of cost; if it is NULL, all in this state. */
 static uint32_t count_in(const Tuning *tuning, CandidateState state, const Candidate *before)
 {
@@ -75,6 +66,11 @@ static uint32_t count_in(const Tuning *tuning, CandidateState state, const Candi
     for (const Candidate *s = tuning->settings; s < (before ? before : tuning->settings + tuning->count); s++)
         count += s->state == state;
     return count;
+}
+
+static char *cost_label(const Tuning *tuning)
+{
+    return tuning->of_key ? table_clean(tuning_key(tuning)->heading) : measure_label(tuning->metric);
 }
 
 static char *cost_text(const Tuning *tuning, const Candidate *setting)
@@ -107,8 +103,8 @@ static const char *winning_words(const Tuning *tuning)
 static void add_headline(GString *text, const Tuning *tuning)
 {
     const Candidate *best = tuning->best, *second = tuning->second;
-    g_autofree char *goals = goals_text(tuning, best);
-    g_autofree char *cost = tuning->of_key ? table_clean(tuning_key(tuning)->heading) : measure_label(tuning->metric);
+    const char *goals = tuning->plan->expects->len > 1 ? "the goals" : "the goal";
+    g_autofree char *cost = cost_label(tuning);
     uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
     g_autofree char *lenient =
         tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough", 100 * EXPECTATION_CASES)
@@ -129,10 +125,10 @@ static void add_headline(GString *text, const Tuning *tuning)
         bool alike = !(second->cost.low > best->cost.high);
         const char *remark = "";
         if (same)
-            remark = ", which is the same cost";
+            remark = " too";
         else if (alike)
             remark = "; the intervals of the two costs overlap";
-        g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value, remark);
+        g_string_append_printf(text, "  The runner-up is %s, which costs %s%s.", name, value, remark);
     } else if (best != tuning->unproven) {
         g_string_append(text, "  There is no runner-up.");
     }
@@ -161,7 +157,7 @@ static bool is_marked(const Candidate *setting)
 
 static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
-    static const char *const words[] = { "not needed",  "meets",      "misses",    "too close",
+    static const char *const words[] = { "undecided",   "meets",      "misses",    "too close",
                                          "has no goal", "overloaded", "not proven" };
     if (setting->absence)
         return setting->absence;
@@ -176,22 +172,32 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
     return setting == tuning->second ? "runner-up" : words[setting->state];
 }
 
-/* Adds the value for a goal, with enough digits to see on which side of the goal it lies. */
-static void add_value(Table *table, const Candidate *setting, bool named)
+/* Returns `words` with the unit of the goal's values.  Free the text. */
+static char *with_unit(const char *words, const Expect *goal)
 {
-    bool known = setting->goal && setting->value.count, share = known && measure_is_share(setting->goal->metric);
-    Estimate scaled = digits_scaled(setting->value, share ? 100 : 1);
-    Printed value;
-    if (known)
-        value = share ? digits_share(&scaled) : digits_printed(&scaled);
-    else
-        value = printed_alone(g_strdup(setting->goal ? "no value" : ""));
+    return *goal_unit(goal) ? g_strdup_printf("%s (%s)", words, goal_unit(goal)) : g_strdup(words);
+}
 
-    if (named && setting->goal) {
-        g_autofree char *number = value.number;
-        value.number = g_strdup_printf("%s: %s", setting->goal->name, number);
+/* Adds the value for a goal and its interval, with enough digits to see on which side of the goal they lie. */
+static void add_value(Table *table, const Candidate *setting)
+{
+    const Estimate *value = &setting->value;
+    if (!setting->goal || !value->count) {
+        table_row(table, setting->goal ? "no value" : "", "", NULL);
+        return;
     }
-    table_printed(table, value, share && named ? "%" : "");
+
+    bool is_share = measure_is_share(setting->goal->metric);
+    Estimate scaled = digits_scaled(*value, is_share ? 100 : 1);
+    g_auto(Printed) printed = is_share ? digits_share(&scaled) : digits_printed(&scaled);
+    table_add(table, printed.number);
+
+    if (value->exact && !value->cut)
+        table_add(table, "exact");
+    else if (value->count > 1 && value->least == value->most)
+        table_add(table, equal_runs_text(value->count));
+    else
+        table_take(table, *printed.range ? g_strndup(printed.range + 1, strlen(printed.range) - 2) : g_strdup(""));
 }
 
 static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
@@ -201,56 +207,83 @@ static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
     return v < 0 || p < 0 ? "no run" : cell_why_empty(tuning->samples, (guint)v, (guint)p, tuning->metric);
 }
 
-/* Makes the table of `shown` settings from `first` on.  With `intervals`, the costs have confidence intervals too. */
-static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, bool intervals)
+static Table *table_with_headings(const Tuning *tuning, Scale scale)
 {
-    bool one = tuning->plan->expects->len == 1;
-    double largest = 0;
-    for (uint32_t i = first; i < first + shown; i++)
-        largest = fmax(largest, fabs(tuning->settings[i].cost.value));
-    Scale scale = measure_scale(tuning->metric, largest);
-    g_autofree char *cost = tuning->of_key ? g_strdup("cost") : measure_heading(tuning->metric, scale);
-    const char *goal = ((const Expect *)tuning->plan->expects->pdata[0])->metric;
-    g_autofree char *noun = measure_label(goal), *label = g_strconcat(noun, measure_is_share(goal) ? " (%)" : "", NULL);
+    g_autofree char *words = tuning->of_key ? cost_label(tuning) : measure_heading(tuning->metric, scale);
+    g_autofree char *cost = g_strconcat("cost: ", words, NULL);
+    Table *table = table_new("");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "setting");
+    table_column(table, 'r', cost, "");
+    table_column(table, 'l', "verdict", "");
 
-    Table *table = table_new("lrlrr");
-    table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
+    const Expect *first = tuning->plan->expects->pdata[0];
+    bool has_several = tuning->plan->expects->len > 1;
+    g_autofree char *label = measure_label(first->metric);
+    g_autofree char *compared = g_strconcat(label, first->against ? ", difference" : "", NULL);
+    g_autofree char *goal = has_several ? g_strdup("the goal that decides") : with_unit(compared, first);
+    if (has_several)
+        table_column(table, 'l', goal, "name");
+    table_column(table, 'r', goal, "mean");
+    table_column(table, 'l', goal, SUMMARY_INTERVAL_HEADING);
 
-    for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
-        table_take(table, name_of(tuning, s));
-        if (tuning->of_key)
-            table_take(table, cost_text(tuning, s));
-        else if (isnan(s->cost.value))
-            table_add(table, why_no_cost(tuning, s));
-        else if (intervals)
-            table_estimate(table, &s->cost, scale);
-        else
-            table_take(table, measure_number(s->cost.value, scale));
-        table_take(table, g_strconcat(verdict_of(tuning, s), is_marked(s) ? " !" : "", NULL));
-        add_value(table, s, !one);
-        table_take(table, g_strdup_printf("%u", s->runs));
-    }
+    table_column(table, 'r', "runs", "");
     return table;
 }
 
-static void add_table(GString *out, const Tuning *tuning, guint rows, guint width)
+static void add_row(Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
 {
-    enum { COLUMNS = 5 };
+    g_auto(Printed) cost = measure_printed(&setting->cost, scale, -1);
+    table_take(table, name_of(tuning, setting));
+    if (tuning->of_key)
+        table_take(table, cost_text(tuning, setting));
+    else if (isnan(setting->cost.value))
+        table_add(table, why_no_cost(tuning, setting));
+    else
+        table_add(table, cost.number);
+    table_take(table, g_strconcat(verdict_of(tuning, setting), is_marked(setting) ? " !" : "", NULL));
+
+    if (tuning->plan->expects->len > 1)
+        table_take(table, setting->goal ? with_unit(setting->goal->name, setting->goal) : g_strdup(""));
+    add_value(table, setting);
+    table_take(table, measure_count(setting->runs));
+}
+
+static void explain_row(Screen *screen, const Candidate *setting)
+{
+    if (is_marked(setting) || setting->state == CANDIDATE_OVERLOADED)
+        screen_note(screen, is_marked(setting) ? "!" : "", "%s", "Overloaded: " OVERLOAD_MEANING ".");
+    if (setting->absence || isnan(setting->cost.value))
+        return;
+
+    if (setting->state == CANDIDATE_OPEN)
+        screen_note(screen, "", "An \"undecided\" setting costs too much to win, so it got no further runs.");
+    if (setting->state == CANDIDATE_UNPROVEN)
+        screen_note(screen, "",
+                    "\"Not proven\" means that the mean meets the goal, but the runs are too few to rule "
+                    "out a rare miss.");
+}
+
+static void add_table(Screen *screen, const Tuning *tuning)
+{
     uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
-    uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
+    uint32_t rows = MIN(MAX_ROWS, tuning->count);
+    uint32_t above = MIN(center, rows / 2);
+    const Candidate *shown = tuning->settings + MIN(center - above, tuning->count - rows);
 
-    g_autoptr(Table) wide = table_of(tuning, first, shown, true), narrow = table_of(tuning, first, shown, false);
-    g_autofree char *text =
-        table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown, width);
-    g_string_append(out, text);
+    double largest = 0;
+    for (uint32_t i = 0; i < rows; i++)
+        largest = fmax(largest, fabs(shown[i].cost.value));
+    Scale scale = measure_scale(tuning->metric, largest);
 
-    bool has_mark = false;
-    for (uint32_t i = first; i < first + shown; i++)
-        has_mark |= is_marked(&tuning->settings[i]);
-    if (has_mark)
-        layout_paragraph(out, "! Overloaded: " OVERLOAD_MEANING ".", width);
-    if (shown < tuning->count)
-        g_string_append_printf(out, "(%u of %u settings; --format json lists all)\n", shown, tuning->count);
+    Table *table = table_with_headings(tuning, scale);
+    for (uint32_t i = 0; i < rows; i++) {
+        add_row(table, tuning, &shown[i], scale);
+        explain_row(screen, &shown[i]);
+    }
+
+    screen_table(screen, "The settings, from the cheapest to the most expensive", table);
+    if (rows < tuning->count)
+        screen_note(screen, "", "The table shows %u of %u settings; --format json lists all.", rows, tuning->count);
 }
 
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
@@ -270,7 +303,7 @@ static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 }
 
 /* Names the last setting before the best for which the share of the cases decides. */
-static void add_cases(GString *text, const Tuning *tuning)
+static void add_cases(Screen *screen, const Tuning *tuning)
 {
     const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
     for (const Candidate *s = tuning->settings; s < end; s++)
@@ -281,19 +314,18 @@ static void add_cases(GString *text, const Tuning *tuning)
 
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
-    g_string_append_printf(text,
-                           "  %s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
-                           metric, 100 * tuning_cases(tuning, last->goal), name, share);
+    screen_note(screen, "", "%s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
+                metric, 100 * tuning_cases(tuning, last->goal), name, share);
 }
 
-static void add_endless(GString *text, const Tuning *tuning)
+static void add_endless(Screen *screen, const Tuning *tuning)
 {
     for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
         if (!s->endless)
             continue;
 
-        g_string_append_printf(text, "  %s has no value in runs that %s, and its goal needs one in every run.",
-                               s->goal->metric, metric_text(measure_find(s->goal->metric), METRIC_ENDLESS));
+        screen_note(screen, "", "%s has no value in runs that %s, and its goal needs one in every run.",
+                    s->goal->metric, metric_text(measure_find(s->goal->metric), METRIC_ENDLESS));
         return;
     }
 }
@@ -316,50 +348,46 @@ char *tuning_note(const Tuning *tuning)
     return NULL;
 }
 
-static void add_method(GString *text, const Tuning *tuning)
+static void add_confirmation(Screen *screen, const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
-    g_string_append_printf(text,
-                           "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
-                           "%% confidence interval meets it.",
-                           tuning->runs);
-    add_cases(text, tuning);
-    add_endless(text, tuning);
     if (!best || best == tuning->unproven)
         return;
 
-    g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
-                           best->runs - best->unseen);
+    screen_note(screen, "", "The best setting was confirmed in %u runs with new random seeds.",
+                best->runs - best->unseen);
     if (!has_exact_goal(tuning, best))
         return;
-    if (!best->needs_bound) {
-        g_string_append(text, "  Nothing in it is random, so its delivery ratio is exact.");
-        return;
-    }
 
-    g_autofree char *bound = digits_format("%.2g", 100 * miss_bound(best->runs));
-    g_string_append_printf(text,
-                           "  A goal of exactly 0 or 100" NO_BREAK "%% cannot be proved: none of its %u runs "
-                           "missed, so at most %s" NO_BREAK "%% of all runs would.",
-                           best->runs, bound);
+    if (best->needs_bound)
+        screen_note(screen, "",
+                    "No number of runs can prove a goal that allows no miss. The best setting met it in all %u runs, "
+                    "but more runs could still show a rare exception.",
+                    best->runs);
+    else
+        screen_note(screen, "", "Nothing in the best setting is random, so its delivery ratio is exact.");
 }
 
-char *tuning_text(const Tuning *tuning, guint width)
+Screen *tuning_screen(const Tuning *tuning)
 {
-    g_autoptr(GString) headline = g_string_new(""), method = g_string_new("");
-    add_headline(headline, tuning);
-    add_method(method, tuning);
+    Screen *screen = screen_new();
+    g_autofree char *runs = measure_grouped((double)tuning->runs);
+    g_autofree char *cost = cost_label(tuning);
+    setup_add_to_screen(screen, tuning->samples);
+    plan_fields_goals(screen, tuning->plan);
+    screen_field(screen, "Search", "for the lowest cost (%s) among %u setting%s; %s runs in all", cost, tuning->count,
+                 tuning->count == 1 ? "" : "s", runs);
 
-    for (guint rows = ROWS_MOST;; rows--) {
-        g_autoptr(GString) out = g_string_new("");
-        layout_paragraph(out, headline->str, width);
-        g_string_append_c(out, '\n');
-        add_table(out, tuning, rows, width);
-        g_string_append_c(out, '\n');
-        layout_paragraph(out, method->str, width);
-        if (rows == 1 || layout_lines(out->str) <= LINES_MOST)
-            return g_strdup(out->str);
-    }
+    g_autoptr(GString) headline = g_string_new("");
+    add_headline(headline, tuning);
+    screen_paragraph(screen, "%s", headline->str);
+
+    screen_note(screen, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval (CI) does.");
+    add_table(screen, tuning);
+    add_cases(screen, tuning);
+    add_endless(screen, tuning);
+    add_confirmation(screen, tuning);
+    return screen;
 }
 
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error)

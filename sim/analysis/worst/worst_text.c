@@ -2,14 +2,12 @@
 #include "analysis/worst/worst_text.h"
 
 #include <math.h>
-#include <string.h>
 
+#include "analysis/plan_fields.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
-#include "report/format/table.h"
+#include "report/format/rounding.h"
 #include "scenario/node_names.h"
-
-enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 20, NAMES_WIDTH = 74 };
 
 static void add_node(GString *text, const Worst *worst, NodeId node)
 {
@@ -18,12 +16,12 @@ static void add_node(GString *text, const Worst *worst, NodeId node)
     g_string_append(text, clean);
 }
 
-/* Returns the failures as a list for people, of about `width` columns at most. */
-static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint width)
+/* ---- the screen ---- */
+
+static char *spots_text(const WorstAnswer *answer, const Worst *worst)
 {
     GString *text = g_string_new("");
     for (uint32_t i = 0; i < answer->size; i++) {
-        gsize before = text->len;
         if (i)
             g_string_append(text, ", ");
         add_node(text, worst, worst->spots[i].a);
@@ -31,154 +29,191 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint wid
             g_string_append(text, "–");
             add_node(text, worst, worst->spots[i].b);
         }
-
-        if (i && layout_width(text->str) > width)
-            return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
     return g_string_free(text, FALSE);
 }
 
-/* ---- text ---- */
-
-/* Says what the new seeds show, if they make a difference. */
-static void add_confirmation(GString *text, const Worst *worst)
+static const char *failures_noun(const WorstAnswer *answer)
 {
-    if (isnan(worst->confirmed_random))
-        return;
-
-    g_autofree char *same = measure_value("delivery_ratio", worst->confirmed);
-    g_autofree char *random = measure_value("delivery_ratio", worst->confirmed_random);
-    g_string_append_printf(text, "  With new seeds of the protocol, the two give %s and %s: %s.", same, random,
-                           worst->weak_spot ? "this is a weak spot" : "this may be due to chance");
-}
-
-static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t variant)
-{
-    const Worst *worst = &answer->found[variant];
-    g_autofree char *name = layout_variant(answer->plan->variants[variant], variant);
-    g_autofree char *ratio = measure_value("delivery_ratio", worst->ratio);
-    g_autofree char *random = measure_value("delivery_ratio", worst->random);
-
-    bool one = answer->size == 1;
-    g_string_append_printf(text, "%sWith the worst ", text->len ? "  " : "");
-    if (!one)
-        g_string_append_printf(text, "%u ", answer->size);
     if (answer->links)
-        g_string_append(text, one ? "cut link" : "cut links");
-    else
-        g_string_append(text, one ? "crash" : "crashes");
-    if (!worst->complete)
-        g_string_append(text, one ? " that was found" : " that were found");
-
-    g_string_append(text, ", the delivery ratio");
-    if (answer->plan->variant_count > 1)
-        g_string_append_printf(text, " of %s", name);
-    g_string_append_printf(text, " is %s; with %s, %s.", ratio, one ? "a random one" : "random ones", random);
-    if (answer->plan->variant_count < SENTENCES_MOST)
-        add_confirmation(text, worst);
+        return answer->size == 1 ? "cut link" : "cut links";
+    return answer->size == 1 ? "crash" : "crashes";
 }
 
-static Table *table_of(const WorstAnswer *answer)
+/* Returns ` for "tree" and "mesh"`, or "" if the scenario has one variant; NULL if no variant passes the test. */
+static char *variants_that(const WorstAnswer *answer, bool (*passes)(const Worst *))
 {
-    Table *table = table_new("lrrrrrl");
-    Scale scale = measure_scale("delivery_ratio", 1);
-    table_row(table, "delivery ratio (%)", "without", "random", "worst", "new seeds", "runs",
-              answer->links ? "cut" : "crashed", NULL);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++)
+        if (passes(&answer->found[v]))
+            g_ptr_array_add(names, g_strdup_printf("\"%s\"", answer->plan->variants[v]));
+    if (!names->len)
+        return NULL;
 
-    for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
-        const Worst *worst = &answer->found[v];
-        table_take(table, layout_variant(answer->plan->variants[v], v));
-        table_take(table, measure_number(worst->plain, scale));
-        table_take(table, measure_number(worst->random, scale));
-        table_take(table, measure_number(worst->ratio, scale));
-        table_take(table, measure_number(worst->confirmed, scale));
-        table_take(table, g_strdup_printf("%u", worst->runs));
-        table_take(table, spots_text(answer, worst, SPOTS_WIDTH));
+    g_autofree char *list = layout_list(names);
+    return answer->plan->variant_count > 1 ? g_strconcat(" for ", list, NULL) : g_strdup("");
+}
+
+static bool is_complete(const Worst *worst)
+{
+    return worst->complete;
+}
+
+static bool is_incomplete(const Worst *worst)
+{
+    return !worst->complete;
+}
+
+static bool is_harmless(const Worst *worst)
+{
+    return worst->ratio >= worst->plain;
+}
+
+static void add_setup(Screen *screen, const WorstAnswer *answer)
+{
+    const Plan *plan = answer->plan;
+    bool has_own_failures = false;
+    double runs = 0;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        has_own_failures |= plan->scenarios[v * plan->point_count + answer->point]->failures->len > 0;
+        runs += answer->found[v].runs;
     }
+
+    plan_fields_scenario(screen, plan, answer->point);
+    screen_field(screen, "Failures", "%u %s%s%s", answer->size, failures_noun(answer),
+                 has_own_failures ? " in addition to the scenario's own failures" : "",
+                 answer->links ? "" : "; the search crashes no source");
+
+    g_autofree char *count = measure_grouped(runs);
+    screen_field(screen, "Search",
+                 "for the lowest delivery ratio; %s runs, all with the overlay and the random seed of "
+                 "replication" NO_BREAK "%u",
+                 count, answer->replication);
+}
+
+static Table *table_of_variants(const Plan *plan)
+{
+    Table *table = table_new("");
+    table_set_labels(table, plan->variant_count > 1);
+    if (plan->variant_count > 1)
+        table_column(table, 'l', "variant", "");
     return table;
 }
 
-/* Names the variants whose worst case the new seeds did not confirm.  Returns "" if there are none, or if the variants
- * are so few that add_sentence() reports it. */
-static char *other_seeds_text(const WorstAnswer *answer)
+static void begin_row(Table *table, const Plan *plan, uint32_t variant)
 {
-    const Plan *plan = answer->plan;
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    for (uint32_t v = 0; plan->variant_count >= SENTENCES_MOST && v < plan->variant_count; v++) {
+    if (plan->variant_count > 1)
+        table_take(table, layout_variant(plan->variants[variant], variant));
+}
+
+static void add_ratio_column(Table *table, const WorstAnswer *answer, const char *adjective)
+{
+    g_autofree char *heading = g_strconcat(adjective, " ", failures_noun(answer), NULL);
+    table_column(table, 'r', "delivery ratio (%) with", heading);
+}
+
+static void add_ratio(Table *table, double ratio)
+{
+    table_take(table, isnan(ratio) ? g_strdup("no value") : rounded_percentage(ratio));
+}
+
+static void add_findings(Screen *screen, const WorstAnswer *answer)
+{
+    Table *table = table_of_variants(answer->plan);
+    add_ratio_column(table, answer, "no added");
+    add_ratio_column(table, answer, "random");
+    add_ratio_column(table, answer, "worst");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "the worst case");
+
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
-        if (!worst->weak_spot && !isnan(worst->confirmed_random) && worst->ratio < worst->random)
-            g_ptr_array_add(names, layout_variant(plan->variants[v], v));
-    }
-    if (!names->len)
-        return g_strdup("");
+        begin_row(table, answer->plan, v);
+        add_ratio(table, worst->plain);
+        add_ratio(table, worst->random);
+        add_ratio(table, worst->ratio);
 
-    g_autofree char *list =
-        names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len) : layout_list(names);
-    return g_strdup_printf("For %s, new seeds show that the worst case may be due to chance.  ", list);
+        g_autofree char *spots = spots_text(answer, worst);
+        if (is_harmless(worst))
+            table_add(table, "no harm found");
+        else
+            table_take(table, g_strconcat(answer->links ? "link" : "node", answer->size > 1 ? "s " : " ", spots, NULL));
+    }
+    screen_table(screen, "What the search found", table);
 }
 
-static char *method_text(const WorstAnswer *answer)
+/* Has a row for each variant in which the seeds make a difference. */
+static void add_repetitions(Screen *screen, const WorstAnswer *answer)
 {
-    const Plan *plan = answer->plan;
-    uint32_t complete = 0, own = 0, too_large = 0;
-    for (uint32_t v = 0; v < plan->variant_count; v++) {
-        complete += answer->found[v].complete;
-        too_large += answer->found[v].too_large;
-        own += plan->scenarios[v * plan->point_count + answer->point]->failures->len;
-    }
+    g_autoptr(Table) table = table_of_variants(answer->plan);
+    add_ratio_column(table, answer, "random");
+    add_ratio_column(table, answer, "the same");
+    table_column(table, 'l', "the worst case", "");
 
-    g_autofree char *label = table_clean(plan->points[answer->point].label);
-    g_autoptr(GString) unbroken = g_string_new(label);
-    g_string_replace(unbroken, " %", NO_BREAK "%", 0);
-    const char *point = unbroken->str;
-
-    g_autofree char *other_seeds = other_seeds_text(answer);
-    g_autofree char *untried = g_strdup_printf("Not tried: %u run%s too large without --force.  ", too_large,
-                                               too_large == 1 ? " that is" : "s that are");
-    return g_strdup_printf("%s%s%s  Replication %u%s%s%s%s.", other_seeds, too_large ? untried : "",
-                           complete == plan->variant_count ? "All choices were tried."
-                                                           : "This is the worst that was found; worse may exist.",
-                           answer->replication, *point ? ", " : "", point, answer->links ? "" : "; sources are spared",
-                           own ? "; the scenario's own failures stay" : "");
-}
-
-char *worst_text(const WorstAnswer *answer, guint width)
-{
-    const Plan *plan = answer->plan;
-    g_autoptr(GString) out = g_string_new(""), sentences = g_string_new(""), end = g_string_new("\n");
-    g_autoptr(Table) table = table_of(answer);
-    g_autofree char *method = method_text(answer);
-
-    for (uint32_t v = 0; v < plan->variant_count && plan->variant_count <= SENTENCES_MOST; v++)
-        add_sentence(sentences, answer, v);
-    if (sentences->len) {
-        layout_paragraph(out, sentences->str, width);
-        g_string_append_c(out, '\n');
-    }
-    layout_paragraph(end, method, width);
-
-    enum { SECTION_LINES = 5, OTHER_LINES = 4 };
-    guint used = layout_lines(out->str) + layout_lines(end->str) + SECTION_LINES + OTHER_LINES;
-    guint rows = MIN(plan->variant_count, MAX(LINES_MOST - MIN(used, LINES_MOST), 1));
-    g_autofree char *text = table_screen(table, rows, width);
-    g_string_append(g_string_append(out, text), end->str);
-
-    for (uint32_t v = 0; v < plan->variant_count; v++) {
-        g_autofree char *name = table_clean(plan->variants[v]);
-        if (v && layout_lines(out->str) + SECTION_LINES + (v + 1 < plan->variant_count) > LINES_MOST) {
-            g_string_append(out, "# --format json has the results and sections of all variants.\n");
-            break;
-        }
-
-        g_string_append_printf(out, "%s# This section reproduces it%s%s:\n%s", v ? "" : "\n",
-                               plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
-                               answer->found[v].section);
-        if (!g_array_index(answer->found[v].result->nodes, NodeRow, 0).name)
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
+        const Worst *worst = &answer->found[v];
+        if (isnan(worst->confirmed_random) || is_harmless(worst))
             continue;
-        g_autofree char *names = spots_text(answer, &answer->found[v], NAMES_WIDTH);
-        g_string_append_printf(out, "# %s\n", names);
+
+        begin_row(table, answer->plan, v);
+        add_ratio(table, worst->confirmed_random);
+        add_ratio(table, worst->confirmed);
+        table_add(table, worst->weak_spot ? "is a weak spot" : "may be due to chance");
     }
-    return g_strdup(out->str);
+    if (!table_rows(table))
+        return;
+
+    screen_table(screen, "The worst case again, with new random seeds for the protocol", g_steal_pointer(&table));
+    screen_note(screen, "",
+                "A worst case is a weak spot if it still does more harm than random failures with the new seeds.");
+}
+
+static void add_sections(Screen *screen, const WorstAnswer *answer)
+{
+    const Plan *plan = answer->plan;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        if (is_harmless(&answer->found[v]))
+            continue;
+
+        if (plan->variant_count > 1)
+            screen_title(screen, "To repeat the worst case of \"%s\", add this to the scenario", plan->variants[v]);
+        else
+            screen_title(screen, "To repeat the worst case, add this to the scenario");
+        screen_verbatim(screen, answer->found[v].section);
+    }
+}
+
+static void explain_search(Screen *screen, const WorstAnswer *answer)
+{
+    screen_note(screen, "", "The column \"random %s\" is the mean over different choices of the %s%s.",
+                failures_noun(answer), answer->links ? "link" : "node", answer->size > 1 ? "s" : "");
+
+    g_autofree char *complete = variants_that(answer, is_complete);
+    if (complete)
+        screen_note(screen, "", "All choices were tried%s, so this replication has no worse case.", complete);
+
+    g_autofree char *incomplete = variants_that(answer, is_incomplete);
+    if (incomplete)
+        screen_note(screen, "",
+                    "Only some choices were tried%s, so a worse case may exist. A larger --runs tries more.",
+                    incomplete);
+
+    uint32_t too_large = 0;
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++)
+        too_large += answer->found[v].too_large;
+    if (too_large)
+        screen_note(screen, "", "%u run%s too large to finish; --force lifts the limit.", too_large,
+                    too_large == 1 ? " was" : "s were");
+}
+
+Screen *worst_screen(const WorstAnswer *answer)
+{
+    Screen *screen = screen_new();
+    add_setup(screen, answer);
+    add_findings(screen, answer);
+    explain_search(screen, answer);
+    add_repetitions(screen, answer);
+    add_sections(screen, answer);
+    return screen;
 }
 
 /* ---- JSON ---- */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The answer of `worst`: as text, as JSON, and as a picture of the overlay. */
+/* The answer of `worst`: as a screen, as JSON, and as a picture of the overlay. */
 #pragma once
 #include "analysis/worst/worst.h"
+#include "report/format/screen.h"
 #include "scenario/plan.h"
 
 typedef struct {
@@ -12,8 +13,8 @@ typedef struct {
     const Worst *found; /* one for each variant */
 } WorstAnswer;
 
-/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/format/layout.h.  Free it. */
-char *worst_text(const WorstAnswer *answer, guint width);
+/* The answer, without its closing lines. */
+Screen *worst_screen(const WorstAnswer *answer);
 char *worst_json(const WorstAnswer *answer);
 
 /* Draws the overlay of each variant with its worst failures as worst.svg in `directory`, and adds the path to

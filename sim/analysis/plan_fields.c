@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/plan_fields.h"
+
+#include "analysis/tune/tuning.h"
+#include "report/judge/expectation.h"
+
+void plan_fields_scenario(Screen *screen, const Plan *plan, uint32_t point)
+{
+    uint32_t least = UINT32_MAX;
+    uint32_t most = 0;
+    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+        if (point == PLAN_ALL_POINTS || i % plan->point_count == point) {
+            least = MIN(least, plan->scenarios[i]->nodes);
+            most = MAX(most, plan->scenarios[i]->nodes);
+        }
+    }
+
+    g_autofree char *from = measure_grouped(least);
+    g_autofree char *to = measure_grouped(most);
+    if (least < most)
+        screen_field(screen, "Scenario", "%s: %s to %s nodes", plan->title, from, to);
+    else
+        screen_field(screen, "Scenario", "%s: %s node%s", plan->title, to, most == 1 ? "" : "s");
+
+    if (point != PLAN_ALL_POINTS && plan->point_count > 1)
+        screen_field(screen, "Sweep", "only at %s; --point selects one of the points 0 to %u",
+                     plan->points[point].label, plan->point_count - 1);
+}
+
+/* Says which variants and sweep points a goal is about; "" for all.  Free the text. */
+static char *scope_text(const Plan *plan, const Expect *goal)
+{
+    uint32_t points = 0;
+    uint32_t last = 0;
+    for (uint32_t p = 0; p < plan->point_count; p++) {
+        bool applies = false;
+        for (uint32_t v = 0; v < plan->variant_count; v++)
+            applies |= expectation_applies(goal, plan, v, p);
+        points += applies;
+        last = applies ? p : last;
+    }
+
+    GString *text = g_string_new("");
+    if (goal->of)
+        g_string_append_printf(text, " for \"%s\"", goal->of);
+    if (points < plan->point_count)
+        g_string_append_printf(text, " at %s", points == 1 ? plan->points[last].label : "some sweep points");
+    return g_string_free(text, FALSE);
+}
+
+void plan_fields_goals(Screen *screen, const Plan *plan)
+{
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        g_autofree char *condition = tuning_goal_text(goal);
+        g_autofree char *scope = scope_text(plan, goal);
+        g_autofree char *text = g_strconcat(condition, scope, NULL);
+
+        if (plan->expects->len > 1)
+            screen_named_field(screen, "Goals", goal->name, text);
+        else
+            screen_field(screen, "Goal", "%s", text);
+    }
+}
