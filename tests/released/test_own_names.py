@@ -70,6 +70,11 @@ def beside_built_in_kinds() -> None:
     equal(values("connection_share", "own"), [3], "nor is that of [protocol]")
     check("suspect-busy applies only to the plug-in" in said, "a note says so", said)
 
+    said = run(f"{BASE}{RING}{FLOOD}[failure f]\nrecover-after = 3\n[variant own]\nfailure.f.kind = own\n"
+               "[variant cut]\nfailure.f.kind = link-cut\nfailure.f.links = 0-1\n", "--plugin", "./recovery.so")
+    equal(values("failure_f_rounds", "own"), [3], "a failure keeps its own recover-after")
+    check("recover-after applies only to the plug-in" in said, "which a link cut does not take", said)
+
 
 def built_in_kinds_keep_their_keys() -> None:
     own = f"{BASE}{FLOOD}[overlay]\nkind = own\nnodes = 10\n"
@@ -122,8 +127,9 @@ def stored_results() -> None:
 
 
 GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/contract-13/include", *GLIB,
-                f"{HERE}/cases/own_names.c", "-o", "own.so"], check=True)
+for source, library in ("own_names.c", "own.so"), ("own_recovery.c", "recovery.so"):
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/contract-13/include", *GLIB,
+                    f"{HERE}/cases/{source}", "-o", library], check=True)
 write("back.dot", "digraph { 0 -> 1; 2 -> 1 }")
 for test in own_keys, beside_built_in_kinds, built_in_kinds_keep_their_keys, own_metrics, own_nodes, stored_results:
     test()
