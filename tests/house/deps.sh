@@ -94,6 +94,27 @@ outcome $? "from then on make uses its compiler"
 [ -z "$(as_user CONDA_EXE="$scratch/conda" make deps)$(cat "$scratch/calls")" ]
 outcome $? "and nothing is installed again"
 rm -r "$scratch/copy/.conda-env"
+
+# The pkg-config of conda-forge is a script.  It searches below PREFIX, else in the active environment, else in its own.
+own=$scratch/copy/.conda-env
+mkdir -p "$scratch/forge/bin"
+for tool in gcc pkg-config.bin gnuplot; do ln -s /bin/true "$scratch/forge/bin/$tool"; done
+printf '#!/bin/sh\n[ "${PREFIX:-${CONDA_PREFIX:-%s}}" = "%s" ]\n' "$own" "$own" > "$scratch/forge/bin/pkg-config"
+chmod +x "$scratch/forge/bin/pkg-config"
+for tool in cp cmp; do ln -s "$(command -v $tool)" "$scratch/user/"; done
+stand_in conda "cp -a $scratch/forge $own"
+as_user CONDA_EXE="$scratch/conda" CONDA_PREFIX=/base make deps > /dev/null
+outcome $? "make deps succeeds while another environment is active"
+as_user make build/release/flags PREFIX=/local && as_user PREFIX=/local make build/release/flags
+outcome $? "PREFIX does not hide the libraries"
+as_user CONDA_PREFIX=/base CFLAGS=-Os CPPFLAGS='-isystem /base/include' LDFLAGS=-L/base/lib make build/release/{flags,linked} &&
+    ! grep -q /base "$scratch"/copy/build/release/{flags,linked} && grep -q -e -Os "$scratch/copy/build/release/flags"
+outcome $? "the flags of the other environment are left out, and the user's own stay"
+rm -r "$own"
+as_user PATH="$scratch/forge/bin:$scratch/user" CONDA_PREFIX="$own" make build/release/flags PREFIX=/local
+outcome $? "PREFIX does not hide the libraries of an environment that the user has made and activated"
+
+: > "$scratch/calls"
 mv "$scratch/copy" "$scratch/my copy"
 env -i PATH="$scratch/user" CONDA_EXE="$scratch/conda" make -C "$scratch/my copy" deps 2>&1 | grep -q 'a path without spaces' &&
     ! grep -q '^conda create' "$scratch/calls"
