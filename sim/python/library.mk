@@ -15,7 +15,7 @@ library-files: $(LIBRARY) $(foreach host,$(HOSTS),$(BUILD)/python-bridge.$(call 
 $(BUILD)/library.symbols: $(BUILD)/plugin.symbols
 	@sed '1s/.*/{ global: main; banyan_hosted;/; $$s/.*/local: *; };/' $< > $@
 
-$(LIBRARY): $(OBJ) $(BUILD)/library.symbols
+$(LIBRARY): $(OBJ) $(BUILD)/library.symbols $(BUILD)/linked
 	$(if $(V),,@echo "  LINK  $@")
 	$(Q)$(LINK_COMMAND) $(LIBRARY_LDFLAGS) -shared -s -o $@ $(OBJ) \
 	    -Wl,-soname,$(@F),--version-script=$(BUILD)/library.symbols,-Bsymbolic,--gc-sections,--as-needed $(LDLIBS)
