@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "core/path.h"
+#include "core/permissions.h"
 
 typedef struct {
     FilePrinter *printer;
@@ -24,7 +25,7 @@ typedef struct {
     size_t length;
 } Bytes;
 
-static GHashTable *remembered; /* maps the absolute path of a moved or removed file to its struct stat */
+static GHashTable *remembered; /* maps the absolute path of a moved or removed file to its Permissions */
 
 SimError file_error_code(int cause)
 {
@@ -54,48 +55,37 @@ char *file_unfinished_path(const char *path)
 
 void file_remember_permissions(const char *path)
 {
-    struct stat about;
-    if (lstat(path, &about) != 0 || !S_ISREG(about.st_mode))
+    Permissions *permissions = permissions_read(path);
+    if (!permissions)
         return;
 
     if (!remembered)
         remembered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_hash_table_insert(remembered, path_absolute(path, NULL), g_memdup2(&about, sizeof about));
+    g_hash_table_insert(remembered, path_absolute(path, NULL), permissions);
 }
 
-/* Finds the permissions of the file that has, or had, this path. */
-static bool find_permissions(const char *path, struct stat *old)
+/* Returns the permissions of the file that has, or had, this path; or NULL.  Free them. */
+static Permissions *find_permissions(const char *path)
 {
-    if (lstat(path, old) == 0 && S_ISREG(old->st_mode))
-        return true;
+    Permissions *present = permissions_read(path);
+    if (present || !remembered)
+        return present;
 
-    g_autofree char *absolute = remembered ? path_absolute(path, NULL) : NULL;
-    const struct stat *found = absolute ? g_hash_table_lookup(remembered, absolute) : NULL;
-    if (found)
-        *old = *found;
-    return found != NULL;
-}
-
-/* Some file systems have neither owners nor modes, so failures are ignored. */
-static void copy_permissions(int file, const struct stat *old)
-{
-    mode_t mode = old->st_mode & ACCESSPERMS;
-    bool has_group = fchown(file, old->st_uid, old->st_gid) == 0 || fchown(file, (uid_t)-1, old->st_gid) == 0;
-    if (!has_group) /* another group gets only what everybody had */
-        mode = (mode & ~(mode_t)S_IRWXG) | (mode & S_IRWXO) << 3;
-    (void)fchmod(file, mode);
+    g_autofree char *absolute = path_absolute(path, NULL);
+    const Permissions *earlier = g_hash_table_lookup(remembered, absolute);
+    return earlier ? permissions_copy(earlier) : NULL;
 }
 
 void file_restore_permissions(const char *path)
 {
-    struct stat old;
-    if (!find_permissions(path, &old) || !(old.st_mode & S_IWUSR))
+    g_autofree Permissions *old = find_permissions(path);
+    if (!old || !(old->mode & S_IWUSR))
         return;
 
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
     if (file < 0)
         return;
-    copy_permissions(file, &old);
+    permissions_apply(old, file);
     close(file);
 }
 
@@ -176,13 +166,12 @@ static int replace(const char *path, Content content)
 {
     g_autofree char *unfinished = file_unfinished_path(path);
 
-    struct stat old;
-    bool has_old = find_permissions(path, &old);
-    int file = create_locked(unfinished, has_old ? S_IRUSR | S_IWUSR : DEFFILEMODE);
+    g_autofree Permissions *old = find_permissions(path);
+    int file = create_locked(unfinished, old ? S_IRUSR | S_IWUSR : DEFFILEMODE);
     if (file < 0)
         return errno;
-    if (has_old)
-        copy_permissions(file, &old);
+    if (old)
+        permissions_apply(old, file);
 
     int cause = write_all(file, content);
     if (!cause && rename(unfinished, path) != 0)
@@ -242,8 +231,7 @@ static int named_descriptor(const char *path)
     return -1;
 }
 
-/* Returns the descriptor, inherited from the caller of the program, that a link leads to; else -1. */
-static int inherited_descriptor(const char *path)
+int file_inherited_descriptor(const char *path)
 {
     struct stat target;
     struct stat stream;
@@ -265,12 +253,12 @@ bool file_is_stream(const char *path)
 {
     struct stat about;
     return stat(path, &about) == 0 && !S_ISDIR(about.st_mode) &&
-           (!S_ISREG(about.st_mode) || inherited_descriptor(path) >= 0);
+           (!S_ISREG(about.st_mode) || file_inherited_descriptor(path) >= 0);
 }
 
 static bool write_stream(const char *path, Content content, bool waits, GError **error)
 {
-    int inherited = inherited_descriptor(path);
+    int inherited = file_inherited_descriptor(path);
     if (inherited >= 0)
         return succeeds(path, fflush(stdout) == 0 ? write_all(inherited, content) : errno, error);
 

@@ -6,7 +6,7 @@
 #include "core/error.h"
 
 /* Creates or replaces a file in one step; of a symbolic link, the link itself.  `length` is in bytes; -1: up to the NUL.
- * The new file gets the permissions of the old one, and its owner and group as far as the system allows.
+ * The new file gets the permissions of the old one (permissions.h).
  *
  * The content is first written to .NAME.part.  Only a killed process leaves that file, and the next call removes it. */
 bool file_write(const char *path, const char *bytes, gssize length, GError **error);
@@ -15,7 +15,10 @@ bool file_write(const char *path, const char *bytes, gssize length, GError **err
  * and for a link to the file of the standard output or error. */
 bool file_is_stream(const char *path);
 
-/* Writes into such a file.  A pipe without a reader is an error, unless `waits` is set. */
+/* Returns the descriptor, inherited from the caller of the program, that a link leads to; else -1. */
+int file_inherited_descriptor(const char *path);
+
+/* Writes into a stream.  A pipe without a reader is an error, unless `waits` is set. */
 bool file_write_stream(const char *path, const char *bytes, gsize length, bool waits, GError **error);
 
 /* Writes a file or stream that the user has named, without holding its content in memory.  The printer need not check

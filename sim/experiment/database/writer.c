@@ -10,6 +10,7 @@
 #include "core/error.h"
 #include "core/file_write.h"
 #include "core/path.h"
+#include "core/permissions.h"
 
 enum {
     QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
@@ -137,14 +138,20 @@ static bool only_a_reader_blocks(const Writer *writer)
 
 bool writer_copy(const Writer *writer, const char *copy, GError **error)
 {
+    /* Nobody else may open the copy before it has its permissions.  SQLite reports a failure. */
+    int file = open(copy, O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
+
     sqlite3 *db = NULL;
     bool opened = database_open(copy, "mode=rwc", &db) == SQLITE_OK;
     bool done = opened ? database_copy(writer->db, db, copy, error) : database_fail(db, copy, error);
     sqlite3_close(db);
 
-    GStatBuf about;
-    if (done && g_stat(writer->path, &about) == 0)
-        (void)g_chmod(copy, about.st_mode & 0666);
+    g_autofree char *original = database_target(writer->path);
+    g_autofree Permissions *permissions = permissions_read(original);
+    if (file >= 0 && permissions)
+        permissions_apply(permissions, file);
+    if (file >= 0)
+        close(file);
     return done;
 }
 
