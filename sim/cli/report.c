@@ -2,10 +2,12 @@
 /* `report`: writes results as one page. */
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/plugin.h"
 #include "core/file_write.h"
+#include "core/path.h"
 #include "experiment/outputs.h"
 #include "web/page/page.h"
 #include "report/stored/source.h"
@@ -26,6 +28,17 @@ static const GOptionEntry options[] = {
 
 static const char *const endings[] = { [TABLE_HTML] = "html", [TABLE_MARKDOWN] = "md", [TABLE_LATEX] = "tex", NULL };
 
+/* False for a device or a descriptor, whose directory belongs to the system. */
+static bool has_room_for_figures(const char *path)
+{
+    struct stat about;
+    if (lstat(path, &about) == 0 && (S_ISCHR(about.st_mode) || S_ISBLK(about.st_mode)))
+        return false;
+
+    g_autofree char *directory = g_path_get_dirname(path);
+    return !path_is_same_file(directory, "/dev") && !path_is_same_file(directory, "/proc/self/fd");
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (format && !g_strv_contains(endings, format))
@@ -34,9 +47,9 @@ static bool run(char **arguments, GError **error)
     TableStyle chosen = TABLE_HTML;
     for (guint i = 0; endings[i]; i++)
         if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
-    if (file && chosen != TABLE_HTML && file_is_stream(file))
-        return error_set(error, SIM_ERROR_FILE, "%s is a pipe, device or descriptor, but the format %s needs its "
-                         "figures next to it; name a regular file, or use --format html", file, endings[chosen]);
+    if (file && chosen != TABLE_HTML && !has_room_for_figures(file))
+        return error_set(error, SIM_ERROR_FILE, "%s is a device or descriptor, but the format %s needs its figures "
+                         "next to it; name a regular file or a named pipe, or use --format html", file, endings[chosen]);
 
     g_auto(ResultsSource) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
