@@ -21,9 +21,9 @@ struct TrialStore {
 
 /* Rows are updated in place, because REPLACE would empty the user's columns. */
 static const char *const statements[STATEMENTS] = {
-    [FIND] = ("SELECT result FROM changed_run JOIN changed_result ON run = id WHERE (version, variant, point, key, "
-              "changed_to, replication) = (?, ?, ?, ?, ?, ?) AND (budget_events IS NULL OR "
-              "(budget_events, budget_bytes) = (?, ?))"),
+    [FIND] = ("SELECT result FROM changed_result WHERE run = (SELECT id FROM changed_run "
+              "WHERE (version, variant, point, key, changed_to, replication) = (?, ?, ?, ?, ?, ?)) "
+              "AND (budget_events IS NULL OR (budget_events, budget_bytes) = (?, ?))"),
     [FIND_RUN] = ("SELECT id FROM changed_run "
                   "WHERE (version, variant, point, key, changed_to, replication) = (?, ?, ?, ?, ?, ?)"),
     [ADD_RUN] = ("INSERT INTO changed_run(version, variant, point, key, changed_to, replication, problem, id) "

@@ -52,6 +52,10 @@ static const char *const earlier_definitions[] = {
      "  numerator, denominator FROM run JOIN metric ON metric.run = run.id WHERE status = 'done'"),
     ("CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
      "  numerator, denominator FROM run CROSS JOIN metric ON metric.run = run.id WHERE status = 'done'"),
+    ("CREATE VIEW latency AS SELECT variant, point, replication, workload, publication, node, hops,"
+     "  (delivered_s - published_s) * 1000 AS latency_ms FROM delivery JOIN run ON run.id = delivery.run"),
+    ("CREATE VIEW failed AS SELECT id AS run, variant, point, replication, printf('%u', seed) AS seed, message"
+     "  FROM run LEFT JOIN problem ON problem.run = run.id WHERE status = 'failed'"),
     "CREATE UNIQUE INDEX metric_run ON metric(run, name)",
     "CREATE INDEX histogram_run ON histogram(run)",
     "CREATE INDEX series_run ON series(run)",

@@ -48,12 +48,14 @@ static const char fixed[] =
     "  ON b.metric = a.metric AND b.point = a.point AND b.replication = a.replication AND b.variant <> a.variant;"
 
     /* Example of a query: SELECT node, max(latency_ms) FROM latency WHERE variant = 'tree' GROUP BY node */
-    "CREATE VIEW latency AS SELECT variant, point, replication, workload, publication, node, hops,"
-    "  (delivered_s - published_s) * 1000 AS latency_ms FROM delivery JOIN run ON run.id = delivery.run;"
+    "CREATE VIEW latency AS SELECT run.variant, run.point, run.replication, delivery.workload, delivery.publication,"
+    "  delivery.node, delivery.hops, (delivery.delivered_s - delivery.published_s) * 1000 AS latency_ms"
+    "  FROM delivery JOIN run ON run.id = delivery.run;"
 
     /* Example of a query: SELECT * FROM failed */
-    "CREATE VIEW failed AS SELECT id AS run, variant, point, replication, printf('%u', seed) AS seed, message"
-    "  FROM run LEFT JOIN problem ON problem.run = run.id WHERE status = 'failed';";
+    "CREATE VIEW failed AS SELECT run.id AS run, run.variant, run.point, run.replication,"
+    "  printf('%u', run.seed) AS seed, problem.message"
+    "  FROM run LEFT JOIN problem ON problem.run = run.id WHERE run.status = 'failed';";
 
 const char *const schema_views[] = { "outcome", "summary", "paired", "latency", "failed", NULL };
 
@@ -124,15 +126,31 @@ const ResultTable *schema_packed_table(const char *name)
 char **schema_columns(const char *name)
 {
     static const char *const others[][2] = {
-        { "meta", "key value" }, { "run", "id variant point replication seed status events wall_s" },
-        { "problem", "run message" }, { "origin", "run version" },
+        { "meta", "key, value" }, { "run", SCHEMA_RUN_COLUMNS },
+        { "problem", "run, message" }, { "origin", "run, version" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
-        if (strcmp(others[i][0], name) == 0) return g_strsplit(others[i][1], " ", -1);
+        if (strcmp(others[i][0], name) == 0) return g_strsplit(others[i][1], ", ", -1);
     const ResultTable *table = schema_result_table(name);
     g_autoptr(GString) names = g_string_new("run");
     for (const Column *column = table->columns; column->name; column++)
         g_string_append_printf(names, " %s%s", column->name, column->type == COLUMN_TIME ? "_s" : "");
     if (schema_numbers_rows(table)) g_string_append(names, " number");
     return g_strsplit(names->str, " ", -1);
+}
+
+const char *schema_rowid(sqlite3 *db, const char *database, const char *table)
+{
+    static const char *const names[] = { "rowid", "oid" };
+    g_autoptr(sqlite3_stmt) column = sql_prepare(db, "SELECT 1 FROM pragma_table_xinfo(?, ?) WHERE lower(name) = ?");
+    sqlite3_bind_text(column, 1, table, -1, SQLITE_STATIC);
+    sqlite3_bind_text(column, 2, database, -1, SQLITE_STATIC);
+
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        sqlite3_reset(column);
+        sqlite3_bind_text(column, 3, names[i], -1, SQLITE_STATIC);
+        if (!sql_next(column))
+            return names[i];
+    }
+    return "_rowid_";
 }

@@ -43,3 +43,9 @@ const ResultTable *schema_packed_table(const char *name);
 
 /* Returns the SQL name of a type. */
 const char *schema_type(ColumnType type);
+
+/* The columns of the table `run`, for SQL.  SELECT * would include those that a user has added. */
+#define SCHEMA_RUN_COLUMNS "id, variant, point, replication, seed, status, events, wall_s"
+
+/* Returns a name of the rowid that no added column of this table hides. */
+const char *schema_rowid(sqlite3 *db, const char *database, const char *table);

@@ -14,8 +14,8 @@ enum { SCHEMA_OLDEST = 3 };
  * because reading it could take forever.  If not, returns false and sets *error (SIM_ERROR_RESULT). */
 bool upgrade_check(sqlite3 *db, const char *path, GError **error);
 
-/* Lets queries on `db` see the present tables and columns, and `rowid` in each table with a column `run`.  In a table
- * that is packed or lacks a column, SELECT * also gives `rowid`.  Does not change the file. */
+/* Lets queries on `db` see the present tables and columns, and `rowid` in each table with a column `run`.  Hides the
+ * columns that a user has added, so that no name is ambiguous.  SELECT * can also give `rowid`.  Does not change the file. */
 bool upgrade_view(sqlite3 *db, const char *path, GError **error);
 
 /* True if the file has the present schema. */

@@ -302,9 +302,13 @@ def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     runs = pd.read_sql_query("SELECT id, variant, point, replication FROM run WHERE id IN (SELECT run FROM metric) "
                              "ORDER BY id", database, index_col="id")
     points = pd.DataFrame([json.loads(point) for point in runs["point"]], index=runs.index)
-    metrics = pd.read_sql_query("SELECT run, metric AS name, value FROM outcome", database)
+
+    # In earlier schemas, a user's column such as run.value breaks the view `outcome`.
+    has_zeros = database.execute("PRAGMA user_version").fetchone()[0] >= _SCHEMA_WITH_ZEROS
+    stored = "SELECT run, name, value FROM metric WHERE run IN (SELECT id FROM run WHERE status = 'done')"
+    metrics = pd.read_sql_query("SELECT run, metric AS name, value FROM outcome" if has_zeros else stored, database)
     columns = metrics.pivot(index="run", columns="name", values="value")
-    if database.execute("PRAGMA user_version").fetchone()[0] < _SCHEMA_WITH_ZEROS:
+    if not has_zeros:
         _add_zeros(columns)
     columns = columns[_in_column_order(database, list(columns.columns))]
     table = pd.concat([runs[["variant"]], points, runs[["replication"]], columns], axis=1)
