@@ -88,7 +88,8 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     g_autofree char *trace = NULL;
     if (!(job & JOB_REPEAT) && (experiment->trace || recording.trace)) {
         g_autofree char *name = trace_of(course, run);
-        trace = name ? trace_prepare(experiment->directory, name, error) : g_strdup(experiment->trace);
+        g_autofree char *buffer = name ? NULL : trace_buffer(experiment->directory, scenario, experiment->trace);
+        trace = name ? trace_prepare(experiment->directory, name, error) : g_strdup(buffer ? buffer : experiment->trace);
         if (!trace) return NULL;
     }
     recording.trace = trace;
@@ -495,6 +496,22 @@ static bool records_figures_at_once(const Course *course)
            drawn_is_cheap(course->plan);
 }
 
+/* Repeats the runs of an earlier version.  If they agree, completes them, and converts the results. */
+static bool take_over(Course *course, const Pool *pool, GError **error)
+{
+    g_autoptr(Supplement) supplement = supplement_new(error);
+    bool agrees = supplement && agreement_check(course->store, course->plan, pool, supplement, error);
+    course->outcome->disagrees = !agrees && g_error_matches(*error, SIM_ERROR, SIM_ERROR_RESULT);
+    if (!agrees || !archive_outputs(course, error) || !store_take_over(course->store, supplement, error))
+        return false;
+
+    /* `precision-metric` can be one of the new metrics. */
+    course->found = 0;
+    memset(course->groups, 0, course->group_count * sizeof *course->groups);
+    course->next = course->only == UINT64_MAX ? 0 : course->only;
+    return store_finished(course->store, course->plan->precision_metric, add_finished, course, error);
+}
+
 static bool run_all(Course *course, GError **error)
 {
     unsigned workers;
@@ -516,10 +533,10 @@ static bool run_all(Course *course, GError **error)
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {
         if (verdict == POOL_ENOUGH || !skip_to_needed(course)) return true;
-        bool agrees = agreement_check(course->store, course->plan, &pool, error);
-        course->outcome->disagrees = !agrees && g_error_matches(*error, SIM_ERROR, SIM_ERROR_RESULT);
-        if (!agrees || !archive_outputs(course, error) || !store_take_over(course->store, error))
+        if (!take_over(course, &pool, error))
             return false;
+        for (uint64_t g = 0; g < course->group_count; g++)
+            verdict = judge(course, g);
     }
     if (records_figures_at_once(course)) course->details = FOR_FIGURES;
     if (!record_plan(course, error) || (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error))) return false;
@@ -528,6 +545,21 @@ static bool run_all(Course *course, GError **error)
         return false;
     if (course->has_added) archive_partial_outputs(course);
     return true;
+}
+
+/* Does the runs.  If the trace of --only needs a temporary file, passes it on afterwards. */
+static bool run_with_trace(Course *course, GError **error)
+{
+    const Experiment *experiment = course->experiment;
+    const Scenario *scenario = course->plan->scenarios[course->next % course->group_count];
+    g_autofree char *buffer = experiment->trace ? trace_buffer(experiment->directory, scenario, experiment->trace) : NULL;
+    if (!buffer)
+        return run_all(course, error);
+
+    (void)g_unlink(buffer);
+    bool finished = run_all(course, error) && trace_forward(buffer, experiment->trace, error);
+    (void)g_unlink(buffer);
+    return finished;
 }
 
 /* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number
@@ -633,7 +665,7 @@ bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **err
     g_autoptr(GError) failure = NULL;
     *outcome = (Outcome){ 0 };
     course.outcome = outcome;
-    bool ok = prepare(&course, experiment, &failure) && run_all(&course, &failure);
+    bool ok = prepare(&course, experiment, &failure) && run_with_trace(&course, &failure);
     outcome->seconds = (double)(g_get_monotonic_time() - start) / 1e6;
     if (ok) {
         progress_wipe(&course.progress);

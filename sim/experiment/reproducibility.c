@@ -17,6 +17,7 @@ typedef struct {
     Store *store;
     const Plan *plan;
     const Pool *pool;
+    Supplement *supplement;
     GArray *ids;   /* of the runs to repeat (uint64_t); at first, only the first one of each variant and point */
     GArray *later; /* of the other runs */
     bool *seen;    /* for each variant and point: `ids` has a run */
@@ -115,7 +116,7 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     else
         g_string_printf(lines, "  the run fails now: %s\n", failure->message);
     if (!lines->len)
-        return POOL_CONTINUE;
+        return supplement_add(check->supplement, id, result, error) ? POOL_CONTINUE : POOL_FAILED;
 
     RunKey key = numbering_key_of_id(check->plan, id);
     const char *label = check->plan->points[point_of(check->plan, id)].label;
@@ -128,13 +129,13 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     return POOL_FAILED;
 }
 
-bool agreement_check(Store *store, const Plan *plan, const Pool *pool, GError **error)
+bool agreement_check(Store *store, const Plan *plan, const Pool *pool, Supplement *supplement, GError **error)
 {
     g_autoptr(GArray) ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     g_autoptr(GArray) later = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     g_autofree bool *seen = g_new0(bool, numbering_groups(plan));
     ReproducibilityCheck check = {
-        .store = store, .plan = plan, .pool = pool, .ids = ids, .later = later, .seen = seen
+        .store = store, .plan = plan, .pool = pool, .supplement = supplement, .ids = ids, .later = later, .seen = seen
     };
     if (!store_finished(store, "", add_run, &check, error))
         return false;

@@ -6,7 +6,7 @@
 
 enum { GROUP = 16 }; /* number of rows per INSERT; twice as fast as one INSERT for each row */
 
-#define RUN_COLUMNS "(id, variant, point, replication, seed, status, events, wall_s)"
+#define RUN_COLUMNS "(" SCHEMA_RUN_COLUMNS ")"
 #define RUN_VALUES "(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)"
 #define RUN_INSERT "INSERT INTO run" RUN_COLUMNS " VALUES" RUN_VALUES
 
@@ -167,6 +167,14 @@ static bool put_table(const Rows *rows, guint index, int64_t run, const GArray *
     return true;
 }
 
+static bool put_tables(Rows *rows, int64_t run, const RunResult *result, const GByteArray *packed, GError **error)
+{
+    for (guint i = 0; i < rows->one->len; i++)
+        if (rows->one->pdata[i] && !put_table(rows, i, run, result_array(result, &result_tables[i])))
+            return database_fail(rows->db, rows->path, error);
+    return blocks_put(rows->blocks, run, packed, rows->path, error);
+}
+
 bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **error)
 {
     if (!put_run(rows, key, result))
@@ -174,12 +182,14 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
     if (!result)
         return true;
 
-    for (guint i = 0; i < rows->one->len; i++)
-        if (rows->one->pdata[i] && !put_table(rows, i, (int64_t)key->id, result_array(result, &result_tables[i])))
-            return database_fail(rows->db, rows->path, error);
-
     g_autoptr(GByteArray) packed = result->packed ? g_byte_array_ref(result->packed) : pack_tables(result);
-    return blocks_put(rows->blocks, (int64_t)key->id, packed, rows->path, error);
+    return put_tables(rows, (int64_t)key->id, result, packed, error);
+}
+
+bool rows_extend(Rows *rows, uint64_t id, const RunResult *result, GError **error)
+{
+    g_autoptr(GByteArray) packed = pack_tables_without_times(result);
+    return put_tables(rows, (int64_t)id, result, packed, error);
 }
 
 bool rows_forget(Rows *rows, uint64_t id, GError **error)

@@ -14,6 +14,7 @@
 #include "experiment/rows.h"
 #include "experiment/database/schema.h"
 #include "experiment/settings.h"
+#include "experiment/supplement.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -238,7 +239,7 @@ bool store_resume(Store *store, GError **error)
 {
     bool paused = store->paused;
     store->paused = false;
-    return !paused || store_take_over(store, error);
+    return !paused || store_take_over(store, NULL, error);
 }
 
 bool store_is_edited(const Store *store) { return !meta_has_text(store->writer.db, store->plan, store->set); }
@@ -258,7 +259,7 @@ bool store_archive_outputs(Store *store, GHashTable *current_traces, bool takes_
     return update_outputs(&store->writer, hash, current_traces, copies, error);
 }
 
-bool store_take_over(Store *store, GError **error)
+bool store_take_over(Store *store, Supplement *supplement, GError **error)
 {
     g_autofree char *earlier = g_steal_pointer(&store->earlier);
     g_autoptr(GPtrArray) lost = g_ptr_array_new_with_free_func(g_free);
@@ -276,6 +277,8 @@ bool store_take_over(Store *store, GError **error)
         !exec(store, error, "INSERT OR IGNORE INTO origin(run, version) SELECT id, %Q FROM run;"
               "INSERT OR IGNORE INTO meta(key, value) SELECT 'drawn', '0' FROM run WHERE replication = 0 AND %Q = '0.1.0' LIMIT 1",
               earlier, earlier)) return false;
+    if (supplement && !supplement_write(supplement, store->writer.db, store->writer.path, error))
+        return false;
     if (!end_preparing(store, strcmp(earlier, BANYAN_VERSION) == 0, error)) return false;
     if (store->copy)
         archive_note(store->copy, lost);
@@ -312,7 +315,8 @@ bool store_measure(Store *store, const char *ids, double (*measure)(sqlite3 *db,
     sqlite3 *db = store->writer.db;
     if (!exec(store, error, "SAVEPOINT measuring")) return false;
     bool done = upgrade_view(db, store->writer.path, error) &&
-                exec(store, error, "CREATE TEMP VIEW run AS SELECT * FROM main.run WHERE id IN (%s)", ids);
+                exec(store, error, "DROP VIEW IF EXISTS temp.run;"
+                     "CREATE TEMP VIEW run AS SELECT " SCHEMA_RUN_COLUMNS " FROM main.run WHERE id IN (%s)", ids);
     if (done) *value = measure(db, store->plan);
     done = done && sql_check(store->writer.path, error);
     return exec(store, done ? error : NULL, "ROLLBACK TO measuring; RELEASE measuring") && done;
@@ -470,7 +474,8 @@ bool store_typical(Store *store, uint64_t replications, const char *surplus, uin
     g_autofree char *sql = g_strdup_printf(
         "SELECT ifnull((SELECT replication FROM ("
         "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
-        "  FROM (SELECT *, (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
+        "  FROM (SELECT variant, point, replication,"
+        "    (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
         "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT
         "  AND id NOT IN (%s))) "
         "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT

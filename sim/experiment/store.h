@@ -54,8 +54,10 @@ char *store_remedies(const Store *store);
 /* Returns the version that wrote the results, if it is another one; else NULL.  Such results can only be read. */
 const char *store_earlier(const Store *store);
 
-/* Converts the results of another version, so that runs can be added.  Records which runs that version computed. */
-bool store_take_over(Store *store, GError **error);
+/* Converts the results of another version, so that runs can be added.  Records which runs that version computed, and
+ * completes them from `supplement` (supplement.h), which may be NULL. */
+struct Supplement;
+bool store_take_over(Store *store, struct Supplement *supplement, GError **error);
 
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool store_is_mixed(const Store *store);

@@ -3,8 +3,10 @@
 
 #include <glib/gstdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/error.h"
+#include "core/file_write.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 
@@ -90,4 +92,30 @@ void traces_adopt(sqlite3 *db, const char *directory)
         if (path && g_file_test(path, G_FILE_TEST_IS_REGULAR))
             output_adopt_trace(directory, name);
     }
+}
+
+/* ---- traces for pipes and descriptors ---- */
+
+char *trace_buffer(const char *directory, const Scenario *scenario, const char *target)
+{
+    /* A worker has only the standard streams.  With `drain = auto`, each try overwrites the trace of the one before. */
+    bool is_closed = file_inherited_descriptor(target) > STDERR_FILENO;
+    if (!is_closed && !(scenario->settings.drain_is_auto && file_is_stream(target)))
+        return NULL;
+
+    g_autofree char *path = g_build_filename(directory, "trace", NULL);
+    return file_unfinished_path(path);
+}
+
+bool trace_forward(const char *buffer, const char *target, GError **error)
+{
+    if (!g_file_test(buffer, G_FILE_TEST_EXISTS))
+        return true;
+
+    g_autoptr(GError) failure = NULL;
+    g_autoptr(GMappedFile) trace = g_mapped_file_new(buffer, FALSE, &failure);
+    (void)unlink(buffer);
+    if (!trace)
+        return error_set(error, SIM_ERROR_MACHINE, "cannot read the trace: %s", failure->message);
+    return file_write_stream(target, g_mapped_file_get_contents(trace), g_mapped_file_get_length(trace), true, error);
 }

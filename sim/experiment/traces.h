@@ -13,5 +13,12 @@ char *trace_name(const Plan *plan, uint64_t id);
  * name itself. */
 char *trace_prepare(const char *directory, const char *name, GError **error);
 
+/* Returns a temporary file in the results for the trace that --trace sends to `target`; NULL if the run can write to
+ * `target` itself.  Free the path. */
+char *trace_buffer(const char *directory, const Scenario *scenario, const char *target);
+
+/* Copies that file to `target`, if a run has written it, and removes it. */
+bool trace_forward(const char *buffer, const char *target, GError **error);
+
 /* Records the traces of the runs in `db` as outputs (outputs.h), which releases before 0.8.0 did not. */
 void traces_adopt(sqlite3 *db, const char *directory);

@@ -15,18 +15,21 @@ unpack() {
 unchanged() { cmp -s old/results.db use/results.db && [ ! -e use/results.db-wal ] && [ ! -e use/results.db-shm ]; }
 old() { sqlite3 "file:old/results.db?immutable=1" "$@"; }
 
-# has_all_rows DIR: DIR has each row of `old` exactly once, in each table and view, with all its columns
+# has_all_rows DIR [completed]: DIR has each row of `old` exactly once, in each table and view, with all its columns.
+# Completed runs can have further rows, and this version's facts for their intervals.
 has_all_rows() {
     local table columns only sql=
     for table in $(old "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')
                         AND name NOT IN ('meta', 'summary')"); do
         case $table in *_block | *_row | layout | origin | sqlite_*) continue ;; esac
+        case ${2:-}/$table in completed/risk | completed/run_facts) continue ;; esac
         columns=$(old "SELECT group_concat(name) FROM pragma_table_info('$table')")
         only="run IN (SELECT id FROM old.run)"
         [[ $columns != *replication* ]] || only="replication IN (SELECT replication FROM old.run)"
         sql+="SELECT '$table', * FROM (SELECT $columns, count(*) FROM old.$table GROUP BY $columns
-              EXCEPT SELECT $columns, count(*) FROM main.$table GROUP BY $columns);
-              SELECT '$table' WHERE (SELECT count(*) FROM old.$table) <> (SELECT count(*) FROM main.$table WHERE $only);"
+              EXCEPT SELECT $columns, count(*) FROM main.$table GROUP BY $columns);"
+        [ -n "${2:-}" ] ||
+            sql+="SELECT '$table' WHERE (SELECT count(*) FROM old.$table) <> (SELECT count(*) FROM main.$table WHERE $only);"
     done
     output=$(sqlite3 "$1/results.db" "ATTACH 'file:old/results.db?immutable=1' AS old; $sql" 2>&1)
     [ -z "$output" ] || { head -n 5 <<< "$output" | sed 's/^/# /'; false; }
@@ -69,14 +72,17 @@ continues() {
     sqlite3 use/results.db "CREATE VIEW mine AS SELECT count(*) FROM metric WHERE name = 'events'"
     shows 0 "Version $version of Banyan computed $runs of these $((runs * 3 / 2)) runs" "$what: run adds a replication" \
         "$BANYAN" run "$release/$1.ini" -o use --replications 3
-    [ "$version" != 0.1.0 ] || grep -q "Only $((runs / 2)) of the $((runs * 3 / 2)) runs have the new metrics" <<< "$output"
-    outcome $? "$what: new metrics state their number of runs"
-    has_all_rows use && [ "$(sqlite3 use/results.db 'SELECT * FROM mine')" = $((runs * 3 / 2)) ]
+    [[ $output != *'have the new metrics'* ]]
+    outcome $? "$what: the stored runs get the new metrics"
+    has_all_rows use completed && [ "$(sqlite3 use/results.db 'SELECT * FROM mine')" = $((runs * 3 / 2)) ]
     outcome $? "$what: all rows and the user's own view are kept"
     "$BANYAN" run "$release/$1.ini" -o new --fresh --replications 3 --format none 2> /dev/null
     local added="SELECT * FROM outcome WHERE replication = 2 AND metric NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 5"
     cmp -s <(sqlite3 use/results.db "$added") <(sqlite3 new/results.db "$added")
     outcome $? "$what: the added runs are those of this version"
+    [ -z "$(sqlite3 use/results.db "ATTACH 'new/results.db' AS new;
+            SELECT run, name, 1 FROM new.metric EXCEPT SELECT run, name, count(*) FROM main.metric GROUP BY 1, 2" 2>&1)" ]
+    outcome $? "$what: each run has each metric of this version once"
 }
 
 for release in "$here"/[0-9]*; do

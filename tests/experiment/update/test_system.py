@@ -6,6 +6,7 @@ import shutil
 import signal
 import sqlite3
 import stat
+import struct
 import subprocess
 import sys
 import time
@@ -14,6 +15,7 @@ from pathlib import Path
 from lab import BANYAN, banyan, check, end, equal, query, text, write
 from stored import STAR, contents, each_in_its_directory, ends, run
 
+ACL = "system.posix_acl_access"
 TRACED = STAR + "[record]\ntrace = t.tsv\n"
 
 
@@ -143,6 +145,39 @@ def modes():
     equal(stat.S_IMODE(os.stat("r/summary.json").st_mode), 0o644, "other files follow the umask")
 
 
+def access_of(name):
+    about = os.stat(name)
+    return about.st_gid, stat.S_IMODE(about.st_mode), os.getxattr(name, ACL) if ACL in os.listxattr(name) else None
+
+
+def groups_and_access_lists():
+    # The same as: setfacl --set u::rw,u:1234:rw,g::-,m::rw,o::-
+    entries = [(1, 6, -1), (2, 6, 1234), (4, 0, -1), (16, 6, -1), (32, 0, -1)]
+    acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+    group = 100 if os.getuid() == 0 else min(set(os.getgroups()) - {os.getgid()}, default=os.getgid())
+
+    run(TRACED, "r")
+    names = ["r/results.db", "r/summary.csv", "r/t-default-0-0.tsv"]
+    try:
+        for name in names:
+            os.chown(name, -1, group)
+            os.setxattr(name, ACL, acl)
+    except OSError:
+        check(True, "# SKIP the file system has no access control lists")
+        return
+
+    os.link("r/results.db", "snapshot.db")
+    run(TRACED, "r", "--replications", 3)
+    run(TRACED, "r", "--update", "--seed", 5)
+    for name in *names, "r/earlier/1/results.db":
+        equal(access_of(name), (group, 0o660, acl), f"{name} keeps its group and its access control list")
+
+    before = access_of("r/runs.csv")
+    os.setxattr("r", "system.posix_acl_default", acl)
+    run(TRACED, "r", "--fresh")
+    equal(access_of("r/runs.csv"), before, "a file without a list gets none from its directory")
+
+
 def descriptors():
     run(STAR, "r")
     with open(write("page", "first\n"), "a", encoding="utf-8") as page:
@@ -154,11 +189,48 @@ def descriptors():
     check(written.startswith("first\n<!") and written.endswith("1 2\n"), "outputs are appended to an open descriptor",
           written[:50] + written[-50:])
 
-    os.mkfifo("pipe")
-    for form in "md", "tex":
-        ends(subprocess.run(["timeout", "20", BANYAN, "report", "r", "--format", form, "-o", "pipe"], text=True,
-                            capture_output=True, check=False), 2, "name a regular file", f"{form} needs a file")
+    with open("text", "w", encoding="utf-8") as file:
+        for form in "md", "tex":
+            done = subprocess.run([BANYAN, "report", "r", "--format", form, "-o", f"/proc/self/fd/{file.fileno()}"],
+                                  pass_fds=[file.fileno()], text=True, capture_output=True, check=False)
+            ends(done, 2, "name a regular file", f"{form} needs a directory for its figures")
     check(not [*Path().rglob("plots")], "before any figure is drawn")
+
+
+def through_pipe(name, *words):
+    """Returns what a command writes into a named pipe, whose name is its last argument."""
+    os.mkfifo(name)
+    with open("received", "wb") as received, subprocess.Popen(["timeout", "60", "cat", name], stdout=received) as reader:
+        if subprocess.run(["timeout", "60", BANYAN, *words, name], capture_output=True, check=False).returncode:
+            reader.terminate()
+    return Path("received").read_text()
+
+
+def reports_into_pipes():
+    run(STAR, "r")
+    for form in "md", "tex":
+        os.mkdir(form)
+        received = through_pipe(f"{form}/pipe.{form}", "report", "r", "-o")
+        check([*Path(form).glob("plots/*.*")], f"{form}: the figures are next to the named pipe")
+        text("report", "r", "-o", f"{form}/file.{form}")
+        equal(received, Path(form, f"file.{form}").read_text(), f"{form}: the pipe gets the text")
+
+
+def traces_into_streams():
+    """With `auto`, the slow upload needs several tries."""
+    write("s.ini", STAR.replace("10 ms", "10 ms\nupload = 1 kbit/s").replace("star", "chain"))
+    for drain in "auto", "30s":
+        words = ["run", "s.ini", "-o", drain, f"--set=scenario.drain={drain}", "--only", "default:0:0", "--trace"]
+        text(*words, "file.tsv")
+        expected = Path("file.tsv").read_text()
+        check(expected and through_pipe(f"{drain}.pipe", *words) == expected, f"drain = {drain}: a pipe gets the trace")
+
+        with open(write("log", "first\n"), "a", encoding="utf-8") as log:
+            subprocess.run([BANYAN, *words, f"/proc/self/fd/{log.fileno()}"], pass_fds=[log.fileno()],
+                           capture_output=True, check=False)
+        check(Path("log").read_text() == "first\n" + expected, f"drain = {drain}: and so does a descriptor")
+    check(query("auto")("SELECT tries FROM run_length")[0][0] > 1, "although there were several tries")
+    check(not [*Path().rglob("*.part")], "no temporary file is left")
 
 
 def long_names():
@@ -208,6 +280,7 @@ def interrupted_drawing():
 
 
 each_in_its_directory([hard_links, partial_downloads, killed_beside_a_hard_link, log_behind_a_link, linked_directories,
-                       modes, descriptors, long_names, traces_of_single_runs, failed_runs, interrupted_drawing],
+                       modes, groups_and_access_lists, descriptors, reports_into_pipes, traces_into_streams,
+                       long_names, traces_of_single_runs, failed_runs, interrupted_drawing],
                       with_python=[])
 end()
