@@ -16,6 +16,7 @@ typedef struct {
     OverlayFile file;
     int format;                 /* a value of TopologyFormat */
     int numbering;              /* a value of Numbering */
+    double no_link;
     Topology *topology;         /* loaded by check(); each run gets a copy */
     char *notes;                /* notes for the user; NULL: none */
     Topology *largest;          /* largest component of the graph; NULL unless the key `disconnected` is largest */
@@ -33,10 +34,14 @@ static const Param params[] = {
     { "directed", PARAM_BOOL, FIELD(file.directed), "no", 0, 0,
       "publications follow the arrows, from the first node of a link to its second; control messages go both ways",
       NULL },
+    { "no-link", PARAM_NUMBER, FIELD(no_link), "0", 0, 0,
+      "the number that means no link in an adjacency matrix, such as 9999; 0, negative numbers and empty cells always do",
+      NULL },
     PARAM_END
 };
 
-KEY_FACTS(params, { "format numbers directed", KEY_NEVER_VARIED, NULL }, { "directed", KEY_SINCE, "0.8.0" })
+KEY_FACTS(params, { "format numbers directed no-link", KEY_NEVER_VARIED, NULL }, { "directed", KEY_SINCE, "0.8.0" },
+          { "no-link", KEY_SINCE, "1.2.0" })
 
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */
@@ -114,12 +119,30 @@ static void check_arrows(Config *c, const Keys *keys)
     g_clear_pointer(&topology->against, g_free);
 }
 
+static void check_no_link(const Config *c, const Keys *keys)
+{
+    const GraphDetails *details = &c->file.details;
+    if (c->no_link != 0 && !details->is_matrix)
+        keys_warn(keys, "no-link", "has no effect, because the file is not read as an adjacency matrix; remove this "
+                  "key, or set format = matrix");
+    else if (c->no_link > 0 && !details->has_no_link)
+        keys_warn(keys, "no-link", "has no effect, because the matrix has no such entry; correct or remove this key");
+
+    if (!details->placeholder || keys_given(keys, "no-link"))
+        return;
+
+    char number[G_ASCII_DTOSTR_BUF_SIZE];
+    g_ascii_dtostr(number, sizeof number, details->placeholder);
+    g_string_append_printf(c->topology->notes, "each %s is read as a link (if it means none, set no-link = %s)\n",
+                           number, number);
+}
+
 static void check(void *config, const Keys *keys)
 {
     Config *c = config;
     g_autoptr(GError) error = NULL;
-    c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, c->file.directed, &c->file.details,
-                                        &error);
+    GraphOptions options = { .follows_arrows = c->file.directed, .no_link = c->no_link };
+    c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, options, &c->file.details, &error);
     table_source_strip(&c->file.path);
     if (!c->topology) {
         keys_fault(keys, "path", "%s", error->message);
@@ -127,6 +150,7 @@ static void check(void *config, const Keys *keys)
     }
     check_components(c->topology, keys);
     check_arrows(c, keys);
+    check_no_link(c, keys);
     if (c->numbering == NUMBERS_FILE) sort_nodes(c, keys);
     if (g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0) c->largest = topology_largest(c->topology);
     index_nodes(c);

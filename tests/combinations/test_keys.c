@@ -29,7 +29,7 @@ static const char *const untried[][2] = {
 
 /* Keys that other tests cover, because they need files, other sections or several runs, or always get a warning. */
 static const char elsewhere[] =
-    "scenario/answer protocol/tree/relay overlay/file/directed "
+    "scenario/answer protocol/tree/relay overlay/file/directed overlay/file/no-link "
     "scenario/title scenario/replications scenario/first-replication scenario/precision scenario/precision-metric "
     "scenario/replications-max scenario/run-on scenario/transport scenario/agents scenario/strict-rfc "
     "scenario/drain broker/port mq-queue/usage zmq/linger socket-server/type socket-client/type "

@@ -38,6 +38,9 @@ typedef struct {
     bool arrows;                /* the file says so itself; a table only has a first and a second column */
     bool ignores_marks;         /* the members of a link are only its attributes, even one such as `directed` */
     bool follows_arrows;        /* the scenario has directed = yes */
+    double no_link;             /* as in GraphOptions */
+    bool is_matrix, has_no_link;        /* these three as in GraphDetails */
+    double placeholder;
     LinkWay declared;           /* of the links without a mark; WAY_OF_FILE: forward if `directed` is true, else both */
     GByteArray *ways;           /* a LinkWay for each link; missing elements, or all if it is NULL, are WAY_OF_FILE */
     Edges links;

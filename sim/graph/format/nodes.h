@@ -10,11 +10,18 @@ typedef struct {
     NodeTable *nodes; /* its rows are named by the ids; NULL if the nodes have no attributes.  The caller frees it */
     bool has_stakes;  /* the file is also a table of weights */
     bool arrows;      /* the file says that its links have directions */
+    bool is_matrix;
+    bool has_no_link;   /* the matrix has the entry GraphOptions.no_link */
+    double placeholder; /* its largest other entry, if that is repeated and looks like 9999; else 0 */
 } GraphDetails;
 
-/* Like topology_load(), but also fills *details unless that is NULL.  With `follows_arrows`, a link whose direction the
- * file leaves open leads from its first end to its second. */
-Topology *topology_load_details(const char *source, TopologyFormat format, bool follows_arrows, GraphDetails *details,
+typedef struct {
+    bool follows_arrows; /* a link whose direction the file leaves open leads from its first end to its second */
+    double no_link;      /* the entry of an adjacency matrix that means no link, as 0 always does */
+} GraphOptions;
+
+/* Like topology_load(), but also fills *details unless that is NULL. */
+Topology *topology_load_details(const char *source, TopologyFormat format, GraphOptions options, GraphDetails *details,
                                 GError **error);
 
 /* Like node_table_read(), but also reads the nodes of a graph file.  Their labels name them, or else their ids. */
