@@ -277,6 +277,12 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
         return NULL;
     }
 
+    /* As in "Oslo (us)", or "rtt_us" in the corner.  A place can be called east-us. */
+    if (table->titles && strpbrk(table->titles[m.from], "([") && !strstr(table->titles[m.from], "US"))
+        latency_check_unit(table, table->titles[m.from], file);
+    if (labelled && table->titles && labels.column < table->width)
+        latency_check_unit(table, table->titles[labels.column], file);
+
     for (guint c = 0; table->titles && c < m.columns; c++) {
         char *tidy = name_tidy(table->titles[m.from + c]);
         g_ptr_array_add(names, tidy ? tidy : g_strdup(table->titles[m.from + c]));

@@ -437,16 +437,21 @@ static bool has_title_above_numbers(const Sheet *sheet)
     return false;
 }
 
-/* True if the header has gaps, as merged cells leave them, and the first row has a word above a number. */
+/* True if the first row has no value, but a word above numbers or a title of names. */
 static bool may_have_second_header(const Sheet *sheet)
 {
-    bool has_gap = false;
-    bool has_title = false;
-    for (guint c = 1; sheet->rows > 1 && c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++) {
-        has_gap |= !*sheet->titles[c];
-        has_title |= !cell_is_missing(sheet_cell(sheet, 0, c)) && cell_is_quantity(sheet_cell(sheet, 1, c));
+    if (sheet->rows < 2 || sheet->json || sheet_has_value(sheet, 0))
+        return false;
+
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++) {
+        const char *cell = sheet_cell(sheet, 0, c);
+        bool has_names = is_host_title(sheet->titles[c]);
+        if (has_names && title_match(cell, "name|node|host|hostname|id|text|string") > TITLE_PART)
+            return true;
+        if (!has_names && !cell_is_missing(cell) && sheet_has_numbers(sheet, 1, c))
+            return true;
     }
-    return has_gap && has_title && !sheet_has_value(sheet, 0);
+    return false;
 }
 
 #define WITHOUT_HEADER "write table(FILE, name = NUMBER) with the number of the column that has the names, from 1"
@@ -464,10 +469,7 @@ static bool check_doubtful_header(Sheet *sheet, const char *chosen, GError **err
             sheet->titles[column]);
 
     bool is_doubtful = column != SHEET_NONE || (!is_title && (sheet->width == 1 || !has_title_above_numbers(sheet)));
-    if (may_have_second_header(sheet))
-        sheet_note(sheet, "line %u is read as a node; if it is the header, delete the lines above it",
-                   sheet_row(sheet, 0)->line);
-    else if (is_doubtful)
+    if (is_doubtful && !may_have_second_header(sheet))
         sheet_note(sheet, "'%s' is read as the header, not as a node; if it is a node, " WITHOUT_HEADER,
                    is_title ? chosen : sheet->titles[0]);
     return true;
@@ -494,6 +496,11 @@ static bool take_header(Sheet *sheet, GError **error)
                    sheet_row(sheet, header)->line);
 
     sheet_take_header(sheet, header);
+    if (may_have_second_header(sheet))
+        sheet_note(sheet,
+                   "line %u is read as a node; if it is the header, delete the lines above it, and if it describes "
+                   "the columns, delete it",
+                   sheet_row(sheet, 0)->line);
     return sheet_check_filled(sheet, error) && (is_certain || check_doubtful_header(sheet, chosen, error));
 }
 

@@ -410,6 +410,26 @@ static void note_open_rows(List *list, const GArray *sessions, bool of_starts)
                          : "lasts until the node's next one starts, or else beyond the trace");
 }
 
+/* A column that the user has chosen must say what each row is.  Beside the type "crash", other types are outages. */
+static bool check_chosen_states(List *list, RowStates states)
+{
+    Sheet *table = &list->table;
+    guint column = list->at[STATE];
+    if (!table_source_value(&table->source, "event") || column >= table->width || states == ROWS_MIXED ||
+        (states == ROWS_DOWN && title_match(table->titles[column], "type|kind|cause|reason")))
+        return true;
+
+    for (guint row = 0; row < table->rows; row++) {
+        const char *state = sheet_cell(table, row, column);
+        bool up;
+        if (!cell_is_missing(state) && !read_state(state, &up))
+            return sheet_fault(table, row, SIM_ERROR_UNKNOWN, list->draft->error,
+                               "unknown state '%s'; use up and down, or write table(FILE, event = none), and if all "
+                               "rows are outages, name the start column outage_start", state);
+    }
+    return true;
+}
+
 /* A node is up during each of its sessions, or down during each of its faults. */
 static bool read_sessions(List *list)
 {
@@ -418,6 +438,8 @@ static bool read_sessions(List *list)
                          title_says(table->titles[list->at[END]], "duration|length");
     list->ends = time_column_second(&list->times, list->at[END], has_durations);
     RowStates states = find_states(list);
+    if (!check_chosen_states(list, states))
+        return false;
 
     g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(TraceInterval));
     for (guint row = 0; row < table->rows; row++) {
@@ -548,6 +570,27 @@ static void note_choices(List *list, bool sessions)
     sheet_note_choices(&list->table, sessions ? of_sessions : of_events, count, used, G_N_ELEMENTS(used) - count);
 }
 
+/* Notes the first name that consists of the names of other nodes, such as "a b". */
+static void note_several_nodes(List *list)
+{
+    static const char separators[] = " ,;|";
+    Sheet *table = &list->table;
+    for (guint row = 0; row < table->rows; row++) {
+        const char *name = sheet_cell(table, row, list->at[NODE]);
+        if (!strpbrk(name, separators))
+            continue;
+
+        guint known = 0;
+        g_auto(GStrv) words = g_strsplit_set(name, separators, -1);
+        for (char **word = words; *word; word++)
+            known += g_hash_table_contains(list->draft->numbers, *word);
+        if (known > 1) {
+            sheet_note(table, "'%s' is read as one node; if it means several, write a row for each", name);
+            return;
+        }
+    }
+}
+
 static bool read_list(List *list)
 {
     Sheet *table = &list->table;
@@ -565,6 +608,7 @@ static bool read_list(List *list)
     list->times = time_column_first(list->draft, table, list->at[TIME], list->at[END]);
     if (!(sessions ? read_sessions(list) : read_events(list))) return blame_guess(list);
     note_choices(list, sessions);
+    note_several_nodes(list);
 
     if (trace->first < TRACE_UNIX_TIME && (list->times.clock || list->ends.clock) && trace->first >= 3600 * SIM_S)
         sheet_note(table, "the times are read as times of day, and the trace starts with the first of them");

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads latencies in JSON or YAML with one object per place, which has its name and its latencies to the others:
+ *
+ *     [{"from": "a", "rtt": {"b": 5}}, {"from": "b", "rtt": {"a": 6}}]
+ */
+#include "core/table/json.h"
+#include "dataset/latencies_form.h"
+
+typedef struct {
+    const char *label;  /* the member with the name of the place */
+    const char *values; /* the member with the latencies, by the name of the other place */
+} NestedKeys;
+
+static JsonNode *member_of_row(JsonArray *rows, guint row, const char *key)
+{
+    return json_member(json_map(json_array_get_element(rows, row)), key);
+}
+
+/* True if all rows have both members, and some row has a value for the place of the row before or after it. */
+static bool keys_fit(JsonArray *rows, NestedKeys keys)
+{
+    guint count = json_array_get_length(rows);
+    bool names_neighbor = false;
+    for (guint row = 0; row < count; row++) {
+        JsonNode *label = member_of_row(rows, row, keys.label);
+        if (!label || !JSON_NODE_HOLDS_VALUE(label) || !json_map(member_of_row(rows, row, keys.values)))
+            return false;
+
+        g_autofree char *name = json_value_text(label);
+        JsonObject *before = json_map(member_of_row(rows, (row + count - 1) % count, keys.values));
+        JsonObject *after = json_map(member_of_row(rows, (row + 1) % count, keys.values));
+        names_neighbor |= name && (json_member(before, name) || json_member(after, name));
+    }
+    return names_neighbor;
+}
+
+/* False unless exactly one choice of members fits. */
+static bool find_keys(JsonArray *rows, NestedKeys *found)
+{
+    enum { MAX_MEMBERS = 20 };
+    JsonObject *first = json_array_get_length(rows) ? json_map(json_array_get_element(rows, 0)) : NULL;
+    if (!first || json_object_get_size(first) > MAX_MEMBERS)
+        return false;
+
+    guint choices = 0;
+    g_autoptr(GList) members = json_object_get_members(first);
+    for (const GList *values = members; values; values = values->next)
+        for (const GList *label = members; label; label = label->next) {
+            NestedKeys keys = { label->data, values->data };
+            if (keys_fit(rows, keys)) {
+                *found = keys;
+                choices++;
+            }
+        }
+    return choices == 1;
+}
+
+/* Takes `value`. */
+static void add_line(JsonArray *lines, const char *first, const char *second, JsonNode *value)
+{
+    JsonArray *line = json_array_new();
+    json_array_add_string_element(line, first);
+    json_array_add_string_element(line, second);
+    json_array_add_element(line, value);
+    json_array_add_array_element(lines, line);
+}
+
+/* Returns a table with a header, and a line for each pair. */
+static JsonNode *pairs_of(JsonArray *rows, NestedKeys keys)
+{
+    const char *targets = "to|target|destination|dest|dst|receiver";
+    bool is_inbound = title_match(keys.label, targets) || title_match(keys.values, "from|sources") > TITLE_PART;
+    bool names_end = title_match(keys.values, targets) || title_match(keys.values, "from|source|src");
+
+    g_autoptr(JsonArray) lines = json_array_new();
+    add_line(lines, is_inbound ? "to" : "from", is_inbound ? "from" : "to",
+             json_node_init_string(json_node_alloc(), names_end ? "latency" : keys.values));
+
+    for (guint row = 0; row < json_array_get_length(rows); row++) {
+        g_autofree char *name = json_value_text(member_of_row(rows, row, keys.label));
+        JsonObject *values = json_map(member_of_row(rows, row, keys.values));
+        g_autoptr(GList) others = json_object_get_members(values);
+        for (const GList *other = others; other; other = other->next)
+            add_line(lines, name, other->data, json_object_dup_member(values, other->data));
+    }
+    return json_node_init_array(json_node_alloc(), lines);
+}
+
+bool latency_read_table(Sheet *table, Text *text, bool *is_nested, GError **error)
+{
+    g_autoptr(JsonNode) root = NULL;
+    if (!document_load(text, &root, error))
+        return false;
+    if (!root)
+        return sheet_read(table, text, 2, error);
+
+    NestedKeys keys = { 0 };
+    JsonArray *rows = json_list(json_map(root) ? json_wrapped_table(json_map(root)) : root);
+    *is_nested = rows && find_keys(rows, &keys);
+
+    g_autoptr(JsonNode) pairs = *is_nested ? pairs_of(rows, keys) : NULL;
+    return sheet_read_json(table, text, pairs ? pairs : root, 2, error);
+}

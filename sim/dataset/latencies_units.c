@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Units in the header of a table of latencies.  The unit of the scenario applies, so another one gets a note. */
+#include <string.h>
+
+#include "core/spelling.h"
+#include "dataset/latencies_form.h"
+
+enum { UNITS_LATEST = 4 }; /* the last row that can have the units */
+
+static bool differs_from_scenario(const char *unit, const LatencyFile *file)
+{
+    g_autofree char *one = g_strconcat("1 ", unit, NULL);
+    double ns;
+    return unit && file->unit_ns && parse_quantity(one, UNIT_TIME, &ns, NULL) && ns != file->unit_ns;
+}
+
+void latency_check_unit(Sheet *table, const char *title, const LatencyFile *file)
+{
+    const char *unit = title_unit(title, UNIT_TIME);
+    if (differs_from_scenario(unit, file))
+        sheet_note(table, "the title '%s' says %s, but the unit of the scenario is used", title, unit);
+}
+
+/* Returns the unit of a cell such as "ms" or "[ms]"; else NULL. */
+static const char *unit_at(const Sheet *table, guint row, guint column)
+{
+    g_autofree char *word = g_strstrip(g_strdelimit(g_strdup(sheet_cell(table, row, column)), "()[]", ' '));
+    bool is_letter = strlen(word) == 1 && *word != 's';
+    return *word && !is_letter ? unit_spelled(word, UNIT_TIME) : NULL;
+}
+
+/* In a list of pairs, two columns have no unit.  In a matrix, only that of the labels has none. */
+static bool has_units_of_matrix(const Sheet *table, guint row)
+{
+    guint units = 0;
+    guint others = 0;
+    for (guint c = 0; c < table->width; c++) {
+        if (unit_at(table, row, c))
+            units++;
+        else if (*sheet_cell(table, row, c) || *sheet_cell(table, row + 1, c))
+            others++;
+    }
+    return units >= 2 && others <= 1 && *sheet_cell(table, row - 1, units - 1) && !sheet_has_value(table, row) &&
+           (sheet_has_value(table, row + 1) || sheet_has_value(table, table->rows - 1));
+}
+
+bool latency_take_units(Sheet *table, const LatencyFile *file, GError **error)
+{
+    guint end = MIN(table->rows - 1, UNITS_LATEST + 1);
+    guint row = 1;
+    while (row < end && !has_units_of_matrix(table, row))
+        row++;
+    if (row >= end)
+        return true;
+
+    const char *unit = NULL;
+    for (guint c = 0; c < table->width; c++) {
+        const char *own = unit_at(table, row, c);
+        if (own && unit && strcmp(own, unit) != 0)
+            return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                               "the columns have different units, %s and %s; use one unit, or write it in each cell",
+                               unit, own);
+        unit = own ? own : unit;
+    }
+
+    unsigned line = sheet_row(table, row)->line;
+    if (differs_from_scenario(unit, file))
+        sheet_note(table, "line %u says %s, but the unit of the scenario is used", line, unit);
+    else
+        sheet_note(table, "line %u is read as the units of the columns (%s)", line, unit);
+
+    g_autofree bool *removed = g_new0(bool, table->rows);
+    removed[row] = true;
+    sheet_remove_rows(table, removed);
+    return true;
+}
