@@ -20,4 +20,13 @@ chmod +x skips.sh
 shows 0 '^  2 × no moon \(./skips.sh\)$' "skips are summed up by their reason" "$tests/run" ./skips.sh
 shows 1 '^FAIL' "NO_SKIPS makes them a failure" env NO_SKIPS=1 "$tests/run" ./skips.sh
 shows 0 '^Left out: 5 slow' "the slow tests are counted" env LEFT_SLOW=5 "$tests/run" ./skips.sh
+
+mkdir tests
+cp "$tests"/{run,one,expected-skips} tests
+printf '%s\n' '9 steady.sh' '1 growing.sh' > tests/times
+echo '50 growing.sh' > tests/times-validate
+for name in steady growing; do cp skips.sh tests/$name.sh; done
+first_test() { JOBS=1 MODE=$1 tests/run tests/growing.sh tests/steady.sh | sed -n 1p; }
+shows 0 steady "the longest test starts first" first_test ''
+shows 0 growing "make validate has its own order" first_test slow
 echo "1..${n:?}"
