@@ -48,8 +48,16 @@ END
 ring() { "$BANYAN" run ring.ini --fresh --format csv "$@"; }
 
 six "$present" present
+ln -s "$tree/sim" sim
+in_source="-Isim $(pkg-config --cflags glib-2.0)"
+six "$in_source" source
 for contract in "$here"/contract-*; do
     name=${contract##*/}
+    find "$contract/include" -name '*.h' -printf '#include "%P"\n' | sort > all.c
+    build "$in_source" all.c "all-$name.so"
+    [ -s all.c ] && [ -f "all-$name.so" ]
+    outcome $? "-Isim has all headers of $name"
+
     six "$(frozen "$contract")" "$name"
     [ "$(rows present | wc -l)" -gt 100 ] && [ "$(rows present)" = "$(rows "$name")" ]
     outcome $? "the examples give equal rows with the headers of $name"
