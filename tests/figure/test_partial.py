@@ -93,7 +93,8 @@ def every_kind():
 def report():
     run(write("b.ini", BASE + "at = 0 s\n"), "-j", 1, "--set", "scenario.answer=latency_max_ms")
     text("report", "out")
-    equal(page()[1]["metrics"][0]["hollow"], [1, 0], "the charts of the report have the same marks")
+    charts = {("latency" in metric["label"], *metric["hollow"]) for metric in page()[1]["metrics"]}
+    equal(charts, {(True, 1, 0), (False, 0, 0)}, "the charts of the report have the same marks")
 
 
 def recovery():
