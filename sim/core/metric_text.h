@@ -22,9 +22,10 @@ typedef enum {
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
     METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
 
-    /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these three. */
+    /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these. */
     METRIC_COVERED_CASES, /* the counts that add up to its cases, separated by blanks; "-NAME" is subtracted */
     METRIC_ALL_CASES,     /* the count of the cases that it could cover */
+    METRIC_MOST_OMITTED,  /* optional: counts of the whole run, whose sum limits the cases that it leaves out */
     METRIC_CAVEAT,        /* a sentence that says which cases it covers */
 
     METRIC_ENDLESS, /* it is the length of a period, and has no value if the period does not end.  So a goal needs a value

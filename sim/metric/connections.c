@@ -26,10 +26,6 @@ static const MetricName names[] = {
 
 METRIC_FACTS(names, { "connection_share", METRIC_SINCE_0_8 })
 
-/* For the metric of [queue] with the same name; a search by name finds this one. */
-METRIC_COUNTED_CASES(names, "queue_wait_mean_ms", "queue_published -queue_queued", "queue_published",
-                     "The time in the queue counts only the messages that have left it.")
-
 METRIC_TEXTS(names, { "copies_taken_back", METRIC_FILE_NAME, "copies-taken-back" })
 
 static void report(const Observation *seen, Report *out)

@@ -92,12 +92,32 @@ def sweep():
     draws_stored_metrics("a sweep")
 
 
+def hollow_rows(metric):
+    figure = Path(text("plot", "out", "--metric", metric).strip()).stem
+    return [int(float(row[2])) for row in table(figure + ".layout") if row[0] == "block"]
+
+
+def times_of_messaging():
+    for lesson, metric, expected, reason in (
+        ("amqp-fair-dispatch", "consumer_latency_mean_ms[slow-fair]", [0], "a competitor takes the other messages"),
+        ("amqp-dead-letters", "consumer_latency_mean_ms[sleeper]", [1], "most of its messages expire"),
+        ("amqp-dead-letters", "consumer_latency_mean_ms[worker]", [0], "rejected messages have arrived"),
+        ("mq-dead-letters", "mq_wait_mean_ms[BRANCH.HQ]", [0, 0, 1], "a stopped channel leaves messages behind"),
+        ("queue-competing-consumers", "queue_wait_mean_ms", [1, 0, 0], "two consumers do not keep up"),
+        ("socket-datagram", "socket_round_trip_mean_ms", [1, 0], "only datagrams get lost"),
+        ("socket-connect", "socket_connect_mean_ms", [1], "some attempts fail"),
+        ("zeromq-pipeline", "consumer_latency_mean_ms[work]", [1, 0], "a worker dies with its long queue"),
+    ):
+        scenario = Path(f"{HERE}/../../scenarios/ipc/{lesson}.ini").read_text(encoding="utf-8")
+        run(write("lesson.ini", scenario.partition("[expect")[0]), "-j", 1, "--replications", 1)
+        equal(hollow_rows(metric), expected, f"hollow marks of {metric}: {reason}")
+
+
 def messaging():
     # Only in the third variant does the channel stop.  In all three, messages for another queue are never read.
     start(f"{HERE}/../../scenarios/ipc/mq-dead-letters.ini")
-    text("plot", "out", "--metric", "consumer_latency_p99_ms[reader]")
     figure = "metric-consumer_latency_p99_ms-reader"
-    equal([float(row[2]) for row in table(figure + ".layout") if row[0] == "block"], [0, 0, 1],
+    equal(hollow_rows("consumer_latency_p99_ms[reader]"), [0, 0, 1],
           "a latency is hollow only if its own consumer lacks messages")
     check("only the messages that arrived" in " ".join(texts(figure)), "the figure says so", texts(figure))
     draws_stored_metrics("messaging")
@@ -106,4 +126,5 @@ def messaging():
 variants()
 sweep()
 messaging()
+times_of_messaging()
 end()
