@@ -10,6 +10,7 @@
 #define MIN_ROW_PADDING 0.4
 #define GAP 2.5 /* between a panel and a text beside or above it */
 
+#define TITLE_OVERHANG 6.0  /* of the title of an x axis, below the labels of the y axis */
 #define MIN_AXIS_WIDTH 24.0 /* of each x axis, if a panel has several */
 
 enum { MAX_ACROSS = 3 };
@@ -215,9 +216,12 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     frame_panel(sheet, box, first_block, sheet->blocks);
 
     double bottom = box->top + box->height + FRAME_TICKS;
+    /* A title that is a little too long extends to the left, so that its unit does not get a line of its own. */
+    double excess = frame_width(axis->title) - box->width;
+    double extra = chart->roles->x_keys->len == 1 && excess > 0 && excess < fmin(TITLE_OVERHANG, box->left - 2 * FRAME_EDGE) ? excess + FRAME_EDGE : 0;
     if (line->has_x_title)
-        bottom +=
-            frame_text(sheet, box->left + box->width / 2, bottom, box->width, FRAME_CENTER, FRAME_INK, axis->title);
+        bottom += frame_text(sheet, box->left + (box->width - extra) / 2, bottom, box->width + extra, FRAME_CENTER,
+                             FRAME_INK, axis->title);
     return bottom;
 }
 
@@ -445,11 +449,20 @@ static double place_line(const SummaryChart *chart, const PanelLine *line, doubl
     return height;
 }
 
+/* The fixed parameters come first, so that the key of the curves stands next to their legend.  Free the text. */
+static char *heading_of(const SummaryChart *chart)
+{
+    const PlotRoles *roles = chart->roles;
+    if (!chart->has_curves || !*roles->by)
+        return plot_roles_heading(roles);
+    return g_strconcat(roles->where, *roles->where ? ", " : "", "by ", roles->by, *roles->where ? ":" : "", NULL);
+}
+
 /* Writes what stands above the panels, and returns where it ends. */
 static double write_head(const SummaryChart *chart)
 {
     const char *label = chart->has_curves ? NULL : chart->ask->x_axis.label;
-    g_autofree char *heading = label ? g_strdup(label) : plot_roles_heading(chart->roles);
+    g_autofree char *heading = label ? g_strdup(label) : heading_of(chart);
     double top = frame_head(chart->sheet, heading, label ? chart->roles->where : "") + (*heading ? GAP / 2 : 0);
     return top + write_legend(chart, top);
 }
