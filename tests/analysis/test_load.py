@@ -31,7 +31,7 @@ rows = run(write("relays.ini", "[scenario]\nreplications = 1\n[network]\nlatency
                  "[workload w]\nkind = publish\ninterval = 100 ms\npublications = 200\n"))
 equal(notes(rows, "3 nodes are near or above their limit"), 1, "the count includes nodes that are just full")
 
-UNCHECKED = "load was not checked"
+UNCHECKED = "the stream is too short"
 rows = case("overload-short")
 equal((notes(rows, UNCHECKED), notes(rows, "needs 32 Mbit/s"), values(rows, "overloaded_nodes")), (1, 1, []),
       "a short stream gets a note, but no verdict")

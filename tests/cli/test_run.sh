@@ -29,7 +29,7 @@ rows part > part.rows; cmp -s part.rows j1.rows; outcome $? "more replications a
 "$BANYAN" run two.ini -o seed --seed 2 --format none 2> err; rows seed > seed.rows; ! cmp -s seed.rows j1.rows
 outcome $? "another seed gives different results"
 shows 2 '\+ --set scenario.seed=2' "results of other settings are refused, and the differences listed" "$BANYAN" run two.ini -o j1 --seed 2
-shows 0 '^Next: ' "--fresh replaces the results" "$BANYAN" run two.ini -o j2 --seed 2 --fresh
+shows 0 ' Next:$' "--fresh replaces the results" "$BANYAN" run two.ini -o j2 --seed 2 --fresh
 
 shows 0 '1 run per row' "--only repeats one run" "$BANYAN" run two.ini -o only --only mesh:1:3 --trace trace.tsv
 [ "$(sqlite3 only/results.db "SELECT group_concat(id) FROM run")" = 16 ] && [ -s trace.tsv ]

@@ -114,7 +114,7 @@ for goal in 0.9999 1; do
     sed "s/0.9999999/$goal/" no-miss-seen.ini > goal.ini
     "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1; outcome $? "a goal of $goal gets no warning"
 done
-shows 0 'Too few runs to sample rare failures' "rare crashes need more runs" said rare-crashes
+shows 0 'Too few runs were made to sample rare failures' "rare crashes need more runs" said rare-crashes
 shows 0 'Too few runs' "which --strict accepts" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then

@@ -15,7 +15,7 @@ outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || { echo "not ok $n
 
 # Open MPI needs options to run as root or with more ranks than cores.
 mpirun --version 2>&1 | grep -q 'Open MPI' && options="--oversubscribe --allow-run-as-root" || options=
-table() { sed '/^Next: /,$d' "$1"; }
+table() { sed '/^The results are in/,$d' "$1"; }
 ranks() { local count=$1; shift; mpirun $options -n "$count" "$BANYAN" "$@"; }
 
 two_variants 'replications = 8' > two.ini

@@ -40,8 +40,8 @@ LABELS = {  # the first match counts
 }
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 FACTORS = {"%": 100, "s": 1e-3, "thousand": 1e-3}
-MARKS = {"!": "Overloaded", ">": "[Ll]ower bound", "*": "successful deliveries only",
-         "+": "do not count|Excludes the runs", "#": "whole stream where"}
+MARKS = {"!": "Overloaded", ">": "[Ll]ower bound", "#": "whole stream where",
+         "*": "successful deliveries only|do not count|excludes the runs"}
 seen = collections.Counter()
 
 

@@ -75,7 +75,7 @@ def oracles(threads: int) -> list[list[Run]]:
 
     churn = runs("churn", REPAIRED + "[failure f]\nkind = churn\nsession = exponential(60 s)\n"
                  "downtime = exponential(10 s)\nat = 10.2 s\n", threads)
-    check([run[RATIO] for run in churn] == ratios_since("10.2") and "whole stream" in screens["churn"] and
+    check([run[RATIO] for run in churn] == ratios_since("10.2") and "All publications" in screens["churn"] and
           "drop" not in screens["churn"] and "recover" not in screens["churn"],
           "churn has a ratio, but no single drop" + on, screens["churn"])
 

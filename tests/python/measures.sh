@@ -45,7 +45,7 @@ for row in error_mean,0.75 error_min,-0.5 error_max,2 error_p50,0.75 error_p99,2
     shows 0 ",$row," "by hand: $row" cat rows.csv
 done
 shows 0 ',hits,error_mean,.*,each' "their columns come last" head -1 results/ring/runs.csv
-shows 0 'mean error +0.75' "the answer has the measure" ring --format table --metric error_mean
+shows 0 '^error_mean: mean error' "the answer has the measure" ring --format table --metric error_mean
 shows 0 'error_p50: distance from the truth; median' "explain describes it" "$BANYAN" explain mine --plugin mine.py
 if command -v gnuplot > /dev/null; then
     shows 0 'errors.svg' "a measure over time" "$BANYAN" plot ring.ini --plugin mine.py

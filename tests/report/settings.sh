@@ -33,13 +33,17 @@ shows 0 'deadline = 55 ms.*latency = 50 ?ms.*nodes = 21' "the report has the val
 "$BANYAN" report chain > /dev/null
 shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
 
-# The terminal, the report and all captions have one description.
+# The terminal, the report and all captions describe the same.
 printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 min)' 'downtime = 1 s' \
     'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
-heading='20 nodes; datagrams; link latency 10 ms;? 60 publications of 1 kB from node 0, (due from 0 s to 29.5 s|one every 500 ms); run length 39.5 s(; c| C)rash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s'
-for file in restart.txt restart/{report,plots/{p.caption,summary.caption,summary.table}}.md; do
+heading='20 nodes; datagrams; link latency 10 ms; 60 publications of 1 kB from node 0, one every 500 ms; run length 39.5 s; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s'
+fields='20 nodes; .* 39.5 s .*latency 10 ms.* node 0 sends 60 publications of 1 kB, one every 500 ms .*node 1 crashes at 10 s and restarts 5 s later .*churn.* from 0 s; each is up for 5 min on average, then down for exactly 1 s'
+for file in restart.txt restart/report.md; do
+    shows 0 "$fields" "$file has the set-up" words "$file"
+done
+for file in restart/plots/{p.caption,summary.caption,summary.table}.md; do
     shows 0 "$heading" "$file has the set-up" words "$file"
 done
 
@@ -51,20 +55,20 @@ shows 0 'Failure time: 5 s.* crash of node 1 at 5 s' "a caption describes the sw
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'nodes = 3..4' '[failure a]' 'kind = attack' \
     '[sweep]' 'failure.a.count = 0, 2'; } > amounts.ini
 "$BANYAN" run amounts.ini > amounts.txt 2>&1
-shows 0 '20 % loss on nodes 3..4 from 0 s; attack of 0-2 nodes at 0 s' "a row without a hit counts" words amounts.txt
+shows 0 '20 % loss on nodes 3..4 from 0 s in a targeted attack, 0-2 nodes crash at 0 s' "a row without a hit counts" words amounts.txt
 
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'count = 2' '[failure p]' 'kind = pause' \
     'until = 1 s' '[sweep]' 'failure.p.count = 1, 3'; } > counts.ini
 "$BANYAN" run counts.ini > counts.txt 2>&1
-shows 0 '20 % loss on 2 nodes from 0 s; pause of 1-3 nodes' "nodes that stay up are counted too" words counts.txt
+shows 0 '20 % loss on 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are counted too" words counts.txt
 
 { cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s'; } > absent.ini
 "$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
-shows 0 ' 10 publications of .* Source down for about [0-9] of 10' "the head counts the publications that were due" words absent.txt
+shows 0 ' 10 publications of .* source was down for about [0-9] of 10' "the head counts the publications that were due" words absent.txt
 
 { cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
 "$BANYAN" run cut.ini > cut.txt 2>&1
-shows 0 'Regional outage at 0 s' "isolated nodes are not counted as 0" words cut.txt
+shows 0 'regional outage at 0 s' "isolated nodes are not counted as 0" words cut.txt
 
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'

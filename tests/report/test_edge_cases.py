@@ -47,14 +47,14 @@ check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery
 shows(run("", network="latency = euclidean(70ms)"), r"model euclidean\(70 ms\)", "a latency model has its arguments")
 
 run(CRASH + "nodes = 0")
-shows(banyan("plot", "r"), "no run has a delivery ratio.* Source down", "plot explains a missing delivery ratio")
+shows(banyan("plot", "r"), "no run has a delivery ratio.* source was down", "plot explains a missing delivery ratio")
 
 shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pending first delivery gives a bound")
 shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.9",
       "58 of 70 deliveries after a failure, with 12 pending, are a bound")
 
 shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]; failure.f.count = 1"),
-      "Crash of 1-6 nodes", "the share of one variant does not stand for all")
+      "1-6 nodes crash", "the share of one variant does not stand for all")
 
 shows(run("[record]; messages = yes; [sweep]; scenario.deadline = 1 ms, 1 s", "--set", "protocol.over=connection"),
       "(segment overhead 11,200 .*){2}", "140 segments have 80 B each, even if all are late")

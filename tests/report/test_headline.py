@@ -51,7 +51,7 @@ def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
     late = slowest_ms(10, 20, "variant = 'a'")
     rounded = rf"{late // 1000:.0f}[,.]\d"
-    has(shown, rf"p99 .* a 100\.0 100\.0 .*? {rounded}.* whole stream", "100 % stands beside the late deliveries")
+    has(shown, rf"p99 .* a 100\.0 [^b]*? {rounded}.* All publications", "100 % stands beside the late deliveries")
     has(text("compare", "out"), rf" a 100\.0\S* {rounded}", "so it does in compare")
     has(report().partition("## Figures")[0], rf"\| a \|.*? {rounded}", "and in the report")
     equal(panels(), OF_FAILURE, "the summary figure has both metrics")
@@ -61,7 +61,7 @@ def one_period():
     shown = screen(SPLIT + "[sweep] failure.f.until = 15 s, 20 s")
     for until in 15, 20:
         late = slowest_ms(0, 600, f"point LIKE '%{until}%'")
-        has(shown, rf"maximum .* {until} s 100\.0 [^s]*? {late // 1000:.0f}[,.]\d.* during",
+        has(shown, rf"max .* {until} s 100\.0 [^s]*? {late // 1000:.0f}[,.]\d.* during",
             f"a partition until {until} s leads with the maximum latency")
 
     screen(OUTAGE + "[sweep] failure.f.recover-after = 5 s, 10 s, 40 s")
@@ -84,12 +84,12 @@ def one_period():
             ("other nodes", other + "failure.f.nodes = 2", True),
             ("another rate of publications", other + "workload.w.interval = 500 ms", True),
             ("drawn times", "[failure f] at = uniform(5 s, 30 s); " + other + "overlay.arity = 3", True)):
-        equal("whole stream" in screen(OUTAGE + keys), by_failure,
+        equal("All publications" in screen(OUTAGE + keys), by_failure,
               f"with {what}, the {'failure' if by_failure else 'whole stream'} leads")
 
     shown = screen(TREE + "[failure f] kind = crash; nodes = 14; [variant a]; "
                    "[variant b] failure.g.kind = crash; failure.g.nodes = 1; failure.g.at = 5 s")
-    has(shown, r" a .*100\.0# .* whole stream", "a baseline without a failure in mid-stream has no other period")
+    has(shown, r" a .*100\.0# .* All publications", "a baseline without a failure in mid-stream has no other period")
 
 
 def pooled_costs():
@@ -151,7 +151,7 @@ def missing_receivers():
     shown += screen("[scenario] replications = 10; [overlay] kind = kary-tree; arity = 2; nodes = 31; "
                     "[workload w] group = g; [group g] members = 15..30; topics = 8; topics-per-node = 1")
     has(shown, r"Some publications had no receiver in \d+ of", "runs that deliver are not called empty")
-    check("No receiver in" not in shown, "in no case", shown)
+    check("No receiver was up in" not in shown, "in no case", shown)
 
     screen("[overlay] kind = star; nodes = 5; [record] nodes = yes; [failure f] kind = crash; nodes = 4; "
            "[plot count] x = cdf(delivered); [plot share] x = cdf(delivery_ratio)")

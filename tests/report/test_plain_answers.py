@@ -18,7 +18,7 @@ def said(scenario, *words, command="run", head="defaults = 3"):
     write("s.ini", f"[scenario]; {head}; {scenario}\n".replace("; ", "\n"))
     shutil.rmtree("out", ignore_errors=True)
     done = banyan(command, "s.ini", "-o", "out", *words)
-    return done.returncode, " ".join((done.stdout + done.stderr).split())
+    return done.returncode, " ".join((done.stdout + done.stderr).replace("─", "").split())
 
 
 def shows(what, pattern, outcome, never=None):
@@ -30,10 +30,8 @@ def equal_runs():
     """Node 1 has 6 of the 13 other receivers below it."""
     shows("equal runs print no interval", r" 53\.8 all 10 runs ",
           said(f"{RANDOM}; {TREE}; {ONE}; [failure f]; kind = crash; nodes = 1"), never=r"53\.8=|true mean")
-    shows("one line bounds the true mean: -ln(0.025) of 140 deliveries",
-          r" 100\.0 all 10 runs .*No miss in 10 runs; the true mean may be as low as 97\.3 %",
-          said(f"{RANDOM}; {TREE}; {ONE}"))
-    shows("also in the long table", r" 100 delivery_ratio No miss in 10 runs",
+    shows("nor a bound", r" 100\.0 all 10 runs .*More runs could", said(f"{RANDOM}; {TREE}; {ONE}"), never=r"97\.3")
+    shows("also in the long table", r"delivery_ratio: .* 100 all 10 runs .*More runs could",
           said(f"{RANDOM}; {TREE}; {ONE}", "--metric", "delivery_ratio"))
 
     chain = f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree"
@@ -51,15 +49,15 @@ def equal_runs():
 
     marks = [line.split()[0] for line in text("explain", "summary").partition("\nMarks\n")[2].splitlines()
              if line[:3].strip()]
-    equal(sorted(marks), sorted("*+>#!"), "five marks have one meaning each")
+    equal(sorted(marks), sorted("*>#!"), "four marks have one meaning each")
 
 
 def rare_failures():
     star = f"{FIXED}; loss = 1 %; [overlay]; kind = star; nodes = 21; [protocol]; kind = flood; {STREAM}"
-    shows("the crash of a named leaf is not rare", "Crash of node 20",
+    shows("the crash of a named leaf is not rare", "node 20 crashes",
           said(f"{star}; [failure f]; kind = crash; nodes = 20", "--strict"), never="oo few")
     shows("a line names the variants that need more runs",
-          r"Too few runs to sample rare failures \(tree\): use \d+ runs",
+          r"Too few runs were made to sample rare failures\. This concerns .tree.\. .* use \d+ runs",
           said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
                "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
                "[variant star]; overlay.kind = star; protocol.kind = tree"), never=r" \? ")
@@ -68,9 +66,9 @@ def rare_failures():
 
 
 def no_delivery_by_chance():
-    """With this seed the hub is down in all runs.  It survives one in ten, which the bound cannot know."""
+    """With this seed the hub is down in all runs.  It survives one in ten."""
     shows("runs without any delivery claim no certainty",
-          r" 0\.0 all 10 runs .*No success in 10 runs; the true mean may be as high as [1-9]",
+          r" 0\.0 all 10 runs .*More runs could still show a rare exception",
           said(f"seed = 8; {FIXED}; [overlay]; kind = star; nodes = 201; [protocol]; kind = flood; {ONE}; source = 1; "
                "[failure c]; kind = crash; fraction = 90 %", "--strict"), never="exact")
 
@@ -85,14 +83,14 @@ def what_is_judged():
         _, screen = said(f"{RANDOM}; loss = 10 %; {TREE}; {ONE}")
         _, asked = said(f"answer = {metric}; {RANDOM}; loss = 10 %; {TREE}; {ONE}")
         equal(asked.count("±"), screen.count("±") + 1, f"answer gives {metric} an interval")
-        equal((asked.count("p50"), asked.count("messages")), (1, 1), "in the column that shows it")
+        equal((asked.count("p50"), asked.count("messages")), (screen.count("p50"), screen.count("messages")),
+              "in the column that shows it")
 
     costly = f"answer = all_messages_per_delivery; {RANDOM}; {TREE}; {STREAM}"
     _, alone = said(costly.replace(RANDOM, f"{RANDOM}; loss = 20 %"))
     widest = re.search(r"±0\.\d+", alone)[0]
-    shows("a table without room for them gets one line with the widest", f"CI of all messages per delivery: {widest}",
-          said(f"{costly}; [variant a-long-name]; [variant other]; [sweep]; network.loss = 1 %, 20 %"),
-          never="variant.* variant ")
+    shows("a table without room for them continues below", f"variant .* variant .* {widest}",
+          said(f"{costly}; [variant a-long-name]; [variant other]; [sweep]; network.loss = 1 %, 20 %"))
 
 
 def lower_bounds():
@@ -113,7 +111,7 @@ def lower_bounds():
 
 def rounding():
     crash = f"seed = 7; replications = 3; {RANDOM}; {TREE}; {STREAM}; [failure c]; kind = crash; count = 1; at = 4.4 s"
-    shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \(",
+    shows("a long table does not round 418 of 420 deliveries up", r" 99\.5 \S+ to ",
           said(crash, "--metric", "delivery_ratio"))
 
     _, screen = said(f"replications-max = 3; {crash}; [expect e]; metric = delivery_ratio; op = ge; value = 99.9 %",
@@ -171,7 +169,7 @@ def missing_value():
     for keys, reason in [("nodes = 0; at = 1.2 s; [sweep]; failure.f.recover-after = 1 s, 2 s", "source down"),
                          ("nodes = 0; [sweep]; failure.f.at = 1.2 s, 2.2 s", "source down"),
                          ("fraction = 100 %; [sweep]; failure.f.at = 1.2 s, 2.2 s", "no receiver")]:
-        shows(f"failures at different times keep their phase: {keys}", rf"before during.*( s 100\.0 {reason} .*){{2}}",
+        shows(f"failures at different times keep their phase: {keys}", rf"before .*( s 100\.0 {reason} .*){{2}}",
               said(f"{crash}; {keys}"))
 
 
@@ -187,7 +185,7 @@ def old_defaults():
     crashes = f"{FIXED}; {TREE}; {ONE}; [failure f]; kind = crash; fraction = 50 %"
     shows("a source that crashes calls for the newest defaults", r"note: add defaults = 3 to \[scenario\].* source up",
           said(crashes, head=""))
-    shows("which keep it up", "sources stay up", said(crashes), never="add defaults")
+    shows("which keep it up", "source stays up", said(crashes), never="add defaults")
     shows("a scenario that they would not change gets no note", "100", said(f"{FIXED}; {TREE}; {ONE}", head=""),
           never="defaults")
 

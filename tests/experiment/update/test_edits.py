@@ -112,7 +112,7 @@ def differences(updated, fresh, with_figures):
 
     same = {"meta": query("r")(meta) == query("f")(meta),
             "exports": exports("r") == exports("f"),
-            "table": updated.stdout.split("Next:")[0] == fresh.stdout.split("Next:")[0],
+            "table": updated.stdout.split("The results are")[0] == fresh.stdout.split("The results are")[0],
             "note on surplus runs": has_surplus == ("stored runs are left out" in updated.stderr)}
     if with_figures and not has_surplus:
         shutil.rmtree("r/plots", ignore_errors=True)

@@ -215,7 +215,7 @@ def tune_resets():
 
 
 def advice_and_set():
-    advice = re.search("Next: banyan (.*)", text("run", write("s.ini", BASE)))[1]
+    advice = re.search(r"Next:\s+banyan (plot \S+)", text("run", write("s.ini", BASE)))[1]
     write("s.ini", BASE + ONE_PLOT)
     check("mine.svg" in text(*shlex.split(advice, comments=True)), "the advised command draws a new [plot]", advice)
 

@@ -58,7 +58,8 @@ def expectations():
         merged = banyan("merge", *parts, "-o", op)
         strict = banyan("merge", *parts, "-o", f"strict-{op}", "--strict")
         equal((whole.returncode, merged.returncode, strict.returncode), (status, 0, status), f"{op}: the statuses")
-        check(merged.stdout.split("Next:")[0] == whole.stdout.split("Next:")[0] and exports(op) == exports("whole"),
+        check(merged.stdout.split("The results are")[0] == whole.stdout.split("The results are")[0] and
+              exports(op) == exports("whole"),
               f"{op}: merge prints and exports what run does", merged)
 
 

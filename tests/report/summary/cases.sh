@@ -7,7 +7,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../../cli/functions"
 
 # Prints the output of a command as one line.
-joined() { "$BANYAN" "$@" 2>&1 | tr '\n' ' '; return "${PIPESTATUS[0]}"; }
+joined() { "$BANYAN" "$@" 2>&1 | sed 's/─//g; s/^    \([^ ]\)/\1/' | tr '\n' ' '; return "${PIPESTATUS[0]}"; }
 document() { "$BANYAN" report "$1" -o page.html > /dev/null && cat page.html; }
 
 # says CASE PATTERN WHAT OPTION...
@@ -15,31 +15,31 @@ says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
 says after-is-during 'before .* 100\.0 .* to the end ' "two failures at different times are described together"
-says all-nodes-again 'before .* after .* 99\.2 +49\.[^ ]+ +[^ ]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
+says all-nodes-again 'before .* after .* 99\.2 +49\.[^ ]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
 says number-as-percent 'fanout .* 0\.5 +\?? +[0-9].* 1 +\?? +[0-9]' "a number below 1 is no share"
 says duplicates-sentence 'sent .* 3 .*received .*duplicates .* 9 .* 8 ' "one message comes nine times"
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
-lacks 'whole stream' "crashes at the start have no phases"
+lacks 'All publications' "crashes at the start have no phases"
 says cheapest-leaves-out-control 'all.* messages' "control messages count"
 survivors='Latency covers successful deliveries only: [0-9]+ % for tree'
-says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Latency counts' "the latency of few nodes has a mark" --set overlay.nodes=200
-shows 0 '[0-9]\* .*\* Latency counts' "also in compare" joined compare results/latency-of-survivors
+says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Over 1 % of the deliveries' "the latency of few nodes has a mark" --set overlay.nodes=200
+shows 0 '[0-9]\* .*\* Over 1 % of the deliveries' "also in compare" joined compare results/latency-of-survivors
 shows 0 "$survivors" "also on the page" document results/latency-of-survivors
 says recovery-time-omits-never 'counts only the failures with a recovery: [0-9]+ %' \
     "a time that many runs never reach has a caveat" --metric recovery_ms
-says detector-results-not-printed 'positives +default .* [1-9][0-9]+ +patient .* 0 +Next' "detectors are compared"
+says detector-results-not-printed 'positives +default .* [1-9][0-9]+ +patient .* 0 +(Notes|The results)' "detectors are compared"
 says variants-hide-received 'received .*dropped .*conflate .* 59 .* 530 ' "equal counts stay in the table"
 says metric-needs-section-name 'consumer_last_s\[work\]' "--metric finds the sections" --metric consumer_last_s
 
 two_variants 'replications = 3' > two.ini
 "$BANYAN" run two.ini -o r --format none
 two_variants 'replications = 3' 'answer = hops_mean, bytes' > two.ini
-shows 0 ' hops +95 % CI .*\(kB\)' "answer adds a table, and repeats no run" joined run two.ini -o r
+shows 0 ' hops .*\(kB\).* mean +95 % CI' "answer adds a table, and repeats no run" joined run two.ini -o r
 shows 0 'hops.svg.*bytes-sent.svg' "and the figures" joined plot r
 shows 0 '>hops</th><th class=.r.>95 % CI' "and the page" document r
-shows 0 'maximum .* hop' "--set changes the answer" joined run two.ini -o r --set scenario.answer=hops_max
+shows 0 'maximum +hop' "--set changes the answer" joined run two.ini -o r --set scenario.answer=hops_max
 two_variants 'answer = hops_mean, delivery_ration' > wrong.ini
 shows 2 "wrong.ini:2: .*did you mean 'delivery_ratio'" "an unknown metric is an error" "$BANYAN" check wrong.ini
 two_variants 'replications = 3' 'answer = repair_ms' > two.ini

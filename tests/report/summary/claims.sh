@@ -7,7 +7,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../../cli/functions"
 
 # Prints the output of a command as one line, with single spaces.
-joined() { "$BANYAN" "$@" 2>&1 | tr -s '\n ' ' '; return "${PIPESTATUS[0]}"; }
+joined() { "$BANYAN" "$@" 2>&1 | sed 's/─//g' | tr -s '\n ' ' '; return "${PIPESTATUS[0]}"; }
 # says CASE PATTERN WHAT OPTION...
 says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
@@ -24,15 +24,15 @@ write() { printf '%s\n' '[network]' 'latency = 10 ms' "$@" '[workload w]' 'kind 
 says quoted-row ' 10 % tree .* 20 % tree 37\.4 .* 30 % .* 40 % .* 50 % .* 60 % tree' "seven sweep points are printed whole"
 write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[variant a]' \
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
-shows 0 ' 0 % a .* 40 % a .* 60 of 82 rows shown' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
-says five-metrics 'delivered .*maximum .*duplicates' "the metrics of answer follow the main table"
-says runs-without-value '[0-9]\+ .*\+ Source down in [0-9-]+ of 10 runs' "runs without a value are marked"
+shows 0 ' 0 % a .* 40 % a .* 60 of 82 rows are shown' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
+says five-metrics 'bytes/byte .*maximum .*duplicates' "the metrics of answer follow the main table"
+says runs-without-value '[0-9]\* .*\* The source was down in [0-9-]+ of 10 runs' "runs without a value are marked"
 
 # ---- marks ----
-says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*only the deliveries that took place' "a p99 says which deliveries it covers"
-has 'far: .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
+says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*latency covers only the rest' "a p99 says which deliveries it covers"
+has 'Node sets .* far .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline 500 ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
-says cut-off '> Lower bound: deliveries still pending.* >9\.6[0-9]\*' "a latency that the end has cut is a lower bound"
+says cut-off ' >9\.6[0-9]\*.* > This is a lower bound: deliveries still pending' "a latency that the end has cut is a lower bound"
 shows 0 ',latency_max_ms,512[0-9]{2}[,.]' "which a longer run exceeds: 63 uploads and a download of 0.8 s" \
     joined run "$cases/cut-off.ini" --fresh --set scenario.drain=60s --format csv
 says held 'note: the run may have ended too early.* longer drain' "a plug-in may still hold a publication" \
@@ -48,14 +48,14 @@ write 'upload = 1 Mbit/s' '[scenario]' 'replications = 1' 'drain = 60 s' '[overl
     '[protocol]' 'kind = tree' '[variant narrow]' 'overlay.arity = 2' '[variant wide]' 'overlay.arity = 4'
 printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
 shows 0 'narrow 100\.0 .* wide ! 100\.0 .*! Overloaded' "an overloaded row is marked" joined run s.ini --fresh
-shows 0 'wide 100\.0 .* The load was not checked' "and so is a stream that is too short to tell" \
+shows 0 'wide ! 100\.0 .*! While the stream lasts' "also if the stream is too short to tell whether queues grow" \
     joined run s.ini --fresh --set workload.w.publications=10
 says copies-in-a-batch ',copies_per_delivery,1[,.]' "a batch has several copies" --format csv
 says memberlist-copies ',copies_per_delivery,8\.(0[5-9]|1[0-4])' "and so has a packet of memberlist" --format csv
 write '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'arity = 4' 'nodes = 13' '[protocol]' \
     'kind = tree' '[sweep]' 'network.upload = 500 kbit/s, 1 Mbit/s, 2 Mbit/s'
 printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
-shows 0 '500 kbit/s ! .* 1 Mbit/s ! .* 2 Mbit/s 100' "marks follow the sweep: the root must send 1.6 Mbit/s" joined run s.ini --fresh
+shows 0 '500 kbit/s [0-9.]+! .* 1 Mbit/s [0-9.]+! .* 2 Mbit/s 100\.0 ' "marks follow the sweep: the root must send 1.6 Mbit/s" joined run s.ini --fresh
 
 # ---- intervals ----
 says wide-interval ' 87\.[0-9]-96\.[0-9] ' "a wide interval near 100 % is printed"
@@ -77,11 +77,11 @@ says routers '' "1.6 % of the runs lose an eighth, or 0.2 points on average" --p
 lacks 'oo few' "which is too little for a mark"
 stored routers delivery_ratio 'mean == 1' "although these runs include no such loss"
 write '[overlay]' 'kind = chain' 'nodes = 40' '[protocol]' 'kind = tree' '[failure f]' 'kind = crash' 'nodes = 30'
-shows 0 'Crash of node 30' "a crash of a given node" joined run s.ini --fresh
+shows 0 'node 30 crashes' "a crash of a given node" joined run s.ini --fresh
 lacks 'oo few' "is no chance"
 
 # ---- differences ----
-says steady-winner '# or report, why, compare' "the summary leaves 16 wins to 0 to compare"
+says steady-winner 'banyan compare .* significant' "the summary leaves 16 wins to 0 to compare"
 shows 0 '\+1\.9 \(0\.3 to 4\.0\) sig\.' "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
 shows 0 '−41 ± 35 [^ ]+ % no .* an interval can exclude 0 by chance' "an interval without 0 that is not significant is explained" \

@@ -6,7 +6,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../../cli/functions"
 export COLUMNS=80
 
-joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g'; return "${PIPESTATUS[0]}"; }
+joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g; s/─//g'; return "${PIPESTATUS[0]}"; }
 has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 base=('[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish')
 

@@ -19,7 +19,8 @@ readable() {
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
          { sub(/--metric [a-z_]+/, "") }     # an option to type
          /[a-z]_[a-z]/ && !/--metric/ { print "line " NR " has an identifier"; bad = 1 }
-         /(delivery|ratio) +latency .* (bytes per|byte)$| p50 +p99 +max .* delivered$/ { main = 1 }
+         / p50 +p99/ { latency = 1 }
+         latency && / messages .* bytes\/byte/ { main = 1 }
          /  [0-9]/ { numbers = 1 }
          END { if (!numbers || (publishes && !main)) { print "a table is missing"; bad = 1 } exit bad }' "$1"
 }

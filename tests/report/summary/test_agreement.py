@@ -14,15 +14,15 @@ import sys
 from pathlib import Path
 
 from lab import SLOW, banyan, check, end, query, text, write
+from screen_reader import tables
 
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
 LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_failure": "latency_failure_p99_ms"}
-HEADLINES = ("during failure", "during", "delivery ratio (%)")
-COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), "during": ("delivery_ratio_failure", "mean"),
-           "delivery ratio to nodes that are up (%): before": ("delivery_ratio_before", "mean"),
-           "after": ("delivery_ratio_after", "mean"), "at end": ("delivery_ratio_end", "mean"),
-           "longest drop (s, median)": ("delivery_drop_ms", None), "whole stream delivery (%)": (MAIN[0], "mean"),
-           "latency (ms): p50": (MAIN[1], "mean"), "p99": (MAIN[2], "mean"), "max": ("latency_max_ms", "mean"),
+HEADLINES = ("delivery ratio during failure (%)", "delivery ratio (%)")
+COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), HEADLINES[0]: ("delivery_ratio_failure", "mean"),
+           "delivery ratio (%), if published: before failure": ("delivery_ratio_before", "mean"),
+           "after failure": ("delivery_ratio_after", "mean"), "at the end": ("delivery_ratio_end", "mean"),
+           "longest drop (s)": ("delivery_drop_ms", None),
            "delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
            "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
            "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
@@ -80,6 +80,12 @@ def terminal_rows(output, count):
     lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +(!?) *((?:[-+−>\dn]|to the end|unfinished).*)",
                        output.partition("\n\n")[2], re.M)
     return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
+
+
+def screen_rows(output):
+    """Joins the tables of `run`.  Returns the labels and the cells of each row."""
+    return [(list(parts[0].values())[:2], [cell for part in parts for cell in list(part.values())[2:]])
+            for parts in zip(*tables(output, 2).values())]
 
 
 def is_at(row, entry):
@@ -223,8 +229,9 @@ def check_scenario(source):
     assert len(rows) == len(entries) > 0, rows
     text("plot", "out")
 
-    for row, printed in zip(rows, terminal_rows(done.stdout, len(rows))):
-        assert printed == (row.variant, row.marks, " ".join(cell for _, cell in row.cells).split()), (printed, row)
+    assert screen_rows(done.stdout) == [([row.upload, f"{row.variant} {row.marks}".strip()],
+                                         [cell for _, cell in row.cells]) for row in rows], (done.stdout, rows)
+    for row in rows:
         metrics, = [entry["metrics"] for entry in entries if is_at(row, {**entry, "variant": entry["name"]})]
         check_json(row, metrics)
         check_figure(row, metrics)

@@ -60,8 +60,8 @@ def runs_without_a_value():
     store("delivery_ratio_before", default=[None])
 
     shown = summary()
-    check(" 750+ " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
-    check(" 100.0+ 33.3 " in shown, "and so is the delivery ratio of a phase", shown)
+    check(" 750* " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
+    check(" 100.0* 33.3 " in shown, "and so is the delivery ratio of a phase", shown)
 
 
 def results_without_phases():

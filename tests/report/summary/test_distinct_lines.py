@@ -3,8 +3,8 @@
 import itertools
 import os
 import random
-import re
 
+import screen_reader
 from lab import SLOW, check, end, text, write
 
 Settings = dict[str, str]
@@ -65,8 +65,8 @@ def lines_of(variants: list[Settings]) -> list[str]:
     for number, settings in enumerate(variants):
         scenario += f"[variant v{number}]\n" + "".join(f"{key} = {value}\n" for key, value in settings.items())
 
-    shown = text("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1).partition("\n\n")[0]
-    return [" ".join(line.split()) for line in re.split(r"^  v\d ", shown, flags=re.M)[1:]]
+    shown = text("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1)
+    return list(screen_reader.variants(shown).values())
 
 
 for arity, path in enumerate(PATHS, 1):

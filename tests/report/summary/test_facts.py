@@ -6,6 +6,7 @@ import shutil
 from pathlib import Path
 
 from lab import HERE, banyan, check, end, equal, query, text, write
+from screen_reader import words
 
 ROOT = Path(HERE).parents[2]
 
@@ -20,7 +21,7 @@ def case(name, *options):
 
 
 def has(output, pattern, what):
-    check(re.search(pattern, " ".join(output.split())), what, output)
+    check(re.search(pattern, words(output)), what, output)
 
 
 def failure_tables():
@@ -28,21 +29,21 @@ def failure_tables():
     repair = r"[234](?:\.\d+)? "      # the timeout of 2.5 to 3.5 s, and up to an interval
     for name, pattern, what in [
         ("gap-favours-dead-tree",
-         r"static 100.0 68.4 exact 68.4 30.0\* to the end recover 100.0 100.0 all 2 runs 100.0 [23]\S+ none "
-         r".* recover (\S+ ){3}[23],\d{3}", "26 of 38"),
-        ("outage-erased-by-deadline", r"1 s (100.0 66.7 exact 100.0 100.0 30.0\* 4 )30 s \1.* 1 s 86.7\b.* 30 s 86.7 ",
+         r"static 68.4 exact 30.0\* recover 100.0 all 2 runs [23]\S+ .* static 100.0 68.4 68.4 to the end "
+         r"recover 100.0 100.0 100.0 none .* recover (\S+ ){3}[23],\d{3}", "26 of 38"),
+        ("outage-erased-by-deadline",
+         r"1 s (66.7 exact 30.0\* )30 s \1.* 1 s (100.0 66.7 100.0 100.0 4 )30 s \2.* 1 s 86.7\b.* 30 s 86.7 ",
          "26 of 39"),
-        ("outage-of-two-failures", r" 66.7 exact 100.0 100.0 30.0\* 5 .* 94.4 ",
+        ("outage-of-two-failures", r" 66.7 exact 30.0\* .* 66.7 100.0 100.0 5 .* 94.4 ",
          "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 \S+ \S+ \S+ \S+ ({repair})0.5 % [-\d.* ]+ \1",
-         "the same repair"),
-        ("phase-since-drops-the-loss", r" 100.0 \S+ 29.9 ", "the next burst comes after 30 s"),
-        ("phases-short-failure", r"tree 100.0 38.9 exact 100.0 100.0 \S+ 2 .* tree 99.8 ", "7 of 18"),
-        ("recovery-threshold", r"chain 100.0 99.5 exact 99.5 \S+ none .* chain 99.7 ",
+        ("outage-with-background-loss", rf"0 % 100.0 \S+ \S+ ({repair})0.5 % [-\d.* ]+ \1", "the same repair"),
+        ("phase-since-drops-the-loss", r" 100.0 29.9 ", "the next burst comes after 30 s"),
+        ("phases-short-failure", r"tree 38.9 exact .* tree 100.0 38.9 100.0 100.0 2 .* tree 99.8 ", "7 of 18"),
+        ("recovery-threshold", r"chain 99.5 exact .* chain 100.0 99.5 99.5 none .* chain 99.7 ",
          "one of 198 is cut off for good"),
         ("restart-stretches-outage", rf"stays-down (?:\S+ ){{2}}no phase \S+ ({repair})returns (\S+ ){{4}}\1",
          "the same drop"),
-        ("phases-figure-differs", r"tree 100.0 38.9 exact 100.0 100.0 \S+ 2 ", "7 of 18"),
+        ("phases-figure-differs", r"tree 100.0 38.9 100.0 100.0 2 ", "7 of 18"),
     ]:
         has(case(name), pattern, f"{name}: {what}")
 
@@ -53,17 +54,18 @@ def failure_tables():
               [100, round(700 / 18, 6), 100], "the figure has the same phases")
 
     has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
-        r"static >2\.00 not measured recover [23]\.\d\d (±\S+ )?[23]\.\d\d ",
+        r"static >2\.00 (all 2 runs )?not measured recover [23]\.\d\d (±\S+ )?[23]\.\d\d ",
         "answer shows the gap and the time to repair")
     has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
-        r"99 % \(m?s\).* outage_ms .*99 % \(m?s\).* recovery_ms", "the labels name the threshold")
+        r"outage_ms: .*99 % \(m?s\).* recovery_ms: .*99 % \(m?s\)", "the labels name the threshold")
 
 
 def costs():
     """A tree sends one message to each child of a node that it reaches, and 1 - p of these children are up."""
     shown = screen(ROOT / "scenarios/tree-vs-mesh.ini")
-    rows = re.findall(r"^(\d+) % +tree .* (\S+) +(\S+)$", shown.split("\n\n")[1], re.M)
-    errors = [abs(float(cost) * (1 - int(crashed) / 100) - 1) for crashed, *both in rows for cost in both]
+    rows = [row for row in json.loads(Path("out/summary.json").read_text())["variants"] if row["name"] == "tree"]
+    errors = [abs(row["metrics"][cost]["pooled"] * (1 - row["point"]["failure.crashes.fraction"]) - 1)
+              for row in rows for cost in ("all_messages_per_delivery", "bytes_per_byte")]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
     has(text("compare", "out"), "bytes per ", "compare has the bytes")

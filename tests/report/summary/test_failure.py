@@ -10,16 +10,13 @@ from contextlib import closing
 from pathlib import Path
 
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
+from screen_reader import words
 
 SMALL = () if SLOW else ("--set", "overlay.nodes=50")
 
 
 def case(name: str, *options: object) -> str:
     return text("run", f"{HERE}/failure/{name}.ini", "-o", "out", "--fresh", "-j", 1, *options)
-
-
-def words(output: str) -> str:
-    return " ".join(output.split())
 
 
 def has(output: str, pattern: str, what: str) -> None:
@@ -51,8 +48,8 @@ def report() -> str:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree \S+ {during:.1f} \S+ \S+ \S+ to the end .* whole .* 50 % tree {whole:.1f} ",
-        "the main table has the ratio during the failure, and the second that of the whole stream")
+    has(shown, rf"50 % tree {during:.1f} .* 50 % tree \S+ \S+ \S+ to the end .* All .* 50 % tree {whole:.1f} ",
+        "the main table has the ratio during the failure, and the last that of the whole stream")
 
     text("plot", "out")
     for figure in "summary", "nodes-reached":
@@ -84,9 +81,9 @@ def drops() -> None:
     equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
     _, _, (median,), _ = query("out")("SELECT value / 1000 FROM metric JOIN run ON id = run "
                                       "WHERE name = 'delivery_drop_ms' AND variant = 'random-time' ORDER BY 1")
-    has(shown, rf"median\) random-time (\S+ ){{3}}{median:g} ", "and the table shows its upper median")
+    has(shown, rf"\(s\) random-time (\S+ ){{3}}{median:g} ", "and the table shows its upper median")
 
-    has(case("loss-only", "--replications", 3), r"median\) 0 (\S+) \1 \S+ \S+ \S+ none ", "loss alone is no drop")
+    has(case("loss-only", "--replications", 3), r"\(s\) 0 (\S+) \1 \S+ none ", "loss alone is no drop")
 
     source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
@@ -143,7 +140,7 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 90\.0 100\.0 exact 100\.0 9\.00 none relay \S+ 33\.3 exact 33\.3 3\.00\* "
+    has(shown, r" leaf 100\.0 exact 9\.00 relay 33\.3 exact 3\.00\* .* leaf 90\.0 100\.0 100\.0 none "
         r".* leaf 97\.3 [\d.]+\* ",
         "a latency has the mark of its own ratio, and the whole stream has only 180 of 185 deliveries")
     has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
@@ -172,7 +169,7 @@ def partial_recovery() -> None:
 
 def footnotes() -> None:
     shown = case("carriers")
-    has(shown, "Datagrams are used by plain;.* The cost of stream lacks the headers and retransmissions",
+    has(shown, "Datagrams are used by .plain.*The cost of .stream. lacks the headers and retransmissions",
         "the footnotes on transport name their rows")
     has(report(), "Intervals allow for a case that no run had", "an interval is explained")
     has(text("compare", "out", "--format", "markdown"), "these intervals allow for no unseen bad case",
@@ -180,7 +177,7 @@ def footnotes() -> None:
     check("unseen" not in text("compare", "out"), "but not on the screen")
 
     shown = case("catch-up")
-    has(shown, "graft after 1 s, no catch-up on restart .* Restarted nodes fetch earlier publications only in some",
+    has(shown, "graft after 1 s, no catch-up on restart .* a restarted node fetches what it has missed",
         "a protocol without a key for it does not catch up")
     check(means("caught_up")[0] > 0 == means("caught_up")[1], "as the metric confirms", means("caught_up"))
 
@@ -197,7 +194,7 @@ def earlier_results() -> None:
         with closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("DELETE FROM metric WHERE run <= ? AND name IN "
                        "('delivery_ratio_failure', 'delivery_drop_ms', 'delivery_recovered')", (runs,))
-        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree {whole:.1f} .* before during ",
+        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree {whole:.1f} .* before .*during ",
             f"if {runs} of 4 runs lack them, the headline covers the whole stream")
 
 

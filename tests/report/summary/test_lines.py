@@ -9,6 +9,7 @@ import sqlite3
 from pathlib import Path
 
 from lab import HERE, banyan, check, end, equal, query, text, write
+from screen_reader import tables, variants as lines_of, words
 
 CAN_PLOT = shutil.which("gnuplot")
 BASE = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\n"
@@ -20,7 +21,7 @@ EQUALIZER = "[protocol] over = connection gives connections to all"
 
 
 def joined(output: str) -> str:
-    return " ".join(output.replace("\\", "").split())
+    return words(output.replace("\\", ""))
 
 
 def screen(scenario: object, *options: object) -> str:
@@ -36,11 +37,6 @@ def case(name: str, *options: object) -> str:
 
 def written(scenario: str, *options: object) -> str:
     return screen(write("s.ini", scenario), *options)
-
-
-def lines_of(output: str) -> dict[str, str]:
-    head = re.sub(r"\n {3,}", " ", output.partition("\n\n")[0])
-    return dict(re.findall(r"^  (\S.*?)  +(.*)", head, re.M))
 
 
 def has(output: str, pattern: str, what: str) -> None:
@@ -65,8 +61,9 @@ def caption_has(figure: str, pattern: str, what: str) -> None:
 def variant_lines() -> None:
     shown = case("caption-and-colours", "--replications", 2)
     equal(lines_of(shown), {"tree": "4-ary tree, no repair", "mesh": "6 random neighbors, flooding"}, "two lines")
-    has(shown, "100 nodes; datagrams; link latency 10-100 ms 10 publications of 1 kB from node 0, due from 0 s to "
-        "1.8 s; run length .* Crash of 30 % of the nodes at 0 s, no restart; sources stay up", "the set-up is complete")
+    has(shown, "100 nodes; means of 2 runs, each simulating .* Network latency 10-100 ms, unlimited bandwidth, no loss "
+        "Workload node 0 sends 10 publications of 1 kB, one every 200 ms "
+        "Failures 30 % of the nodes crash at 0 s and stay down; the source stays up", "the set-up is complete")
     both = "tree: 4-ary tree, no repair.*mesh: 6 random neighbors, flooding"
     caption_has("summary", both + r"\. Set-up: 100 nodes; datagrams", "so is the caption")
     page = Path(text("report", "out").strip()).read_text()
@@ -77,15 +74,16 @@ def variant_lines() -> None:
 
     shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
                     "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
-    equal(lines_of(shown), {"The usual": "timeout 3.5 s", "b": "timeout 7 s, protocol.heartbeat = 2 s",
-                            "c": "timeout 9 s, workload.w.size = 2 kB"}, "effective values, labels and other keys")
-    has(shown, "13 nodes; 3-ary tree, root repair; datagrams", "shared phrases are in the set-up")
+    equal(lines_of(shown),
+          {"The usual": "heartbeat timeout 3.5 s", "b": "heartbeat timeout 7 s, protocol.heartbeat = 2 s",
+           "c": "heartbeat timeout 9 s, workload.w.size = 2 kB"}, "effective values, labels and other keys")
+    has(shown, "Multicast 3-ary tree, orphans rejoin below the root Workload", "shared phrases are in the set-up")
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
-    has(shown, "13 nodes; kary-tree overlay, root repair; datagrams", "phrases with swept values are left out")
+    has(shown, " kary-tree overlay, orphans rejoin below the root Workload", "phrases with swept values are left out")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout 9", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
-        "repair, timeout 4 s except in a", "a value that a node set overrides names the set")
+        "root, heartbeat timeout 4 s except in a", "a value that a node set overrides names the set")
 
     write("g.edges", "0 1\n1 2\n2 0\n")
     shown = written(BASE + "[variant a]\noverlay.kind = file\noverlay.path = g.edges\noverlay.directed = yes\n"
@@ -123,23 +121,23 @@ def lines_without_phrases() -> None:
 
 def transport() -> None:
     shown = case("hidden-transport", "--replications", 2)
-    equal([name for name, line in lines_of(shown).items() if line.endswith(", connections")], ["plumtree"],
+    equal([name for name, line in lines_of(shown).items() if line.endswith(", over connections")], ["plumtree"],
           "one variant has connections")
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
-    has(text("compare", "out"), "graft after 1 s, connections .*" + re.escape(EQUALIZER), "so does compare")
+    has(text("compare", "out"), "graft after 1 s, over connections .*" + re.escape(EQUALIZER), "so does compare")
     caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
-    has(shown, "50 nodes; connections; link", "a shared transport is in the set-up")
+    has(shown, "Multicast over connections Workload", "a shared transport is in the set-up")
 
-    has(case("headers-for-one-variant", "--replications", 1), "HyParView of degree 5, connections .* 80 B per segment",
+    has(case("headers-for-one-variant", "--replications", 1), "HyParView of degree 5, over connections .* 80 B per",
         "the headers of segments are named")
     has(case("headers-for-one-variant", "--replications", 1, "--set", "protocol.over=datagram", "--strict"),
         "note: .*'datagram' has no effect on hyparview", "over = datagram cannot remove connections")
     lacks(written(BASE + RING + FLOOD + "over = datagram\n"), "no effect|Connections", "but is right on a ring")
 
     has(written(BASE + RING + FLOOD + "[sweep]\noverlay.kind = ring, hyparview\n"),
-        "connections only with overlay.kind = hyparview; .*" + re.escape(EQUALIZER), "a sweep can change the transport")
+        "connections only with overlay.kind = hyparview .*" + re.escape(EQUALIZER), "a sweep can change the transport")
     equal(lines_of(written(BASE + RING + FLOOD + "[variant a]\n[variant b]\nprotocol.over = stream\n")),
           {"a": "datagrams", "b": "over TCP streams"}, "a communication model is named")
 
@@ -174,18 +172,18 @@ def setup() -> None:
 
     has(written(BASE + "size = 2 kB\ngroup = g\nsource = 3\n[group g]\nmembers = 4\n" + RING + FLOOD +
                 "[failure f]\nkind = crash\ncount = 1\n", "--set", "network.upload=1Mbit/s"),
-        "upload 1 ?Mbit/s.*10 publications of 2 kB from node 3 to 4 members, .* sources can fail",
+        "upload 1 ?Mbit/s.*node 3 sends 10 publications of 2 kB to 4 members, .* the source can fail",
         "bandwidth and group")
-    lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "no restart",
+    lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "stays down",
           "another section can restart the nodes")
 
     shown = written(BASE + "source = all\npublications = 2\n" + RING + FLOOD +
                     "[failure f]\nkind = region\naround = 3\nradius = 1 us\nat = 5 s\n")
     has(shown, "2 publications of 1 kB from the nodes in turn", "not every source publishes")
-    has(shown, "Regional outage of 1 node at 5 s", "what happens to a region")
+    has(shown, "regional outage of 1 node at 5 s", "what happens to a region")
 
-    has(written(BASE + TREE + "[failure f]\nkind = crash\ncount = 0\n"), "Crash of 0 nodes", "a failure of no node")
-    has(written(BASE + TREE + "[failure f]\nkind = attack\nfraction = 20 %\ncount = 5\n"), "Attack of 5 nodes",
+    has(written(BASE + TREE + "[failure f]\nkind = crash\ncount = 0\n"), "0 nodes crash", "a failure of no node")
+    has(written(BASE + TREE + "[failure f]\nkind = attack\nfraction = 20 %\ncount = 5\n"), "attack, 5 nodes",
         "a key that gives way to another is not quoted")
 
 
@@ -194,7 +192,7 @@ def own_failures() -> None:
     variants = f"{BASE}{RING}{FLOOD}[variant calm]\n[variant a]\n{crash}failure.f.at = 2 s\n[variant b]\n"
     shown = written(variants + "failure.g.kind = link-cut\nfailure.g.fraction = 25 %\n")
     equal(lines_of(shown), {"calm": "no changes", "a": "with crash", "b": "with link cut"}, "a line names its failure")
-    has(shown, r"Crash of node 1 at 2 s, no restart \(some variants\)", "which the set-up describes")
+    has(shown, r"node 1 crashes at 2 s and stays down \(some variants\)", "which the set-up describes")
     equal(lines_of(written(f"{variants}{crash}failure.f.at = 3 s\n"))["b"], "with crash, failure.f.at = 3 s",
           "and the keys in which it differs")
     has(written(variants + crash.replace(".f.", ".g.")), "b failure.g.kind = crash", "two crashes need their keys")
@@ -208,39 +206,41 @@ def own_failures() -> None:
 
 def noise() -> None:
     shown = case("sweep-is-second-class", "--replications", 1, "--set", "overlay.nodes=10")
-    main = shown.split("\n\n")[2]
-    equal(len(re.findall(r"^.*\d m?s +[?]? +\d.* \d\.\d\d$", main, re.M)), 3 * 4, "a row has its swept value")
-    equal(len(re.findall(r"^none +any ", main, re.M)), 1, "without repair, one row stands for all heartbeats")
-    check(main.count("\n-- ") <= 4, "only the outer key is a subheading", main)
+    rows = [list(row.values()) for row in tables(shown, 2)["All publications"]]
+    equal(sum(bool(re.fullmatch(r"\d+ m?s", row[1])) for row in rows), 3 * 4, "a row has its swept value")
+    equal([row[1] for row in rows if row[0] == "none"], ["any"], "without repair, one row stands for all heartbeats")
 
     case("messages-per-delivery", "--replications", 1, "--set", "overlay.nodes=30")
     page = Path(text("report", "out").strip()).read_text()
-    cells = re.findall(r"<t[dh][^>]*>(.*?)</t[dh]>", re.findall("<table.*?</table>", page, re.S)[1])
+    cells = re.findall(r"<t[dh][^>]*>(.*?)</t[dh]>", re.findall("<table.*?</table>", page, re.S)[2])
     plumtree = float(cells[-len(cells) // 5 + cells.index("all messages per delivery")])
     check(abs(plumtree / means("all_messages_per_delivery")["plumtree"] - 1) < 0.01,
           "a heading spells its metric", cells)
 
     shown = written(BASE + RING + FLOOD + "[record]\nguarantees = yes\n")
-    check(shown.count("\n\n") == 1 and "Zero in all runs: " in shown, "no table of zeros", shown)
+    check(len(tables(shown)) == 1 and "zero in all runs: " in shown, "no table of zeros", shown)
     has(written(BASE + RING + FLOOD, "--set", "scenario.answer=control_messages"), r"control messages 0 ",
         "unless answer asks for it")
 
 
 def marks() -> None:
     has(case("overload", "--replications", 1, "--set", "overlay.nodes=30"),
-        "> Lower bound: deliveries still pending at the end of the run count as missed. "
-        "! Overloaded: a link or processor is full, and delays grow or messages are lost. Next", "overload")
+        "> This is a lower bound: deliveries still pending at the end of the run count as missed. "
+        "! Overloaded: a link or processor is full, and delays grow or messages are lost. The results", "overload")
 
-    has(case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60"),
-        r"mesh 100.0 all 4 runs \d+ \d+ ±\d+", "the p99 has an interval")
+    case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60")
     caption_has("spread", "all expected deliveries.* Curves pool all 4 runs, so a percentile can differ",
                 "the CDF says why it differs")
+    if CAN_PLOT:
+        has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 all 4 runs \d+ \d+ ±\d+",
+            "the exported p99 has an interval")
 
     shown = case("readme-plus-repair", "--replications", 2)
-    has(shown, r"Nodes crash at the first publication[^.]* \(repaired\)", "a warning names its row")
+    has(shown, r"Nodes crash at the first publication[^.]*\. This concerns .repaired.", "a warning names its row")
     caption_has("summary", "Warning for repaired: Nodes crash at the first publication", "and the caption")
     shown = case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s")
-    has(shown, r"Repair cannot act[^.]* \(repaired\).* note: repaired: ", "so does a repair that comes too late")
+    has(shown, r"Repair cannot act[^.]*\. This concerns .repaired..* note: repaired: ",
+        "so does a repair that comes too late")
     check(len(set(means("delivery_ratio").values())) == 1, "which has changed nothing")
     lacks(case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s", "--set",
                "workload.news.publications=30"), "cannot act", "a longer stream has no mark")
@@ -250,7 +250,7 @@ def sockets() -> None:
     scenario = write("s.ini", BASE.replace("= 2", "= 1\nrun-on = sockets\ndrain = 200 ms") + "publications = 1\n" +
                      RING + FLOOD + "[record]\nsequence = yes\n")
     shown = screen(scenario)
-    has(shown, "# or report note: .*sequence: has no effect with run-on = sockets",
+    has(shown, "draw the figures note: .*sequence: has no effect with run-on = sockets",
         "sockets offer neither why nor a chart")
 
 

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The main table must have every row and number of summary.csv, in 80 columns.  This is checked for the cases below,
 and for the random scenarios of figure/test_summary.py: 13 of them, or 200 with "-m slow"."""
-import csv
 import functools
 import os
 import random
@@ -14,20 +13,13 @@ import tempfile
 from pathlib import Path
 
 import tap
+from screen_reader import words
+from stored_numbers import check_row, check_screen, stored_rows
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 HERE = Path(__file__).resolve().parent
 GENERATOR = runpy.run_path(str(HERE.parents[1] / "figure/test_summary.py"))
 MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
-TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
-CELL = r" +(>?[\d,.]+[*+#]*|–)"
-REASON = r"(source down|no receiver|no delivery) *$"
-INTERVAL = r"(?: +(?:([\d.]+)-([\d.]+)|all \d+ runs|exact))?"
-ROW = re.compile(CELL + INTERVAL + 2 * CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")
-OF_FAILURE = ["delivery_ratio_failure", "latency_failure_p99_ms"]
-FAILURE_ROW = re.compile(CELL + INTERVAL + "()" + CELL + r"(?: +±([\d,.]+))?" + 2 * CELL + "$")     # it has no p50
-STREAM = [*MAIN[:3], "latency_max_ms", *MAIN[3:]]
-STREAM_ROW = 3 * CELL + r"(?: +±([\d,.]+))?" + 3 * CELL + "$"      # the p99 has an interval if `answer` names it
 CAN_PLOT = shutil.which("gnuplot")
 CHAIN = """[network]
 latency = 1 ms
@@ -43,113 +35,37 @@ publications = 20
 """
 
 
-def banyan(*words):
-    done = subprocess.run([BANYAN, *map(str, words)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+def banyan(*arguments):
+    done = subprocess.run([BANYAN, *map(str, arguments)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False)
     assert done.returncode == 0, done.stdout
     return done.stdout
 
 
-def stored_rows():
-    """The metrics of each variant and sweep point, in the order of the table."""
-    points = {}
-    with open("r/summary.csv", newline="") as file:
-        for row in csv.DictReader(file):
-            if row["mean"]:
-                points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
-    return [row for variants in points.values() for row in variants.values()]
-
-
-def in_units_of(table, rows):
-    """Converts the stored latencies to the unit in the headings of the table."""
-    factor = 1e-3 if "(s)" in table else 1
-    return [{name: {field: float(value) * factor for field, value in row.items()
-                    if field in ("mean", "ci_low", "ci_high") and value} if name.startswith("latency") else row
-             for name, row in metrics.items()} for metrics in rows]
-
-
-def check_cell(cell, name, row):
-    if name not in row:
-        assert cell == "–", cell
-        return
-
-    digits = cell.strip(">*+#").replace(",", "")
-    step, mean = 10 ** -len(digits.partition(".")[2]), float(row[name]["pooled" if name in MAIN[3:] else "mean"])
-    tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
-    if name.startswith("delivery_ratio"):
-        mean *= 100
-        tolerance = step if round(float(digits) + step, 2) in TARGETS else tolerance
-        assert step <= 0.1 and not any(mean + 1e-6 < target <= float(digits) for target in TARGETS), fault
-    else:
-        assert len(digits.replace(".", "").lstrip("0")) >= 3, fault
-    assert abs(float(digits) - mean) <= tolerance, fault
-    ratio = OF_FAILURE[0] if name in OF_FAILURE else MAIN[0]
-    assert ("*" in cell) == (name.startswith("latency") and float(row[ratio]["mean"]) < 0.99), fault
-
-
-def check_spread(spread, stored, text):
-    if spread:      # it has two digits
-        width = float(stored["ci_high"]) - float(stored["ci_low"])
-        assert abs(2 * float(spread.replace(",", "")) / width - 1) <= 0.05, text
-
-
-def with_dashes(text, columns):
-    """A reason stands for the rest of its row.  If only the failure has no delivery, the costs still follow."""
-    text = re.sub(REASON, lambda found: " –" * (columns - (found[1] == "no delivery")), text, flags=re.M)
-    return text.replace("no delivery", "–")
-
-
-def check_stream_table(text):
-    """It is the second one if a failure begins in mid-stream; test_agreement.py checks the first."""
-    printed = re.findall(STREAM_ROW, with_dashes(text, len(STREAM)).split("\n\n")[2], re.M)
-    assert len(printed) == len(stored_rows()), text
-    for cells, row in zip(printed, in_units_of(text.split("\n\n")[2], stored_rows())):
-        for name, cell in zip(STREAM, cells[:3] + cells[4:]):
-            check_cell(cell, name, row)
-        check_spread(cells[3], row.get(MAIN[2]), text)
-
-
-def check_main_table(text):
-    stored = in_units_of(text.split("\n\n")[1], stored_rows())
-    of_failure = any("delivery_ratio_during" in row for row in stored)
-    headline, tail = OF_FAILURE if of_failure else MAIN[:3:2]
-
-    lines = with_dashes(text, len(MAIN) - of_failure).split("\n\n")[1].splitlines()
-    printed = [found.groups() for line in lines if (found := (FAILURE_ROW if of_failure else ROW).search(line))]
-    assert len(printed) == len(stored) > 0, text
-
-    for (ratio, low, high, p50, p99, spread, *costs), row in zip(printed, stored):
-        for name, cell in zip([headline, MAIN[1], tail, *MAIN[3:]], [ratio, p50, p99, *costs]):
-            if cell:
-                check_cell(cell, name, row)
-        check_spread(spread, row.get(tail), text)
-
-        ends = [100 * float(row[headline][end] or 0) for end in ("ci_low", "ci_high")]
-        assert bool(low) == (row[headline]["min"] != row[headline]["max"]), text
-        assert not low or (-1e-6 <= ends[0] - float(low) < 0.1 and -1e-6 <= float(high) - ends[1] < 0.1), text
-
-
 def check_exported_tables():
     """Without their markup, the tables that `plot` writes must pass the same check as the terminal's."""
     banyan("plot", "r")
-    for ending, is_row in (("tex", r" \\\\$"), ("md", r"^\|")):
-        text = Path(f"r/plots/summary.table.{ending}").read_text()
-        rows = [line for line in text.splitlines() if re.search(is_row, line)]
-        rows = [row.replace(r"\textgreater", ">").replace(r"\ensuremath{\pm}", "±").replace("--", "–") for row in rows]
-        rows = [" " + re.sub(r"\\rlap|[\\{}|&]", "", row).rstrip() for row in rows]
-        check_main_table("\n\n" + "\n".join(rows))
-        assert ("* Latency counts" in text) == any("*" in row for row in rows), text
+    markdown, latex = (Path(f"r/plots/summary.table.{ending}").read_text() for ending in ("md", "tex"))
+    headings, _, *rows = [line[1:-1].split("|") for line in markdown.splitlines() if line.startswith("|")]
+    first = next(i for i, heading in enumerate(headings) if "delivery ratio" in heading)
+
+    lines = latex.replace(r"\textgreater", ">").replace(r"\ensuremath{\pm}", "±").splitlines()
+    latex_rows = [line.split("&") for line in lines if line.endswith(r" \\")][-len(rows):]
+    assert len(rows) == len(stored_rows()), markdown
+    for text, printed in (markdown, rows), (latex, latex_rows):
+        for cells, row in zip(printed, stored_rows()):
+            plain = [words(re.sub(r"\\rlap|[\\{}]", "", cell)) for cell in cells]
+            check_row(list(zip(map(words, headings), plain))[first:], row)
+        assert bool(re.search(r"^\\?\* ", text, re.M)) == ("*" in str(printed)), text
 
 
 def run(scenario, *options):
     """Checks the summary, and returns the output as one line."""
     text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
     assert max(map(len, text.partition("Next:")[0].partition("\n")[2].split("\n"))) <= 80, text
-    if any("delivery_ratio_during" in row for row in stored_rows()):
-        check_stream_table(text)
-    elif MAIN[0] in stored_rows()[0]:
-        check_main_table(text)
-    return " ".join(text.split())
+    if MAIN[0] in stored_rows()[0]:
+        check_screen(text)
+    return words(text)
 
 
 def case(name, *options):
@@ -167,7 +83,7 @@ def means(metric):
 
 def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
-    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "whole stream" not in text, text
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "All publications" not in text, text
     assert ("stayed up" in text) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
 
     banyan("report", "r")
@@ -178,7 +94,7 @@ def control_traffic_counts():
     for drain in (10, 60):
         text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
         assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
-        assert "all messages" in text and f"run length {9 + drain} s" in text, text
+        assert "all messages" in text and f"simulating {9 + drain} s" in text, text
 
 
 def retransmitted_loss_needs_no_more_runs():
@@ -203,7 +119,7 @@ def a_point_without_deliveries_says_so():
 
 def a_crash_sweep_shows_the_latency():
     text = case("latency-missing-in-sweep", "--set", "overlay.nodes=200")
-    assert "due from 0 s to 9 s; run length 19 s Crash of 0-50 % of the nodes at 0 s, no restart;" in text, text
+    assert "one every 1 s Failures 0-50 % of the nodes crash at 0 s and stay down;" in text, text
     if CAN_PLOT:
         assert "summary.svg" in banyan("plot", "r")
         assert Path("r/plots/summary.table.tex").read_text().count(r"\begin{table}") == 1
@@ -221,8 +137,8 @@ def documents_have_the_same_table():
     for ending in ["html", "md", "tex"] if CAN_PLOT else ["html"]:
         banyan("report", "r", "--format", ending)
         document = Path(f"r/report.{ending}").read_text()
-        words = " ".join(re.sub(r"<[^<>]*>|[|&]", " ", re.sub(r"\\rlap|[\\{}]", "", document)).split())
-        assert " ".join(row) in words and "Costs are pooled" in words, ending
+        plain = words(re.sub(r"<[^<>]*>|[|&]", " ", re.sub(r"\\rlap|[\\{}]", "", document)))
+        assert " ".join(row) in plain and "Costs are pooled" in plain, ending
         assert "figures show the same run" not in document
 
 
@@ -254,10 +170,10 @@ def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
     or 158 of 194 if it is down for only 6 of the 20 publications."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r" 100\.0 33\.3 exact 33\.3 3\.00\* to the end .* whole .* 54\.8 ", text := written(crash)), text
+    assert re.search(r" 33\.3 exact 3\.00\* .* 100\.0 33\.3 33\.3 to the end .* 54\.8 ", text := written(crash)), text
     text = written(crash + "recover-after = 6 s")
-    assert re.search(r" 100\.0 33\.3 exact 100\.0 100\.0 3\.00\* 6 .* whole .* 81\.4 ", text), text
-    assert "whole stream" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+    assert re.search(r" 33\.3 exact 3\.00\* .* 100\.0 33\.3 100\.0 100\.0 6 .* All .* 81\.4 ", text), text
+    assert "All publications" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
 
 
 def sites_have_their_traffic():

@@ -47,7 +47,7 @@ case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"),
 # Node 1 is down for 6 of 20 publications: (6 * 7 + 14 * 14) / (6 * 13 + 14 * 14) = 86.9 %.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
                                           more="[sweep]; failure.f0.at = 0 s, 0.5 s"),
-     must=r"maximum .* 0 s 86\.9 exact .* during .* 53\.8 ")
+     must=r"max .* 0 s 86\.9 exact .* during .* 53\.8 ")
 case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never="to 9 s")
 case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 +all 2 runs", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),

@@ -64,7 +64,7 @@ check(churn.mean("bytes_per_byte", "flood") < 14 and churn.mean("bytes_per_byte"
 equal(churn.mean(DELIVERY + "_stayed", "tree"), 1, "nor who has stayed up")
 shortest, longest = rows("SELECT min(length_s), max(length_s) FROM run_length")[0]
 summary = " ".join(text("run", CHURN, "-o", "out").split())
-check(f"run length {shortest:.0f}-{longest:.0f} s" in summary, "the set-up line has the range of lengths", summary)
+check(f"simulating {shortest:.0f}-{longest:.0f} s" in summary, "the set-up line has the range of lengths", summary)
 
 equals_written("longer", scenario(CHAIN, LATER))
 equals_written("shorter", scenario(TREE, ONE, "overlay.nodes = 20; workload.w.size = 100 MB; protocol.recover = yes",

@@ -125,7 +125,7 @@ async function nodes() {
 /* Only the selector of the replay repeats a curve of the figures. */
 async function once() {
     const words = (await browser.run("return document.body.innerText")).replace(/\s+/g, " ");
-    result(words.split("link latency").length === 2, "sweep: the set-up is stated once", words);
+    result(words.split(/link latency|Network: latency/).length === 2, "sweep: the set-up is stated once", words);
     result(words.split("* Latency").length === 2 && words.split("bands show").length === 2, "sweep: so are a footnote and the bands", words);
     const [folded, opened] = await browser.run(`const caption = document.querySelector("#summary figcaption"), before = caption.innerText;
         caption.querySelector("summary")?.click();

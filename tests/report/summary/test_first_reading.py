@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No heading, mark or note of `run` invites a wrong conclusion."""
+import re
+import shutil
+from pathlib import Path
+
+from lab import ask, banyan, check, end, equal, text, write
+from screen_reader import fields, tables, words
+
+TREE = "[overlay]; kind = kary-tree; arity = 2; nodes = 63; [protocol]; kind = tree"
+STREAM = "[workload w]; kind = publish; publications = 10; interval = 200 ms"
+
+
+def run(scenario, *options, network="latency = 10 ms"):
+    source = f"[scenario]; defaults = 3; replications = 3; [network]; {network}; {scenario}\n"
+    done = banyan("run", write("s.ini", source.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *options)
+    assert done.returncode == 0, done.stderr
+    return done
+
+
+def equal_runs_have_no_bound():
+    shown = words(run(f"{TREE}; {STREAM}; [failure f]; kind = crash; [sweep]; failure.f.count = 0, 3",
+                      network="latency = uniform(10 ms, 50 ms)").stdout)
+    check(re.search(r"Too few runs .* This concerns the row at 3\. .* use \d+ runs", shown),
+          "the screen names the row that needs more runs, and their number", shown)
+
+    exports = {"--format markdown": text("run", "s.ini", "-o", "out", "--format", "markdown")}
+    if shutil.which("gnuplot"):
+        text("plot", "out")
+        exports |= {name: Path("out/plots", name).read_text() for name in ("summary.table.tex", "summary.table.md")}
+    for name, output in {"the screen": shown, **exports}.items():
+        check("all 3 runs" in output and not re.search("No miss|true mean", output), f"{name} gives no bound", output)
+    check(not re.search(r"use \d+ runs", words(" ".join(exports.values()))), "exports give no instructions", exports)
+
+
+def phases_refer_to_the_publication():
+    shown = run(f"{TREE}; {STREAM}; [failure f]; kind = partition; nodes = 62; at = 0.5 s; until = 1.1 s").stdout
+    check(re.search(r"Publications sent during the failure \(0.6 s to 1 s\).* if published .*before", words(shown)),
+          "title and heading say that a phase is the time of the publication", shown)
+
+
+def all_metrics_have_their_names():
+    queue = ("[overlay]; nodes = 2; [process a]; node = 0; [process b]; node = 1; [queue q]; node = 1; [producer p]; "
+             "processes = a; to = q; [consumer slow]; processes = b; from = q; [sweep]; producer.p.count = 2, 3")
+    for scenario in queue, f"{TREE}; {STREAM}; [variant a]; [variant b]; network.loss = 5 %":
+        shown = run(scenario, "--all", "--set", "scenario.duration=10s").stdout
+        stored = ask("run", "s.ini", "-o", "out", "--set", "scenario.duration=10s")["variants"][0]["metrics"]
+        missing = {name for name, values in stored.items() if values["n"]} - set(re.findall(r"^[^\s:]+", shown, re.M))
+        equal(missing - {"wall_s", "events_per_s", "delivery_ratio_at_send"}, set(), "--all names each metric")
+        check("messages planned messages" not in shown and max(map(len, shown.splitlines())) <= 80,
+              "in plain words, and in 80 columns", shown)
+
+    equal(banyan("compare", "out", "--metric", "bytes, hops_max", "--format", "csv").stdout,
+          text("compare", "out", "--metric", "bytes", "--metric", "hops_max", "--format", "csv"),
+          "a list of metrics is the same as several options")
+
+
+def a_short_overload_is_marked():
+    """Two copies of 1 MB every 200 ms are 80 Mbit/s."""
+    done = run(f"{TREE}; {STREAM}; [variant small]; [variant large]; workload.w.size = 1 MB",
+               network="latency = 10 ms; upload = 10 Mbit/s")
+    equal([row["variant"] for row in tables(done.stdout, 1).get("", [])], ["small", "large !"], "its row has a mark")
+    check("needs 80 Mbit/s" in done.stderr and "not checked" not in words(done.stdout + done.stderr),
+          "the notes lead with the finding", done)
+
+
+def a_lost_source_is_no_success():
+    """In both variants, the receivers get 3 of the 10 publications."""
+    shown = run(f"{TREE}; {STREAM}; [failure f]; nodes = 0; at = 0.5 s; [variant crashed]; failure.f.kind = crash; "
+                "[variant cut-off]; failure.f.kind = partition; "
+                "[expect reliable]; metric = delivery_ratio; of = crashed; op = ge; value = 99 %").stdout
+    equal([row["delivery ratio (%)"] for row in tables(shown, 1).get("All publications", [])],
+          ["source down*", "30.0"], "a source that stays down does not give 100 %")
+    check(re.search(r"\* The source was down for 7 of 10 .* met: 1 of 1\. But .reliable. .* source was down",
+                    words(shown)), "a note and the met goal say what is left out", shown)
+
+
+def only_an_unlimited_network_is_called_so():
+    for keys, unlimited, lossless in (("", True, True), ("loss = 1 %", True, False), ("upload = 1 Mbit/s", False, True),
+                                      ("[link 0-1]; loss = 5 %", False, False),
+                                      ("[nodes n]; members = 5; network.upload = 1 Mbit/s", False, False),
+                                      ("[variant a]; [variant b]; network.download = 1 Mbit/s", False, True)):
+        network = fields(run(f"{keys}; {TREE}; {STREAM}").stdout).get("Network", "")
+        equal(("unlimited" in network, "no loss" in network), (unlimited, lossless), f"the network with '{keys}'")
+
+
+equal_runs_have_no_bound()
+phases_refer_to_the_publication()
+all_metrics_have_their_names()
+a_short_overload_is_marked()
+a_lost_source_is_no_success()
+only_an_unlimited_network_is_called_so()
+end()
