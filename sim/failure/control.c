@@ -71,7 +71,7 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
 
 #define CLAUSE_OF_span_params CLAUSE_LASTING("at")
 #define CLAUSE_OF_command_params CLAUSE_TIME
-#define CLAUSE_OF_value_params CLAUSE_TIME
+#define CLAUSE_OF_value_params CLAUSE_TIME "[: {value}]"
 
 /* Defines one failure.  `repair` is the command that ends the failure (NULL: none), and `section` is the kind of
  * section that the key `target` names. */
@@ -85,7 +85,7 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
         }, \
         .target = section, .plan = plan_##name_, \
     }; \
-    KIND_PHRASE(failure_##name_, CLAUSE_OF_##keys)
+    KIND_PHRASE(failure_##name_, "[ of {target}]" CLAUSE_OF_##keys)
 
 CONTROL(process_crash, "process-crash", span_params, "process-restart", "process",
         "a process crashes; its host stays up and closes its connections")

@@ -124,7 +124,7 @@ const Failure failure_host_crash = {
 };
 
 KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set or recover-after is set" })
-KIND_PHRASE(failure_host_crash, "host crash[ of {#nodes}]" CLAUSE_LASTING("at"))
+KIND_PHRASE(failure_host_crash, "host crash[ of {target}| of {#nodes}]" CLAUSE_LASTING("at"))
 
 const Failure failure_host_restart = {
     .variant = {
@@ -135,7 +135,7 @@ const Failure failure_host_restart = {
 };
 
 KIND_TRAITS(failure_host_restart, { TRAIT_RESTARTS_NODES, NULL })
-KIND_PHRASE(failure_host_restart, "host restart" CLAUSE_TIME)
+KIND_PHRASE(failure_host_restart, "host restart[ of {target}]" CLAUSE_TIME)
 
 const Failure failure_link_broken = {
     .variant = {
@@ -145,7 +145,7 @@ const Failure failure_link_broken = {
     .target = FAILURE_LINK, .plan = plan_cut,
 };
 
-KIND_PHRASE(failure_link_broken, "link down" CLAUSE_LASTING("at"))
+KIND_PHRASE(failure_link_broken, "link down[ on {target}]" CLAUSE_LASTING("at"))
 
 const Failure failure_link_loss = {
     .variant = {
@@ -155,4 +155,4 @@ const Failure failure_link_loss = {
     .target = FAILURE_LINK, .plan = plan_loss,
 };
 
-KIND_PHRASE(failure_link_loss, "link loss" CLAUSE_LASTING("from"))
+KIND_PHRASE(failure_link_loss, "link loss[ on {target}]" CLAUSE_LASTING("from"))

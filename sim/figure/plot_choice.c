@@ -5,9 +5,11 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "report/answer/answer.h"
 #include "report/stored/comment.h"
 #include "figure/view/empirical.h"
 #include "report/stored/settings.h"
+#include "report/stored/work.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {
@@ -204,7 +206,8 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     g_auto(GStrv) answer = plot_answer(samples);
     const char *x = value_of(samples, section, "x", NULL), *title = value_of(samples, section, "title", "");
     bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, *answer) != 0;
-    const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : "delivery_ratio");
+    const char *ratio = exchange_leads_with_work(samples) ? *work_metrics(samples) : "delivery_ratio";
+    const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : ratio);
     g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
     bool bars;
     g_auto(GStrv) metrics = look_metrics(y, &bars);

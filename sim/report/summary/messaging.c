@@ -6,10 +6,13 @@
 
 #include "core/declared.h"
 #include "core/metric_text.h"
+#include "model/role.h"
 #include "report/format/rounding.h"
 #include "report/stored/account.h"
+#include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "report/summary/summary_private.h"
+#include "scenario/ini.h"
 #include "scenario/metrics.h"
 
 enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
@@ -105,6 +108,20 @@ static double count_in(const Samples *samples, const SummaryRow *row, const char
     return account_count(samples, row->variant, row->point, metric, row->section);
 }
 
+/* A sender that plans nothing has no row, so the others need their names even if there is only one. */
+static void divide_by_sender(Draft *draft)
+{
+    const GPtrArray *sections = settings_shared(draft->view.samples, NULL)->sections;
+    guint senders = 0;
+    for (guint i = 0; i < sections->len; i++) {
+        const KindRole *role = section_role(((const Section *)sections->pdata[i])->kind);
+        senders += role && role->role == ROLE_SENDER;
+    }
+
+    draft->table->section_heading = senders > 1 ? "sender" : NULL;
+    divide_rows(draft, account_senders, "sender");
+}
+
 static void add_plan(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
@@ -149,7 +166,7 @@ static void add_senders(Summary *summary)
     const Samples *samples = summary->samples;
     Draft draft = draft_new(summary, "Completed work");
     draft.table->is_headline = true;
-    divide_rows(&draft, account_senders, "sender");
+    divide_by_sender(&draft);
 
     add_plan(&draft);
     for (const char *const *metric = work_metrics(samples); *metric; metric++)
@@ -185,7 +202,7 @@ static void add_states(Summary *summary)
         return;
 
     Draft draft = draft_new(summary, "Final states");
-    divide_rows(&draft, account_senders, "sender");
+    divide_by_sender(&draft);
     for (guint i = 0; i < states->len; i++)
         add_count(&draft, states->pdata[i]);
     add_total(&draft);
@@ -198,6 +215,18 @@ static void add_states(Summary *summary)
 
 /* ---- consumers ---- */
 
+static bool consumers_compete(const Summary *summary)
+{
+    const double rounding = 1e-9;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        double planned = count_in(summary->samples, row, ACCOUNT_PLANNED);
+        if (count_in(summary->samples, row, ACCOUNT_ADDRESSED) > planned * (1 + rounding))
+            return true;
+    }
+    return false;
+}
+
 static void add_consumers(Summary *summary)
 {
     if (most_sections(summary, account_consumers) < 2)
@@ -209,6 +238,8 @@ static void add_consumers(Summary *summary)
     add_count(&draft, ACCOUNT_PROCESSED);
     add_own_time(&draft, "consumer_latency_mean_ms", "mean latency");
 
+    if (consumers_compete(summary))
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Where consumers share the work, a message is addressed to each, but only one has to process it.");
     notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Latency lasts from sending a message to its first receipt.");
     draft_end(&draft, summary, "The latency covers only the messages that were received.");
 }
