@@ -59,9 +59,9 @@ static bool is_complete(const Worst *worst)
     return worst->complete;
 }
 
-static bool is_incomplete(const Worst *worst)
+static bool may_be_worse(const Worst *worst)
 {
-    return !worst->complete;
+    return !worst->complete && worst->ratio > 0;
 }
 
 static bool is_harmless(const Worst *worst)
@@ -191,7 +191,7 @@ static void explain_search(Screen *screen, const WorstAnswer *answer)
     if (complete)
         screen_note(screen, "", "All choices were tried%s, so this replication has no worse case.", complete);
 
-    g_autofree char *incomplete = variants_that(answer, is_incomplete);
+    g_autofree char *incomplete = variants_that(answer, may_be_worse);
     if (incomplete)
         screen_note(screen, "",
                     "Only some choices were tried%s, so a worse case may exist. A larger --runs tries more.",
