@@ -10,6 +10,16 @@ def words(screen):
     return " ".join(screen.replace("─", "").split())
 
 
+def unwrapped(screen):
+    """Joins the lines of each field and note.  A line continues the one above if its first word had no room there."""
+    lines = screen.split("\n")
+    joined = lines[0]
+    for above, line in zip(lines, lines[1:]):
+        continues = line.startswith("    ") and len(above) + len(line.split()[0]) >= 78
+        joined += " " + line.strip() if continues else "\n" + line
+    return joined
+
+
 def fields(screen):
     """Returns the text of each label of the set-up."""
     return {label: words(text) for label, text in re.findall(r"^(\w+)(.*(?:\n .*)*)", screen.split("\n\n")[0], re.M)}

@@ -75,7 +75,7 @@ def streams_and_batches():
 
 def equal_contest():
     _, rows, answer = choose(case("group"))
-    estimate = next(line.split()[-1] for line in text("check", case("group")).splitlines() if line.split()[0] == "runs")
+    estimate = next(line.split()[-1] for line in text("check", case("group")).splitlines() if line.startswith("Runs"))
     check(2 / 3 < int(estimate) / answer["runs"] < 1.5, "check estimates the runs of the search", estimate)
     check(max(rows["tree"]["cost"], rows["mesh-pull"]["cost"]) < 1.1, "overlays span only the group", rows)
 
@@ -134,8 +134,8 @@ def estimates():
         done = banyan("choose", write("huge.ini", huge))
         check("huge.ini:11:" in done.stderr and remedy in done.stderr, f"the remedy for a large {key}", done)
 
-    labels = {line.split()[0] for line in text("check", case("large")).splitlines()}
-    check({"time", "memory"} <= labels, "check estimates a search", labels)
+    labels = {line.partition(" ")[0] for line in text("check", case("large")).splitlines()}
+    check({"Time", "Memory"} <= labels, "check estimates a search", labels)
 
     words = [BANYAN, "choose", case("large"), "-j", "1", "--set=overlay.nodes=1000",
              "--set=workload.radio.publications=32"]

@@ -47,7 +47,7 @@ check("network.latency" in answer["proportional"] and "network.latency" not in k
       "a written latency acts in proportion, and is only counted", answer)
 equal({"protocol.over-start", "protocol.over-congestion", "network.seed"} & set(answer["tried"]),
       {"protocol.over-start"}, "a seed is not tried, nor a key that does not apply")
-says(0, "* protocol.over-idle keep restart", "the table", "sensitivity", idle, "-o", "idle")
+says(0, "protocol.over-idle keep → restart", "the table", "sensitivity", idle, "-o", "idle")
 says(0, f"note: {len(answer['tried'])} keys need about", "the cost", "sensitivity", idle, "-o", "idle")
 check("over-idle: keep → restart" in read("idle/sensitivity.svg"), "the figure")
 text("plot", "idle")
@@ -92,7 +92,7 @@ shapes = write("shapes.ini", "[scenario]\nanswer = latency_max_ms\n" + NETWORK +
 answer = ask("sensitivity", shapes)
 equal(members(answer["keys"][0], "key", "variant", "before", "after", "order"),
       ("workload.news.source", "tree", 100, 200, "reversed"), "an unwritten key that reverses the order comes first")
-says(0, "tree 100 ms → 200 ms: now slower than ring", "and is told", "sensitivity", shapes)
+says(0, '"tree" is now slower than "ring"', "and is told", "sensitivity", shapes)
 answer = ask("sensitivity", write("eight.ini", read(shapes) + "overlay.nodes = 8\n"))
 equal(members(effect(answer, "workload.news.source"), "after", "order"), (200, "erased"), "a ring of 8 has 4 hops too")
 
@@ -127,7 +127,7 @@ equal((answer["metric"], answer["latency"]["metric"], effect(answer["latency"], 
 equal(len(query("both")(RUNS)), answer["runs"], "the two answers share their runs")
 alone = ask("sensitivity", *both, "--metric", "delivery_ratio")
 equal((alone["keys"], alone["latency"]), (answer["keys"], None), "the first answer is that of --metric")
-says(0, "now faster than mesh", "both fit on one screen", "sensitivity", *both)
+says(0, 'now faster than "mesh"', "the screen has both", "sensitivity", *both)
 
 # ---- runs that a change leaves alone ----
 
@@ -177,7 +177,7 @@ equal(members(found, "to", "before", "after"), ("doubled", 1, 0), "doubled, 40 m
 
 plain = write("plain.ini", "[scenario]\nanswer = delivery_ratio, messages\n" + NETWORK +
               "[overlay]\nkind = complete\nnodes = 12\n[protocol]\nkind = flood\n" + NEWS)
-says(0, "none found", "nothing decides", "sensitivity", plain)
+says(0, "No parameter was found", "nothing decides", "sensitivity", plain)
 says(0, "--metric messages", "the next metric of the answer is suggested", "sensitivity", plain)
 says(0, "note: the failure 'few' hit nothing", "a failure that hits nothing", "sensitivity",
      write("few.ini", read(plain) + "[failure few]\nkind = crash\nfraction = 1 %\n"))

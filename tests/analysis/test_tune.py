@@ -25,7 +25,7 @@ equal(len(stored), last["runs"], "the runs are stored")
 equal(ask("tune", gossip, "--seed", seeds - 1, "-o", "out"), last, "a resumed search gives the same answer")
 equal(query("out")("SELECT id, wall_s FROM run"), stored, "and repeats no run")
 equal(ask("tune", gossip, "--seed", seeds - 1, "-o", "one", "-j", 1), last, "one worker gives the same answer")
-says(0, "fanout = 5 is the cheapest setting that meets the goal (delivery ratio ≥ 99 %)", "the sentence",
+says(0, "fanout = 5 is the cheapest setting that meets the goal.", "the sentence",
      "tune", gossip, "--seed", seeds - 1, "-o", "out")
 text("plot", "out")
 
@@ -47,7 +47,7 @@ equal((answer["best"]["point"], [setting["cost"]["mean"] for setting in answer["
       ({"network.upload": "2 Mbit/s"}, [5e5, 1e6, 2e6, 1e9]), "a swept key can be the cost")
 says(0, "Its cost (upload) is 2 Mbit/s", "and is told with its unit", "tune", upload, "--minimize", "network.upload")
 says(0, "tune.svg", "and is drawn", "plot", "results/upload-tune")
-says(0, "the same cost", "equal costs are named", "tune", upload)
+says(0, "which costs 20 too", "equal costs are named", "tune", upload)
 says(2, "no key of [sweep]", "a key that is not swept", "tune", upload, "--minimize", "network.download")
 says(2, "'unlimited' cannot be a cost", "a value that is no number", "tune",
      write("free.ini", open(upload, encoding="utf-8").read().replace("1 Gbit/s", "unlimited")), "--minimize",
@@ -69,7 +69,7 @@ shapes = write("shapes.ini", NETWORK + "jitter = uniform(0 ms, 1 ms)\n"
 exact = ask("tune", shapes)
 equal((exact["best"]["variant"], exact["runner_up"]["variant"]), ("ring", "all"), "a goal of exactly 100 %")
 check(abs((1 - exact["miss_bound"]) ** 60 - 0.05) < 1e-9, "its bound is that of 60 runs without a miss", exact)
-says(0, "none of its 60 runs missed, so at most 4.9 % of all runs would", "and is printed", "tune", shapes)
+says(0, "met it in all 60 runs, but more runs could still show", "the screen claims no proof", "tune", shapes)
 # No miss allows for -ln(0.025) = 3.69 more cut-off nodes; the ring has 6 receivers, so 99 % needs 62 runs.
 with open(shapes, encoding="utf-8") as file:
     nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99 %")))

@@ -2,8 +2,9 @@
 """`banyan worst` against exhaustive search, and on overlays whose weak spots are known."""
 import itertools
 import random
+import re
 
-from lab import IDLE, SLOW, ask, banyan, check, end, equal, run, says, write
+from lab import IDLE, SLOW, ask, banyan, check, end, equal, run, says, text, write
 
 
 def regular(nodes, degree, draw):
@@ -82,8 +83,8 @@ found = worst(tree, "--crash", 1)
 equal((found["delivery_ratio"], found["tried_all"]), (15 / 29, True), "one crash in a tree")
 below = 2 * 14 + 4 * 6 + 8 * 2
 check(abs(found["random"] - (1 - below / 30 / 29)) < 1e-12, "the mean of all single crashes", found)
-says(0, "With the worst crash, the delivery ratio is 52 %", "the sentence", "worst", tree, "--crash", 1)
-says(0, "the worst that was found", "a search says that it is one", "worst", tree, "--crash", 3)
+says(0, "100.0 92.2 51.7 node ", "the table", "worst", tree, "--crash", 1)
+says(0, "a worse case may exist", "a search says that it is one", "worst", tree, "--crash", 3)
 with open("results/s-worst/worst.svg", encoding="utf-8") as picture:
     check("<svg" in picture.read(), "the overlay is drawn")
 equal(ask("worst", tree, "--cut", 3, "-j", 1), ask("worst", tree, "--cut", 3, "-j", 2), "equal with 1 and 2 workers")
@@ -110,15 +111,14 @@ luck = write("luck.ini", GOSSIP.format("kind = complete\nnodes = 50", 2))
 found = worst(luck, "--crash", 2)
 check(found["delivery_ratio"] < 0.3 and abs(found["confirmed"] - 0.77) < 0.08 and not found["weak_spot"],
       "new seeds of the protocol show that the worst crashes were bad luck", found)
-says(0, "this may be due to chance", "and the answer says so", "worst", luck, "--crash", 2)
+says(0, "may be due to chance", "and the answer says so", "worst", luck, "--crash", 2)
 write("links.edgelist", "".join(f"{a} {b}\n" for a, b in itertools.combinations(range(19), 2) if b <= 9 or a >= 9))
 found = worst(write("joint.ini", GOSSIP.format("kind = file\npath = links.edgelist", 4)), "--crash", 1)
 check(found["nodes"] == [9] and 0.4 < found["confirmed"] <= 8 / 17 and found["weak_spot"],
       "the node between two cliques stays a weak spot", found)
 three = write("three.ini", GOSSIP.format("kind = complete\nnodes = 20", 2) + "[variant gossip]\nprotocol.fanout = 2\n"
               "[variant ring]\noverlay.kind = ring\n[variant chain]\noverlay.kind = chain\n")
-says(0, "For gossip, new seeds show that the worst case may be due to chance", "also with three variants", "worst",
-     three, "--crash", 1)
+check(re.search("^gossip .* may be due to chance", text("worst", three, "--crash", 1), re.M), "also among variants")
 says(0, "the failure 'worst' met no publication", "crashes that come too late get a note", "worst",
      scenario("kind = chain\nnodes = 4"), "--crash", 1, "--at", "3s")
 equal(banyan("worst", repaired, "--crash", 1).stderr, "", "but not those at the first publication")

@@ -43,7 +43,7 @@ first_line() {
 works 'run +run a scenario' help
 works 'plumtree' list protocols
 works 'hop-limit' explain flood
-works 'runs +2' check line.ini
+works 'Runs +2' check line.ini
 works ',latency_max_ms,30,' run line.ini --format csv
 works ',delivery_ratio,0.5,' run cut.ini --format csv
 works ',delivery_ratio,0.5,0.5,0,' compare results/cut --format csv --metric delivery_ratio

@@ -31,7 +31,7 @@ period interval "$mesh" 'kind = gossip\nmode = pull\ninterval = 1 ns'
 period heartbeat "$mesh" 'kind = gossipsub\nheartbeat = 1 ns'
 # 20 nodes have one event per ns for 12 s.
 shows 2 'about 240 billion events' "check refuses it, too" "$BANYAN" check s.ini
-shows 0 'time +about [0-9]+ h' "check --force estimates the time" "$BANYAN" check s.ini --force
+shows 0 'Time +about [0-9]+ h' "check --force estimates the time" "$BANYAN" check s.ini --force
 shows 0 '' "the same period in a short run is accepted" run --set scenario.duration=10us --set workload.w.publications=1
 scenario s.ini "$mesh" 'kind = gossip\ninterval = 1 ns'
 shows 0 '' "short periods that end are accepted" run --set workload.w.interval=1ns
@@ -51,7 +51,7 @@ memory '\[workload w\] interval' '[0-9.]+ GB' --set overlay.nodes=100000 --set w
     --set workload.w.publications=10000
 [ "$(sqlite3 r/results.db "SELECT count(*) FROM run WHERE status = 'done'")" = 1 ]
 outcome $? "a refusal keeps earlier results, even with --fresh"
-shows 0 'memory' "one hop on a complete overlay fits" limited -v 4000000 check s.ini --set overlay.kind=complete \
+shows 0 'Memory' "one hop on a complete overlay fits" limited -v 4000000 check s.ini --set overlay.kind=complete \
     --set overlay.nodes=1000000 --set protocol.hop-limit=1
 scenario s.ini "$mesh" "$flood" '[failure f]\nkind = churn\nsession = 2 us\ndowntime = 1 us'
 memory '\[failure f\] session' '[0-9.]+ GB'

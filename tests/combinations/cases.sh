@@ -52,7 +52,7 @@ shows 2 "^$timeout" "check --strict refuses" "$BANYAN" check detector-keys.ini -
 shows 2 "^$timeout" "run --strict refuses" "$BANYAN" run detector-keys.ini --strict -o refused
 [ ! -e refused ]; outcome $? "and runs nothing"
 shows 0 'applies +only if detector is swim' "explain gives the same condition" "$BANYAN" explain overlay.detector-timeout
-shows 0 'expectations' "with the right detector there is no warning" \
+shows 0 'The scenario is valid\.' "with the right detector there is no warning" \
     "$BANYAN" check detector-keys.ini --strict --set overlay.detector=swim --set 'overlay.detector-period=1 min'
 shows 0 'prefetch: has no effect.*ack: has no effect' "ZeroMQ has no prefetch and no ack" said zeromq-keys --replications 1
 shows 0 'quake\] x: has no effect.*city\] place: has no effect.*warning: the failure .(city|quake). hit nothing' \

@@ -10,6 +10,7 @@ import subprocess
 from typing import Any, Callable
 
 from lab import BANYAN, HERE, SLOW, banyan, check, end, equal, run, write
+from screen_reader import unwrapped
 
 shutil.copytree(f"{HERE}/inventories", ".", dirs_exist_ok=True)
 BASE = write("base.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\n"
@@ -22,12 +23,12 @@ def document(value: Any) -> str:
 
 def output(source: str, *keys: str) -> tuple[int, str]:
     done = banyan("check", BASE, f"--set=overlay.node-table={source}", *(f"--set={key}" for key in keys))
-    return done.returncode, done.stdout + done.stderr
+    return done.returncode, unwrapped(done.stdout) + done.stderr
 
 
 def reads(what: str, source: str, count: int, first: str, note: str = "") -> None:
     status, text = output(source)
-    found = re.search(r"node table .*: (\d+) nodes?\b.*the first is (.*)", text)
+    found = re.search(r"Node table .*: (\d+) nodes?\b.*the first is (.*)", text)
     check(status == 0 and found is not None and found.groups() == (str(count), first) and note in text, what, text)
 
 

@@ -9,6 +9,7 @@ import shutil
 from pathlib import Path
 
 from lab import HERE, banyan, check, end, equal, says, text, write
+from screen_reader import unwrapped
 
 shutil.copytree(f"{HERE}/inventories", "inventories")
 BASE = write("base.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\n"
@@ -28,7 +29,7 @@ def column(source: str, title: str = "name") -> list[str]:
 def selections(source: str, conditions: list[str]) -> list[str]:
     sets = "".join(f"[nodes s{i}]\nmembers = where({condition})\n" for i, condition in enumerate(conditions))
     done = banyan("check", write("s.ini", Path(BASE).read_text("utf-8") + sets), f"--set=overlay.node-table={source}")
-    return re.findall(r"nodes s\d+: (.*)", done.stdout) or [done.stderr]
+    return re.findall(r"nodes s\d+: (.*)", unwrapped(done.stdout)) or [done.stderr]
 
 
 def selects(source: str, expected: dict[str, str]) -> None:
@@ -104,6 +105,7 @@ says(0, f"{len(NAMES)} nodes, named by the column 'name'; the first is =1+1", "t
 equal(Path("again.csv").read_bytes(), written, "and all texts are read as they were written")
 rows_of(write("t.yaml", "- {number: 7, up: '1,200', id: x}\n- {number: 5, up: '2,400', id: y}\n"), "name=number")
 said = text("check", BASE, "--set=overlay.node-table=nodes.csv", "--set=network.upload=column(up, Mbit/s)")
+said = unwrapped(said)
 check("the first is 7" in said and "read as 1.2," in said, "the names and a doubtful comma keep their meaning", said)
 equal(column(write("t.csv", '"host","n"\n"a","1"\n"b","2"\n"Total","3"\n'), "host"), ["a", "b"], "a sum is no node")
 says(2, "has links", "a table of links is refused", "topology", write("l.csv", "from,to\na,b\n"), "-o", "nodes.csv")

@@ -6,6 +6,7 @@ import os
 import subprocess
 
 from lab import HERE, banyan, check, end, equal, run, says, text, write
+from screen_reader import unwrapped
 
 # Node 2 is the end of a chain.  It has the publications of 0 to 4 s, and is down during those of 5 to 9 s.
 CHAIN = """[scenario]
@@ -132,7 +133,8 @@ def restart_at_once():
     equal((values(tree, "payload_messages"), values(tree, "payload_messages", KEEP)), ([25], [20]),
           "with recover-after = 0 s, the key has an effect")
     done = banyan("check", "s.ini", KEEP)
-    check(not done.returncode and "no effect" not in done.stdout + done.stderr, "and gets no warning", done.stderr)
+    check(not done.returncode and "no effect" not in unwrapped(done.stdout) + done.stderr,
+          "and gets no warning", done.stderr)
 
     attacked = screen(at_once.replace("kind = crash\nnodes = 2", "kind = attack\ncount = 1") + "kind = mesh-pull\n")
     check("no catch-up on restart" in attacked, "such an attack restarts nodes, too", attacked)

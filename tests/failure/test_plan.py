@@ -4,6 +4,7 @@ import tempfile
 
 from by_hand import expect, metrics, scenario
 from lab import banyan, check, end, equal, says, write
+from screen_reader import unwrapped
 
 TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15"
 LONG = "[scenario] duration = 100 s; [overlay] nodes = 2; [workload w] publications = 100"
@@ -46,7 +47,7 @@ equal(*(metrics(LONG + TREE + "".join(order))["hops_mean"] for order in (LOSSES,
 
 REPAIRED = "[protocol] kind = tree; repair = grandparent"
 checked = banyan("check", scenario(REPAIRED + "[failure f] kind = churn; session = 2 s; downtime = 9 s; graceful = 1"))
-check(checked.returncode == 0 and "no effect" not in checked.stdout + checked.stderr,
+check(checked.returncode == 0 and "no effect" not in unwrapped(checked.stdout) + checked.stderr,
       "graceful has an effect on what a protocol detects", checked)
 
 expect("70,000 overlapping crashes are one outage",

@@ -98,7 +98,7 @@ def judged_values():
     drop = next(metric for metric in page()[1]["metrics"] if "drop" in metric["label"])
     check(drop["missing"][0] == "to the end" and drop["cells"][1][4].startswith("unfinished"), "nor on the page",
           drop)
-    check("beside a median" in text("compare", "out") and "(median)" in text("compare", "out", "--all"),
+    check("beside a median" in text("compare", "out") and ", median" in text("compare", "out", "--all"),
           "compare tells medians from means")
     check(re.search(r"drop[^<]*, median", page()[0]) and re.search(r"drop[^<]*, mean<", page()[0]), "so does the page")
     check("Too few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))

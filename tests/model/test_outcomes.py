@@ -5,6 +5,7 @@ from pathlib import Path
 
 from lab import HERE, banyan, check, end, equal, text, write
 from rows import Row, run, values
+from screen_reader import unwrapped
 
 HEAD = "[scenario]\ndefaults = 3\nduration = 30 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
        "[process a]\nnode = 1\n[process b]\nnode = 2\n"
@@ -107,7 +108,8 @@ def channels() -> None:
     # These lessons send over every channel, also through a hub.
     for lesson in "mq-leaf-hub-hq", "mq-dead-letters", "rpc-against-queues":
         done = banyan("check", f"{HERE}/../../scenarios/ipc/{lesson}.ini")
-        check(done.returncode == 0 and note not in done.stdout + done.stderr, f"{lesson} has no such note", done)
+        check(done.returncode == 0 and note not in unwrapped(done.stdout) + done.stderr,
+              f"{lesson} has no such note", done)
 
 
 def carriers() -> None:

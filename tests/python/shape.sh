@@ -62,10 +62,10 @@ same "threads do not change it" "$with" "$(rows out)"
 printf '%s\n' '[plot a]' 'x = time' 'y = clustering' '[plot b]' 'x = histogram(in_degree)' | cat cyclon.ini - > plots.ini
 for name in clustering 'histogram\(in_degree\)'; do
     shows 0 "no run measures '$name'; add shape = yes" "without the key: $name" \
-        "$BANYAN" check plots.ini --set record.shape=no
+        one_line "$BANYAN" check plots.ini --set record.shape=no
 done
 sed -i 's/= clustering/= mean_path/' plots.ini
-shows 2 "did you mean 'path_length'" "the name in banyan topology leads to it" "$BANYAN" check plots.ini
+shows 2 "did you mean 'path_length'" "the name in banyan topology leads to it" one_line "$BANYAN" check plots.ini
 shows 2 'does not support measuring the shape' "not on sockets" "$BANYAN" check cyclon.ini --set scenario.run-on=sockets
 
 python=$(for one in python3 /usr/bin/python3; do "$one" -c 'import networkx' 2> /dev/null && echo "$one" && break; done)

@@ -2,6 +2,7 @@
 #include "report/judge/comparison.h"
 
 #include "report/format/layout.h"
+#include "report/summary/differences.h"
 #include "results.h"
 
 /* Differences of mesh to tree: at the first point a[r], at the second b[r]. */
@@ -25,43 +26,43 @@ static GArray *all_metrics(const Samples *samples)
     return all;
 }
 
+/* Returns the screen of all metrics as one line, with single spaces and without rules. */
+static char *screen_of(const Samples *samples, guint against)
+{
+    g_autoptr(GArray) all = all_metrics(samples);
+    g_autoptr(Screen) screen = differences_screen(&(Comparison){ samples, against, all, .are_named = true });
+    g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+    g_test_message("%s", text);
+
+    g_auto(GStrv) words = g_regex_split_simple("[\\s─]+", text, 0, 0);
+    return g_strjoinv(" ", words);
+}
+
 static void says_what_differs_in_plain_words(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
-    g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "mesh against tree\n\n"
-        "                   tree  mesh  difference  variance  significant\n"
-        "mean latency (ms)   150   154  +4.0 ± 3.5    −100 %  yes\n"
-        "equal               5.0   5.0           0      none  equal\n"
-        "shifted             2.0   3.0          +1      none  no\n"));       /* three equal signs: p = 1 / 4 */
+    g_autofree char *text = screen_of(samples, 0);
+    g_assert_nonnull(strstr(text, "tree mesh mesh − tree 95 % CI significant 150 154 +4.0 ±3.5 yes"));
+    g_assert_nonnull(strstr(text, " 5 5 0 all 3 runs no"));
+    g_assert_nonnull(strstr(text, " 2 3 +1 all 3 runs no"));        /* three equal signs: p = 1 / 4 */
     g_assert_null(strstr(text, "Holm"));
-    g_autofree char *marked = comparison_summary(samples, 0, all, TABLE_PLAIN), *summary = layout_print(marked, false);
-    g_test_message("%s", summary);
-    g_assert_nonnull(strstr(summary, " +4.0 ±3.5 sig."));
-    g_autofree char *turned = comparison_text(samples, 1, all, TABLE_PLAIN);
-    g_assert_nonnull(strstr(turned, "tree against mesh"));
-    g_assert_nonnull(strstr(turned, "−4.0 ± 3.5"));
+
+    g_autofree char *turned = screen_of(samples, 1);
+    g_assert_nonnull(strstr(turned, "mesh tree tree − mesh 95 % CI significant 154 150 −4.0 ±3.5 yes"));
 }
 
 static void many_comparisons_are_judged_together(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
-    g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "correction for 2 comparisons"));
+    g_autofree char *text = screen_of(samples, 0);
+    g_assert_nonnull(strstr(text, "corrected for the 2 tests"));
     /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
-    g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  no\n"));
-    g_assert_nonnull(strstr(text, "−2.0 ± 2.5    −100 %  no\n"));
-    g_autofree char *summary = comparison_summary(samples, 0, all, TABLE_PLAIN);
-    g_assert_nonnull(strstr(summary, "+4.0 ±3.5"));
-    g_assert_nonnull(strstr(text, "chance"));
-    g_assert_null(strstr(summary, "3.5 sig."));
-    g_assert_nonnull(strstr(text, "\nThe order of the variants changes between nodes affected = 10 % and 20 %"));
+    g_assert_nonnull(strstr(text, "+4.0 ±3.5 no"));
+    g_assert_nonnull(strstr(text, "−2 ±2 no"));
+    g_assert_nonnull(strstr(text, "can exclude 0 by chance"));
+    g_assert_nonnull(strstr(text, "changes between nodes affected = 10 % and 20 %"));
 }
 
 static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
@@ -69,9 +70,8 @@ static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
     (void)unused;
     results->plan->replications = 1;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
-    g_assert_nonnull(strstr(text, "With one replication a difference may be chance"));
+    g_autofree char *text = screen_of(samples, 0);
+    g_assert_nonnull(strstr(text, "With one pair of runs, a difference may be chance"));
     g_assert_null(strstr(text, "significant"));
 }
 

@@ -4,7 +4,6 @@
 With "-m slow": 1,000 comparisons and 1,002 columns.  CI has wider limits, which chance exceeds in about 1 %."""
 import csv
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -51,11 +50,11 @@ def differs(seed):
 def marked_columns(seed):
     """How many of the columns for delivery ratio, p99 latency and bytes have a significant difference."""
     count = [2, 3, 5, 8][seed % 4]
-    text = banyan("compare", seed, variants(count))
-    rows = [re.findall(r" (?:[+−][\d.,]+|0(?:\.0+)?(?![.\d]))[*>+=]*(?: ±\S+| \(.*?\))?( sig\.)?", line)
-            for line in text.splitlines() if re.match("[b-h] ", line)]
-    assert [len(row) for row in rows] == [3] * (count - 1), text
-    return sum(any(row[column] for row in rows) for column in range(3))
+    metrics = "delivery_ratio,latency_p99_ms,bytes_per_byte"
+    text = banyan("compare", seed, variants(count), "--metric", metrics, "--format", "csv")
+    rows = list(csv.DictReader(text.splitlines()))
+    assert len(rows) == 3 * (count - 1), text
+    return len({row["metric"] for row in rows if (row["pooled_significant"] or row["significant"]) == "yes"})
 
 
 def main():

@@ -54,7 +54,7 @@ def unequal_numbers_of_runs():
 
     (paired,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree' AND "
                             "replication IN (SELECT replication FROM run WHERE variant = 'mesh')")
-    shown = re.search(r"^tree[ ?]+([\d.]+) ", text("compare", "r"), re.M)
+    shown = re.search(r"^ *tree .*\n─+\n *([\d.]+) ", text("compare", "r"), re.M)
     check(abs(float(shown[1]) - 100 * paired) < 0.1, "the screen shows that baseline", shown.string)
 
 

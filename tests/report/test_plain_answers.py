@@ -116,7 +116,7 @@ def rounding():
 
     _, screen = said(f"replications-max = 3; {crash}; [expect e]; metric = delivery_ratio; op = ge; value = 99.9 %",
                      command="tune")
-    check(" 99.5 (" in screen, "nor does tune", screen)
+    check(" 99.5 " in screen, "nor does tune", screen)
 
 
 def incomplete_pairs():
@@ -129,7 +129,7 @@ def incomplete_pairs():
           "the means beside a difference cover its pairs", screen)
 
     screen = " ".join(text("compare", "out").split())
-    check(re.search(rf" a 100\.0 {found['mean_against']:.0f}\b.*only the complete pairs", screen),
+    check(re.search(rf"Latency .*─ {found['mean_against']:.0f}\b.*only the complete pairs", screen),
           "the screen shows these, and says so", screen)
 
 
@@ -141,18 +141,18 @@ def differences():
 
     _, screen = said(f"{lossy} = 10 %", "--metric", "delivery_ratio", "--metric", "bytes", command="compare")
     widths = [re.sub(r"\D", "", width).strip("0") for width in re.findall(r"± ?([\d.,]+)", screen)]
-    check(len(widths) == 4 and max(map(len, widths)) <= 2, "an uncertainty has at most two digits", screen)
+    check(len(widths) == 2 and max(map(len, widths)) <= 2, "an uncertainty has at most two digits", screen)
 
     # The chain needs 14 hops and the ring 7; the trees need 3 and 2.
     shapes = (f"replications = 1; {FIXED}; {ONE}; [overlay]; nodes = 15; [protocol]; kind = flood; [variant chain]; "
               "overlay.kind = chain; [variant ring]; overlay.kind = ring; [variant tree]; overlay.kind = kary-tree; "
               "[sweep]; overlay.arity = 2, 4")
     shows("rows that a swept key does not concern appear once",
-          r" any chain 140 ring 70\.0 −70 2 tree 30\.0 −110 4 tree 20\.0 −120 ",
+          r" 2 tree 30\.0 140 −110 4 tree 20\.0 140 −120 any ring 70\.0 140 −70 Notes",
           said(shapes, "--metric", "latency_max_ms", command="compare"))
-    shows("and stand together", r" any chain 140 ring 70\.0 −70 mesh 10\.0 −130 2 tree ",
+    shows("and stand together", r" any ring 70\.0 140 −70 mesh 10\.0 140 −130 ",
           said(f"{shapes}; [variant mesh]; overlay.kind = complete", "--metric", "latency_max_ms", command="compare"))
-    shows("unless it concerns the baseline", r" 2 tree 30\.0 chain 140 \+110 .* 4 tree 20\.0 chain 140 \+120 ",
+    shows("unless it concerns the baseline", r" 2 chain 140 30\.0 \+110 .* 4 chain 140 20\.0 \+120 ",
           said(shapes, "--metric", "latency_max_ms", "--against", "tree", command="compare"))
 
 

@@ -18,7 +18,7 @@ stream() {
 
 minute=('[scenario]' 'duration = 60 s')
 stream 'rate = 2 Mbit/s' 'duration = 60 s' "${minute[@]}"; has '^publications=15000$' '!default of 10'
-shows 0 'publications +15,000 in .workload w., from 0 s to 59.996 s' "check prints the schedule" "$program" check s.ini
+shows 0 'w: 15,000 publications, from 0 s to 59.996 s' "check prints the schedule" "$program" check s.ini
 stream 'rate = 3 Mbit/s' 'duration = 8 s'; has '^publications=3000$'    # the interval is rounded up
 stream 'rate = 6 Mbit/s' 'duration = 4 s'; has '^publications=3000$'    # and down
 stream 'interval = 3 s' 'duration = 10 s' 'start = 1 min'; has '^publications=4$'

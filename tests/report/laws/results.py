@@ -118,6 +118,9 @@ def agree(results):
 
     base = results.figure[0]
     value = drawn_value(base)
-    if not math.isnan(value) and not shows(results.call("compare", "out"), base["variant"], value):
+    first_table = re.search(r"(^\|.*\n)+", results.call("compare", "out", "--format", "markdown"), re.M)[0]
+    columns = zip(*(line.strip("| ").split(" | ") for line in first_table.replace("|  ", "| - ").splitlines()))
+    cells, = (cells for heading, _, *cells in columns if heading.removeprefix("value of ") == base["variant"])
+    if not math.isnan(value) and not shows("  ".join([base["variant"], *cells]), base["variant"], value):
         faults.append(f"compare does not lead with {base['metric']} = {base['rounded']}")
     return faults

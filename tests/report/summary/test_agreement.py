@@ -173,15 +173,17 @@ def check_figure(row, metrics):
 
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
-    for row, (variant, marks, cells) in zip(rows, terminal_rows(text("compare", "out"), len(rows))):
-        base = baselines[row.upload]
-        own, of_base = (cells_of(each)[leading(row)[1]] for each in (row, base))
-        assert (variant, marks) == (row.variant, row.marks), (marks, row)
-        assert "unfinished" in cells or ("*" in "".join(cells)) == ("*" in own), (cells, row)
-        if row is base:
-            assert cells == [cells_of(row)[name] for name in leading(row)], (cells, row)
-        else:
-            assert ("unfinished" in cells) == (">" in own + of_base), (cells, row, base)
+    others = [row for row in rows if row.variant != rows[0].variant]
+    has_names = len({row.variant for row in others}) > 1
+    shown = tables(text("compare", "out"), 1 + has_names)
+
+    for table, name in zip(shown.values(), leading(rows[0]), strict=True):
+        for line, row in zip(table, others, strict=True):
+            first, second, difference = list(line.values())[1 + has_names:][:3]
+            cells = [first, second] if has_names else [second, first]
+            assert cells == [cells_of(each)[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
+            assert (difference == "unfinished") == (">" in first + second), line
+            assert difference == "unfinished" or ("*" in difference) == ("*" in first + second), line
 
 
 def check_files(summary):

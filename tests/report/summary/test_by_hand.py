@@ -34,7 +34,8 @@ def correction_for_all_comparisons():
     run(write("s.ini", CHAIN + THREE_VARIANTS))
     for slower, wanted in ([12, 13, 14], 0), ([13, 14, 15], 2):
         store("latency_p99_ms", a=[10] * 3, b=slower, c=slower)
-        equal(text("compare", "out", "--metric", "latency_p99_ms").count(" sig."), wanted, f"10 ms versus {slower}")
+        equal(text("compare", "out", "--metric", "latency_p99_ms", "--format", "csv").count(",yes,"), wanted,
+              f"10 ms versus {slower}")
 
 
 def overload_is_judged_per_run():

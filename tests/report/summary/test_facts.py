@@ -68,7 +68,7 @@ def costs():
               for row in rows for cost in ("all_messages_per_delivery", "bytes_per_byte")]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    has(text("compare", "out"), "bytes per ", "compare has the bytes")
+    has(text("compare", "out"), "Bytes sent per ", "compare has the bytes")
     case("p99-is-mean-of-runs")
     has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
         "the report names its method")

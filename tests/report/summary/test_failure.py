@@ -69,7 +69,7 @@ def one_study() -> None:
     page = report()
     check("mean of 12 runs" in page and f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out"), rf"during .* mesh (\S+ )?\+{missed['tree'] - missed['mesh']:.0f} ±\d\d ",
+    has(text("compare", "out"), rf"during .* \+{missed['tree'] - missed['mesh']:.0f} ±\d\d ",
         "compare subtracts the headlines")
 
 
@@ -113,24 +113,19 @@ def expectations() -> None:
 
 def comparison() -> None:
     case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
-    rows = re.findall(r"^.*(?:mesh|gossip|pull) .*", text("compare", "out").partition("\n\n")[2], re.M)
-    check(len(rows) == 18 and all("±" in row or " to " in row for row in rows), "compare has all rows", rows)
+    rows = re.findall(r"(?:mesh|gossip|pull) .*\d.* (?:yes|no)$", text("compare", "out"), re.M)
+    equal(len(rows), 3 * 18, "compare has all rows")
 
-    latex, markdown = (text("compare", "out", "--format", form) for form in ("latex", "markdown"))
-    numbers = [re.findall(r"\d[\d,.]*", row.rpartition("%")[2]) for row in rows]
-    for output, separator in (latex, "&"), (markdown, "|"):
-        lines = [line for line in output.splitlines() if re.search(rf"[{separator}] (mesh|gossip|pull)", line)]
-        equal([re.findall(r"\d[\d,.]*", line.rpartition("%")[2]) for line in lines], numbers, "an export has them too")
-    equal((latex.count("\\begin{table}"), latex.count("\\label{tab:many-rows-compare}")), (1, 1), "as one float")
-    has(text("compare", "out", "--all", "--format", "latex"), "variance", "--all has the complete tables")
+    latex = text("compare", "out", "--format", "latex")
+    equal((latex.count("\\begin{table}"), latex.count("\\label{tab:many-rows-compare}")), (3, 1), "a float per metric")
 
     # With 3 s for a hop, the run ends before the last nodes are reached.
     slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
             "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
-    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" b .*unfinished.* unfinished.* No difference",
+    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" unfinished .* unfinished .* No difference",
         "a lower bound is not subtracted")
-    has(text("compare", "bounds", "--format", "latex"), r"b minus x\\_1", "a label is escaped")
+    has(text("compare", "bounds", "--format", "latex"), r"minus the baseline, \S*x\\_1", "a label is escaped")
 
 
 def marks() -> None:
@@ -146,8 +141,8 @@ def marks() -> None:
     has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
 
     has(text("compare", "out", "--against", "relay"),
-        r"difference relay 33\.3 3\.00\* \S+ leaf 100\.0 \+66\.7 9\.00 \+6\.00 \d",
-        "compare begins with the means of the baseline, whose marks no other row inherits")
+        r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 \+6\.00\* ",
+        "compare begins with the means of the baseline, whose marks only the difference inherits")
     text("plot", "out")
     with open("out/plots/data/summary.tsv", newline="") as file:
         hollow = [row["variant"] for row in csv.DictReader(file, delimiter="\t") if row["hollow"] == "1"]

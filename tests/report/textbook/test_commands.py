@@ -60,8 +60,8 @@ case("tools/compare-without-value", call, scenario("tree ring", fail="crash; nod
 
 # The first point is exact.  The last has no receiver, so only two of the three points have a test.
 EXTREMES = scenario("tree complete", 7, fail="crash", more="[sweep]; failure.f0.fraction = 0 %, 50 %, 100 %")
-case("tools/compare-counts-tests", says, EXTREMES, "compare", must="Holm-corrected for up to 3 comparisons")
-case("tools/compare-names-exact-rows", says, EXTREMES, "compare", must="random in rows with a bare difference")
+case("tools/compare-counts-tests", says, EXTREMES, "compare", must="corrected for the 2 tests")
+case("tools/compare-names-exact-rows", says, EXTREMES, "compare", must="exact if nothing that decides it")
 
 # The star loses one of ten receivers, and the ring none.  As doubles, 1 - 0.9 is less than 0.1.
 for op, status in ("ge", 0), ("eq", 0), ("lt", 3):

@@ -56,7 +56,7 @@ def sign_test(runs, significant):
     row, = data(text, "compare", "--metric", HEADLINE)["comparisons"]
     same("p", row["p"], 2 / 2 ** runs)
     need(row["significant"] == significant, row)
-    says(text, "compare", must=rf"\+46\.2 \(all {runs} runs\)" + (" sig" if significant == "yes" else r" +[−+\d]"))
+    says(text, "compare", must=rf"\+46\.2 +all {runs} runs +{significant}")
     says(text, must=rf"53\.8 +all {runs} runs", never="exact")
 
 

@@ -36,7 +36,7 @@ case("words/compare-root", says, scenario("tree ring", fail=ROOT), "compare", mu
 case("words/why-root", says, scenario(fail=ROOT), "why", must=DOWN, allowed=(0, 2))
 case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 2))
 case("words/exact", says, scenario(fail=INNER), must="exact")
-case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never=r"sig\.|p < 0")
+case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="ignificant")
 case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="add replications")
 case("words/expect-exact", says, expecting(count=1), never="too few|not proven")
 case("words/no-workload", says, re.sub(r"\[workload w\][^[]*", "", scenario()), "check", must=r"\[workload",

@@ -36,7 +36,8 @@ def scenario(*parts, tail=""):
 
 def listed(path, *words):
     """Returns the lines in which `check` lists supplied values."""
-    return re.findall(r"^ {16}(\S+ = .*)", text("check", path, *words).partition("\n  defaults ")[2], re.M)
+    field = text("check", path, *words).partition("\nDefaults ")[2].partition("\n\n")[0]
+    return re.findall(r"^ +(\S+ = .*)", re.sub(r"\n {13,}", " ", field), re.M)
 
 
 class Result:

@@ -134,5 +134,5 @@ db.executemany("REPLACE INTO meta VALUES(?, ?)", [("version", "0.7.0"), ("scenar
 db.commit()
 db.close()
 equal(ask("why", "old")["missed"], 7, "why repeats results of 0.7.0 with their own defaults, and skips damaged ones")
-check(re.search(r"first try ends at 10 s", text("check", scenario(CHAIN))), "check names the first try")
+check(re.search(r"first guess:\s+at\s+10\s+s", text("check", scenario(CHAIN))), "check names the first try")
 end()

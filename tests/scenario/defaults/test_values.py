@@ -8,13 +8,14 @@ import subprocess
 from lab import HERE, ask, banyan, check, end, equal, text, write
 from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, RELEASED, SCRIBE, STREAM, TREE
 from scenarios import Result, listed, scenario
+from screen_reader import unwrapped
 
 
 def first_drain():
     """The drain with which `auto` begins."""
     output = text("check", "s.ini")
-    last = max(float(time) for time in re.findall(r"\[workload \w+\], .*?(\S+) s$", output, re.M))
-    return f"{float(re.search(r'the first try ends at (.*) s', output)[1]) - last:g} s"
+    last = max(float(time) for time in re.findall(r"\d publications?, .*?(\S+) s$", output, re.M))
+    return f"{float(re.search(r'first guess: at ([0-9.]+) s', unwrapped(output))[1]) - last:g} s"
 
 
 def supplies(what, wanted, *parts):
@@ -88,7 +89,7 @@ subprocess.check_call([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE
 path = scenario(DYNAMIC, FILE, tail="[variant a]\n[variant b]\nprotocol.kind = pulse\nprotocol.defaults = 7\n")
 equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
       "nor beside a plug-in, which keeps its keys heartbeat and defaults")
-check("first try" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
+check("first guess" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
       "a written auto also applies to a plug-in")
 done = banyan("check", scenario(PLAIN, "scenario.defaults = 4"))
 check(done.returncode == 2 and "use one of: 1, 2, 3" in done.stderr, "an unknown set", done.stderr)

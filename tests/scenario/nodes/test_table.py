@@ -8,6 +8,7 @@ import subprocess
 import xml.dom.minidom
 
 from lab import BANYAN, HERE, SLOW, banyan, check, end, equal, run, says, text, write
+from screen_reader import unwrapped
 
 shutil.copytree(f"{HERE}/cases", ".", dirs_exist_ok=True)
 TABLE = "host,region,role,upload,stake\na,eu,origin,8,1\nb,NA,edge,4,2\nc,eu,viewer,,3\nd,NA,viewer,2,4\n"
@@ -25,7 +26,7 @@ def options(keys, table):
 
 def checks(status, part, *keys, table=TABLE):
     done = banyan("check", BASE, *options(keys, table))
-    check(done.returncode == status and part in done.stdout + done.stderr and done.stderr.count("\n") <= 1,
+    check(done.returncode == status and part in unwrapped(done.stdout) + done.stderr and done.stderr.count("\n") <= 1,
           part.strip(), done)
 
 

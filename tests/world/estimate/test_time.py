@@ -17,7 +17,7 @@ TREE = "kind = kary-tree\narity = 4\n[protocol]\nkind = tree\nrepair = grandpare
 
 
 def seconds(scenario: str, *words: str) -> float:
-    found = re.search(r"time +about ([\d.]+) s on 1 core", text("check", write("s.ini", scenario), *words))
+    found = re.search(r"Time +about ([\d.]+) s on 1 core", text("check", write("s.ini", scenario), *words))
     assert found
     return float(found[1])
 

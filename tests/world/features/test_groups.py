@@ -173,8 +173,9 @@ def figures() -> None:
 def other_commands() -> None:
     # Member 91 is the first child of the source, with 3 of the 8 other members below it.
     file = scenario(TREE, "91..99", "members")
-    worst = said("worst", file, "--crash", "1", "-j", "1")
-    check(" 62 62 11 " in worst and "All choices" in worst, "worst needs 2 runs and one for each member", worst)
+    worst = ask("worst", file, "--crash", 1, "-j", 1)["variants"][0]
+    check((worst["delivery_ratio"], worst["runs"], worst["tried_all"]) == (5 / 8, 11, True),
+          "worst needs 2 runs and one for each member", worst)
 
     file = scenario(TREE, "91..99", "members", "[failure f]\nkind = crash\nnodes = 91\nat = 0 s\n")
     answer = ask("why", file, "-j", "1")

@@ -70,6 +70,6 @@ printf '%s\n' '[variant whole]' 'failure.cut.until = 1 ms' '[variant cut]' \
     '[expect kept]' 'metric = causal_violations' 'op = eq' 'value = 0' >> chain.ini
 shows 3 'First of the causal violations \(cut, replication 0\)' "an expectation names it" "$BANYAN" run chain.ini --fresh
 shows 0 "no run measures 'causal_violations'; add guarantees = yes" "they must be requested" \
-    "$BANYAN" check chain.ini --set record.guarantees=no
+    one_line "$BANYAN" check chain.ini --set record.guarantees=no
 shows 2 'sockets does not support guarantees' "sockets refuse them" "$BANYAN" check chain.ini --set scenario.run-on=sockets
 echo "1..${n:?}"
