@@ -12,8 +12,8 @@ CALLS = """[scenario]\ndefaults = 3\nreplications = 1\nduration = 30 s\n[network
 TRAFFIC = ("[scenario] duration = 20 s; [process p] node = 0; [producer out] processes = p; to = {0}; count = 10; "
            "[consumer in] processes = p; from = {1}")
 BROKER = "[broker b] node = 1; [amqp-queue b.q] durable = yes" + TRAFFIC.format("b.q", "b.q")
-MANAGERS = ("[qmgr A] node = 1; [qmgr B] node = 2; [mq-queue B.q] [mq-queue A.q] remote = q@B; [mq-queue A.B] usage = xmit; "
-            "[channel C] from = A; to = B; xmitq = B" + TRAFFIC.format("q@A", "q@B"))
+MANAGERS = ("[qmgr A] node = 1; [qmgr B] node = 2; [mq-queue B.q] [mq-queue A.q] remote = q@B; "
+            "[mq-queue A.B] usage = xmit; [channel C] from = A; to = B; xmitq = B" + TRAFFIC.format("q@A", "q@B"))
 RESULTS = "SELECT metric, value FROM outcome WHERE variant = ? AND metric NOT IN ('wall_s', 'events_per_s')"
 KINDS = {
     "host-crash": "target = n1", "link-down": "target = 0-1", "link-loss": "target = 0-1; value = 100 %",
@@ -26,7 +26,8 @@ KINDS = {
 
 for kind, keys in KINDS.items():
     rows = run(scenario(f"[failure f] at = 2.5 s; kind = {kind}; {keys} [variant a] failure.f.recover-after = 3 s; "
-                        "[variant b] failure.f.until = 5.5 s; [variant c] [variant d] failure.f.recover-after = 0 s"), "-j", 1)
+                        "[variant b] failure.f.until = 5.5 s; [variant c] "
+                        "[variant d] failure.f.recover-after = 0 s"), "-j", 1)
     after, until, never = (set(rows(RESULTS, name)) for name in "abc")
     check(after == until != never, f"{kind} ends as with until", after ^ until)
 
@@ -44,7 +45,8 @@ equal(completed("recover-after = uniform(4.9 s, 5.1 s)\n"), [15, 3], "an inherit
 says(0, "use a fixed duration", "with a note", "check", "s.ini")
 
 CUT = "[failure f] kind = link-cut; links = 0-1; "
-says(2, "conflicts with 'until'", "a section cannot have both", "check", scenario(CUT + "until = 2 s; recover-after = 1 s"))
+says(2, "conflicts with 'until'", "a section cannot have both", "check",
+     scenario(CUT + "until = 2 s; recover-after = 1 s"))
 for place in "", "[sweep] failure.f.":
     says(2, "a distribution is not supported", "nor a distribution", "check",
          scenario(CUT + place + "recover-after = exponential(1 s)"))

@@ -33,7 +33,8 @@ def measure(metrics, *lines):
 def failover():
     calls = "rpc-client c: calls = 30\nsweep: rpc-client.c.loop = open, closed"
     equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, RETRIES, calls), [(20, 20)] * 4, "retries stay at their server")
-    equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, FAILOVER, calls), [(30, 10)] * 4, "failover completes all calls")
+    equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, FAILOVER, calls), [(30, 10)] * 4,
+          "failover completes all calls")
     equal(measure("rpc_unavailable rpc_retries", BOTH, REFUSING, FAILOVER, "failure f: target = replica"), [(1, 2)] * 2,
           "unless all servers are down")
     equal(measure("rpc_ok", REFUSING, FAILOVER, "failure f: target = replica[2]", "rpc-client c: calls = 3"), [3],
@@ -42,7 +43,8 @@ def failover():
           "a call does not wait for a server that has refused it")
     equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, SLOW_SERVER, "rpc r: idempotent = yes",
                   "failure f: at = 1.1 s"), [100 + 10 + 2 * 20 + 400], "nor for one that has crashed during the call")
-    equal(measure("rpc_interrupted", BOTH, SILENT, FAILOVER, TIMEOUT, "failure g: kind = crash; nodes = 0; at = 1.31 s"),
+    equal(measure("rpc_interrupted", BOTH, SILENT, FAILOVER, TIMEOUT,
+                  "failure g: kind = crash; nodes = 0; at = 1.31 s"),
           [1, 1], "a caller can crash after a failover")
 
 
@@ -55,7 +57,8 @@ def timeouts():
     equal(measure("rpc_deadline_exceeded rpc_blocked_s", SILENT, RETRIES, TIMEOUT,
                   "sweep: rpc-client.c.deadline = 700 ms, 5 s"), [(1, 0.7), (1, 0.9)],
           "the deadline or the last timeout ends the call")
-    equal(measure("rpc_transmissions rpc_retransmissions", SILENT, RETRIES, TIMEOUT, "rpc-client c: retry-interval = 100 ms"),
+    equal(measure("rpc_transmissions rpc_retransmissions", SILENT, RETRIES, TIMEOUT,
+                  "rpc-client c: retry-interval = 100 ms"),
           [(3 * 3, 3 * 2)], "each attempt has its own retransmissions")
     equal(measure("rpc_ok rpc_executions rpc_repeated_effects", BOTH, SLOW_SERVER, FAILOVER, TIMEOUT), [(0, 3, 2)] * 2,
           "abandoned attempts are executed, and their replies ignored")
@@ -87,7 +90,13 @@ def described_behavior():
     for words in "127 s", "20 s", "at the same server", "retransmissions belong to one attempt":
         says(0, words, f"explain says '{words}'", "explain", "rpc-client")
 
-    once, repeated = measure("rpc_success_ratio", "network: loss = 40 %", "sweep: rpc.r.semantics = maybe, at-most-once",
+    for words, keys in (("(not counting retransmissions)", RETRIES), ("at the same server", RETRIES),
+                        ("at the next server", FAILOVER), ("timeout 300 ms per attempt", TIMEOUT)):
+        screen = run(file(REFUSING, keys))[0]
+        check(words in screen, f"the description says '{words}'", screen)
+
+    once, repeated = measure("rpc_success_ratio", "network: loss = 40 %",
+                             "sweep: rpc.r.semantics = maybe, at-most-once",
                              "rpc-client c: calls = 2000; loop = open; arrivals = 20 ms; deadline = 5 s")
     check(abs(once - 0.6 ** 2) < 0.04 and abs(repeated - (1 - (1 - 0.6 ** 2) ** 5)) < 0.03,
           "one attempt retransmits, unless the semantics are maybe", (once, repeated))
@@ -100,7 +109,8 @@ def described_behavior():
 
 
 def idle_keys():
-    for cause, lines in (("only one server", (FAILOVER, ONE_SERVER)), ("max-attempts", ("rpc-client c: failover = yes",)),
+    for cause, lines in (("only one server", (FAILOVER, ONE_SERVER)),
+                         ("max-attempts", ("rpc-client c: failover = yes",)),
                          ("spread is turns", (FAILOVER, "rpc-client c: spread = all")),
                          ("ends the call first", (TIMEOUT, "rpc-client c: deadline = 300 ms"))):
         says(0, cause, f"a key without an effect is reported: {cause}", "check", file(*lines))

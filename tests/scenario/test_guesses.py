@@ -38,7 +38,8 @@ def sections_of_one_variant():
         found = column(f"{ORDERS}[sweep]\n{path} = {number}{unit}, {other}{unit}\n", "completed_ratio")
         equal(found[::2], [15 / 20, 1], f"{path} can be swept")
 
-    equal(column(ORDERS, "completed_ratio", "--set", "rpc-client.caller.calls=10"), [5 / 10, 1], "--set skips a variant too")
+    equal(column(ORDERS, "completed_ratio", "--set", "rpc-client.caller.calls=10"), [5 / 10, 1],
+          "--set skips a variant too")
     equal(len(column(ORDERS, "queue_published", "--set", "queue.orders.node=0")), 2, "a complete section is created")
     says(2, "no variant has a section [rpc-client typo]; add it with its 'processes'", "a wrong name is refused",
          "check", "s.ini", "--set", "rpc-client.typo.calls=10")
@@ -46,7 +47,8 @@ def sections_of_one_variant():
     write("s.ini", ORDERS + "[variant more]\nbroker.b.node = 2\namqp-queue.b.q.durable = yes\nqmgr.A.node = 2\n"
           "mq-queue.A.q.usage = normal\nsocket-server.s.process = office\n")
     for key in "amqp-queue.b.q.max-length", "mq-queue.A.q.maxdepth", "socket-server.s.backlog":
-        says(0, "without this key: rpc, queue", f"{key} alone creates no section", "check", "s.ini", "--set", key + "=5")
+        says(0, "without this key: rpc, queue", f"{key} alone creates no section", "check", "s.ini",
+             "--set", key + "=5")
 
 
 def one_meaning():
@@ -56,7 +58,8 @@ def one_meaning():
           "a range of nodes is one set")
 
     members = PUBLISH + "[protocol]\nkind = memberlist\n[overlay]\nnodes = 3\n"
-    equal(column(members, "messages"), column(members + "kind = complete\n", "messages"), "memberlist needs no overlay kind")
+    equal(column(members, "messages"), column(members + "kind = complete\n", "messages"),
+          "memberlist needs no overlay kind")
 
 
 def wrong_guesses():
