@@ -34,6 +34,9 @@ char *why_reason(const Why *why, const Blame *blame);
 /* why_text.c: the table of the culprits. */
 void why_places_add(Screen *screen, const Why *why);
 
+/* why_text.c: the note that the screen shows only one sweep point. */
+void why_sweep_note_add(Screen *screen);
+
 /* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
 void why_causes_add(Screen *screen, const Why *why, const WhyRun *run);
 void why_settings_add(Screen *screen, const Why *why);

@@ -25,6 +25,20 @@ Edit suspect_lossless(const LinkRule *rule)
     return (Edit){ "network", NULL, "loss", "0", false };
 }
 
+void suspect_add_losses(const Scenario *scenario, GArray *removals)
+{
+    const NetworkSettings *network = &scenario->network;
+    Edit removal = suspect_lossless(NULL);
+    if (loss_any(&network->loss))
+        g_array_append_val(removals, removal);
+
+    for (uint32_t i = 0; i < network->link_count; i++) {
+        removal = suspect_lossless(&network->links[i]);
+        if (loss_any(&network->links[i].loss))
+            g_array_append_val(removals, removal);
+    }
+}
+
 int suspect_find(const Suspects *all, const char *name)
 {
     return GPOINTER_TO_INT(g_hash_table_lookup(all->by_name, name)) - 1;

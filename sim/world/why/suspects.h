@@ -49,3 +49,6 @@ const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId
 
 /* Returns the pause in which a node is at this time, if it lasts beyond the end of the run; else NULL. */
 const Downtime *downtime_last_pause(const World *world, const Suspects *all, NodeId node, SimTime time);
+
+/* The edit that removes the loss of a link; that of [network] if `rule` is NULL or has no loss of its own. */
+Edit suspect_lossless(const LinkRule *rule);

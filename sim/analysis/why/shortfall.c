@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "analysis/why/shortfall.h"
+
+#include <math.h>
+
+#include "experiment/workers/budget.h"
+#include "report/stored/account.h"
+#include "report/stored/work.h"
+
+/* ---- the stored runs ---- */
+
+static void shortfall_trial_clear(gpointer data)
+{
+    ShortfallTrial *trial = data;
+    g_array_unref(trial->removed);
+    g_free(trial->completed);
+    g_free(trial->problem);
+}
+
+static void row_clear(gpointer data)
+{
+    ShortfallRow *row = data;
+    g_ptr_array_unref(row->senders);
+    g_array_unref(row->replications);
+    g_array_unref(row->trials);
+}
+
+double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, const char *metric, const char *sender)
+{
+    return account_count(shortfall->samples, row->stored_variant, row->stored_point, metric, sender);
+}
+
+/* Returns NaN if the run lacks the metric. */
+static double stored_value(const Samples *samples, const ShortfallRow *row, const char *metric, uint32_t replication)
+{
+    int index = samples_find(samples->metrics, metric);
+    return index < 0 ? NAN : samples_at(samples, row->stored_variant, row->stored_point, (guint)index, replication);
+}
+
+/* Sets the place of a row.  Returns false if the variant plans no item at any point. */
+static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, ShortfallRow *worst)
+{
+    const Plan *plan = shortfall->plan;
+    int stored_variant = samples_find(shortfall->samples->variants, plan->variants[variant]);
+    double lowest = INFINITY;
+
+    for (uint32_t point = 0; stored_variant >= 0 && point < plan->point_count; point++) {
+        int stored_point = samples_find(shortfall->samples->points, plan->points[point].json);
+        if (stored_point < 0)
+            continue;
+
+        ShortfallRow row = { variant, point, (guint)stored_variant, .stored_point = (guint)stored_point };
+        double items = shortfall_count(shortfall, &row, ACCOUNT_PLANNED, NULL) +
+                       shortfall_count(shortfall, &row, ACCOUNT_EXTRA, NULL);
+        double share = items > 0 ? shortfall_count(shortfall, &row, ACCOUNT_COMPLETED, NULL) / items : NAN;
+        if (share < lowest) {
+            lowest = share;
+            *worst = row;
+        }
+    }
+    return isfinite(lowest);
+}
+
+static void row_read(const Samples *samples, ShortfallRow *row)
+{
+    row->senders = account_senders(samples, row->stored_variant, row->stored_point);
+    row->replications = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    row->trials = g_array_new(FALSE, FALSE, sizeof(ShortfallTrial));
+    g_array_set_clear_func(row->trials, shortfall_trial_clear);
+
+    guint metric = (guint)samples_find(samples->metrics, ACCOUNT_PLANNED);
+    const Sample *planned = samples_of(samples, row->stored_variant, row->stored_point, metric, &row->runs);
+    for (guint i = 0; i < row->runs && row->replications->len < SHORTFALL_RUNS; i++) {
+        uint32_t replication = planned[i].replication;
+        double items = planned[i].value + stored_value(samples, row, ACCOUNT_EXTRA, replication);
+        if (stored_value(samples, row, ACCOUNT_COMPLETED, replication) < items)
+            g_array_append_val(row->replications, replication);
+    }
+}
+
+Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant)
+{
+    Shortfall *shortfall = g_new(Shortfall, 1);
+    *shortfall = (Shortfall){ .plan = plan,
+                              .samples = samples,
+                              .rows = g_array_new(FALSE, FALSE, sizeof(ShortfallRow)),
+                              .states = account_states(samples),
+                              .drops = account_drops(samples) };
+    g_array_set_clear_func(shortfall->rows, row_clear);
+    g_ptr_array_extend_and_steal(shortfall->drops, account_backlog(samples));
+
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        ShortfallRow row = { 0 };
+        if ((variant != VARIANT_ALL && v != variant) || !find_worst_point(shortfall, v, &row))
+            continue;
+
+        row_read(samples, &row);
+        g_array_append_val(shortfall->rows, row);
+    }
+    return shortfall;
+}
+
+void shortfall_free(Shortfall *shortfall)
+{
+    g_array_unref(shortfall->rows);
+    g_ptr_array_unref(shortfall->states);
+    g_ptr_array_unref(shortfall->drops);
+    g_free(shortfall);
+}
+
+/* ---- the trials ---- */
+
+static const Scenario *scenario_of(const Plan *plan, const ShortfallRow *row)
+{
+    return plan->scenarios[row->variant * plan->point_count + row->point];
+}
+
+/* Returns an Edit for each failure and each loss. */
+static GArray *removals_of(const Scenario *scenario)
+{
+    GArray *removals = g_array_new(FALSE, FALSE, sizeof(Edit));
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        g_array_append_vals(removals, &(Edit){ .section = "failure", .name = failure->name }, 1);
+    }
+
+    suspect_add_losses(scenario, removals);
+    return removals;
+}
+
+static ShortfallTrial *trial_add(ShortfallRow *row, const Edit *removed, guint count)
+{
+    ShortfallTrial trial = { .removed = g_array_new(FALSE, FALSE, sizeof(Edit)),
+                             .completed = g_new0(double, row->senders->len + 1) };
+    g_array_append_vals(trial.removed, removed, count);
+    g_array_append_val(row->trials, trial);
+    return &g_array_index(row->trials, ShortfallTrial, row->trials->len - 1);
+}
+
+static const char *ratio_of(const ShortfallRow *row, guint sender)
+{
+    return account_metric(WORK_COMPLETED, row->senders->pdata[sender]);
+}
+
+/* Lists the trials of a row.  The unchanged runs are stored, so only they have their result. */
+static void trials_plan(const Shortfall *shortfall, ShortfallRow *row)
+{
+    g_autoptr(GArray) removals = removals_of(scenario_of(shortfall->plan, row));
+    guint runs = row->replications->len;
+    if (!runs || !removals->len)
+        return;
+
+    double *completed = trial_add(row, NULL, 0)->completed;
+    for (guint r = 0; r < runs; r++) {
+        uint32_t replication = g_array_index(row->replications, uint32_t, r);
+        for (guint s = 0; s < row->senders->len; s++)
+            completed[s] += stored_value(shortfall->samples, row, ratio_of(row, s), replication) / runs;
+    }
+
+    for (guint i = 0; i < removals->len; i++)
+        (void)trial_add(row, &g_array_index(removals, Edit, i), 1);
+    if (removals->len > 1)
+        (void)trial_add(row, &g_array_index(removals, Edit, 0), removals->len);
+}
+
+static Edited *scenario_without(const Plan *plan, const ShortfallRow *row, const GArray *removed)
+{
+    g_autoptr(GArray) edits = why_supplied_edits(scenario_of(plan, row));
+    g_array_append_vals(edits, removed->data, removed->len);
+    return plan_edit(plan, row->variant, row->point, &g_array_index(edits, Edit, 0), edits->len);
+}
+
+static RunResult *metrics_run(const Trial *trial, GError **error)
+{
+    return why_result_trim(world_run(trial->scenario, trial->seed, &trial->recording, error));
+}
+
+static void result_take(const ShortfallRow *row, const Trial *run, ShortfallTrial *trial)
+{
+    if (run->problem && !trial->problem)
+        trial->problem = g_strdup(run->problem->message);
+    for (guint s = 0; run->result && s < row->senders->len; s++)
+        trial->completed[s] += result_metric(run->result, ratio_of(row, s)) / row->replications->len;
+}
+
+typedef struct {
+    const Shortfall *shortfall;
+    Trials *trials;
+    WhyBudget budget;
+} Runner;
+
+static bool trial_run(Runner *runner, const ShortfallRow *row, ShortfallTrial *trial, GError **error)
+{
+    const Plan *plan = runner->shortfall->plan;
+    guint runs = row->replications->len;
+    uint64_t events = (uint64_t)shortfall_count(runner->shortfall, row, "events", NULL);
+    if (!budget_forced && (double)events * runs > why_budget_left(&runner->budget, events)) {
+        trial->problem = g_strdup("too large without --force");
+        return true;
+    }
+
+    g_autoptr(Edited) edited = scenario_without(plan, row, trial->removed);
+    g_autoptr(GError) fault = NULL;
+    if (!edited_check(edited, &fault)) {
+        trial->problem = g_strdup(fault->message);
+        return true;
+    }
+
+    /* The results do not say how much memory a run has needed. */
+    RunBudget limit = { .events = trial_budget((RunBudget){ .events = events }).events };
+    Trial list[SHORTFALL_RUNS];
+    for (guint r = 0; r < runs; r++) {
+        uint64_t seed = random_replication_seed(plan->seed, g_array_index(row->replications, uint32_t, r));
+        list[r] = (Trial){ edited->scenario, seed, .recording.budget = limit, .work = metrics_run };
+    }
+
+    bool done = trials_run(runner->trials, list, runs, error);
+    for (guint r = 0; r < runs; r++) {
+        result_take(row, &list[r], trial);
+        why_budget_charge(&runner->budget, &list[r]);
+        trial_clear(&list[r]);
+    }
+    return done;
+}
+
+bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error)
+{
+    const Plan *plan = shortfall->plan;
+    uint64_t study_runs = (uint64_t)plan->variant_count * plan->point_count * plan->replications;
+    Runner runner = { shortfall, trials, { .study_runs = study_runs } };
+
+    for (guint i = 0; i < shortfall->rows->len; i++) {
+        ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
+        trials_plan(shortfall, row);
+        for (guint t = 1; t < row->trials->len; t++)
+            if (!trial_run(&runner, row, &g_array_index(row->trials, ShortfallTrial, t), error))
+                return false;
+    }
+    return true;
+}

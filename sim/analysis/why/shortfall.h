@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What `why` says about calls and messages: their final states (report/stored/account.h), the reasons for drops, and
+ * the share that is completed without each failure and without loss.  The shortfall is the items that are not completed. */
+#pragma once
+#include "analysis/why/miss_table.h"
+
+enum { SHORTFALL_RUNS = 3 }; /* so many runs are repeated, at most */
+
+/* The same runs without some failures or losses. */
+typedef struct {
+    GArray *removed;   /* array of Edit; empty for the unchanged runs */
+    double *completed; /* the mean share of each sender; NaN if a run has none */
+    char *problem;     /* why there is no result; else NULL */
+} ShortfallTrial;
+
+/* One variant, at the sweep point where it completes the smallest share. */
+typedef struct {
+    uint32_t variant, point;            /* in the plan */
+    guint stored_variant, stored_point; /* in the samples */
+    guint runs;
+    GPtrArray *senders;   /* from account_senders() */
+    GArray *replications; /* array of uint32_t: the first runs that have a shortfall */
+    GArray *trials;       /* array of ShortfallTrial; the first is unchanged.  Empty if there is nothing to try. */
+} ShortfallRow;
+
+typedef struct {
+    const Plan *plan;
+    const Samples *samples;
+    GArray *rows;      /* array of ShortfallRow */
+    GPtrArray *states; /* from account_states() */
+    GPtrArray *drops;  /* interned names of metrics: copies that were dropped or left over */
+} Shortfall;
+
+/* Reads the rows of a variant, or of VARIANT_ALL.  The samples must have the account. */
+Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant);
+void shortfall_free(Shortfall *shortfall);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Shortfall, shortfall_free)
+
+/* Returns the mean of a count in a row.  `sender` is NULL for the whole run. */
+double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, const char *metric, const char *sender);
+
+/* Fills ShortfallRow.trials.  Returns false and sets *error after Ctrl-C. */
+bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error);
+
+/* ---- shortfall_text.c ---- */
+
+void shortfall_add(Screen *screen, const Shortfall *shortfall);
+char *shortfall_json(const Shortfall *shortfall);

@@ -1,0 +1,267 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The shortfall of calls and messages, as a screen and as JSON. */
+#include <math.h>
+
+#include "analysis/why/shortfall.h"
+#include "analysis/why/why_text.h"
+#include "report/format/json.h"
+#include "report/stored/account.h"
+
+/* ---- words ---- */
+
+/* Returns "calls", "messages" or "calls and messages".  Free it. */
+static char *items_text(const Shortfall *shortfall, const ShortfallRow *row)
+{
+    const char *common = NULL;
+    for (guint s = 0; s < row->senders->len; s++) {
+        const char *item = account_item(shortfall->samples, row->stored_variant, row->stored_point, row->senders->pdata[s]);
+        if (common && !g_str_equal(common, item))
+            return g_strdup("calls and messages");
+        common = item;
+    }
+    return g_strconcat(common ? common : "item", "s", NULL);
+}
+
+/* Returns, for example, ` in "rpc" with loss = 5 %`.  Free it. */
+static char *place_text(const Plan *plan, const ShortfallRow *row)
+{
+    g_autofree char *variant = why_variant_text(plan, row->variant, " in ");
+    const char *point = plan->points[row->point].label;
+    return g_strconcat(variant, *point ? " with " : "", point, NULL);
+}
+
+/* Unlike measure_count(), it keeps all digits before the point, so that a column adds up. */
+static char *mean_count_text(double count)
+{
+    if (count > 0 && count < 0.05)
+        return g_strdup("<0.1");
+    return count >= 1000 || fabs(count - round(count)) < 1e-9 ? measure_grouped(count) : digits_fixed(count, 1);
+}
+
+static char *trial_label(const ShortfallTrial *trial)
+{
+    if (trial->removed->len != 1)
+        return g_strdup(trial->removed->len ? "without all of these" : "no change");
+
+    g_autofree char *title = suspect_title(&g_array_index(trial->removed, Edit, 0));
+    return g_strconcat("without ", title, NULL);
+}
+
+/* ---- the screen ---- */
+
+static void add_sender_columns(Table *table, const ShortfallRow *row, const char *heading)
+{
+    for (guint s = 0; s < row->senders->len; s++)
+        table_column(table, 'r', heading, row->senders->len > 1 ? row->senders->pdata[s] : "");
+}
+
+static void add_count_row(Table *table, const Shortfall *shortfall, const ShortfallRow *row, const char *metric)
+{
+    table_take(table, measure_label(metric));
+    for (guint s = 0; s < row->senders->len; s++)
+        table_take(table, mean_count_text(shortfall_count(shortfall, row, metric, row->senders->pdata[s])));
+}
+
+static void define(Screen *screen, const char *metric)
+{
+    const MetricName *declared = measure_find(metric);
+    screen_note(screen, "", "\"%c%s\" counts the %s.", g_ascii_toupper(*declared->label), declared->label + 1,
+                declared->help);
+}
+
+static void add_states(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row, const char *items)
+{
+    Table *table = table_new("");
+    g_autofree char *heading = g_strconcat(items, row->senders->len > 1 ? " of each sender" : NULL, NULL);
+    table_column(table, 'l', "final state", "");
+    add_sender_columns(table, row, heading);
+
+    screen_note(screen, "", "An item is a call, or a message for one receiver. Each ends in exactly one state.");
+    add_count_row(table, shortfall, row, ACCOUNT_COMPLETED);
+    for (guint i = 1; i < shortfall->states->len; i++) {
+        const char *state = shortfall->states->pdata[i];
+        if (shortfall_count(shortfall, row, state, NULL) > 0) {
+            add_count_row(table, shortfall, row, state);
+            define(screen, state);
+        }
+    }
+
+    table_begin_totals(table);
+    add_count_row(table, shortfall, row, ACCOUNT_PLANNED);
+    if (shortfall_count(shortfall, row, ACCOUNT_EXTRA, NULL) > 0) {
+        add_count_row(table, shortfall, row, ACCOUNT_EXTRA);
+        define(screen, ACCOUNT_EXTRA);
+    }
+    screen_table(screen, NULL, table);
+}
+
+static void add_drops(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    g_autoptr(Table) table = table_new("");
+    table_column(table, 'l', "reason", "");
+    table_column(table, 'r', "copies", "");
+    for (guint i = 0; i < shortfall->drops->len; i++) {
+        double count = shortfall_count(shortfall, row, shortfall->drops->pdata[i], NULL);
+        if (count > 0) {
+            table_take(table, measure_label(shortfall->drops->pdata[i]));
+            table_take(table, mean_count_text(count));
+        }
+    }
+    if (!table_rows(table))
+        return;
+
+    g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
+    screen_title(screen, "Why copies were not delivered%s", variant);
+    screen_table(screen, NULL, g_steal_pointer(&table));
+    screen_note(screen, "", "A message can have several copies, so their numbers need not match the final states.");
+}
+
+static char *completed_text(const ShortfallTrial *trial, guint sender)
+{
+    if (trial->problem)
+        return g_strdup("no result");
+    return isnan(trial->completed[sender]) ? g_strdup("none planned") : why_percent_text(trial->completed[sender]);
+}
+
+static void add_trials(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
+    if (!row->trials->len) {
+        screen_paragraph(screen, "There is no [failure] and no network loss%s, so neither is the cause.", variant);
+        return;
+    }
+
+    screen_title(screen, "What the failures and losses cost%s", variant);
+    if (row->replications->len > 1)
+        screen_line(screen, "Banyan tried each change on the same %u runs, none of which completed everything.",
+                    row->replications->len);
+    else
+        screen_line(screen, "Banyan tried each change on run %u.", g_array_index(row->replications, uint32_t, 0));
+
+    Table *table = table_new("");
+    table_column(table, 'l', "change", "");
+    add_sender_columns(table, row, "completed (%)");
+    for (guint t = 0; t < row->trials->len; t++) {
+        const ShortfallTrial *trial = &g_array_index(row->trials, ShortfallTrial, t);
+        g_autofree char *label = trial_label(trial);
+        table_add(table, label);
+        for (guint s = 0; s < row->senders->len; s++)
+            table_take(table, completed_text(trial, s));
+        if (trial->problem)
+            screen_note(screen, "", "The trial %s%s has no result: %s.", label, variant, trial->problem);
+    }
+    screen_table(screen, NULL, table);
+}
+
+static void add_incomplete(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    g_autofree char *items = items_text(shortfall, row);
+    g_autofree char *place = place_text(shortfall->plan, row);
+    screen_title(screen, "Why %s were not completed%s", items, place);
+    if (row->runs > 1)
+        screen_line(screen, "Mean of %u runs", row->runs);
+    else
+        screen_line(screen, "Run %u", g_array_index(row->replications, uint32_t, 0));
+
+    add_states(screen, shortfall, row, items);
+    add_drops(screen, shortfall, row);
+    add_trials(screen, shortfall, row);
+}
+
+static void add_complete(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    g_autofree char *items = items_text(shortfall, row);
+    g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
+    screen_paragraph(screen, "All planned %s were completed%s (%u run%s%s).", items, variant, row->runs,
+                     row->runs > 1 ? "s" : "", shortfall->samples->points->len > 1 ? " per sweep point" : "");
+}
+
+void shortfall_add(Screen *screen, const Shortfall *shortfall)
+{
+    if (!shortfall->rows->len)
+        screen_paragraph(screen, "No call or message was planned for any receiver, so there is nothing to explain.");
+
+    bool has_shortfall = false;
+    for (guint i = 0; i < shortfall->rows->len; i++) {
+        const ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
+        has_shortfall |= row->replications->len > 0;
+        if (row->replications->len)
+            add_incomplete(screen, shortfall, row);
+        else
+            add_complete(screen, shortfall, row);
+    }
+
+    if (has_shortfall && shortfall->samples->points->len > 1)
+        why_sweep_note_add(screen);
+}
+
+/* ---- JSON ---- */
+
+/* Adds an object with those of the counts that are not 0. */
+static void counts_json(JsonBuilder *json, const Shortfall *shortfall, const ShortfallRow *row, const GPtrArray *metrics,
+                        const char *sender)
+{
+    json_add(json, "{");
+    for (guint i = 0; i < metrics->len; i++) {
+        double count = shortfall_count(shortfall, row, metrics->pdata[i], sender);
+        if (count > 0) {
+            json_builder_set_member_name(json, metrics->pdata[i]);
+            json_add_number(json, count);
+        }
+    }
+    json_add(json, "}");
+}
+
+static void trial_json(JsonBuilder *json, const ShortfallRow *row, const ShortfallTrial *trial)
+{
+    json_add(json, "{ without: [");
+    for (guint i = 0; i < trial->removed->len; i++) {
+        g_autofree char *name = suspect_name(&g_array_index(trial->removed, Edit, i));
+        json_add(json, "%s", name);
+    }
+
+    json_add(json, "], completed_ratio: {");
+    for (guint s = 0; s < row->senders->len; s++) {
+        json_builder_set_member_name(json, row->senders->pdata[s]);
+        json_add_number(json, trial->problem ? NAN : trial->completed[s]);
+    }
+    json_add(json, "}, problem: %s }", trial->problem);
+}
+
+static void row_json(JsonBuilder *json, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    json_add(json, "{ variant: %s, point:", shortfall->plan->variants[row->variant]);
+    json_builder_add_value(json, json_from_string(shortfall->plan->points[row->point].json, NULL));
+
+    json_add(json, "runs: %d, senders: [", row->runs);
+    for (guint s = 0; s < row->senders->len; s++) {
+        const char *sender = row->senders->pdata[s];
+        json_add(json, "{ name: %s, planned: %f, extra: %f, states:", sender,
+                 shortfall_count(shortfall, row, ACCOUNT_PLANNED, sender),
+                 shortfall_count(shortfall, row, ACCOUNT_EXTRA, sender));
+        counts_json(json, shortfall, row, shortfall->states, sender);
+        json_add(json, "}");
+    }
+
+    json_add(json, "], drops:");
+    counts_json(json, shortfall, row, shortfall->drops, NULL);
+
+    json_add(json, "replications: [");
+    for (guint r = 0; r < row->replications->len; r++)
+        json_add(json, "%t", (gint64)g_array_index(row->replications, uint32_t, r));
+
+    json_add(json, "], trials: [");
+    for (guint t = 0; t < row->trials->len; t++)
+        trial_json(json, row, &g_array_index(row->trials, ShortfallTrial, t));
+    json_add(json, "]}");
+}
+
+char *shortfall_json(const Shortfall *shortfall)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ messaging: [");
+    for (guint i = 0; i < shortfall->rows->len; i++)
+        row_json(json, shortfall, &g_array_index(shortfall->rows, ShortfallRow, i));
+    json_add(json, "]}");
+    return json_end(json);
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/why_messaging.h"
+
+#include "analysis/why/shortfall.h"
+#include "cli/question.h"
+#include "core/temporary.h"
+#include "experiment/numbering.h"
+#include "report/judge/result_warnings.h"
+#include "report/stored/account.h"
+#include "report/summary/planned.h"
+#include "report/summary/terminal.h"
+
+static bool is_of_variant(const Plan *plan, uint64_t group, uint32_t variant)
+{
+    return variant == VARIANT_ALL || group / plan->point_count == variant;
+}
+
+bool why_is_about_messaging(const Plan *plan, uint32_t variant)
+{
+    for (uint64_t group = 0; group < numbering_groups(plan); group++) {
+        const Scenario *scenario = plan->scenarios[group];
+        if (is_of_variant(plan, group, variant) && (scenario->workloads->len || scenario_protocol(scenario)->publishes))
+            return false;
+    }
+    return plan->has_models;
+}
+
+/* Stores the runs of the question in `directory`, and reads them. */
+static Samples *simulate(const MessagingQuestion *question, const char *directory, GError **error)
+{
+    const Plan *plan = question->experiment->plan;
+    g_autofree uint32_t *wanted = g_new0(uint32_t, numbering_groups(plan));
+    for (uint64_t group = 0; group < numbering_groups(plan); group++) {
+        bool is_at_point = !question->point || group % plan->point_count == *question->point;
+        if (is_at_point && is_of_variant(plan, group, question->variant))
+            wanted[group] = plan->replications;
+    }
+
+    Experiment experiment = *question->experiment;
+    experiment.directory = directory;
+    experiment.wanted = wanted;
+
+    g_auto(Outcome) outcome = { 0 };
+    if (!experiment_run(&experiment, &outcome, error))
+        return NULL;
+    if (outcome.problem) {
+        g_propagate_error(error, g_steal_pointer(&outcome.problem));
+        return NULL;
+    }
+    return samples_read(directory, (SampleRange){ .last = UINT32_MAX, .finished = true }, error);
+}
+
+static void screen_print(const MessagingQuestion *question, const Shortfall *shortfall)
+{
+    g_autoptr(Screen) screen = screen_new();
+    shortfall_add(screen, shortfall);
+    if (question->stored && question->stored != shortfall->samples)
+        screen_note(screen, "", "The stored results have no final states, so Banyan has simulated the scenario again.");
+
+    g_autoptr(GPtrArray) advice = notices_new();
+    planned_advise(shortfall->samples, advice);
+    notices_add_to_screen(screen, advice);
+    print_screen(screen);
+}
+
+static bool answer(const MessagingQuestion *question, const Samples *samples, GError **error)
+{
+    const Plan *plan = question->experiment->plan;
+    if (!account_is_recorded(samples))
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: the runs have no publications, and no final states of calls or messages; add a [producer], "
+                         "[rpc-client] or [socket-client], and give no metric of your own the name of a state",
+                         plan->path);
+
+    g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant);
+    if (!shortfall_try(shortfall, question->trials, error))
+        return false;
+
+    trials_wipe(question->trials);
+    if (question_wants_json())
+        question_print(shortfall_json(shortfall));
+    else
+        screen_print(question, shortfall);
+
+    g_autoptr(GPtrArray) remarks = remark_texts(samples);
+    question_notes(remarks, NULL);
+    return true;
+}
+
+bool why_messaging(const MessagingQuestion *question, GError **error)
+{
+    if (question->stored && account_is_recorded(question->stored))
+        return answer(question, question->stored, error);
+
+    char *directory = temporary_directory_new(error);
+    Samples *samples = directory ? simulate(question, directory, error) : NULL;
+    bool done = samples && answer(question, samples, error);
+
+    g_clear_pointer(&samples, samples_free);
+    temporary_directory_free(directory);
+    return done;
+}
