@@ -58,7 +58,7 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
         screen_note(screen, "", "The stored results have no final states, so Banyan has simulated the scenario again.");
 
     g_autoptr(GPtrArray) advice = notices_new();
-    planned_advise(shortfall->samples, advice);
+    planned_explain(shortfall->samples, advice);
     notices_add_to_screen(screen, advice);
     print_screen(screen);
 }

@@ -99,4 +99,6 @@ run(write("large.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind 
 text("report", "out", "--format", "md")
 check("leaves out the figure of missed deliveries by cause." in Path("out/report.md").read_text(),
       "a report says that its budget has left out the figure")
+text("report", "out")
+check("missed nodes in 1 of 1 replays" in Path("out/report.html").read_text(), "nor does it repeat so large a run")
 end()

@@ -4,6 +4,8 @@
 #pragma once
 #include "analysis/why/miss_table.h"
 
+#define SHORTFALL_PACKETS "packets_lost"
+
 enum { SHORTFALL_RUNS = 3 }; /* so many runs are repeated, at most */
 
 /* The same runs without some failures or losses. */

@@ -116,6 +116,14 @@ static void add_drops(Screen *screen, const Shortfall *shortfall, const Shortfal
     screen_note(screen, "", "A message can have several copies, so their numbers need not match the final states.");
 }
 
+static void add_packets(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    double lost = shortfall_count(shortfall, row, SHORTFALL_PACKETS, NULL);
+    g_autofree char *count = mean_count_text(lost);
+    if (lost > 0)
+        screen_paragraph(screen, "In the network, %s packet%s did not arrive.", count, lost == 1 ? "" : "s");
+}
+
 static char *completed_text(const ShortfallTrial *trial, guint sender)
 {
     if (trial->problem)
@@ -165,6 +173,7 @@ static void add_incomplete(Screen *screen, const Shortfall *shortfall, const Sho
 
     add_states(screen, shortfall, row, items);
     add_drops(screen, shortfall, row);
+    add_packets(screen, shortfall, row);
     add_trials(screen, shortfall, row);
 }
 
@@ -198,14 +207,14 @@ void shortfall_add(Screen *screen, const Shortfall *shortfall)
 /* ---- JSON ---- */
 
 /* Adds an object with those of the counts that are not 0. */
-static void counts_json(JsonBuilder *json, const Shortfall *shortfall, const ShortfallRow *row, const GPtrArray *metrics,
+static void counts_json(JsonBuilder *json, const Shortfall *shortfall, const ShortfallRow *row, const GPtrArray *counts,
                         const char *sender)
 {
     json_add(json, "{");
-    for (guint i = 0; i < metrics->len; i++) {
-        double count = shortfall_count(shortfall, row, metrics->pdata[i], sender);
+    for (guint i = 0; i < counts->len; i++) {
+        double count = shortfall_count(shortfall, row, counts->pdata[i], sender);
         if (count > 0) {
-            json_builder_set_member_name(json, metrics->pdata[i]);
+            json_builder_set_member_name(json, counts->pdata[i]);
             json_add_number(json, count);
         }
     }
@@ -245,6 +254,7 @@ static void row_json(JsonBuilder *json, const Shortfall *shortfall, const Shortf
 
     json_add(json, "], drops:");
     counts_json(json, shortfall, row, shortfall->drops, NULL);
+    json_add(json, "packets_lost: %f", shortfall_count(shortfall, row, SHORTFALL_PACKETS, NULL));
 
     json_add(json, "replications: [");
     for (guint r = 0; r < row->replications->len; r++)

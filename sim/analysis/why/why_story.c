@@ -26,9 +26,16 @@ static void add_path(GString *text, const Why *why, const GArray *path)
 
 static void add_miss(GString *text, const Why *why, const Story *story)
 {
-    g_autofree char *reason = why_reason(why, &story->blame);
-    bool own = story->blame.cause == CAUSE_NEVER_SENT;
-    bool of_subscription = story->blame.cause == CAUSE_JOINING || story->blame.cause == CAUSE_LEFT;
+    const Blame *blame = &story->blame;
+    if (blame->cause == DROP_NODE_DOWN && blame->node == story->node && blame->time > story->published) {
+        g_autofree char *delay = duration_of_time(blame->time - story->published);
+        g_string_append_printf(text, ", because it went down %s later, before it could deliver a copy.", delay);
+        return;
+    }
+
+    g_autofree char *reason = why_reason(why, blame);
+    bool own = blame->cause == CAUSE_NEVER_SENT;
+    bool of_subscription = blame->cause == CAUSE_JOINING || blame->cause == CAUSE_LEFT;
     if (!story->path->len || own || of_subscription) {
         g_string_append_printf(text, ", because %s.", reason);
         if (own && !story->anyway)
@@ -44,11 +51,11 @@ static void add_miss(GString *text, const Why *why, const Story *story)
     g_string_append(text, story->arrived || story->earlier ? "came along " : "would have come along ");
     add_path(text, why, story->path);
 
-    bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
+    bool refused = blame->cause == CAUSE_NOT_DELIVERED;
     g_string_append_printf(text, ", but %s%s.", story->earlier ? "then " : "",
                            refused ? "the protocol did not deliver it" : reason);
 
-    if (story->blame.cause == CAUSE_LIMIT && story->blame.node == NODE_NONE && story->last != NODE_NONE) {
+    if (blame->cause == CAUSE_LIMIT && blame->node == NODE_NONE && story->last != NODE_NONE) {
         g_autofree char *last = why_node_name(why, story->last);
         g_string_append_printf(text, " The publication stopped at node %s.", last);
     }

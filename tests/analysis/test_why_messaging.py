@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`why` on calls and messages, against values worked out by hand and against `run`."""
+import contextlib
+import os
+import sqlite3
+from statistics import mean
+
+from lab import ask, check, end, equal, run, says, write
+
+HOSTS = """[scenario]
+defaults = 3
+duration = 60 s
+replications = 4
+[network]
+latency = 10 ms
+[overlay]
+nodes = 3
+[process shop]
+node = 0
+[process office]
+node = 1
+"""
+
+# Messages are sent at 0, 10, ... 40 s, and each is processed for 5 s.
+QUEUE = HOSTS + """[queue orders]
+node = 2
+[producer seller]
+processes = shop
+to = orders
+count = 5
+arrivals = 10 s
+[consumer clerk]
+processes = office
+from = orders
+service-time = 5 s
+"""
+
+# The calls at 4 to 8 s meet the outage.
+CALLS = HOSTS + """[rpc orders]
+server = office
+[rpc-client caller]
+processes = shop
+rpc = orders
+calls = 20
+loop = open
+arrivals = 1 s
+max-attempts = 1
+deadline = 500 ms
+[failure outage]
+kind = crash
+nodes = 1
+at = 3500 ms
+recover-after = 5 s
+"""
+
+
+def crash(name, at):
+    return f"[failure {name}]\nkind = process-crash\ntarget = office\nat = {at} s\nuntil = {at + 1} s\n"
+
+
+def rows(*words):
+    return ask("why", *words, "-j1")["messaging"]
+
+
+def trials(row, sender):
+    return {" ".join(trial["without"]): round(trial["completed_ratio"][sender], 9) for trial in row["trials"]}
+
+
+def consumer_crashes():
+    file = write("s.ini", QUEUE + crash("first", 12) + crash("idle", 27) + crash("second", 32))
+    row, = rows(file)
+    equal(row["senders"], [{"name": "seller", "planned": 5, "extra": 0,
+                            "states": {"work_completed": 3, "work_consumer_crashed": 2}}], "the final states")
+    equal(trials(row, "seller"), {"": 0.6, "failure.first": 0.8, "failure.idle": 0.6, "failure.second": 0.8,
+                                  "failure.first failure.idle failure.second": 1},
+          "only the crashes during processing cost a message")
+    for words in "completed 3 consumer crashed 2", "no change 60.0 without [failure first] 80.0", "ack = manual":
+        says(0, words, f"the screen has: {words}", "why", file)
+    check(not os.path.exists("results"), "nothing is stored")
+    says(0, "All planned messages were completed", "the advice works", "why", file, "--set=consumer.clerk.ack=manual")
+
+    run(file)
+    equal(rows("out"), [row], "stored results give the same answer")
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("DELETE FROM metric WHERE name LIKE 'work%'")
+    equal(rows("out"), [row], "also if they lack the states")
+    says(0, "simulated the scenario again", "which the screen says", "why", "out")
+
+
+def loss():
+    file = write("s.ini", CALLS)
+    lossy = "--set=network.loss=40 %"
+    row, = rows(file, lossy)
+
+    def completed(*words):
+        found = run(file, *words)("SELECT value FROM outcome WHERE metric = 'completed_ratio' AND replication < 3")
+        return round(mean(value for value, in found), 9)
+
+    wanted = {"": completed(lossy), "failure.outage": completed(lossy, "--set=failure.outage.at=59 s"),
+              "network.loss": 0.75, "failure.outage network.loss": 1}
+    equal((row["replications"], trials(row, "caller")), ([0, 1, 2], wanted), "all trials cover the same runs")
+
+
+def drops():
+    """Nobody reads before the last message is sent, and the queue holds two."""
+    row, = rows(write("s.ini", QUEUE + "start = 45 s\n"), "--set=queue.orders.max-length=2",
+                "--set=queue.orders.overflow=drop-head")
+    equal((row["senders"][0]["states"], row["drops"], row["trials"]),
+          ({"work_completed": 2, "work_not_received": 3}, {"queue_dropped_maxlen": 3}, []), "a full queue")
+
+
+def choice():
+    file = write("s.ini", CALLS + "[sweep]\nfailure.outage.recover-after = 2 s, 7 s, 5 s\n[variant hit]\n"
+                 "[variant spared]\nfailure.outage.nodes = 2\n")
+
+    def completed(*words):
+        return [(row["variant"], row["runs"], row["senders"][0]["states"]["work_completed"])
+                for row in rows(file, *words)]
+
+    equal(completed(), [("hit", 4, 13), ("spared", 4, 20)], "each variant at its worst point")
+    equal(completed("--variant=spared"), [("spared", 4, 20)], "--variant")
+    equal(completed("--only=hit:0:9"), [("hit", 1, 18)], "--only")
+    says(2, "do not apply", "an option for publications is refused", "why", file, "--node=1")
+
+
+consumer_crashes()
+loss()
+drops()
+choice()
+end()
