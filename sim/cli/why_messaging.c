@@ -7,7 +7,7 @@
 #include "experiment/numbering.h"
 #include "report/judge/result_warnings.h"
 #include "report/stored/account.h"
-#include "report/summary/planned.h"
+#include "report/summary/messaging.h"
 #include "report/summary/terminal.h"
 
 static bool is_of_variant(const Plan *plan, uint64_t group, uint32_t variant)
@@ -58,7 +58,7 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
         screen_note(screen, "", "The stored results have no final states, so Banyan has simulated the scenario again.");
 
     g_autoptr(GPtrArray) advice = notices_new();
-    planned_explain(shortfall->samples, advice);
+    messaging_advise(shortfall->samples, advice);
     notices_add_to_screen(screen, advice);
     print_screen(screen);
 }
