@@ -126,7 +126,9 @@ void messaging_advise(const Samples *samples, GPtrArray *footnotes)
     if (occurs_by_default(samples, "rpc_unfinished", "rpc-client", "deadline", "off"))
         add_note(footnotes, "A call without a deadline can wait for ever.");
 
-    if (occurs_by_default(samples, "queue_dropped_peer_gone", "consumer", "ack", "auto") ||
+    bool can_acknowledge = !account_occurs(samples, "zmq_delivered");
+    if ((can_acknowledge && occurs_by_default(samples, "work_consumer_crashed", "consumer", "ack", "auto")) ||
+        occurs_by_default(samples, "queue_dropped_peer_gone", "consumer", "ack", "auto") ||
         occurs_by_default(samples, "mq_dropped_peer_gone", "consumer", "ack", "auto") ||
         occurs_by_default(samples, "amqp_dropped_auto_ack", "consumer", "ack", "auto"))
         add_note(footnotes, "With automatic acknowledgement, a queue forgets a message when it sends it. With "
