@@ -67,10 +67,11 @@ static bool answer(const MessagingQuestion *question, const Samples *samples, GE
 {
     const Plan *plan = question->experiment->plan;
     if (!account_is_recorded(samples))
-        return error_set(error, SIM_ERROR_RESULT,
-                         "%s: the runs have no publications, and no final states of calls or messages; add a [producer], "
-                         "[rpc-client] or [socket-client], and give no metric of your own the name of a state",
-                         plan->path);
+        return error_set(
+            error, SIM_ERROR_RESULT,
+            "%s: the runs have no publications, and no final states of calls or messages; add a [producer], "
+            "[rpc-client] or [socket-client], and give no metric of your own the name of a state",
+            plan->path);
 
     g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant);
     if (!shortfall_try(shortfall, question->trials, error))

@@ -102,11 +102,10 @@ def loss():
 
 
 def drops():
-    """Nobody reads before the last message is sent, and the queue holds two."""
-    row, = rows(write("s.ini", QUEUE + "start = 45 s\n"), "--set=queue.orders.max-length=2",
-                "--set=queue.orders.overflow=drop-head")
+    """Nobody reads before 45 s, when the first three messages have expired."""
+    row, = rows(write("s.ini", QUEUE + "start = 45 s\n"), "--set=producer.seller.ttl=20 s")
     equal((row["senders"][0]["states"], row["drops"], row["trials"]),
-          ({"work_completed": 2, "work_not_received": 3}, {"queue_dropped_maxlen": 3}, []), "a full queue")
+          ({"work_completed": 2, "work_not_received": 3}, {"queue_expired": 3}, []), "messages expire")
 
 
 def choice():

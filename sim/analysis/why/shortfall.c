@@ -6,6 +6,7 @@
 #include "experiment/workers/budget.h"
 #include "report/stored/account.h"
 #include "report/stored/work.h"
+#include "report/summary/messaging.h"
 
 /* ---- the stored runs ---- */
 
@@ -85,9 +86,8 @@ Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t var
                               .samples = samples,
                               .rows = g_array_new(FALSE, FALSE, sizeof(ShortfallRow)),
                               .states = account_states(samples),
-                              .drops = account_drops(samples) };
+                              .drops = messaging_leftovers(samples) };
     g_array_set_clear_func(shortfall->rows, row_clear);
-    g_ptr_array_extend_and_steal(shortfall->drops, account_backlog(samples));
 
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         ShortfallRow row = { 0 };

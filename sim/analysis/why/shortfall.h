@@ -30,7 +30,7 @@ typedef struct {
     const Samples *samples;
     GArray *rows;      /* array of ShortfallRow */
     GPtrArray *states; /* from account_states() */
-    GPtrArray *drops;  /* interned names of metrics: copies that were dropped or left over */
+    GPtrArray *drops;  /* from messaging_leftovers() */
 } Shortfall;
 
 /* Reads the rows of a variant, or of VARIANT_ALL.  The samples must have the account. */

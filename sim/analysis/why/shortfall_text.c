@@ -14,7 +14,8 @@ static char *items_text(const Shortfall *shortfall, const ShortfallRow *row)
 {
     const char *common = NULL;
     for (guint s = 0; s < row->senders->len; s++) {
-        const char *item = account_item(shortfall->samples, row->stored_variant, row->stored_point, row->senders->pdata[s]);
+        const char *item =
+            account_item(shortfall->samples, row->stored_variant, row->stored_point, row->senders->pdata[s]);
         if (common && !g_str_equal(common, item))
             return g_strdup("calls and messages");
         common = item;
@@ -72,9 +73,8 @@ static void define(Screen *screen, const char *metric)
 static void add_states(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row, const char *items)
 {
     Table *table = table_new("");
-    g_autofree char *heading = g_strconcat(items, row->senders->len > 1 ? " of each sender" : NULL, NULL);
     table_column(table, 'l', "final state", "");
-    add_sender_columns(table, row, heading);
+    add_sender_columns(table, row, row->senders->len > 1 ? "sender" : items);
 
     screen_note(screen, "", "An item is a call, or a message for one receiver. Each ends in exactly one state.");
     add_count_row(table, shortfall, row, ACCOUNT_COMPLETED);
@@ -98,8 +98,8 @@ static void add_states(Screen *screen, const Shortfall *shortfall, const Shortfa
 static void add_drops(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
 {
     g_autoptr(Table) table = table_new("");
-    table_column(table, 'l', "reason", "");
-    table_column(table, 'r', "copies", "");
+    table_column(table, 'l', "what happened", "");
+    table_column(table, 'r', "number", "");
     for (guint i = 0; i < shortfall->drops->len; i++) {
         double count = shortfall_count(shortfall, row, shortfall->drops->pdata[i], NULL);
         if (count > 0) {
@@ -111,9 +111,9 @@ static void add_drops(Screen *screen, const Shortfall *shortfall, const Shortfal
         return;
 
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
-    screen_title(screen, "Why copies were not delivered%s", variant);
+    screen_title(screen, "Drops, backlog and duplicates%s", variant);
     screen_table(screen, NULL, g_steal_pointer(&table));
-    screen_note(screen, "", "A message can have several copies, so their numbers need not match the final states.");
+    screen_note(screen, "", "Drops and backlog count copies, so they need not match the final states.");
 }
 
 static void add_packets(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)

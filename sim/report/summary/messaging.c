@@ -259,7 +259,7 @@ bool messaging_add_account(Summary *summary)
 
 /* ---- drops, backlog and duplicates ---- */
 
-static GPtrArray *leftover_metrics(const Samples *samples)
+GPtrArray *messaging_leftovers(const Samples *samples)
 {
     GPtrArray *found = account_drops(samples);
     g_ptr_array_extend_and_steal(found, account_backlog(samples));
@@ -273,7 +273,7 @@ static GPtrArray *leftover_metrics(const Samples *samples)
 
 void messaging_add_leftovers(Summary *summary, GHashTable *shown)
 {
-    g_autoptr(GPtrArray) found = leftover_metrics(summary->samples);
+    g_autoptr(GPtrArray) found = messaging_leftovers(summary->samples);
     for (guint i = found->len; i-- > 0;)
         if (g_hash_table_contains(shown, found->pdata[i]))
             g_ptr_array_remove_index(found, i);

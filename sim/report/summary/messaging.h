@@ -9,6 +9,9 @@
  * the results have no planned calls or messages. */
 bool messaging_add_account(Summary *summary);
 
+/* Returns the metrics of drops, backlog and duplicates that occur in some row.  Free the array. */
+GPtrArray *messaging_leftovers(const Samples *samples);
+
 /* Appends the table of drops, backlog and duplicates, without the metrics in the set `shown`. */
 void messaging_add_leftovers(Summary *summary, GHashTable *shown);
 
