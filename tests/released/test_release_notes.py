@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lines that the release notes give do restore earlier results.  The expected values were measured with 0.8.0."""
+"""The lines that the list of corrections gives do restore earlier results.  The expected values were measured with 0.8.0."""
 from pathlib import Path
 
 from lab import HERE, check, end, equal, run, text, write
 
-NOTES = Path(HERE, "../../.github/RELEASES.md").read_text(encoding="utf-8")
+NOTES = Path(HERE, "../../sim/docs/details/corrections.md").read_text(encoding="utf-8")
 COMMON = "[network]\nlatency = uniform(10 ms, 90 ms)\nupload = 5 Mbit/s\n[scenario]\ndefaults = 2\nreplications = 1\n"
 TREE = """[overlay]\nkind = kary-tree\narity = 2\nnodes = 7
 [protocol]\nkind = tree\nrepair = grandparent\nrecover = yes\n"""
@@ -47,7 +47,7 @@ def exceptions() -> None:
     """The notes name the exceptions to the promises of the manual.  test_failure_answers.py has those of tune."""
     supplied = text("check", write("s.ini", COMMON + TREE + NEWS))
     for line in "suspect-busy = no", "drain = auto":
-        check(line in supplied and f"| `{line}`" in NOTES.partition("#### Supplied defaults")[2],
+        check(line in supplied and f"| `{line}`" in NOTES.partition("### Supplied defaults")[2],
               f"defaults = 2 supplies {line}, and the notes say that it did not always")
 
 
