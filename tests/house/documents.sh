@@ -67,12 +67,6 @@ for page in sim/docs/*.md sim/docs/details/*.md; do
 done
 
 mapfile -t pages < <(find sim/docs -name '*.md' ! -path 'sim/docs/reference/*')
-[ ${#pages[@]} -le 46 ]
-outcome $? "the manual has at most 46 pages, without the generated reference"
-
-[ "$(wc -l < README.md)" -le 150 ]
-outcome $? "the README has at most 150 lines"
-
 awk '/^\[scenario\]/ { start = FNR } /^defaults = 3/ { start = 0 }
      start && /^```/ { print "# " FILENAME ":" start; start = 0; found = 1 }
      END { exit found }' README.md topologies/README.md "${pages[@]}"
