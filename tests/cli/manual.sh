@@ -49,7 +49,7 @@ done
 ! grep -E '^!\[' "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md | grep -v '")$'
 outcome $? "each picture names the figure that it shows"
 for picture in "$tree"/sim/docs/pictures/*; do
-    grep -qF "(pictures/${picture##*/} " "$tree"/sim/docs/*.md
+    grep -qF "pictures/${picture##*/} " "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md
     outcome $? "a page shows ${picture##*/}"
 done
 echo "1..$n"

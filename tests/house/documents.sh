@@ -56,6 +56,7 @@ done
 
 # Sections of released manuals whose subject is on another page.
 for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.md#broadcast-and-multicast \
+    {model,details/defaults}.md#the-cost-window \
     nodes.md#{nodes-and-groups,groups-and-sources,the-overlay-of-a-group,members-that-join-and-leave}; do
     has_anchor "sim/docs/${link%#*}" "${link#*#}"
     outcome $? "a saved link to $link works"

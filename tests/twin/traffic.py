@@ -50,7 +50,7 @@ def load(world, sent):
     return found
 
 
-# ---- the cost window (model.md, details/defaults.md) ----
+# ---- the cost window (details/costs.md) ----
 
 def deliveries_done(outcomes, last_publication):
     """Returns when 99 % of the deliveries to members that stayed up, and of their bytes, have been made."""
