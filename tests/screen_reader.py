@@ -59,7 +59,8 @@ def rows_of(block):
     if not rules:
         return []
 
-    first = rules[1] if rules[1:] and "95 % CI" in lines[rules[1] - 1] else rules[0]
+    # A group of all columns has such a rule too, and so have totals.
+    first = rules[1] if rules[1:] and not lines[rules[1] + 1].startswith("total") else rules[0]
     head, body = lines[:first], [line for line in lines[first:] if not line.startswith("─")]
     spans = column_spans(head[-1:] + body)
     return [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body]

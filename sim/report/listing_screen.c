@@ -108,7 +108,8 @@ static void add_metric_table(Listing *listing, guint metric)
     g_autofree char *title = g_strconcat(samples_metric(samples, metric), ": ", heading, NULL);
     screen_table(listing->screen, title, table);
     if (variants > 1)
-        screen_note(listing->screen, "", "The differences compare the runs in pairs. Percentages differ in percentage points.");
+        screen_note(listing->screen, "",
+                    "The differences compare the runs in pairs. Percentages differ in percentage points.");
 }
 
 /* Adds a table with a row for each of these metrics, at the first sweep point and for the first `variants` variants.
@@ -201,7 +202,8 @@ static void add_notes(Listing *listing, const GArray *chosen)
 
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (char **text = caveats; *text; text++)
-        notices_add(listing->footnotes, NOTICE_FOOTNOTE, "%s", *text)->mark = summary_symbols(listing->marks & MARKS_PARTIAL);
+        notices_add(listing->footnotes, NOTICE_FOOTNOTE, "%s", *text)->mark =
+            summary_symbols(listing->marks & MARKS_PARTIAL);
 
     /* The caveats are more precise than the general footnotes, and standard error has the other two. */
     guint explained = (*caveats ? MARKS_PARTIAL : 0) | 1U << MARK_FEW_RUNS | 1U << MARK_LOAD_UNCHECKED;

@@ -165,9 +165,12 @@ static void write_table(const Block *block, guint width, GString *out)
         table_take(table, measure_number(finding->other.value, scale));
         write_difference(block, m, scale.factor, table);
     }
-    g_autofree char *text = block->style == TABLE_PLAIN ? table_screen(table, table_rows(table), width) : NULL;
-    if (!text) table_end(g_steal_pointer(&table), block->style, out);
-    g_string_append_printf(out, "%s\n", text ? text : "");
+
+    if (block->style == TABLE_PLAIN)
+        table_write_screen(table, width, out);
+    else
+        table_end(g_steal_pointer(&table), block->style, out);
+    g_string_append_c(out, '\n');
 }
 
 static void write_delays(const Samples *samples, const Block *block, guint width, GString *out)

@@ -57,10 +57,10 @@ grep -q 'delivery_ratio\[nodes.others\]' swept/runs.csv
 outcome $? "the metrics of sets are exported"
 
 printf '%s\n' '[sweep]' 'nodes.new.members = 2, 30' | cat a.ini - > counts.ini
-shows 0 'nodes in new.*=.*30 ' "swept numbers of nodes are not shown as shares" \
+shows 0 '^ *30  ' "swept numbers of nodes are not shown as shares" \
     "$BANYAN" run counts.ini -o counts --metric messages
 sed 's/= 2, 30/= 0.25, 1.0/' counts.ini > shares.ini
-shows 0 '^25.*% of the nodes in new' "swept fractions are shown as shares" "$BANYAN" run shares.ini -o shares --metric messages
+shows 0 '^ *25 %  ' "swept fractions are shown as shares" "$BANYAN" run shares.ini -o shares --metric messages
 
 tables() { sqlite3 "$1/results.db" 'SELECT * FROM node_result ORDER BY 1, 2; SELECT * FROM verdict ORDER BY 1, 2, 3, 4'; }
 "$BANYAN" run a.ini -o whole --format none --jobs 2 2> /dev/null

@@ -7,7 +7,7 @@ command -v sqlite3 > /dev/null || { echo "1..0 # SKIP no sqlite3 to look into re
 
 two_variants 'replications = 4' 'title = Two, "quoted", $(touch hacked) `touch hacked`' > two.ini
 
-shows 0 '^30 % ' "a run prints a table" "$BANYAN" run two.ini
+shows 0 '^ *30 % ' "a run prints a table" "$BANYAN" run two.ini
 [ -s results/two/results.db ] && [ -s results/two/summary.csv ] && [ -s results/two/summary.json ]
 outcome $? "results are written to results/<scenario>"
 [ ! -e hacked ]; outcome $? "a title is never executed"

@@ -113,7 +113,7 @@ def screens():
     pull = f"{CHAIN}kind = mesh-pull\n"
     empty, kept = screen(pull), screen(pull, KEEP)
     check("no catch-up on restart" in empty and "state kept" not in empty, "without the key, no catch-up", empty)
-    check("downtime 10 s, state kept" in kept and "catch-up" not in kept, "the set-up names the kept state", kept)
+    check("10 s later, state kept" in kept and "catch-up" not in kept, "the set-up names the kept state", kept)
 
     both = screen(f"{pull}[variant empty]\n[variant kept]\nfailure.f.keep-state = yes\n")
     check(both.count("no catch-up on restart") == 1 and "failure.f.keep-state = yes" in both, "so do variants", both)

@@ -74,7 +74,7 @@ shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes between size = 
 # One of about 26,000 deliveries is missed.
 SCREEN = run("publications = 2000; interval = 100 ms; " + CRASH + "nodes = 14; at = 5.01 s; "
              "[expect e]; metric = delivery_ratio; op = ge; value = 99.999 %", "--metric", "delivery_ratio", runs=1)
-shows(SCREEN, r"\(%\) 99\.99 ", "a miss is not rounded away")
+shows(SCREEN, r"─ 99\.99 ", "a miss is not rounded away")
 
 shows(report(), r"≥ 99\.999 % \| 99\.996 % \| ✗", "the report does not round a goal")
 shows(run("[expect e]; metric = hops_mean; op = eq; value = 2.42857"), r"is 2\.428571, expected 2\.42857 ",

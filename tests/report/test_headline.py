@@ -51,7 +51,7 @@ def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
     late = slowest_ms(10, 20, "variant = 'a'")
     rounded = rf"{late // 1000:.0f}[,.]\d"
-    has(shown, rf"p99 .* a 100\.0 [^b]*? {rounded}.* All publications", "100 % stands beside the late deliveries")
+    has(shown, rf"p99 .* a 100\.0 {rounded}.* All publications", "100 % stands beside the late deliveries")
     has(text("compare", "out"), rf" 100\.0.* p99 .* {rounded}", "so it does in compare")
     has(report().partition("## Figures")[0], rf"\| a \|.*? {rounded}", "and in the report")
     equal(panels(), OF_FAILURE, "the summary figure has both metrics")

@@ -89,7 +89,7 @@ def what_is_judged():
     costly = f"answer = all_messages_per_delivery; {RANDOM}; {TREE}; {STREAM}"
     _, alone = said(costly.replace(RANDOM, f"{RANDOM}; loss = 20 %"))
     widest = re.search(r"±0\.\d+", alone)[0]
-    shows("a table without room for them continues below", f"variant .* variant .* {widest}",
+    shows("a crowded table keeps them", f"20 % a-long-name .* {widest}",
           said(f"{costly}; [variant a-long-name]; [variant other]; [sweep]; network.loss = 1 %, 20 %"))
 
 

@@ -34,24 +34,6 @@ static void markdown_from_names_stays_text(void)
     }
 }
 
-static void decimal_points_align_before_wide_characters(void)
-{
-    g_autoptr(Table) table = table_new("lr");
-    table_row(table, "", "", NULL);
-    static const char *const cells[] = { "a", "2.5 ± 0.3", "b", "12.5" };
-    for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) table_add(table, cells[i]);
-    g_autofree char *text = table_screen(table, 2, 80);
-    g_assert_cmpstr(text, ==, "a    2.5 ± 0.3\nb   12.5\n");
-}
-
-static void numbers_with_units_align_at_the_right(void)
-{
-    g_autoptr(Table) table = table_new("lr");
-    table_row(table, "", "", "a", "2.5", "b", "10 ms", NULL);
-    g_autofree char *text = table_screen(table, 2, 80);
-    g_assert_cmpstr(text, ==, "a     2.5\nb   10 ms\n");
-}
-
 static void fixed_columns_move_the_rest_of_a_row(void)
 {
     Table *table = table_new("");
@@ -63,43 +45,6 @@ static void fixed_columns_move_the_rest_of_a_row(void)
     g_assert_cmpstr(out->str, ==, "  1 a\n12345 bc\n");
 }
 
-static void last_column_wraps(void)
-{
-    Table *table = table_new("ll");
-    table_row(table, "key", "effect", "a", "one two\u00a0three", "a-long-key", "four", NULL);
-    g_autoptr(GString) out = g_string_new("");
-    table_end_wrapped(table, 16, 10, out);
-    g_assert_cmpstr(out->str, ==, "key   effect\na     one\n      two\u00a0three\na-long-key\n      four\n");
-}
-
-/* The last column begins after 6 characters, of which 2 are the gap. */
-static void last_column_keeps_its_gap(void)
-{
-    Table *table = table_new("ll");
-    table_row(table, "four", "a", "five5", "b", NULL);
-    g_autoptr(GString) out = g_string_new("");
-    table_end_wrapped(table, 16, 10, out);
-    g_assert_cmpstr(out->str, ==, "four  a\nfive5\n      b\n");
-}
-
-static void compact_tables_have_groups_and_marks(void)
-{
-    const TableColumn grouped = { .align = 'r', .group = "ratio" };
-    g_autoptr(Table) table = table_new("");
-    table_add_column(table, (TableColumn){ .align = 'r', .heading_lines = 2 }, "all of it");
-    table_add_column(table, (TableColumn){ .align = 'r' }, "empty");
-    table_add_column(table, grouped, "a");
-    table_add_column(table, grouped, "b");
-    table_add_marked(table, "7", "*");
-    table_row(table, "", "1", "2", NULL);
-
-    g_autoptr(GPtrArray) lines = table_compact(table);
-    g_assert_cmpuint(lines->len, ==, 3);
-    g_assert_cmpstr(lines->pdata[0], ==, "   all  ratio ");
-    g_assert_cmpstr(lines->pdata[1], ==, " of it  a  b  ");
-    g_assert_cmpstr(lines->pdata[2], ==, "     7* 1  2  ");
-}
-
 static void long_marks_keep_the_digits_aligned(void)
 {
     g_autoptr(Table) table = table_new("");
@@ -107,9 +52,9 @@ static void long_marks_keep_the_digits_aligned(void)
     table_add_marked(table, "7", "**");
     table_add(table, "8");
 
-    g_autoptr(GPtrArray) lines = table_compact(table);
-    g_assert_cmpstr(lines->pdata[1], ==, " 7**");
-    g_assert_cmpstr(lines->pdata[2], ==, " 8  ");
+    g_autoptr(GString) out = g_string_new("");
+    table_write_screen(table, 80, out);
+    g_assert_true(g_str_has_suffix(out->str, "\n7**\n8\n"));
 }
 
 int main(int argc, char **argv)
@@ -117,12 +62,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/table/tables_align_and_escape", tables_align_and_escape);
     g_test_add_func("/table/markdown_from_names_stays_text", markdown_from_names_stays_text);
-    g_test_add_func("/table/decimal_points_align_before_wide_characters", decimal_points_align_before_wide_characters);
     g_test_add_func("/table/fixed_columns_move_the_rest_of_a_row", fixed_columns_move_the_rest_of_a_row);
-    g_test_add_func("/table/last_column_wraps", last_column_wraps);
-    g_test_add_func("/table/compact_tables_have_groups_and_marks", compact_tables_have_groups_and_marks);
-    g_test_add_func("/table/numbers_with_units_align_at_the_right", numbers_with_units_align_at_the_right);
-    g_test_add_func("/table/last_column_keeps_its_gap", last_column_keeps_its_gap);
     g_test_add_func("/table/long_marks_keep_the_digits_aligned", long_marks_keep_the_digits_aligned);
     return g_test_run();
 }

@@ -49,13 +49,6 @@ guint layout_widest(const GPtrArray *texts)
     return width;
 }
 
-guint layout_lines(const char *text)
-{
-    guint lines = 0;
-    for (; *text; text++) lines += *text == '\n';
-    return lines;
-}
-
 void layout_pad(GString *out, const char *text, guint width, bool left)
 {
     int space = MAX((int)width - (int)layout_width(text), 0);

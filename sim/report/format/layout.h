@@ -18,9 +18,6 @@ char *layout_overflow(char *text, guint width);
 /* Returns the greatest width in an array of char *. */
 guint layout_widest(const GPtrArray *texts);
 
-/* Returns the number of line feeds in the text. */
-guint layout_lines(const char *text);
-
 /* Appends the text, padded with spaces to `width` columns.  It is aligned left if `left` is true, else right.
  * For columns, use report/format/table.h. */
 void layout_pad(GString *out, const char *text, guint width, bool left);

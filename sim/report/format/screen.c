@@ -200,7 +200,10 @@ static void write_labelled(GString *out, Part *const *fields, guint count, guint
         bool is_continued = i + 1 < count && !g_strcmp0(field->name, fields[i + 1]->name);
 
         g_autoptr(GString) lead = g_string_new(i ? "" : field->label);
-        if (field->name && !continues) {
+        if (field->name && !continues && indent + layout_width(field->name) > width) {
+            write_entry(out, lead->str, indent, 0, field->name, width);
+            g_string_truncate(lead, 0);
+        } else if (field->name && !continues) {
             layout_pad(lead, "", indent - layout_width(lead->str), true);
             g_string_append(lead, field->name);
         }

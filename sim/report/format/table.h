@@ -14,8 +14,6 @@ typedef struct {
     char align;                 /* 'l' (left) or 'r' (right) */
     guint gap;                  /* plain text: the spaces before the column */
     guint width;                /* plain text: a longer cell moves the rest of its row; 0: that of the widest cell */
-    guint heading_lines;        /* table_compact(): the heading has at most so many lines; 0 counts as 1 */
-    const char *group;          /* table_compact(): a heading above all neighbors with this pointer, or NULL */
     bool is_prose;              /* a screen wraps its cells before it divides the table; needs the alignment 'l' */
 } TableColumn;
 
@@ -35,7 +33,7 @@ void table_add_column(Table *table, TableColumn column, const char *heading);
 /* Adds the next cell, row by row, with a copy of the text. */
 void table_add(Table *table, const char *text);
 
-/* Adds a cell with a number and its footnote mark, which may be "".  Not for table_screen(). */
+/* Adds a cell with a number and its footnote mark, which may be "". */
 void table_add_marked(Table *table, const char *number, const char *mark);
 
 /* Like table_add(), but also frees `text`. */
@@ -67,27 +65,12 @@ void table_write_screen(const Table *table, guint width, GString *out);
 /* Returns the number of rows, without the headings. */
 guint table_rows(const Table *table);
 
-/* Formats the headings and the first `rows` rows for a terminal, with aligned decimal points.  If the table is wider
- * than `width`, leaves out headings with their columns at the right, but keeps at least two.  Free the text. */
-char *table_screen(const Table *table, guint rows, guint width);
-
-/* Returns the number of columns that table_screen() shows. */
-guint table_columns_shown(const Table *table, guint rows, guint width);
-
-/* Formats the table as narrowly as possible, without the columns whose cells are all "".  Returns lines (char *) of
- * equal width: at least one for the headings, then one for each row. */
-GPtrArray *table_compact(const Table *table);
-
 /* Formats one row of plain text, for output that is printed before the next row is known.  `texts` ends with NULL, and
  * is not cleaned.  A column without a width is not padded.  Free the line, which has no line feed. */
 char *table_line(const TableColumn *columns, const char *const *texts);
 
 /* Appends the table to `out`, and frees it. */
 void table_end(Table *table, TableStyle style, GString *out);
-
-/* The same as plain text, whose last column is wrapped to fit into `width`.  That column gets at least
- * `min_last_width`, and begins on the next line if the cells before it need this room.  None of its cells may be "". */
-void table_end_wrapped(Table *table, guint width, guint min_last_width, GString *out);
 
 /* Returns a LaTeX tabular (char *) with wrapped headings for each page that the table needs, and frees the table. */
 GPtrArray *table_end_pages(Table *table);

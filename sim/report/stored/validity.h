@@ -12,15 +12,15 @@ double risks_runs_needed(const Risks *risks, const Estimate *reached);
 double risks_possible_loss(const Risks *risks, const Estimate *reached);
 
 typedef struct Doubt {
-    Exposure exposure;      /* without `receivers`; use samples_exposure() */
-    double runs_needed;     /* the replications to use if rare failures could change the result noticeably; else 0 */
-    bool ended_early;       /* a run ended while publications were in flight */
-    bool lacks_rounds;      /* a run ended while nodes repeated publications */
-    bool load_unchecked;    /* the stream was too short for a check of the load */
+    Exposure exposure;         /* without `receivers`; use samples_exposure() */
+    double runs_needed;        /* the replications to use if rare failures could change the result noticeably; else 0 */
+    bool ended_early;          /* a run ended while publications were in flight */
+    bool lacks_rounds;         /* a run ended while nodes repeated publications */
+    bool load_unchecked;       /* the stream was too short for a check of the load */
     bool load_exceeds_briefly; /* but while it lasted, most runs needed more capacity than they had */
-    bool starts_with_crash; /* most runs have the remark REMARK_START, */
-    bool starts_unformed;   /* REMARK_FORMING, */
-    bool repairs_too_late;  /* or REMARK_LATE_REPAIR */
+    bool starts_with_crash;    /* most runs have the remark REMARK_START, */
+    bool starts_unformed;      /* REMARK_FORMING, */
+    bool repairs_too_late;     /* or REMARK_LATE_REPAIR */
 } Validity;
 
 /* The validity of a variant at a sweep point; it belongs to `samples`. */

@@ -167,7 +167,8 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     if (setup->transports <= BY_DATAGRAMS)
         return;
 
-    g_autoptr(GString) text = g_string_new("Connections resend lost messages, report crashes, and add 80 B per segment.");
+    g_autoptr(GString) text =
+        g_string_new("Connections resend lost messages, report crashes, and add 80 B per segment.");
     if (!transports_differ(setup)) {
         notices_add(footnotes, NOTICE_DEFINITION, "%s", text->str);
         return;
@@ -186,8 +187,9 @@ static void explain_carriers(const Description *setup, GPtrArray *footnotes)
         return;
 
     g_autofree char *rows = carried < setup->rows->len ? rows_text(setup, has_carrier) : g_strdup("each row");
-    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE,
-                "The cost of %s lacks the headers and retransmissions of the communication model.", rows);
+    ResultNotice *footnote =
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "The cost of %s lacks the headers and retransmissions of the communication model.", rows);
     footnote->advice = g_strdup("To see all its bytes, add --metric" NO_BREAK "packet_bytes.");
 }
 
@@ -255,8 +257,9 @@ static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
         return;
 
     g_autofree char *fetching = rows_text(setup, catches_up);
-    ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE,
-        "In %s, a restarted node fetches what it has missed. With \"no catch-up\", it does not.", fetching);
+    ResultNotice *footnote =
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "In %s, a restarted node fetches what it has missed. With \"no catch-up\", it does not.", fetching);
     if (!line)
         return;
 
@@ -264,8 +267,8 @@ static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
     bool has_kind = settings_value(settings_file(setup->samples), "protocol", "kind") != NULL;
     g_autofree char *unbroken = phrase_unbroken(line);
     g_autofree char *others = rows_text(setup, has_catch_up_key);
-    footnote->advice = g_strdup_printf("Setting %s%s lets %s do so too.", has_kind ? "protocol." : "[protocol]" NO_BREAK,
-                                       unbroken, others);
+    footnote->advice = g_strdup_printf("Setting %s%s lets %s do so too.",
+                                       has_kind ? "protocol." : "[protocol]" NO_BREAK, unbroken, others);
 }
 
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes)

@@ -116,19 +116,21 @@ static bool length_is_automatic(const Description *setup)
            !description_values(setup, "scenario", "duration").text;
 }
 
-/* A caption, and the head of a scenario without publications, are one paragraph. */
-static void end_paragraph(Description *setup)
+static void add_workload(Description *setup, const Extents *all)
 {
-    if (!setup->is_caption && description_publications(setup).max > 0)
-        g_string_append_c(setup->text, '\n');
+    add_publications(setup, all);
+    phrase_new_line(setup);
+    phrase_key(setup, "; warm-up ", "scenario", "warmup");
+    phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
+    phrase_key(setup, "; deadline ", "scenario", "deadline");
 }
 
-/* `shared` has the phrases that the lines of all variants have in common. */
+/* Writes the set-up of a caption.  `shared` has the phrases that the lines of all variants have in common. */
 static void add_timeline(Description *setup, const char *shared)
 {
     Extents all = extents_of(setup, cached_timelines(setup->samples));
     phrase_count(setup, "; ", all.nodes, "node");
-    if (all.settle.max > 0 && (setup->is_caption || writes_settle(setup)))
+    if (all.settle.max > 0)
         phrase_range(setup, ", started ", all.settle, "s before time 0");
     g_string_append(setup->text, shared);
     setup_tell_stored_phrases(setup);
@@ -139,15 +141,10 @@ static void add_timeline(Description *setup, const char *shared)
     for (Role role = 0; role < ROLE_COUNT; role++)
         setup_add_role(setup, &sections, role);
 
-    end_paragraph(setup);
-    add_publications(setup, &all);
-    phrase_key(setup, "; warm-up ", "scenario", "warmup");
-    phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
-    phrase_key(setup, "; deadline ", "scenario", "deadline");
-    if (!setup->is_caption || !length_is_automatic(setup))
+    add_workload(setup, &all);
+    if (!length_is_automatic(setup))
         phrase_range(setup, "; run" NO_BREAK "length" NO_BREAK, all.duration, "s");
 
-    end_paragraph(setup);
     setup_add_failures(setup);
 }
 
@@ -157,18 +154,11 @@ static const char *phrases_of(const Description *setup)
     return setup->text->str + MIN(setup->text->len, strlen("; "));
 }
 
-void setup_describe(Summary *summary)
+GPtrArray *setup_variant_lines(const Samples *samples)
 {
-    g_auto(Description) setup = description_new(summary->samples, NULL, NULL);
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
     g_auto(VariantLines) lines = variant_lines_new(&setup);
-    summary->lines = g_ptr_array_ref(lines.own);
-    if (!summary->samples->metrics->len) {
-        summary->setup = g_strdupv((char *[]){ "No run has a result", NULL });
-        return;
-    }
-
-    add_timeline(&setup, lines.shared);
-    summary->setup = g_strsplit(phrases_of(&setup), "\n; ", -1);
+    return g_ptr_array_ref(lines.own);
 }
 
 /* ---- the labelled set-up ---- */
@@ -215,15 +205,6 @@ static void add_scenario(Description *setup, const Extents *all)
     phrase_range(setup, has_means ? ", each simulating " : ", simulating ", all->duration, "s");
 }
 
-static void add_workload(Description *setup, const Extents *all)
-{
-    add_publications(setup, all);
-    phrase_new_line(setup);
-    phrase_key(setup, "; warm-up ", "scenario", "warmup");
-    phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
-    phrase_key(setup, "; deadline ", "scenario", "deadline");
-}
-
 GPtrArray *setup_fields(const Samples *samples)
 {
     GPtrArray *fields = g_ptr_array_new_with_free_func(field_free);
@@ -242,6 +223,8 @@ GPtrArray *setup_fields(const Samples *samples)
 
     g_string_append(setup.text, lines.shared);
     setup_add_multicast(&setup);
+    if (*lines.shared && lines.own->len)
+        g_string_insert(setup.text, strlen("; "), "all variants: ");
     end_field(&setup, description_publications(&setup).max > 0 ? "Multicast" : "Overlay", fields);
 
     add_workload(&setup, &all);

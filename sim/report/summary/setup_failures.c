@@ -102,7 +102,8 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
 /* A time that could have been random, but is the same for all nodes, makes a failure repeat in a fixed rhythm. */
 static bool is_exact_period(const Param *param, const char *text)
 {
-    return key_is(param, KEY_PERIOD) && param->type == PARAM_DURATION_LAW && text && parse_duration(text, &(SimTime){ 0 }, NULL);
+    return key_is(param, KEY_PERIOD) && param->type == PARAM_DURATION_LAW && text &&
+           parse_duration(text, &(SimTime){ 0 }, NULL);
 }
 
 static void add_period(Description *setup, const Section *section, const Param *param)

@@ -22,7 +22,8 @@ static bool can_change_links(const Section *section, const Entry *entry)
         return false;
 
     if (g_str_equal(section->kind, "network"))
-        return g_str_equal(entry->key, "latency") ? !is_plain_latency(entry->value) : !g_strv_contains(plain, entry->key);
+        return g_str_equal(entry->key, "latency") ? !is_plain_latency(entry->value)
+                                                  : !g_strv_contains(plain, entry->key);
     if (g_str_equal(section->kind, "overlay"))
         return g_str_equal(entry->key, "path") || g_str_equal(entry->key, "node-table");
     if (g_str_equal(section->kind, "scenario"))
@@ -141,8 +142,8 @@ static void add_other_network_keys(Description *setup, const Section *section)
 static void add_loss(Description *setup, bool is_plain)
 {
     const char *shared = description_shared(setup, "network", "loss");
-    bool is_final = !setup->is_caption && description_values(setup, "network", "loss").percent.max > 0 &&
-                    all_send_datagrams(setup);
+    bool is_final =
+        !setup->is_caption && description_values(setup, "network", "loss").percent.max > 0 && all_send_datagrams(setup);
 
     if (is_plain && !is_set(setup, "loss")) {
         g_string_append(setup->text, ", no loss");

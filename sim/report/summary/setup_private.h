@@ -129,9 +129,9 @@ GPtrArray *failures_of_variant(const Description *setup, guint place);
 char *setup_failure_words(const Description *setup, const Section *section);
 
 void setup_add_multicast(Description *setup); /* the keys of overlay and protocol that no phrase covers */
-void setup_add_network(Description *setup); /* with sites, node sets, links, and the keys that no phrase covers */
-void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
-void setup_add_pace(Description *setup);    /* and the other keys of the workloads and groups */
+void setup_add_network(Description *setup);   /* with sites, node sets, links, and the keys that no phrase covers */
+void setup_add_payload(Description *setup);   /* continues "60 publications": " of 1 kB to 10 members" */
+void setup_add_pace(Description *setup);      /* and the other keys of the workloads and groups */
 
 /* Returns the name of the only source of the only workload; else NULL. */
 const char *setup_only_source(const Description *setup);

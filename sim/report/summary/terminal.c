@@ -128,7 +128,8 @@ static bool omits_publications(const Samples *samples, const Verdict *verdict)
 {
     int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
     int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
-    return variant >= 0 && point >= 0 && absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
+    return variant >= 0 && point >= 0 &&
+           absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
 }
 
 static void add_expectations(Screen *screen, const Samples *samples, const GArray *verdicts)
@@ -141,8 +142,10 @@ static void add_expectations(Screen *screen, const Samples *samples, const GArra
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
         has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
         if (verdict->holds && omits_publications(samples, verdict))
-            g_string_append_printf(caveats, " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
-                                   verdict->expect->name);
+            g_string_append_printf(
+                caveats,
+                " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
+                verdict->expect->name);
         if (verdict->holds)
             met++;
         else
@@ -188,7 +191,7 @@ static void add_next_commands(Screen *screen, const Samples *samples, const char
     screen_closing(screen, "The results are in %s.", directory);
     screen_command(screen, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
-        screen_command(screen, "test whether the differences are significant", "banyan compare %s%s", source, plugins);
+        screen_command(screen, "test the differences for significance", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
         screen_command(screen, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                        "banyan why %s%s", stored, plugins);

@@ -45,6 +45,5 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 #define REMARK_UNCHECKED REMARK_NOTE "unchecked"
 #define REMARK_UNCHECKED_EXCESS REMARK_UNCHECKED " excess"
 
-
 /* The topic of the note that the run ended before the last of a limited number of rounds. */
 #define REMARK_ROUNDS_LEFT REMARK_NOTE "rounds left"

@@ -77,7 +77,7 @@ def variant_lines() -> None:
     equal(lines_of(shown),
           {"The usual": "heartbeat timeout 3.5 s", "b": "heartbeat timeout 7 s, protocol.heartbeat = 2 s",
            "c": "heartbeat timeout 9 s, workload.w.size = 2 kB"}, "effective values, labels and other keys")
-    has(shown, "Multicast 3-ary tree, orphans rejoin below the root Workload", "shared phrases are in the set-up")
+    has(shown, "all variants: 3-ary tree, orphans rejoin below the root Workload", "shared phrases are in the set-up")
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
     has(shown, " kary-tree overlay, orphans rejoin below the root Workload", "phrases with swept values are left out")
@@ -128,7 +128,7 @@ def transport() -> None:
     caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
-    has(shown, "Multicast over connections Workload", "a shared transport is in the set-up")
+    has(shown, "all variants: over connections Workload", "a shared transport is in the set-up")
 
     has(case("headers-for-one-variant", "--replications", 1), "HyParView of degree 5, over connections .* 80 B per",
         "the headers of segments are named")

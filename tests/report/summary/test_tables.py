@@ -56,7 +56,7 @@ def check_exported_tables():
         for cells, row in zip(printed, stored_rows()):
             plain = [words(re.sub(r"\\rlap|[\\{}]", "", cell)) for cell in cells]
             check_row(list(zip(map(words, headings), plain))[first:], row)
-        assert bool(re.search(r"^\\?\* ", text, re.M)) == ("*" in str(printed)), text
+        assert bool(re.search(r"^[\\{}]*\* ", text, re.M)) == ("*" in str(printed)), text
 
 
 def run(scenario, *options):

@@ -29,7 +29,7 @@ async function sameAnswer(name) {
     const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
     const cells = await browser.run(`return [...document.querySelector("#summary table").querySelectorAll("td")].map((cell) => cell.textContent)`);
     const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell)));
-    result(cells.length && !missing.length && paragraphs[0].startsWith(await text("h1")), `${name}: title and table are those of banyan run`, missing);
+    result(cells.length && !missing.length && plain(paragraphs[0]).startsWith(`Scenario ${await text("h1")}`), `${name}: title and table are those of banyan run`, missing);
     result(await browser.run(`return document.querySelector("header + section").id === "summary"`), `${name}: the page opens with the summary`);
 }
 

@@ -13,6 +13,7 @@ import sqlite3
 import subprocess
 
 from lab import BANYAN, SLOW, check, end
+from screen_reader import variants, words
 
 N, PUBLICATIONS = 100, 4
 rng = random.Random(int(os.environ.get('SEED', 1)))
@@ -108,9 +109,8 @@ def messages(name):
 
 def said_of(screen, name):
     """the set-up, and the line of one variant"""
-    head = re.split(r'\n  \S|\n\n', screen)[0]
-    own = re.search(rf'^  {name}  +(.*(\n   +\S.*)*)', screen, re.M)
-    return ' '.join((head + ' ' + (own[1] if own else '')).split())
+    head = re.split(r'\nVariants|\n\n', screen)[0]
+    return words(head + ' ' + variants(screen).get(name, ''))
 
 
 def judge(screen, row, cell, members, source, mode, failure):
