@@ -76,7 +76,7 @@ static bool has_trace_for_drops(const Plan *plan, GError **error)
 static void print_effort(const Outcome *outcome, const char *place)
 {
     if (!isatty(STDERR_FILENO)) return;
-    g_printerr("%" G_GUINT64_FORMAT " runs", outcome->runs);
+    g_printerr("\n%" G_GUINT64_FORMAT " runs", outcome->runs);
     if (outcome->resumed) g_printerr(", %" G_GUINT64_FORMAT " of them already stored", outcome->resumed);
     g_printerr(" in %s: %.1f s", place, outcome->seconds);
     if (outcome->events) g_printerr(", %.3g M events/s", (double)outcome->events / 1e6 / outcome->seconds);

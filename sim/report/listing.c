@@ -48,6 +48,13 @@ char *listing_heading(const Samples *samples, guint metric, Scale scale)
     return g_strconcat(label, cell_is_median(samples, samples_metric(samples, metric)) ? ", median" : "", NULL);
 }
 
+static Printed printed_estimate(const char *metric, Estimate estimate, Scale scale)
+{
+    bool is_share = measure_is_share(metric);
+    Estimate value = rounded(digits_scaled(estimate, scale.factor), is_share);
+    return is_share ? digits_share(&value) : digits_printed(&value);
+}
+
 Printed listing_value(const Samples *samples, guint variant, guint point, guint metric, Scale scale)
 {
     const char *name = samples_metric(samples, metric);
@@ -55,9 +62,18 @@ Printed listing_value(const Samples *samples, guint variant, guint point, guint 
     if (cell.marks & 1U << MARK_NO_VALUE)
         return printed_alone(g_strdup(cell_why_empty(samples, variant, point, name)));
 
-    bool is_share = measure_is_share(name);
-    Estimate value = rounded(digits_scaled(cell.estimate, scale.factor), is_share);
-    return is_share ? digits_share(&value) : digits_printed(&value);
+    return printed_estimate(name, cell.estimate, scale);
+}
+
+Printed listing_bare_value(const Samples *samples, guint variant, guint point, guint metric, Scale scale)
+{
+    const char *name = samples_metric(samples, metric);
+    JudgedCell cell = cell_judge(samples, variant, point, name);
+    if (cell.marks & 1U << MARK_NO_VALUE)
+        return listing_value(samples, variant, point, metric, scale);
+
+    cell.estimate.low = cell.estimate.high = cell.estimate.value;
+    return printed_estimate(name, cell.estimate, scale);
 }
 
 Printed listing_difference(const Samples *samples, guint variant, guint point, guint metric, Scale scale)

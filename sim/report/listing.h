@@ -22,4 +22,7 @@ char *listing_heading(const Samples *samples, guint metric, Scale scale);
 Printed listing_value(const Samples *samples, guint variant, guint point, guint metric, Scale scale);
 Printed listing_difference(const Samples *samples, guint variant, guint point, guint metric, Scale scale);
 
+/* The value for a table without intervals, with four significant digits. */
+Printed listing_bare_value(const Samples *samples, guint variant, guint point, guint metric, Scale scale);
+
 Table *listing_verdicts(const GArray *verdicts);

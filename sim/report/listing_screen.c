@@ -31,7 +31,8 @@ static void add_mean(Listing *listing, Table *table, guint variant, guint point,
     const Samples *samples = listing->samples;
     const char *name = samples_metric(samples, metric);
     JudgedCell cell = cell_judge(samples, variant, point, name);
-    g_auto(Printed) printed = listing_value(samples, variant, point, metric, scale);
+    g_auto(Printed) printed = listing->has_intervals ? listing_value(samples, variant, point, metric, scale)
+                                                     : listing_bare_value(samples, variant, point, metric, scale);
 
     table_add_marked(table, printed.number, cell_symbols(samples, variant, point, &cell, &listing->marks));
     if (!listing->has_intervals)
@@ -50,8 +51,8 @@ static void add_mean(Listing *listing, Table *table, guint variant, guint point,
 
 static void add_difference(const Listing *listing, Table *table, guint variant, guint point, guint metric, Scale scale)
 {
-    g_auto(Printed) printed =
-        variant ? listing_difference(listing->samples, variant, point, metric, scale) : printed_alone(g_strdup(""));
+    g_auto(Printed) printed = variant ? listing_difference(listing->samples, variant, point, metric, scale)
+                                      : printed_alone(g_strdup("baseline"));
     table_add(table, printed.number);
     if (listing->has_intervals)
         table_take(table, interval_text(&printed, samples_metric(listing->samples, metric)));
@@ -163,6 +164,7 @@ static void add_all(Listing *listing, const GArray *chosen)
     const Samples *samples = listing->samples;
     bool has_several_runs = listing->has_intervals || samples->variants->len * samples->points->len > 1;
     g_autoptr(GArray) varying = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) of_parts = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autoptr(GArray) constant = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < chosen->len; i++) {
         guint metric = g_array_index(chosen, guint, i);
@@ -170,12 +172,15 @@ static void add_all(Listing *listing, const GArray *chosen)
             g_array_append_val(constant, metric);
         else if (samples->points->len > 1)
             add_metric_table(listing, metric);
+        else if (strchr(samples_metric(samples, metric), '['))
+            g_array_append_val(of_parts, metric);
         else
             g_array_append_val(varying, metric);
     }
 
     listing->has_intervals &= samples->variants->len == 1;
     add_list(listing, "Metrics", varying, samples->variants->len);
+    add_list(listing, "Metrics of single sections", of_parts, samples->variants->len);
     listing->has_intervals = false;
     add_list(listing, "Metrics with the same value in every run", constant, 1);
 

@@ -155,6 +155,20 @@ static guint grid_width(const Grid *grid)
     return part_width(grid, grid->labels, grid->count);
 }
 
+/* Shares the room that the heading of a group needs among its columns of numbers.  The first gets the rest. */
+static void widen_group(Grid *grid, guint first, guint spare)
+{
+    guint end = group_end(grid, first);
+    guint share = spare / (end - first);
+    for (guint c = first + 1; c < end; c++) {
+        if (grid->columns[c].is_left)
+            continue;
+        grid->columns[c].width += share;
+        spare -= share;
+    }
+    grid->columns[first].width += spare;
+}
+
 static Grid grid_measure(const Table *table, Spacing spacing)
 {
     guint count = table_columns(table);
@@ -167,7 +181,7 @@ static Grid grid_measure(const Table *table, Spacing spacing)
             continue;
         guint room = span_width(&grid, c, group_end(&grid, c));
         guint needed = wrapped_width(grid.columns[c].group, MAX(room, spacing.group_width));
-        grid.columns[c].width += MAX(needed, room) - room;
+        widen_group(&grid, c, MAX(needed, room) - room);
     }
     return grid;
 }
