@@ -151,9 +151,10 @@ static GArray *columns_of(const Samples *samples)
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(MetricColumn));
     for (guint m = 0; m < samples->places->len; m++) {          /* the stored metrics */
         guint place = g_array_index(samples->places, guint, m);
+        const char *name = samples_metric(samples, m);
         MetricColumn column = { .metric = m, .place = place ? place : samples->placed + 1 + m,
-                                .since = column_release(samples_metric(samples, m)) };
-        if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(columns, column);
+                                .since = place ? column_release(name) : column_release_if_late(name) };
+        if (!samples_measures_machine(name)) g_array_append_val(columns, column);
     }
     g_array_sort(columns, by_release);
     return columns;

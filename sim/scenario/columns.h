@@ -11,6 +11,10 @@
  * The user's metrics, and those that are named after a section, count as the first ones. */
 const char *column_release(const char *name);
 
+/* Like column_release(), for a metric that the runs store only after wall_s.  They put a released metric there if its
+ * release did not report it for such a run. */
+const char *column_release_if_late(const char *name);
+
 /* Returns the built-in metrics after 0.7.0 as JSON, with an array of patterns for each release, the earliest first.  The
  * Python package orders its columns by it.  Free the text. */
 char *columns_later_json(void);

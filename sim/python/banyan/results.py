@@ -267,6 +267,15 @@ def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
     return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
+def _extended_metrics(database: Any) -> set[str]:
+    """Returns the ratios and times that 1.1.0 did not report for these runs.  The runs store them after wall_s."""
+    rows = database.execute("SELECT run, name, place FROM metric_row WHERE name = 'wall_s' OR "
+                            "substr(name, 1, instr(name || '[', '[') - 1) IN "
+                            "('completed_ratio', 'completion_mean_ms', 'due_to_done_mean_ms')").fetchall()
+    wall = {run: place for run, name, place in rows if name == "wall_s"}
+    return {name for _, name, _ in rows} - {name for run, name, place in rows if place <= wall.get(run, place)}
+
+
 def _in_column_order(database: Any, metrics: list[str]) -> list[str]:
     """0.7.0 sorted the metrics by name.  Those of later releases follow, so that no column moves."""
     import fnmatch
@@ -280,7 +289,10 @@ def _in_column_order(database: Any, metrics: list[str]) -> list[str]:
         return next((i + 1 for i, patterns in enumerate(releases)
                      if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)), 0)
 
-    return sorted(metrics, key=lambda metric: (release_of(metric), metric))
+    release = {metric: release_of(metric) for metric in metrics}
+    if release.get("work_planned"):
+        release.update({name: release["work_planned"] for name in _extended_metrics(database) if release.get(name)})
+    return sorted(metrics, key=lambda metric: (release[metric], metric))
 
 
 def _add_zeros(columns: pandas.DataFrame) -> None:
