@@ -3,6 +3,8 @@
 from lab import banyan, query
 
 Row = dict[str, float]
+STATES = ("completed", "unattempted", "refused", "timed_out", "unavailable", "interrupted", "not_received",
+          "consumer_crashed", "rejected", "unfinished")
 
 
 def run(scenario: str, *words: object, replications: int = 1) -> tuple[str, list[Row]]:

@@ -20,7 +20,7 @@ OPEN = "rpc-client.c.loop=open"
 NEW_METRICS = "completed_ratio completion_mean_ms producer_planned producer_unfinished producer_interrupted " \
               "producer_unattempted producer_unfinished_max_s rpc_planned rpc_unfinished rpc_interrupted " \
               "rpc_unattempted zmq_requests zmq_replies zmq_round_trip_mean_ms due_to_done_mean_ms " \
-              "received_ratio".split()
+              "received_ratio work_planned work_completed work_refused completed_per_s consumer_planned".split()
 
 
 def outage(node: int, downtime: str = "") -> str:
@@ -94,14 +94,15 @@ def warmup() -> None:
 
 
 def several_receivers() -> None:
-    expect("publish-subscribe has no value", SOCKETS.format("PUB", "SUB") + TRAFFIC.format("out", "in"), None, None)
+    expect("publish-subscribe", SOCKETS.format("PUB", "SUB") + TRAFFIC.format("out", "in"), 1, 110)
 
     broker = HEAD + "[broker r]\n[exchange r.x]\n[amqp-queue r.one]\n[amqp-queue r.two]\n" \
         "[binding one]\nsource = r.x\ndestination = r.one\nkey = k\n" \
         "[binding two]\nsource = r.x\ndestination = r.two\n" + TRAFFIC.format("r.x\nkeys = k", "r.one")
-    for kind, key, ratio in ("direct", "other", 1), ("direct", "k", None), ("topic", "*", None), ("fanout", "o", None):
+    for kind, key, unwanted in ("direct", "other", None), ("direct", "k", 0), ("topic", "*", 0), ("fanout", "o", 0):
         _, rows = run(write("s.ini", broker), f"--set=exchange.r.x.type={kind}", f"--set=binding.two.key={key}")
-        equal(values(rows, "completed_ratio"), [ratio], f"a {kind} exchange with a second binding '{key}'")
+        equal(values(rows, "completed_ratio", "work_unwanted"), [(1, unwanted)],
+              f"a {kind} exchange with a second binding '{key}'")
 
 
 def comparison() -> None:

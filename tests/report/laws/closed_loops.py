@@ -42,8 +42,8 @@ class ClosedLoop:
                 "agree": agree(results)}
 
     def is_behind(self, done, planned):
-        """Each client may be busy at the end.  If that wait is its longest, it counts as one more turn."""
-        return not planned or not 0 <= planned - done <= 2 * self.clients
+        """Each client may be busy at the end."""
+        return not planned or not 0 <= planned - done <= self.clients
 
     def connections_keep_up(self, results):
         for (variant, _), runs in results.runs.items():

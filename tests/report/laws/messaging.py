@@ -95,9 +95,10 @@ class Messaging:
         self.results = run()
         self.runs = {variant: self.results.runs[variant, "{}"] for variant in self.outages}
         headline = self.results.draw()
-        if self.model == "socket":  # sockets have counts, but no ratio
-            self.ratio = None
-            return {"plan": [*self.plan(), *self.plan_is_shown()], "harm": list(self.harm())}
+        if self.model == "socket":  # their released figures show connections
+            self.ratio, self.time = "completed_ratio", "due_to_done_mean_ms"
+            return {"plan": [*self.plan(), *self.plan_is_shown()], "harm": list(self.harm()),
+                    "same-set": list(self.same_set())}
         if len(headline) < 2:
             return {"plan": ["no ratio and time lead"]}
 
@@ -111,14 +112,10 @@ class Messaging:
         return found
 
     def planned(self, run):
-        if self.ratio:
-            return self.results.denominator(run, self.ratio) or 0
-        return self.results.value(run, "socket_planned") or 0
+        return self.results.denominator(run, self.ratio) or 0
 
     def done(self, run):
-        if self.ratio:
-            return self.results.numerator(run, self.ratio) or 0
-        return self.results.value(run, "socket_completed")
+        return self.results.numerator(run, self.ratio) or 0
 
     def plan(self):
         is_loop = self.is_closed or self.model == "socket"
@@ -129,7 +126,7 @@ class Messaging:
         for variant, runs in self.runs.items():
             planned = [self.planned(run) for run in runs]
             if planned != wanted or not all(planned):
-                yield f"{variant}: {self.ratio or 'the screen'} starts from {planned}, the plan has {wanted}"
+                yield f"{variant}: {self.ratio} starts from {planned}, the plan has {wanted}"
 
     def plan_is_shown(self):
         for variant, runs in self.runs.items():
