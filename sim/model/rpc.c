@@ -236,7 +236,7 @@ static const MetricName metrics[] = {
     { "rpc_unattempted", "calls", "calls never attempted", BETTER_LOWER, 0,
       "planned calls that were not made, because their caller was down or blocked" },
     { "rpc_planned", "calls", "planned calls", BETTER_NEITHER, 0,
-      "calls that the clients would make before the end of the run if nothing failed, and those that `reissue` repeats" },
+      "calls that the clients would make during the run without failures and loss, and those that `reissue` repeats" },
     METRIC_END
 };
 
