@@ -42,6 +42,7 @@ typedef enum {
 
 /* Without publications: */
 #define SUMMARY_LEFTOVER "leftover" /* drops, backlog and duplicates; shown unless it is 0 */
+#define SUMMARY_INSTANT "instant"   /* the time of an event; a cell without a value says "never" */
 
 /* Without publications, planned items and `answer`, as in the results of early releases: */
 #define SUMMARY_APPLICATION "application" /* results of the applications */

@@ -62,7 +62,9 @@ void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves,
     if (cells->len == roles->cells->len)
         return;
     if (names->len > max_curves || cells->len > max_cells) {
-        plot_sheet_remark(sheet, "The values cover all senders together.");
+        const char *pooling = account_pooling(roles->samples);
+        if (pooling)
+            plot_sheet_remark(sheet, "%s", pooling);
         return;
     }
 

@@ -93,6 +93,21 @@ GPtrArray *account_senders(const Samples *samples, guint variant, guint point)
     return senders;
 }
 
+const char *account_pooling(const Samples *samples)
+{
+    bool pools = false;
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        guint v = i / samples->points->len, p = i % samples->points->len;
+        double others = samples_value(samples, v, p, "rpc_planned") + samples_value(samples, v, p, "producer_planned");
+        if (others > 0 && samples_value(samples, v, p, "socket_planned") > 0)
+            return "Where a run has sockets and other senders, the completed share and its time cover only the others.";
+
+        g_autoptr(GPtrArray) senders = account_senders(samples, v, p);
+        pools |= senders->len > 1;
+    }
+    return pools ? "The completed share and its time cover all senders of a run together." : NULL;
+}
+
 GPtrArray *account_consumers(const Samples *samples, guint variant, guint point)
 {
     GPtrArray *consumers = g_ptr_array_new();

@@ -25,6 +25,9 @@ GPtrArray *account_senders(const Samples *samples, guint variant, guint point);
 /* The same for the consumers that complete items.  Relays are not among them. */
 GPtrArray *account_consumers(const Samples *samples, guint variant, guint point);
 
+/* Returns a sentence on what the overall ratio and time cover; NULL if no row has several senders. */
+const char *account_pooling(const Samples *samples);
+
 /* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
 const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
 

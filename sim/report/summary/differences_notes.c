@@ -3,7 +3,9 @@
 #include "report/format/layout.h"
 #include "report/judge/comparison.h"
 #include "report/judge/survivor_bias.h"
+#include "report/stored/account.h"
 #include "report/stored/sweep_scope.h"
+#include "report/stored/work.h"
 #include "report/summary/differences_private.h"
 #include "report/summary/messaging.h"
 #include "report/summary/summary_private.h"
@@ -98,6 +100,14 @@ static void explain_values(const Differences *differences, GPtrArray *notes)
         notes_on_headline(samples, notes);
     else
         messaging_define_headline(samples, notes);
+
+    const GArray *compared = differences->comparison->metrics;
+    for (guint i = 0; i < compared->len; i++) {
+        bool is_overall = g_str_equal(samples_metric(samples, g_array_index(compared, guint, i)), WORK_COMPLETED);
+        const char *pooling = is_overall ? account_pooling(samples) : NULL;
+        if (pooling)
+            notices_add(notes, NOTICE_FOOTNOTE, "%s", pooling);
+    }
 }
 
 void differences_explain(const Differences *differences, GPtrArray *notes)
