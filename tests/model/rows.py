@@ -14,7 +14,7 @@ def run(scenario: str, *words: object, replications: int = 1) -> tuple[str, list
     rows: dict[int, Row] = {}
     for number, name, value in query("out")("SELECT run, name, value FROM metric ORDER BY run"):
         rows.setdefault(number, {})[name] = value
-    return " ".join((done.stdout + done.stderr).split()), list(rows.values())
+    return " ".join((done.stdout + done.stderr).replace("─", "").split()), list(rows.values())
 
 
 def values(rows: list[Row], *metrics: str) -> list[object]:

@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The screen of a messaging scenario accounts for every message, and ZeroMQ scenarios end as they do with libzmq."""
 import random
-import re
 from pathlib import Path
 
 from lab import HERE, SLOW, banyan, check, end, equal, query, write
+from screen_reader import fields, tables
 
 Row = dict[str, float]
 
-NUMBER = r"(?<!\S)(?:[\d,]+(?:\.\d+)?|–)(?=[+*]?(?:\s|$))"
-UNITS = {"(B)": 1, "(kB)": 1e3, "(MB)": 1e6}
 PARTS = {"dropped": "dropped", "queued": "queued at the end", "in_flight": "in flight at the end",
          "returned": "returned", "expired": "expired", "dead_lettered": "dead-lettered"}
+STATES = {"completed": "completed", "unattempted": "never attempted", "refused": "refused", "timed_out": "timed out",
+          "unavailable": "server unavailable", "interrupted": "sender crashed", "not_received": "not received",
+          "consumer_crashed": "consumer crashed", "rejected": "rejected", "unfinished": "unfinished"}
 
 
 def run(scenario: str, *words: object) -> tuple[str, list[Row]]:
@@ -24,59 +25,30 @@ def run(scenario: str, *words: object) -> tuple[str, list[Row]]:
     return done.stdout, list(rows.values())
 
 
-def columns(screen: str, rows: int) -> dict[str, list[float]]:
-    """Maps the headings of the tables with one line per row to their values.  Numbers are aligned to the right."""
-    found: dict[str, list[float]] = {}
-    for block in screen.split("\n\n")[1:]:
-        lines = [line for line in block.splitlines() if not line.startswith("-- ")]
-        first = next((i for i, line in enumerate(lines) if re.search(NUMBER + r"[+*]?$", line)), 0)
-        if not first or re.match(r"(producer|consumer|missed by|\S*queue|broker|channel|rpc\S*|socket-\w+)  ",
-                                 lines[first - 1]):
-            continue
-
-        cells = [{cell.end(): cell[0] for cell in re.finditer(NUMBER, line)} for line in lines[first:first + rows]]
-        for edge in set.intersection(*map(set, cells)):
-            words = [phrase[0] for line in lines[:first] for phrase in re.finditer(r"\S+(?: \S+)*", line)
-                     if phrase.end() == edge]
-            *heading, last = " ".join(words).split() or [""]
-            heading += [] if last in UNITS else [last]
-            name = re.sub(r"^(zmq: |amqp: |mq: |queue: )?(bytes )?", "", " ".join(heading))
-            found[name] = [float(row[edge].replace(",", "").replace("–", "nan")) * UNITS.get(last, 1) for row in cells]
-    return found
+def number(cell: str) -> float:
+    return float(cell.split()[0].replace(",", "")) if cell[:1].isdigit() else 0
 
 
 def problems(screen: str, rows: list[Row]) -> list[str]:
-    shown = columns(screen, len(rows))
+    shown = tables(screen)
+    work, states = shown.get("Completed work", shown.get("", [])), shown.get("Final states", [])
+    counters = shown.get("Drops, backlog and duplicates", []) + shown.get("The metrics that the scenario asks for", [])
 
-    def total(heading: str) -> float:
-        return sum(shown.get(heading, []))
+    def total(table: list[dict[str, str]], start: str) -> float:
+        return sum(number(cell) for row in table for heading, cell in row.items() if heading.startswith(start))
 
-    def stored(name: str) -> float:
-        return sum(row.get(name, 0) for row in rows)
+    def stored(*names: str) -> float:
+        return sum(row.get(name, 0) for row in rows for name in names)
 
-    wrong = []
-    for model in (model for model in ("zmq", "amqp", "mq", "queue", "socket") if stored(f"{model}_published")):
-        rounding = 0.01 if model == "socket" else 0
-        wrong += [f"{model}: {heading}" for part, heading in PARTS.items()
-                  if abs(total(heading) - stored(f"{model}_{part}")) > rounding * total(heading)]
-
-        rest = sum(map(total, PARTS.values()))
-        whole = total("copies") + total("in total")
-        made, delivered = (whole, total("delivered")) if whole else (total("sent"), total("received"))
-        if rest and abs(made - delivered - rest) > rounding * made:
-            wrong.append(f"{model}: {made} are not {delivered} and {rest}")
-
-    failed = sum(total(heading) for heading in shown if heading.startswith("failed calls"))
-    if total("calls") != stored("rpc_calls") or total("calls") != total("successful calls") + failed + total(
-            "pending calls"):
-        wrong.append("calls")
-
-    unsent = sum(map(total, ("refused or timed out", "still blocked", "sender crashed", "never attempted")))
-    if stored("producer_planned") != (total("sent") + unsent if unsent else stored("producer_sent")):
-        wrong.append("planned messages")
-    if stored("rpc_planned") != total("calls") + total("calls never attempted"):
-        wrong.append("planned calls")
-    return wrong
+    pairs = {"plan": (total(work, "planned"), stored("work_planned")),
+             "total": (total(states, "total") or stored("work_completed"), stored("work_planned", "work_extra"))}
+    for state, heading in STATES.items() if states else ():
+        pairs[state] = total(states, heading), stored(f"work_{state}")
+    for i, row in enumerate(states):
+        pairs[f"row {i}"] = sum(total([row], heading) for heading in STATES.values()), number(row["total"])
+    for part, heading in {**PARTS, "dropped": "dropped ("}.items():
+        pairs[part] = total(counters, heading), stored(*(f"{model}_{part}" for model in ("zmq", "amqp", "mq", "queue")))
+    return [f"{what}: {printed} is not {wanted}" for what, (printed, wanted) in pairs.items() if printed != wanted]
 
 
 def case(name: str, *metrics: str, options: tuple[str, ...] = ()) -> list[tuple[float, ...]]:
@@ -111,16 +83,9 @@ def shipped() -> None:
         screen, rows = run(str(path)) if path.stem != "multicast-over-models" else ("", [])
         if rows:
             check(not problems(screen, rows), f"{path.stem} adds up", f"{problems(screen, rows)}\n{screen}")
-
-        if path.stem == "zeromq-pub-sub":
-            words = " ".join(screen.split())
-            check(screen.count(" 543") == 1 and "news-reader 0 1,000 0 late-reader 557 0 0" in words,
-                  "each count is printed once, and late and filtered messages apart", screen)
-        if path.stem == "zeromq-pipeline":
-            check(len(re.findall(r"  dropped\b", screen)) == 1 and "sockets = delivered + dropped." in screen,
-                  "the balance repeats no column, and names its terms", screen)
-        if path.stem == "rpc-against-queues":
-            check({"call latency (ms)", "message latency (ms)"} <= {*columns(screen, 2)}, "both latencies", screen)
+            setup = fields(screen)
+            check(" = " not in " ".join(setup.get(label, "") for label in ("Senders", "Via", "Receivers", "Variants"))
+                  and {"Processes", "Senders"} <= set(setup), f"{path.stem} describes its sections in words", screen)
 
 
 SOCKETS = "[zmq out]\nprocesses = a\ntype = {}\nbind = a.out\nsndhwm = 5\nheartbeat = {}\n" \

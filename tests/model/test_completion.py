@@ -107,23 +107,23 @@ def several_receivers() -> None:
 
 def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
-    check(0 < screen.index("completed") < screen.index("done") < screen.index("successful"), "they lead", screen)
+    check("completed (%)" in screen and "time to complete" in screen and "successful" not in screen, "they lead", screen)
     compared = " ".join(text("compare", "out").split())
-    has_headings = "completed (%)" in compared and "due to done" in compared
-    check(has_headings and re.search(r"5 runs.* queue (100\.0 )?0 \(all 5 runs\) (\S+ )?\+", compared),
+    check(re.search(r"Completed \(%\).* 100\.0 100\.0 0 all 5 runs.*per second.*time to complete.* \+", compared),
           "compare shows them", compared)
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")
-    check("completed (%)" in figure and "time from due to done (ms)" in figure, "it has both panels")
+    check("completed (%)" in figure and "per second" in figure and "time to complete (ms)" in figure,
+          "it has all panels")
 
     screen, _ = run(write("s.ini", HEAD + QUEUE + "[variant get]\n[variant poll]\nconsumer.c.mode = poll\n"))
-    check("p99" in screen, "variants of one model also keep their own columns", screen)
+    check("get 10 messages 100.0 1.00 110" in screen, "variants of one model have the same columns", screen)
 
     run(write("s.ini", HEAD + "[variant rpc]\nrpc.r.server = b\nrpc-client.c.processes = a\nrpc-client.c.rpc = r\n"
               "[variant socket]\nsocket-server.s.process = b\nsocket-client.c.processes = a\n"
               "socket-client.c.server = s\n"), replications=2)
     compared = text("compare", "out")
-    check("no metric in common" in compared and "one replication" not in compared, "nothing in common", compared)
+    check("Completed (%)" in compared and "no metric in common" not in compared, "so have calls and sockets", compared)
 
 
 def own_names() -> None:
@@ -135,7 +135,7 @@ def own_names() -> None:
     own = "".join(f"[metric {name}]\nof = rpc_calls\nper = rpc_calls\n" for name in NEW_METRICS)
     screen, (row,) = run(write("own.ini", scenario + own), "--strict")
     equal([row[name] for name in NEW_METRICS], [1] * len(NEW_METRICS), "a section [metric] keeps its name")
-    check("Planned" not in screen, "and is no term of a sum", screen)
+    check("Completed work" not in screen, "and does not take the place of the headline", screen)
 
     write("own.c", '#include "metric/metric.h"\nBANYAN_PLUGIN\nstatic const MetricName names[] = { ' +
           "".join(f'{{ "{name}", "1", "own", BETTER_LOWER, 0, "seven" }}, ' for name in NEW_METRICS) +

@@ -36,36 +36,37 @@ def restarts() -> None:
 
 
 def refused_and_repeated() -> None:
-    screen, _ = case("failed-puts")
-    parts = "messages sent out received duplicates", "producer-cut 20 19 1 19 0 ", "queue-crash 20 19 1 20 1 ", \
-        "manager-stop 20 6 14 6 0 ", "producer-cut 95.0", "queue-crash 95.0", "manager-stop 30.0"
-    check(all(part in screen for part in parts), "each row adds up to 20", screen)
-    check("Planned messages = sent + refused or timed out." in screen, "a footnote names the terms", screen)
+    screen, rows = case("failed-puts")
+    equal(values(rows, "producer_sent", "producer_failed", "consumer_taken", "consumer_duplicates"),
+          [(19, 1, 19, 0), (19, 1, 20, 1), (6, 14, 6, 0)], "puts fail, and one message arrives twice")
+    for variant, completed in ("producer-cut", 19), ("queue-crash", 19), ("manager-stop", 6):
+        check(f"{variant} 20 messages {5 * completed}.0" in screen and
+              re.search(f"{variant} {completed} (0 )*{20 - completed} (0 )*20 ", screen), f"{variant} adds up", screen)
 
     # The put at 4 s takes 20 ms, and those from 5 s on are never made.
     crash = "[failure x]\nkind = crash\nnodes = 1\nat = 4005 ms\n"
-    screen, _ = run(write("s.ini", HEAD + "[queue q]\n" + TRAFFIC.format("q", "q") + crash))
-    check("Planned messages = sent + sender crashed + never attempted." in screen and " 10 4 1 5 " in screen,
-          "a producer crashes during a put", screen)
+    screen, rows = run(write("s.ini", HEAD + "[queue q]\n" + TRAFFIC.format("q", "q") + crash))
+    equal(values(rows, "producer_sent", "producer_interrupted", "producer_unattempted"), [(4, 1, 5)],
+          "a producer crashes during a put")
+    check("attempted total 5 5 10 " in screen, "whose message still arrives", screen)
 
 
 def blocked() -> None:
     screen, rows = case("req-hangs")
     equal(values(rows, "producer_planned", "zmq_requests", "zmq_replies", "producer_unfinished",
                  "producer_unattempted", "producer_unfinished_max_s"), [(30, 9, 6, 3, 21, 58)], "three clients hang")
-    check(all(word in screen for word in ("requests", "replies", "round-trip", "still blocked", " 30 6 3 21 ")),
-          "the screen shows it", screen)
+    check("unfinished total 6 21 3 30 " in screen and "only when its reply" in screen, "the screen shows it", screen)
     equal(values(case("req-hangs", "--set", "process.client.count=1")[1], "zmq_round_trip_mean_ms"),
           [(120 + 160) / 2], "a round trip takes 120 ms, and the first 40 ms more for the handshakes")
 
     screen, rows = case("req-hangs", "--set", "zmq.req.timeout=1 s")
-    check(values(rows, "zmq_requests", "zmq_replies") == [(9, 6)] and "= sent + refused or timed out." in screen,
+    check(values(rows, "zmq_requests", "zmq_replies") == [(9, 6)] and "refused timed out total 6 21 3 30 " in screen,
           "a request without a reply is not just called refused", screen)
 
     screen, rows = case("dead-caller")
-    check("caller crashed calls caller-dies 1 1 0 server-dies 1 0 1" in screen and "without a deadline" in screen,
+    check("crashed unfinished total caller-dies 0 1 0 1 server-dies 0 0 1 1" in screen and
+          "without a deadline" in screen,
           "the call of a dead caller has failed, and that to a dead server is pending", screen)
-    check("Zero in all runs: successful calls." in screen, "a heading is named once", screen)
     equal(values(rows, "rpc_pending"), [1, 1], "rpc_pending counts both")
 
 
@@ -138,8 +139,8 @@ def charts() -> None:
 def socket_headings() -> None:
     one_way = "[socket-server s]\nprocess = b\n[socket-client c]\nprocesses = a\nserver = s\nsend = 3 * 100 B\n"
     screen, rows = run(write("s.ini", HEAD + one_way))
-    check(values(rows, "socket_server_received") == [300] and "Zero in all runs: bytes received by clients" in screen,
-          "the footnote says who has received nothing", screen)
+    check(values(rows, "socket_server_received") == [300] and "3 messages 100.0" in screen,
+          "a message without an echo is completed at the server", screen)
 
 
 def overlay_kind() -> None:

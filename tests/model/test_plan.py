@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A failure does not change which work is due, or when.  All values are computed by hand."""
 import gzip
+import re
 from pathlib import Path
 
 from lab import HERE, check, end, equal, text, write
@@ -66,7 +67,7 @@ def closed_loops() -> None:
     screen = expect("calls that fail at once do not enlarge the plan", *saturating, "rpc-client c: arrivals = 100 ms",
                     "rpc r: transport = stream", "failure f: kind = process-crash; target = b; at = 30 s",
                     rpc_planned=99, rpc_unattempted=0)
-    check("can exceed it" in screen and "Planned calls =" not in screen, "and the screen states no false sum", screen)
+    check("can exceed it" in screen and "beyond the" in screen, "and the screen counts them apart", screen)
 
     _, (calm, hit) = study(CALLS, "rpc-client c: calls = 1000; arrivals = exponential(100 ms)", "process a: count = 3",
                            "rpc r: service-time = exponential(100 ms)", "variant calm:",
@@ -98,34 +99,31 @@ def producers() -> None:
 
     screen = expect("a message that is due at the end of the run is not planned", QUEUE, "scenario: duration = 10 s",
                     "producer p: start = 1 s", producer_planned=9, producer_sent=9, producer_unfinished=0)
-    check("still blocked" not in screen, "and is not shown as blocked", screen)
+    check("unfinished" not in screen, "and is not shown as blocked", screen)
 
 
 def sockets() -> None:
     """A connection takes 40 ms, so connection k is due at 1.04 (k - 1) s."""
     screen = expect("a blocked client owes its connections", SOCKETS, outage(1, "10300 ms", "45 s"), socket_planned=40,
                     socket_attempts=11, socket_unattempted=29)
-    check("Planned connections = connection attempts + connections never attempted" in screen, "the screen adds up",
-          screen)
+    check(re.search(r"attempted \D*total 10 (29 1|30) 40 ", screen), "the screen adds up", screen)
     endless = SOCKETS, "socket-client c: connections = 1000"
     expect("the end of the run limits the plan", *endless, socket_planned=58, socket_unattempted=0)
     expect("also that of a dead client", *endless, outage(0, "10300 ms"), socket_planned=58, socket_unattempted=48)
 
     screen = expect("a client that is never up attempts nothing", SOCKETS, outage(0, "0 s"), socket_unattempted=40)
-    check("connection attempts + connections never attempted" in screen, "and the screen says so", screen)
+    check("attempted total 0 40 40 " in screen, "and the screen says so", screen)
 
     study(SOCKETS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
     screen = text("compare", "out")
-    check(0 < screen.find("completed") < screen.find("attempts") and "planned" in screen,
-          "the comparison begins with the completed connections, and has the plan", screen)
+    check(re.search(r"Completed \(%\).*100\.0 +25\.0", screen, re.S), "the comparison has 10 of 40 messages", screen)
     drawn = text("plot", "out")
-    check("connections-completed" in drawn.split()[0], "and so do the figures", drawn)
+    check("connections-completed" in drawn.split()[0], "the list of figures begins with the completed connections", drawn)
 
 
 def screens() -> None:
     screen, _ = study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
-    check(0 < screen.index("completed") < screen.index("done") < screen.index("successful"),
-          "ratio and time lead even with one model", screen)
+    check("hit 40 calls 35.0" in screen and "16,091*" in screen, "ratio and time lead even with one model", screen)
 
     screen, _ = study(CALLS, QUEUE, outage(1, "10 s", "45 s"))
     check("35.0" in screen and "97.5" in screen,
@@ -133,7 +131,8 @@ def screens() -> None:
 
     both = variant("rpc", CALLS), variant("queue", QUEUE)
     screen, _ = study(*both, outage(1, "10 s", "45 s"))
-    check("rpc 35.0" in screen and "queue 97.5" in screen, "after a long outage, the queue beats the calls", screen)
+    check("rpc c 40 calls 35.0" in screen and "queue p 40 messages 97.5" in screen,
+          "after a long outage, the queue beats the calls", screen)
     check("loop = open" not in screen and "of 40" not in screen, "equal plans need no counts and no advice", screen)
 
     # Call k runs from 4.02 k - 3.02 s to 4.02 k s.  The consumer needs 3.04 s for each message.
@@ -141,9 +140,10 @@ def screens() -> None:
                       variant("queue", QUEUE + "\nconsumer k: service-time = 3 s"))
     text("plot", "out")
     text("report", "out", "-o", "report.md")
-    places = {"screen": screen, "comparison": text("compare", "out"),
-              "caption": Path("out/plots/summary.caption.md").read_text(encoding="utf-8"),
-              "report": Path("report.md").read_text(encoding="utf-8")}
+    for shown in screen, Path("report.md").read_text(encoding="utf-8"):
+        check(re.search(r"15 calls\W+93\.3.*40 messages\W+47\.5", shown, re.S), "a table shows both plans", shown)
+    places = {"comparison": text("compare", "out"),
+              "caption": Path("out/plots/summary.caption.md").read_text(encoding="utf-8")}
     for place, shown in places.items():
         shown = " ".join(shown.split())
         check("14 of 15" in shown and "19 of 40" in shown, f"where the plans differ, the {place} has the counts", shown)
@@ -158,8 +158,12 @@ def earlier_results() -> None:
     Path("old/results.db").write_bytes(gzip.decompress(packed))
     line = "left out the calls"
     screen = " ".join(text("compare", "old").split())
-    check("completion" in screen and "due to done" not in screen, "results of 1.0.0 keep their time", screen)
+    check("Completion time" in screen and "to complete" not in screen, "results of 1.0.0 keep their time", screen)
     check(line not in screen, "and need no line, because nothing has failed", screen)
+    text("report", "old", "-o", "old.md")
+    report = Path("old.md").read_text(encoding="utf-8")
+    check(all(words in report for words in ("completion time", "recorded no final states", "Senders")) and
+          "completed per second" not in report, "their report has the columns that they have", report)
 
     study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
     screen = " ".join(text("compare", "out").split())

@@ -42,7 +42,7 @@ def leading_metrics() -> None:
     """Two of ten calls end before the crash."""
     screen = screen_of(RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10", "variant healthy:",
                        variant("dead", failure("host-crash", "a", 4.5)), replications=3)
-    check(screen.index("completed") < screen.index("successful") and "dead 20.0" in screen, "run leads with it", screen)
+    check("dead 10 calls 20.0" in screen, "run leads with it", screen)
     compared = text("compare", "out")
     check("completed" in compared and "dropped" not in compared, "so does compare", compared)
 
@@ -57,25 +57,25 @@ def leading_metrics() -> None:
 
 def different_models() -> None:
     screen = screen_of("process b: start = 15 s", variant("socket", SOCKETS), variant("queue", QUEUE))
-    check(re.search(r"completed.* socket no ratio queue 100", screen), "a socket has no such ratio", screen)
+    check(re.search(r"socket k 1 message 0\.0 .* queue p 10 messages 100", screen), "a socket has the same ratio", screen)
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
                        variant("durable", AMQP, "amqp-queue r.q: durable = yes", "consumer c: ack = manual"))
-    check(re.search(r" durable 10 10 not used", screen) and not re.search(r" durable [^a-z]* 0 0", screen),
+    check(" durable not used" in screen,
           "a broker has no counts for the copies of ZeroMQ", screen)
 
-    # Each call blocks for 1 s and a round trip, and each put for a round trip.
+    # Each call takes 1 s and a round trip.
     calls = variant("rpc", RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10")
     screen = screen_of(calls, variant("queue", QUEUE))
-    check(re.search(r"blocked.* rpc [^a-z]*10\.2 .*queue [^a-z]* not used 20\b", screen),
-          "the time blocked is shown", screen)
+    check("duration" in screen and " 1,020 1,020 " in screen and "behind earlier calls" in screen,
+          "a closed loop also shows the duration of a call", screen)
     check("set loop = open" not in screen, "equal plans need no footnote", screen)
 
     calls += "; rpc-client.k.arrivals = 5500 ms"
     screen = screen_of(calls, variant("queue", QUEUE))
     check("set loop = open" in screen, "a closed loop that plans fewer calls gets one", screen)
     screen = screen_of(calls + "; rpc-client.k.loop = open", variant("queue", QUEUE))
-    check("set loop = open" not in screen, "an open one does not", screen)
+    check("set loop = open" not in screen and "duration" not in screen, "an open one does not", screen)
 
 
 def advice() -> None:

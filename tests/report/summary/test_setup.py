@@ -32,7 +32,7 @@ for failure, expected in (
         ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down, nodes = ALL; the source stays up"),
         ("crash; count = 2; [sweep]; failure.f.kind = crash, attack", "depending on the row, count = 2"),
         ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "at = 1 s (some variants)"),
-        ("link-loss; target = 0-1; value = 5 %", "link loss from 0 s, target = 0-1, value = 5 % ")):
+        ("link-loss; target = 0-1; value = 5 %", "link loss on 0-1 from 0 s, value = 5 % ")):
     describes(expected, more=f"[failure f]; kind = {failure}")
 
 describes("of 1 kB from random(1)", workload="source = random(1)")
