@@ -78,7 +78,7 @@ static Table *metric_table_new(const Listing *listing)
     Table *table = screen_table_with_labels(samples);
     add_mean_columns(listing, table, "");
 
-    g_autofree char *difference = g_strconcat("difference to ", samples_label(samples, 0), NULL);
+    g_autofree char *difference = g_strdup_printf("difference to \"%s\"", samples_label(samples, 0));
     if (samples->variants->len > 1)
         add_mean_columns(listing, table, difference);
     return table;

@@ -39,7 +39,8 @@ def figure(name):
 
 
 def panels():
-    return list(dict.fromkeys(row["metric"] for row in figure("summary")))[:2]
+    metrics = dict.fromkeys(row["metric"] for row in figure("summary"))
+    return [metric for metric in metrics if metric != "delivery_ratio_after"][:2]
 
 
 def slowest_ms(since, until, where="1"):

@@ -158,10 +158,11 @@ def check_figure(row, metrics):
     with open("out/plots/data/summary.tsv", newline="") as file:
         marks = [mark for mark in csv.DictReader(file, delimiter="\t")
                  if mark["variant"] == row.variant and row.upload.split()[0] in mark["sweep point"]]
-    assert [mark["metric"] for mark in marks] == leading(row), marks
+    assert [mark["metric"] for mark in marks if mark["metric"] != "delivery_ratio_after"] == leading(row), marks
 
     cells = cells_of(row)
-    for mark, field in zip(marks, ["mean", "mean", "pooled"]):
+    for mark in marks:
+        field = "pooled" if mark["metric"] == MAIN[4] else "mean"
         cell, factor = cells[mark["metric"]], {"%": 100, "s": 1e-3}.get(mark["unit"], 1)
         assert math.isclose(float(mark["mean"]), factor * metrics[mark["metric"]][field], rel_tol=1e-6), mark
         assert mark["rounded"].strip(">") == cell.strip(">*+"), (mark, row)
