@@ -6,6 +6,7 @@
 
 #include "cli/question.h"
 #include "core/duration.h"
+#include "core/units.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
 #include "report/released_order.h"
@@ -47,6 +48,10 @@ static bool can_ask(const Plan *plan, GError **error)
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
             return question_can_repeat(plan, plan->scenarios[i], error);
+
+    g_auto(GStrv) names = parse_list(metric ? metric : "");
+    if (g_strv_length(names) > 1)
+        return error_set(error, SIM_ERROR_RANGE, "--metric: sensitivity analyzes one metric; run it once for each");
     return !metric || !samples_measures_machine(metric) ||
            error_set(error, SIM_ERROR_RANGE, "--metric: '%s' depends on the machine; use another metric", metric);
 }

@@ -182,6 +182,7 @@ says(0, "--metric messages", "the next metric of the answer is suggested", "sens
 says(0, "note: the failure 'few' hit nothing", "a failure that hits nothing", "sensitivity",
      write("few.ini", read(plain) + "[failure few]\nkind = crash\nfraction = 1 %\n"))
 says(2, "did you mean 'messages'", "an unknown metric", "sensitivity", plain, "--metric", "mesages")
+says(2, "analyzes one metric", "a list of metrics", "sensitivity", plain, "--metric", "messages,bytes")
 says(2, "depends on the machine", "a metric of the machine", "sensitivity", plain, "--metric", "wall_s")
 says(2, "--point", "a point that does not exist", "sensitivity", plain, "--point", 1)
 says(2, "on sockets", "a run on sockets", "sensitivity", plain, "--set", "scenario.run-on=sockets")

@@ -19,8 +19,8 @@ static void explain_pairs(const Differences *differences, GPtrArray *notes)
     const char *pairing = " Runs with the same random seed are compared in pairs. CI is the confidence interval of "
                           "the difference.";
 
-    notices_add(notes, NOTICE_FOOTNOTE, "A difference is %s minus the baseline, \"%s\".%s", other, samples_label(samples, against),
-                differences->some_row.is_tested ? pairing : "");
+    notices_add(notes, NOTICE_FOOTNOTE, "A difference is %s minus the baseline, \"%s\".%s", other,
+                samples_label(samples, against), differences->some_row.is_tested ? pairing : "");
 }
 
 /* After an update, one variant can have runs that the other lacks.  Every run has the metric `events`. */
