@@ -11,7 +11,7 @@ says(0, "its delivery ratio is exact", "without chance, `tune` proves 100 %", "t
 
 down = write("down.ini", CHAIN + CRASH + "nodes = 0\n")
 says(3, "0 source down", "the table of `tune` names the reason", "tune", down)
-says(0, "Source down for 4 of 4 publications", "so does a note of `sensitivity`", "sensitivity", down)
+says(0, "source was down for 4 of 4 publications", "so does a note of `sensitivity`", "sensitivity", down)
 for command in "tune", "choose":
     says(3, "has a delivery to count", f"`{command}` does not advise a lower goal", command, down)
 

@@ -29,7 +29,7 @@ def column(source: str, title: str = "name") -> list[str]:
 def selections(source: str, conditions: list[str]) -> list[str]:
     sets = "".join(f"[nodes s{i}]\nmembers = where({condition})\n" for i, condition in enumerate(conditions))
     done = banyan("check", write("s.ini", Path(BASE).read_text("utf-8") + sets), f"--set=overlay.node-table={source}")
-    return re.findall(r"nodes s\d+: (.*)", unwrapped(done.stdout)) or [done.stderr]
+    return re.findall(r"nodes s\d+: (.*?)(?= nodes s\d+:|\n)", unwrapped(done.stdout)) or [done.stderr]
 
 
 def selects(source: str, expected: dict[str, str]) -> None:

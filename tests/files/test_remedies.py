@@ -33,13 +33,13 @@ for content, nodes in [(GRAPH_PARTS, 4), ({"graph": GRAPH_PARTS}, 4), ({"result"
                        ({"links": LINKS}, 3), ({"about": {"a": 1}, "tags": ["x"], "edges": LINKS}, 3),
                        ({"elements": {"nodes": [{"data": {"id": name}} for name in "abc"],
                                       "edges": [{"data": link} for link in LINKS]}}, 3)]:
-    follow("t.json", content, GRAPH + "FILE", ENDS, GRAPH + "table(FILE, from = last, to = next)", f"nodes {nodes} ")
+    follow("t.json", content, GRAPH + "FILE", ENDS, GRAPH + "table(FILE, from = last, to = next)", f": {nodes} nodes")
 follow("t.yaml", "nodes: [a, b]\nlinks:\n- {last: a, next: b}\n", GRAPH + "FILE", ENDS,
-       GRAPH + "table(FILE, from = last, to = next)", "nodes 2 ")
+       GRAPH + "table(FILE, from = last, to = next)", ": 2 nodes")
 follow("t.csv", "day,kind,last,next\n1.5,x,a,b\n2.5,y,b,c\n", GRAPH + "FILE", ENDS,
-       GRAPH + "table(FILE, from = last, to = next)", "nodes 3 ")
+       GRAPH + "table(FILE, from = last, to = next)", ": 3 nodes")
 follow("t.json", GRAPH_PARTS, GRAPH + "table(FILE, from = lost, to = next)", "its keys are: last, next",
-       GRAPH + "table(FILE, from = last, to = next)", "nodes 4 ")
+       GRAPH + "table(FILE, from = last, to = next)", ": 4 nodes")
 
 # ---- formats of graphs ----
 for name, content, form, nodes in [
@@ -49,13 +49,13 @@ for name, content, form, nodes in [
     ("t.csv", "0,1,2\n1,0,3\n2,3,0\n", "csv", 4),
     ("t.txt", "0 1 3 5\n1 0 2 4\n2 1 3 5\n3 0 2 4\n4 1 3 5\n5 0 2 4\n", "adjlist", 6),
 ]:
-    follow(name, content, GRAPH + "FILE", f"format = {form}", f"{GRAPH}FILE; overlay.format={form}", f"nodes {nodes} ")
+    follow(name, content, GRAPH + "FILE", f"format = {form}", f"{GRAPH}FILE; overlay.format={form}", f": {nodes} nodes")
 follow("t.gml", "a b\nb c\n", GRAPH + "FILE", "looks like edgelist; add format=NAME",
-       GRAPH + "FILE; overlay.format=edgelist", "nodes 3 ")
+       GRAPH + "FILE; overlay.format=edgelist", ": 3 nodes")
 follow("t.csv", "name,stake\na,5\nb,7\n", GRAPH + "FILE", "weights = FILE",
-       "overlay.kind=chain; overlay.nodes=2; overlay.weights=FILE", "nodes 2 ")
+       "overlay.kind=chain; overlay.nodes=2; overlay.weights=FILE", ": 2 nodes")
 follow("t.json", {"nodes": {"a": {"stake": 1, "peers": ["b"]}, "b": {"stake": 2}}}, GRAPH + "FILE", "weights = FILE",
-       GRAPH + "FILE; overlay.weights=FILE", "nodes 2 ")
+       GRAPH + "FILE; overlay.weights=FILE", ": 2 nodes")
 
 # ---- node tables ----
 OUTPUT = {"sensitive": False, "type": "object"}
@@ -84,7 +84,7 @@ for name, table, first, advice, choice, nodes in [
     ("t.csv", OPERATORS, "FILE", "table(FILE, name = none)", "name = none", 3),
     ("t.json", [{"zone": "x"}, {"zone": "x"}], "FILE", "table(FILE, name = none)", "name = none", 2),
 ]:
-    follow(name, table, NODES + first, advice, f"{NODES}table(FILE, {choice})", f"nodes {nodes} ")
+    follow(name, table, NODES + first, advice, f"{NODES}table(FILE, {choice})", f": {nodes} nodes")
 follow("t.csv", "host\n2\n1\n0\n", NODES + "FILE", "where(host = 2)", NODES + "FILE; nodes.x.members=where(host = 2)",
        "nodes x: 2")
 follow("t.csv", OPERATORS, NODES + "FILE", "name = none",
@@ -92,7 +92,7 @@ follow("t.csv", OPERATORS, NODES + "FILE", "name = none",
 follow("t.txt", HOSTS, NODES + "FILE", "NUMBER", NODES + "table(FILE, name = 3); nodes.x.members=where(1 = 1)",
        "nodes x: beta, gamma")
 follow("t.csv", "host,up\na,1\nb,2\n", NODES + "FILE; network.upload=column(up)", "column(up, Mbit/s)",
-       NODES + "FILE; network.upload=column(up, Mbit/s)", "nodes 2 ")
+       NODES + "FILE; network.upload=column(up, Mbit/s)", ": 2 nodes")
 write("g.csv", "from,to\np,q\n")
 follow("t.csv", "host,ip\na,p\nb,q\n", GRAPH + "g.csv; overlay.node-table=FILE", "table(FILE, name = ip)",
        GRAPH + "g.csv; overlay.node-table=table(FILE, name = ip)", "the first is p")
@@ -121,7 +121,7 @@ for content, first, advice, choice, result in [
     follow("t.csv", content, f"{LATENCY}matrix(FILE, ms, rtt{first})", advice,
            f"{LATENCY}matrix(FILE, ms, rtt, {choice})", result)
 for content, kind, advice, choice, result in [
-    ("5\n7\n", "empirical(FILE", "unit = UNIT", "unit = ms", "nodes 3 "),
+    ("5\n7\n", "empirical(FILE", "unit = UNIT", "unit = ms", ": 3 nodes"),
     ("p,q\n5 ms,1\n,2\n", "empirical(FILE", "value = COLUMN", "value = p", "1 missing value"),
     ("x,y\n0,0\n3,4\n", "coordinates(FILE", "unit = us", "unit = us", "2 places, in us"),
     ("name,lat,lon,pop\na,1,1,5\nb,2,2,7\n", "cities(FILE", "weight = none", "weight = none", "2 cities"),
@@ -130,14 +130,14 @@ for content, kind, advice, choice, result in [
     follow("t.csv", content, f"{LATENCY}{kind})", advice, f"{LATENCY}{kind}, {choice})", result)
 follow("t.dot", "graph { a [lon=1, lat=1]; c [lon=2, lat=2]; a -- b -- c }",
        GRAPH + "FILE; network.latency=link(great-circle)", "missing = neighbors",
-       GRAPH + "FILE; network.latency=link(great-circle, missing = neighbors)", "nodes 3 ")
+       GRAPH + "FILE; network.latency=link(great-circle, missing = neighbors)", ": 3 nodes")
 CITIES = "name,lat,lon\nOslo,59.9,10.7\nRome,41.9,12.5\n"
 follow("t.csv", CITIES + "Lost,,\n", LATENCY + "cities(FILE)", "cities(FILE, missing = drop)",
-       LATENCY + "cities(FILE, missing = drop)", "nodes 3 ")
-follow("t.csv", CITIES, LATENCY + "coordinates(FILE)", "latency = cities(FILE)", LATENCY + "cities(FILE)", "nodes 3 ")
+       LATENCY + "cities(FILE, missing = drop)", ": 3 nodes")
+follow("t.csv", CITIES, LATENCY + "coordinates(FILE)", "latency = cities(FILE)", LATENCY + "cities(FILE)", ": 3 nodes")
 WEIGHTS = "overlay.kind=chain; overlay.nodes=2; overlay.weights="
 follow("t.csv", "name,total_stake,self_stake\na,5,1\nb,7,2\n", WEIGHTS + "FILE", "table(FILE, weight = self_stake)",
-       WEIGHTS + "table(FILE, weight = self_stake)", "nodes 2 ")
+       WEIGHTS + "table(FILE, weight = self_stake)", ": 2 nodes")
 CHURN = "overlay.kind=chain; overlay.nodes=3; failure.f.kind=churn; failure.f.trace=FILE"
 follow("t.csv", "time,node,event\n1000,a,down\n3000,a,up\n", CHURN, "set 'unit = ", CHURN + "; failure.f.unit=ms",
        "lasts 3 s")

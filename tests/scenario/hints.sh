@@ -34,7 +34,7 @@ outcome $? "each variant follows the swept key that it has"
 shows 2 "arity: unknown key" "a swept key that no variant has is an error" \
     check "${variants[@]:0:2}" 'overlay.nodes = 4' '[sweep]' 'overlay.arity = 2, 3'
 shows 0 'does not apply to the variant without this key: calm' "a swept key of a section that only one variant has" \
-    check '[overlay]' 'kind = ring' 'nodes = 9' '[variant calm]' 'network.loss = 0 %' '[variant hit]' \
+    one_line check '[overlay]' 'kind = ring' 'nodes = 9' '[variant calm]' 'network.loss = 0 %' '[variant hit]' \
     'failure.f.kind = crash' '[sweep]' 'failure.f.fraction = 10 %, 20 %'
 
 # says 'LINE;LINE;…' TEXT...: a scenario with these lines has one error for each text, in this order.  The sections that

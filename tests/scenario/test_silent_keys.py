@@ -100,7 +100,7 @@ GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True
 subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *GLIB,
                 "own.c", "-o", "own.so"], check=True)
 OWN = STAR.replace("attack", "own\nfraction = 7") + "[variant a]\n[variant b]\nfailure.f.kind = attack\n"
-for status, more, part in (0, "failure.f.count = 1\n", "2: a, b"), (2, "", "number of nodes missing"):
+for status, more, part in (0, "failure.f.count = 1\n", "Variants a, b"), (2, "", "number of nodes missing"):
     says(status, part, "attack does not take a plug-in's fraction", "check", write("s.ini", OWN + more), "--plugin",
          "./own.so")
 

@@ -58,8 +58,10 @@ for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2
     "$BANYAN" "${words[@]}" json 2> /dev/null > out
     [ "$(sqlite3 :memory: "SELECT DISTINCT value ->> 'metric' FROM json_each(CAST(readfile('out') AS TEXT), '$.comparisons')")" = hops_mean ]
     outcome $? "${words[0]}: JSON"
-    shows 0 '^\| hops ' "${words[0]}: Markdown" "$BANYAN" "${words[@]}" markdown
-    shows 0 '(^hops|\}hops\\end\{tabular\}) & ' "${words[0]}: LaTeX" "$BANYAN" "${words[@]}" latex
+    markdown='\| hops ' latex='( hops|\}hops\\end\{tabular\}) & '
+    if [ "${words[0]}" = compare ]; then markdown=' Hops, [^|]*\| ' latex=' Hops, .*\\begin\{tabular\}'; fi
+    shows 0 "$markdown" "${words[0]}: Markdown" one_line "$BANYAN" "${words[@]}" markdown
+    shows 0 "$latex" "${words[0]}: LaTeX" one_line "$BANYAN" "${words[@]}" latex
     shows 2 "did you mean 'csv'" "${words[0]}: an unknown format" "$BANYAN" "${words[@]}" csw
 done
 

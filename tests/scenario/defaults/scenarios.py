@@ -37,7 +37,7 @@ def scenario(*parts, tail=""):
 def listed(path, *words):
     """Returns the lines in which `check` lists supplied values."""
     field = text("check", path, *words).partition("\nDefaults ")[2].partition("\n\n")[0]
-    return re.findall(r"^ +(\S+ = .*)", re.sub(r"\n {13,}", " ", field), re.M)
+    return re.findall(r"^ +(\w\S+ = .*)", re.sub(r"\n {13,}", " ", field), re.M)
 
 
 class Result:

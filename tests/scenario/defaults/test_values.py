@@ -103,7 +103,7 @@ lines = ["scenario.drain = auto", "scenario.settle = 60 s", "protocol.suspect-bu
          "protocol.max-degree = 3  (variant b)",
          "protocol.new-root = yes  (variant b)", "protocol.heartbeat = 32 s  (variant b at size = 100 MB)",
          "protocol.retry = 32 s  (variant b at size = 100 MB)"]
-equal(listed(path), lines, "check names variants and sweep points")
+equal(listed(path), [line.replace("  ", " ") for line in lines], "check names variants and sweep points")
 equal(Result(path).mean("false_suspicions", "b"), 0, "each point has its own configuration")
 text("report", "out")
 with open("out/report.html", encoding="utf-8") as file:
