@@ -28,7 +28,7 @@ static const struct {
     uint32_t rgb;
     bool dark;
 } shades[ROWS_PARTS] = {
-    { 0x1d2f4f, true }, { 0xa9c0e2, false }, { 0x7f8c1d, true }, { 0x5483c6, true }, { 0xd9c9a8, false },
+    { 0x1d2f4f, true }, { 0xa9c0e2, false }, { 0x7f8c1d, true }, { 0x5483c6, true },  { 0xd9c9a8, false },
     { 0x8c3b2e, true }, { 0xe8a87c, false }, { 0x5e4b8b, true }, { 0x9fd3c7, false }, { 0x666666, true },
 };
 
@@ -101,7 +101,8 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
     kinds[8 + (rows->axis.missed ? 1 : part_count(rows))] = '\0';
     plot_sheet_row(sheet, kinds, *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low,
                    row->high, row->inner_low, row->inner_high, row->printed ? row->printed : row->words,
-                   rows->axis.missed ? row->stored : parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], parts[6], parts[7], parts[8], parts[9]);
+                   rows->axis.missed ? row->stored : parts[0], parts[1], parts[2], parts[3], parts[4], parts[5],
+                   parts[6], parts[7], parts[8], parts[9]);
 }
 
 /* Writes its length into each part of a bar that has room for it. */

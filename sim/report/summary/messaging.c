@@ -239,7 +239,8 @@ static void add_consumers(Summary *summary)
     add_own_time(&draft, "consumer_latency_mean_ms", "mean latency");
 
     if (consumers_compete(summary))
-        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Where consumers share the work, a message is addressed to each, but only one has to process it.");
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
+                    "Where consumers share the work, a message is addressed to each, but only one has to process it.");
     notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Latency lasts from sending a message to its first receipt.");
     draft_end(&draft, summary, "The latency covers only the messages that were received.");
 }

@@ -86,13 +86,15 @@ static void define_times(const Samples *samples, GPtrArray *footnotes)
         waiting = " It includes the waiting behind earlier calls that were delayed.";
     else if (has_echoes(samples))
         waiting = " It includes the waiting for earlier echoes that were delayed.";
-    notices_add(footnotes, NOTICE_FOOTNOTE, "The time to complete counts from the planned moment of sending.%s", waiting);
+    notices_add(footnotes, NOTICE_FOOTNOTE, "The time to complete counts from the planned moment of sending.%s",
+                waiting);
 }
 
 static void explain_loop(const Samples *samples, GPtrArray *footnotes)
 {
     if (work_predates_plan(samples) && has_section(samples, "failure")) {
-        ResultNotice *note = add_note(footnotes, "These earlier runs left out the calls that a blocked caller never made.");
+        ResultNotice *note =
+            add_note(footnotes, "These earlier runs left out the calls that a blocked caller never made.");
         note->advice = g_strdup("To count them, run the scenario with --update.");
     } else if (account_occurs(samples, "producer_planned") && work_plans_differ(samples, *work_metrics(samples))) {
         ResultNotice *note = add_note(footnotes, "A caller that waits for each reply can plan fewer calls than a "

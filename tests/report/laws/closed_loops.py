@@ -38,8 +38,8 @@ class ClosedLoop:
         headline = results.draw()
         if len(headline) < 2:
             return {"healthy": ["no ratio and time lead"]}
-        return {"healthy": list(self.calls_keep_up(results, *headline[:2])), "plan": list(plan(results, "rpc_planned")),
-                "agree": agree(results)}
+        return {"healthy": list(self.calls_keep_up(results, headline[0], headline[-1])),
+                "plan": list(plan(results, "rpc_planned")), "agree": agree(results)}
 
     def is_behind(self, done, planned):
         """Each client may be busy at the end."""

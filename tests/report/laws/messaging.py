@@ -102,7 +102,7 @@ class Messaging:
         if len(headline) < 2:
             return {"plan": ["no ratio and time lead"]}
 
-        self.ratio, self.time = headline[:2]
+        self.ratio, self.time = headline[0], headline[-1]
         found = {"plan": list(self.plan()), "harm": list(self.harm()), "same-set": list(self.same_set()),
                  "agree": agree(self.results)}
         if not self.is_random:

@@ -18,7 +18,7 @@ says after-is-during 'before .* 100\.0 .* to the end ' "two failures at differen
 says all-nodes-again 'before .* after .* 99\.2 +49\.[^ ]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
 says number-as-percent 'fanout .* 0\.5 +\?? +[0-9].* 1 +\?? +[0-9]' "a number below 1 is no share"
-says duplicates-sentence 'sent .* 3 .*received .*duplicates .* 9 .* 8 ' "one message comes nine times"
+says duplicates-sentence ' 3 messages +33\.3 .*duplicates .*received +3 +8 ' "one message comes nine times"
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
 lacks 'All publications' "crashes at the start have no phases"
@@ -30,7 +30,7 @@ shows 0 "$survivors" "also on the page" document results/latency-of-survivors
 says recovery-time-omits-never 'counts only the failures with a recovery: [0-9]+ %' \
     "a time that many runs never reach has a caveat" --metric recovery_ms
 says detector-results-not-printed 'positives +default .* [1-9][0-9]+ +patient .* 0 +(Notes|The results)' "detectors are compared"
-says variants-hide-received 'received .*dropped .*conflate .* 59 .* 530 ' "equal counts stay in the table"
+says variants-hide-received 'hwm-1 +58 .*conflate +58 .*dropped .*conflate +530 ' "equal counts stay in the table"
 says metric-needs-section-name 'consumer_last_s\[work\]' "--metric finds the sections" --metric consumer_last_s
 
 two_variants 'replications = 3' > two.ini

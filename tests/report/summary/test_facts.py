@@ -110,13 +110,13 @@ def warnings_in_json():
 
 
 def messaging():
-    has(case("all-dropped-not-shown"), "sent dropped 10 10 Zero in all runs: received.*no matching queue.* work 0 ",
+    has(case("all-dropped-not-shown"), r"not received total 0 10 10 .*no matching queue\) 10 ",
         "all are dropped")
 
     note = "prefetch has no effect.*mode = push.*ack = manual"
     push, manual = "--set=consumer.sink.mode=push", "--set=consumer.sink.ack=manual"
     shown = case("prefetch-without-effect", "--strict")
-    has(shown, r"received \(s\) .* 1,000 1,000 51\.\d ", "1,000 requests of 51 ms give the last receipt")
+    has(shown, r"1,000 messages 100\.0 .*19\.[56] ", "requests of 51 ms give the rate")
     has(shown, "note: .*" + note, "prefetch does not limit get")
     has(case("prefetch-without-effect", push), note, "nor push without acknowledgements")
     check("no effect" not in case("prefetch-without-effect", push, manual), "the advice removes the note")
