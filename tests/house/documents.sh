@@ -56,7 +56,8 @@ done
 
 # Sections of released manuals whose subject is on another page.
 for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.md#broadcast-and-multicast \
-    {model,details/defaults}.md#the-cost-window \
+    {model,details/defaults}.md#the-cost-window results.md#{the-failure-table,missing-values,your-own-files} \
+    messaging.md#{when-a-peer-is-silent-or-slow,what-the-models-omit} \
     nodes.md#{nodes-and-groups,groups-and-sources,the-overlay-of-a-group,members-that-join-and-leave}; do
     has_anchor "sim/docs/${link%#*}" "${link#*#}"
     outcome $? "a saved link to $link works"
