@@ -160,7 +160,7 @@ towns = write("towns.ini", NETWORK +
               "kind = publish\nsource = Oslo\n[failure c]\nkind = crash\nnodes = Riga\n[variant whole]\n"
               "failure.c.at = 1 h\n[variant broken]\n")
 says(0, "Oslo → Riga → Kiel → Visby, but node Riga was down", "names of nodes", "why", towns, "--node", "Visby")
-says(0, "or report, why", "run points to why", "run", towns, "-o", "out", "--fresh")
+says(0, "banyan why out", "run points to why", "run", towns, "-o", "out", "--fresh")
 text("report", "out")
 with open("out/report.html", encoding="utf-8") as page:
     check("node Riga was down (since 0" in page.read(), "the report page has the reason")

@@ -49,7 +49,8 @@ for remedy in remedies:
     changed = missed(remedy["set"])
     after = mean(changed[number] for number in runs)
     label = remedy["set"].partition(".")[2].replace("=", " = ")
-    check(abs(remedy["missed_share"] - after) + abs(remedy["unchanged_share"] - before) < 1e-9, f"{label}: JSON", remedy)
+    check(abs(remedy["missed_share"] - after) + abs(remedy["unchanged_share"] - before) < 1e-9,
+          f"{label}: JSON", remedy)
     check(abs(printed(screen, label) - after) < 0.00051, f"{label}: the screen", (after, screen))
 
 check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the period of the failure", screen)

@@ -78,7 +78,7 @@ char *why_causes_text(const Why *why)
 static char *trial_text(const LateCause *cause)
 {
     if (cause->joint)
-        return g_strdup("Without it and all other possible causes");
+        return g_strdup("If everything that Banyan tried is removed at once");
     if (cause->sort == LATE_SETTING)
         return cause->value ? g_strconcat("With the value ", cause->value, NULL) : g_strdup("With its default");
     return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");

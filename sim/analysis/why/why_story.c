@@ -143,6 +143,8 @@ void why_story_add(Screen *screen, const Why *why, const WhyRun *run)
     const char *point = run->plan->points[run->point].label;
     if (is_asked)
         screen_title(screen, "What happened at node %s%s%s%s", node, variant, *point ? " with " : "", point);
+    else if (why->mechanisms.due_during && !mechanisms_miss_during_failure(&why->mechanisms))
+        screen_title(screen, "An example%s, sent before or after the failure", variant);
     else
         screen_title(screen, "An example%s", variant);
 

@@ -157,10 +157,7 @@ static void count_one(Attribution *attribution, Why *why, Tally *tally, uint32_t
 /* Marks the publications during a failure.  Returns NULL if these have no miss. */
 static bool *publications_during_failure(const Ablation *ablation)
 {
-    uint64_t missed = 0;
-    for (MissKind kind = 0; kind < MISS_KINDS; kind++)
-        missed += ablation->mechanisms.missed_during[kind];
-    if (!missed)
+    if (!mechanisms_miss_during_failure(&ablation->mechanisms))
         return NULL;
 
     const World *world = &ablation->real->world;
