@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads the parts of a printed screen, for the tests whose subject it is.  Other tests take numbers from JSON or CSV."""
+"""Reads the parts of a printed screen, for the tests whose subject it is.  Others take numbers from JSON or CSV."""
 import re
 
 PHRASE = re.compile(r"\S+(?: \S+)*")
