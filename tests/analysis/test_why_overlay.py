@@ -46,7 +46,8 @@ check(mean("latency_max_ms", SILENT) > 25000 > 10 * mean("latency_max_ms", SILEN
       "without `resend`, no copy waits for the timeout of 30 s")
 
 said = why()
-check("keep-alive = 5 s a failure is noticed sooner" in said, "idle connections hide the crashes, and the table names the remedy", said)
+check("keep-alive = 5 s a failure is noticed sooner" in said,
+      "idle connections hide the crashes, and the table names the remedy", said)
 worst = run("s.ini", "-j1")("SELECT replication FROM metric JOIN run ON run = id WHERE name = 'delivery_ratio' "
                             "ORDER BY value LIMIT 1")[0][0]
 said = why(f"--only=default:0:{worst}")

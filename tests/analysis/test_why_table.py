@@ -77,7 +77,8 @@ def long_times() -> None:
 
 
 def chosen_variant() -> None:
-    says(0, "The nodes and links behind", "--variant lists the nodes of one run", "why", case("student"), "--variant", "tree")
+    says(0, "The nodes and links behind", "--variant lists the nodes of one run",
+         "why", case("student"), "--variant", "tree")
     answer = ask("why", case("crashes"), "--variant", "mesh")
     equal((answer["variant"], [column["variant"] for column in answer["mechanisms"]], answer["missed"] > 0),
           ("mesh", ["mesh"], True), "and takes a run of this variant that has misses")
