@@ -53,7 +53,7 @@ if command -v gnuplot > /dev/null; then
     shows 0 $'^-\t0.75\t54.54' "6 of 11 values of the measure are at most 0.75" cat results/ring/plots/data/spread.tsv
     shows 0 $'^-\t1\t0.75\t-0.5\t2\t0\t1.5' "its box has the negative values" cat results/ring/plots/data/boxes.tsv
 fi
-shows 0 ' 3\.00e-12 ' "a tiny value is not shown as 0" \
+shows 0 '(^| )3\.00e-12( |$)' "a tiny value is not shown as 0" \
     "$BANYAN" run ring.ini --plugin mine.py --fresh --set protocol.scale=1e-12
 printf '%s\n' '[variant a]' 'protocol.scale = 1e-12' '[variant b]' 'protocol.scale = 3e-12' | cat ring.ini - > tiny.ini
 "$BANYAN" run tiny.ini --plugin mine.py -o tiny --format none
