@@ -10,7 +10,7 @@
 #define MIN_ROW_PADDING 0.4
 #define GAP 2.5 /* between a panel and a text beside or above it */
 
-#define TITLE_OVERHANG 6.0  /* of the title of an x axis, below the labels of the y axis */
+#define TITLE_OVERHANG 9.0  /* of the title of an x axis, below the labels of the y axis */
 #define MIN_AXIS_WIDTH 24.0 /* of each x axis, if a panel has several */
 
 enum { MAX_ACROSS = 3 };
@@ -57,8 +57,12 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
 static double write_title(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
                           const FrameBox *area)
 {
-    double height =
-        frame_text(chart->sheet, area->left, area->top, area->width, FRAME_LEFT, FRAME_INK, panel->axis.title);
+    /* If it needs two lines anyway, the second one gets more than a unit. */
+    const char *title = panel->axis.title;
+    double shorter = 0.9 * area->width;
+    double room = frame_height(title, shorter) > frame_height(title, area->width) ? area->width : shorter;
+
+    double height = frame_text(chart->sheet, area->left, area->top, room, FRAME_LEFT, FRAME_INK, title);
     for (guint p = line->first; p < line->end; p++)
         height = fmax(height, frame_height(chart->panels[p].axis.title, area->width));
     return height;
