@@ -24,7 +24,7 @@ equals "$(cells ratio '$3 == 100' '$2' | sed 's/.* //')" 5 "and the delivery rat
 
 mkdir -p blocked/{delay,ratio,summary}.svg
 "$BANYAN" plot step-before-crash.ini -o blocked 2> said
-equals "$(grep -c '\.svg' said) $(grep -c '3 figures in all could not be written' said)" "1 1" \
+equals "$(grep -c 'blocked/.*\.svg' said) $(grep -c '3 figures in all could not be written' said)" "1 1" \
     "files that cannot be written are reported once"
 
 draw churned '[scenario]' 'replications = 1' 'duration = 300 s' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' \

@@ -15,7 +15,7 @@ panels() { awk -F '\t' -v field="$1" '$1 == "panel" { print $field }' "$data/sum
 draw crash-sweep
 equals "$(listed)" "summary spread" "a sweep over a large overlay"
 has summary "shows delivery ratio, latency and cost" 'delivery ratio (%)' 'latency p99 (ms)' 'bytes sent per byte delivered'
-equals "$(cut -d ' ' -f 1 said)" $(($(find "$plots" -name '*.svg' | wc -l) - 2)) "one line counts the other figures"
+equals "$(grep -c '\.svg ' said)" "$(find "$plots" -name '*.svg' | wc -l)" "standard error names all figures"
 equals "$(panels 2) $(panels 3)" "3 1" "the panels are side by side"
 "$BANYAN" plot crash-sweep.ini --columns 1 > list 2> said
 equals "$(panels 2) $(panels 3)" "1 3" "and stacked in one column"

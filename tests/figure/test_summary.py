@@ -81,7 +81,8 @@ def expected_rows(text, results):
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
-    rows = [row for row in rows if row["metric"] in (headline_of(text), latency_of(text), METRICS[2])]
+    shown = headline_of(text), "delivery_ratio_after", latency_of(text), METRICS[2]
+    rows = [row for row in rows if row["metric"] in shown]
     if swept and text.count("[variant") == 1:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])
     elif swept:
@@ -139,15 +140,16 @@ def check_summary(text, results):
 
 
 def check_completed(results):
+    shown = "completed_ratio", "completed_per_s", "due_to_done_mean_ms"
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = [(row["metric"], float(row["mean"]) / FACTORS[row["unit"]])
                  for row in csv.DictReader(file, delimiter="\t")]
     with open(results / "summary.csv", newline="") as file:
         expected = [(row["metric"], float(row["mean"])) for row in csv.DictReader(file)
-                    if row["metric"] in ("completed_ratio", "due_to_done_mean_ms")]
+                    if row["metric"] in shown]
 
     assert len(drawn) == len(expected) > 0, drawn
-    for mark, row in zip(drawn, sorted(expected, key=lambda row: row[0])):
+    for mark, row in zip(drawn, sorted(expected, key=lambda row: shown.index(row[0]))):
         assert mark[0] == row[0] and math.isclose(mark[1], row[1], rel_tol=1e-6), f"{mark} differs from {row}"
 
 
@@ -171,7 +173,7 @@ def check(text, columns, work):
         delivers = re.search(r",latency_p99_ms,\d", (work / "results/s/summary.csv").read_text())
         assert names[0] == "summary" and (names[1:2] == ["spread"]) == bool(delivers), names
         check_summary(text, work / "results/s")
-    elif "Completed: a planned" in screen:     # the table leads with completed work
+    elif "Completed work" in screen:     # the table leads with completed work
         assert names[0] == "summary", names
         check_completed(work / "results/s")
     else:

@@ -73,7 +73,7 @@ def last_digit(text):
 
 def agrees(text, value):
     """True if the text is the value to its last digit.  Shares may be rounded down, to stay below a round one."""
-    digits = text.replace(",", "").replace("−", "-").lstrip("<>+")
+    digits = text.replace(",", "").replace("−", "-").lstrip("<>+").rstrip("*")
     shown, unit = float(digits), 10.0 ** -len(digits.partition(".")[2])
     if text[0] in "<>":
         return value > shown if text[0] == ">" else value < shown
@@ -182,7 +182,7 @@ class Figure:
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( sig\.)?", " ".join(lines))
+        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( sig\.)?", " ".join(lines).replace("*", ""))
         true = agrees(found[1], mean)
         if self.name.endswith("-difference"):
             excludes_zero = float(row[3]) * float(row[4]) > 0
@@ -202,7 +202,7 @@ class Figure:
         """Each other variant is compared with the first at each sweep point."""
         tests = len(self.points) * (len(self.variants) - 1)
         for line in list(self.open):
-            if found := re.search(r"significant at the (\d+) % level", line):
+            if found := re.search(r"(?:^|the )(\d+) %(?: level|$)", line):
                 self.explain(line, found[1] == "5", "setting")
             elif found := re.search(r"(\d+) comparisons", line):
                 self.explain(line, int(found[1]) == tests, "setting")
@@ -212,6 +212,7 @@ class Figure:
         if difference:
             self.check_legend()
         title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
+        title = re.split(r"Hollow: |\* [A-Z]", title)[0]
         usual = FILES[self.name.removesuffix("-difference")]
         metric = next((TITLES[words] for words in TITLES if words in title), usual)
         unit = re.search(r"\((%|ms|s|thousand)\)", title)
@@ -273,7 +274,7 @@ class Figure:
         return UNITS[re.search(r"\((ms|s)\)", " ".join(self.texts))[1]]
 
     def check_latency_over_time(self):
-        for name, _, value, _, _, variant in self.rows:
+        for name, _, value, _, _, variant, _ in self.rows:
             stored = self.series(variant, f"latency_{name}_ms")
             assert min(stored) - 1e-6 <= float(value) / self.unit() <= max(stored) + 1e-6, f"{variant} {name} over time"
         self.check_failure()
@@ -293,7 +294,7 @@ class Figure:
 
     def explain_any(self, values, kind):
         for text in list(self.open):
-            if re.fullmatch(r"[\d,.]+", text):
+            if re.fullmatch(r"[\d,.]+\*?", text):
                 self.explain(text, any(agrees(text, value) for value in values), kind)
 
     def check_bytes(self):
@@ -372,6 +373,8 @@ class Figure:
                       "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes,
                       "summary": self.check_summary}
             (self.check_phases if self.phases() else checks.get(self.name, self.check_means))()
+        if "below 99 %" in " ".join(self.texts):     # the legend of partial values, in any line break
+            self.open = [text for text in self.open if re.search(r"\d", re.sub(r"(^|below )99 %[.:]", "", text))]
         assert not self.open, f"nothing explains {self.open}"
 
 

@@ -48,7 +48,7 @@ costs=$(cells front '$1 != "-"' '$2' | tr ' ' /)
 holds "(log($(label front xmax)/$(label front xmin))/log($costs))^2 < 2^2" "the costs fill over half of the axis"
 equals "$(cells front '$1 != "-"' '$9')" "1 1" "variants that miss nodes are hollow"
 sqlite3 results/close/results.db "INSERT INTO meta VALUES ('winner', 'star')" && "$BANYAN" plot close.ini > list 2> said
-equals "$(cells front '$1 != "-"' '$9')" "0 0" "but not if choose has found that they meet the goal"
+equals "$(cells front '$1 != "-"' '$9')" "1 1" "their latency is partial even if they meet the goal of choose"
 equals "$(label limit ymin)" 0 "a low line does not make the axis logarithmic"
 
 # From 4.5 s to 7.5 s, each link of a chain of three takes 30 ms longer.
