@@ -222,7 +222,10 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     double bottom = box->top + box->height + FRAME_TICKS;
     /* A title that is a little too long extends to the left, so that its unit does not get a line of its own. */
     double excess = frame_width(axis->title) - box->width;
-    double extra = chart->roles->x_keys->len == 1 && excess > 0 && excess < fmin(TITLE_OVERHANG, box->left - 2 * FRAME_EDGE) ? excess + FRAME_EDGE : 0;
+    double extra =
+        chart->roles->x_keys->len == 1 && excess > 0 && excess < fmin(TITLE_OVERHANG, box->left - 2 * FRAME_EDGE)
+            ? excess + FRAME_EDGE
+            : 0;
     if (line->has_x_title)
         bottom += frame_text(sheet, box->left + (box->width - extra) / 2, bottom, box->width + extra, FRAME_CENTER,
                              FRAME_INK, axis->title);

@@ -9,7 +9,7 @@
 #define PART_HEIGHT 27.0 /* of the panel in a figure with several parts, mm */
 #define NEAR_END 0.85    /* a curve that ends before this share of the x axis is too far from a name beside it */
 
-enum { MOST_MARKED = 15 }; /* a curve shows symbols at its points only up to this number of points */
+enum { MOST_MARKED = 15 };  /* a curve shows symbols at its points only up to this number of points */
 enum { HOLLOW_COLUMN = 7 }; /* of the data; a sweep has its words before it */
 enum { STEPS_NONE, STEPS_HISTOGRAM, STEPS_STAIRS }; /* the values of `steps` for the gnuplot scripts */
 

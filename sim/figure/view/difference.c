@@ -28,8 +28,7 @@ static void name_difference(Rows *rows, bool is_partial)
 
     const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
     for (int i = 0; i < 2; i++)
-        rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "",
-                                                           sides[i], NULL));
+        rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "", sides[i], NULL));
 
     PlotAxis *axis = &rows->frame.axis;
     if (!axis->wish.label)

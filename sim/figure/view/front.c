@@ -373,7 +373,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
                                   may_be_hollow && reached < DELIVERY_RATIO_MIN,
                                   cell == winner,
                                   plot_cell_paint(samples, roles, cell),
- why_partial ? why_partial : view_why_partial(samples, cell, ask->x) };
+                                  why_partial ? why_partial : view_why_partial(samples, cell, ask->x) };
     }
 
     g_autofree char *heading = plot_roles_heading(roles);

@@ -324,7 +324,8 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
     if (share < 0)
         return;
 
-    g_autoptr(GArray) shares = readings_of(chart->samples, curve, samples_metric(chart->samples, (guint)share), &binning);
+    g_autoptr(GArray) shares =
+        readings_of(chart->samples, curve, samples_metric(chart->samples, (guint)share), &binning);
     Extent times = curves_extent(chart, EXTENT_X, 1);
     double free_from = -INFINITY;
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
@@ -335,7 +336,8 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
             continue;
 
         free_from = start->x + (times.most - times.least) / MOST_MARKS;
-        view_remark_partial(sheet, PARTIAL_HOLLOW, caveat_condition(chart->samples, cell->variant, cell->point, metric));
+        view_remark_partial(sheet, PARTIAL_HOLLOW,
+                            caveat_condition(chart->samples, cell->variant, cell->point, metric));
         plot_sheet_remark(sheet, "%s", caveat_sentence(metric));
     }
 }
