@@ -19,6 +19,7 @@ typedef struct Models {
     GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
     GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
+    GHashTable *free_names;     /* cache: the set of metrics whose names no plug-in or scenario has taken */
     GHashTable *extended;       /* the set of names for models_extend() */
     struct FailureFreeRun *failure_free;        /* NULL unless a section has asked for it in its report() */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
