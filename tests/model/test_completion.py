@@ -107,7 +107,8 @@ def several_receivers() -> None:
 
 def comparison() -> None:
     screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
-    check("completed (%)" in screen and "time to complete" in screen and "successful" not in screen, "they lead", screen)
+    check("completed (%)" in screen and "time to complete" in screen and "successful" not in screen,
+          "they lead", screen)
     compared = " ".join(text("compare", "out").split())
     check(re.search(r"Completed \(%\).* 100\.0 100\.0 0 all 5 runs.*per second.*time to complete.* \+", compared),
           "compare shows them", compared)

@@ -118,7 +118,8 @@ def sockets() -> None:
     screen = text("compare", "out")
     check(re.search(r"Completed \(%\).*100\.0 +25\.0", screen, re.S), "the comparison has 10 of 40 messages", screen)
     drawn = text("plot", "out")
-    check("connections-completed" in drawn.split()[0], "the list of figures begins with the completed connections", drawn)
+    check("connections-completed" in drawn.split()[0],
+          "the list of figures begins with the completed connections", drawn)
 
 
 def screens() -> None:

@@ -57,7 +57,8 @@ def leading_metrics() -> None:
 
 def different_models() -> None:
     screen = screen_of("process b: start = 15 s", variant("socket", SOCKETS), variant("queue", QUEUE))
-    check(re.search(r"socket k 1 message 0\.0 .* queue p 10 messages 100", screen), "a socket has the same ratio", screen)
+    check(re.search(r"socket k 1 message 0\.0 .* queue p 10 messages 100", screen),
+          "a socket has the same ratio", screen)
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
                        variant("durable", AMQP, "amqp-queue r.q: durable = yes", "consumer c: ack = manual"))

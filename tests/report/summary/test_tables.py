@@ -156,7 +156,7 @@ def all_sweep_points_are_shown():
 def a_messaging_sweep_shows_the_latency():
     text = case("three-cases-called-both", "--replications", 2)
     assert "time to complete" in text and len(re.findall(r" (10|100|1,000) 1,000 messages ", text)) == 3, text
-    assert not CAN_PLOT or "sent.svg" not in banyan("plot", "r")
+    assert not CAN_PLOT or "plots/sent.svg" not in banyan("plot", "r")
 
 
 def there_is_one_number_of_replications():
