@@ -110,7 +110,8 @@ def judged_values():
     words, charts = page()
     check("ms lower" not in words and charts["metrics"][1]["cells"][1][3].startswith(">"), "nor on the page")
     for command in (["compare", "out", "--all"], ["run", "s.ini", "-o", "out", "--format", "markdown"]):
-        check(re.search(r"latency p99.*unfinished", text(*command)), f"nor in the long table of {command[0]}")
+        check(re.search(r"(latency p99|Latency p99[^─]*─+\n).*unfinished", text(*command)),
+              f"nor in the long table of {command[0]}")
     compared = json.loads(text("run", "s.ini", "-o", "out", "--format", "json"))["comparisons"]
     equal([row["difference"] for row in compared if row["metric"] == "latency_p99_ms"], [None], "nor in JSON")
 
