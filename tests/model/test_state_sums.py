@@ -53,7 +53,8 @@ def draw_scenario(number: int) -> str:
     for i, (kind, target) in enumerate(PARTS):
         at = draw.randrange(8000)
         until = draw.choice(["", *(f"; failure.f.until = {at + length} ms" for length in (50, 3000))])
-        lines.append(f"variant v{i}: failure.f.kind = {kind}; failure.f.target = {target}; failure.f.at = {at} ms{until}")
+        lines.append(f"variant v{i}: failure.f.kind = {kind}; failure.f.target = {target}; "
+                     f"failure.f.at = {at} ms{until}")
 
     return scenario(*lines).format(
         count=draw.choice([15, 100]), gap=draw.choice(["300 ms", "exponential(300 ms)"]), reject=draw.choice([0, 0.3]),

@@ -107,7 +107,8 @@ def subscribers() -> None:
     row = expect("a subscriber that rejects completes nothing", PUBLISH, "consumer c: reject-rate = 100 %",
                  planned=10, rejected=10)
     has(row, "but has received all", completed_ratio=0, received_ratio=1)
-    has(simulate(PUBLISH, "consumer c: reject-rate = 40 %; service-time = 500 ms"), "rejections do not shorten the time",
+    has(simulate(PUBLISH, "consumer c: reject-rate = 40 %; service-time = 500 ms"),
+        "rejections do not shorten the time",
         due_to_done_mean_ms=510)
 
     row = expect("copies into a dead connection are no items", PUBLISH, THIRD, "zmq i: processes = b, w",
@@ -130,13 +131,15 @@ def relays() -> None:
            planned=10, not_received=2, refused=8)
     expect("its send does not overwrite a receipt", *relay, "consumer d: reject-rate = 100 %", planned=10, rejected=10)
 
-    branch = PUBLISH, "process w: node = 3; count = 2", "zmq i: processes = a, b", "consumer e: processes = a; from = i", \
+    branch = PUBLISH, "process w: node = 3; count = 2", "zmq i: processes = a, b", \
+        "consumer e: processes = a; from = i", \
         "zmq on: process = b; type = PUB; bind = b.on", "zmq far: processes = w; type = SUB; connect = b.on", \
         "consumer c: forward = on; service-time = 500 ms", "consumer d: processes = w; from = far"
     expect("a relay sets the state of the items behind it, and of no other", *branch, "consumer e: start = 70 s",
            failure("process-crash", "b", 4.3), planned=30, completed=6, consumer_crashed=2, not_received=22)
     expect("so does each of several workers", PIPE, THIRD, "process b: count = 3", "queue z: node = 3",
-           "consumer c: forward = z; reject-rate = 100 %", "consumer d: processes = w; from = z", planned=10, rejected=10)
+           "consumer c: forward = z; reject-rate = 100 %", "consumer d: processes = w; from = z", planned=10,
+           rejected=10)
     expect("a relay's request times out", QUEUE, THIRD, "producer p: count = 1", "consumer c: forward = o",
            "zmq o: process = b; type = REQ; connect = w.i; timeout = 1 s", "zmq i: process = w; type = REP; bind = w.i",
            "consumer d: processes = w; from = i; start = 5 s", planned=1, timed_out=1)

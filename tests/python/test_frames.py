@@ -130,10 +130,12 @@ with contextlib.closing(sqlite3.connect("order/results.db")) as database, databa
                      "WHERE key = 'later_metrics'")
 equal(list(banyan.load("order"))[-1], "events", "the results say which metrics are new")
 
-SOCKETS = "[scenario]\nduration = 1 s\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 3\n" \
-    "[process a]\n[socket-server s]\nprocess = a\n[socket-client c]\nprocesses = a\nserver = s\n"
+SOCKETS = "[scenario]\nduration = 1 s\nreplications = 1\n[network]\nlatency = 10 ms\n" \
+    "[overlay]\nkind = ring\nnodes = 3\n[process a]\n" \
+    "[socket-server s]\nprocess = a\n[socket-client c]\nprocesses = a\nserver = s\n"
 lab.text("run", write("sockets.ini", SOCKETS), "-o", "sockets", "-j", 1)
-for columns in list(banyan.load("sockets")), pathlib.Path("sockets/runs.csv").read_text().partition("\n")[0].split(","):
+HEADER = pathlib.Path("sockets/runs.csv").read_text().partition("\n")[0].split(",")
+for columns in list(banyan.load("sockets")), HEADER:
     check(min(map(columns.index, ("completed_ratio", "completion_mean_ms[c]", "due_to_done_mean_ms"))) >
           columns.index("socket_unattempted"), "a ratio that is new for sockets follows their released columns", columns)
 

@@ -12,8 +12,10 @@ def draw_rpc(r):
     names = [f"client{i}" for i in range(r.choice([1, 1, 2]))]
     stream = r.random() < 0.1
     c = draw_hosts(r, ["server"] + names, [] if stream else ["server", "client0"])
-    c.stream, c.semantics = stream, None if stream else r.choice(["maybe", "at-least-once", "at-most-once", "at-most-once"])
-    c.threads, c.capacity, c.service = r.choice([0, 1, 1, 2]), r.choice([0, 0, 0, 2]), r.choice([0, span(r, 5, 100), span(r, 100, 700)])
+    c.stream = stream
+    c.semantics = None if stream else r.choice(["maybe", "at-least-once", "at-most-once", "at-most-once"])
+    c.threads, c.capacity = r.choice([0, 1, 1, 2]), r.choice([0, 0, 0, 2])
+    c.service = r.choice([0, span(r, 5, 100), span(r, 100, 700)])
     c.text += section("rpc service", server="server", transport="stream" if stream else None, semantics=c.semantics,
                       threads=c.threads, capacity=c.capacity, service_time=us(c.service))
     c.tags.append(c.semantics or "stream")
@@ -23,9 +25,12 @@ def draw_rpc(r):
                    loop=r.choice(["open", "closed"]), deadline=r.choice([NEVER, span(r, 100, 900), span(r, 900, 4000)]),
                    retry=NEVER if c.semantics in (None, "maybe") else span(r, 200, 1500),
                    attempts=r.choice([1, 1, 3, 5]), backoff=span(r, 50, 500))
-        retries = dict(initial_backoff=us(k.backoff), jitter="none", retryable="UNAVAILABLE, RESOURCE_EXHAUSTED") if k.attempts > 1 else {}
-        c.text += section(f"rpc-client {name}", processes=name, rpc="service", calls=k.calls, arrivals=us(k.gap), start=us(k.start),
-                          loop=k.loop, deadline=us(k.deadline), retry_interval=us(k.retry), max_attempts=k.attempts, **retries)
+        retries = dict(initial_backoff=us(k.backoff), jitter="none",
+                       retryable="UNAVAILABLE, RESOURCE_EXHAUSTED") if k.attempts > 1 else {}
+        c.text += section(f"rpc-client {name}", processes=name, rpc="service", calls=k.calls, arrivals=us(k.gap),
+                          start=us(k.start),
+                          loop=k.loop, deadline=us(k.deadline), retry_interval=us(k.retry), max_attempts=k.attempts,
+                          **retries)
         c.clients.append(k)
         c.tags.append(k.loop)
     return c
@@ -36,7 +41,7 @@ def run_rpc(c, failure):
 
     def start_client(k):
         k.connected = None
-        clock.after(max(k.start, k.next - clock.now), make_call, k, owner=k)  # Taken from Banyan: `start` applies again
+        clock.after(max(k.start, k.next - clock.now), make_call, k, owner=k)  # `start` applies again
 
     def stop_client(k):
         for call in k.made:
@@ -127,17 +132,20 @@ def model_rpc(c, _):
         plan = max(len(due), sum(call.status == "ok" for call in k.made))
         planned += plan
         count["unattempted"] += max(0, plan - len(k.made))
-        # Taken from Banyan: a call that is ahead of the plan is due when it is made.
-        delays += [call.ended - min([call.planned] + due[i:i + 1]) for i, call in enumerate(k.made) if call.status == "ok"]
+        # A call that is ahead of the plan is due when it is made.
+        delays += [call.ended - min([call.planned] + due[i:i + 1])
+                   for i, call in enumerate(k.made) if call.status == "ok"]
 
         is_blocked = k.loop == "closed" and not healthy.made[-1].status
-        senders.append(Record(name=k.name, planned=plan, first_due=due[0], next_due=c.end if is_blocked else healthy.next,
+        senders.append(Record(name=k.name, planned=plan, first_due=due[0],
+                              next_due=c.end if is_blocked else healthy.next,
                               states=[STATE_OF.get(call.status, call.status) for call in k.made],
                               completions=[call.ended for call in k.made if call.status == "ok"]))
 
     calls = [call for k in clients for call in k.made]
     result = {f"rpc_{status}": sum((call.status or "unfinished") == status for call in calls)
-              for status in ("ok", "deadline_exceeded", "unavailable", "resource_exhausted", "interrupted", "unfinished")}
+              for status in ("ok", "deadline_exceeded", "unavailable", "resource_exhausted", "interrupted",
+                             "unfinished")}
     return dict(result, **account(senders, c.end), due_to_done_mean_ms=mean_ms(delays), rpc_planned=planned,
                 rpc_calls=len(calls), rpc_unattempted=count["unattempted"], rpc_executions=count["rpc_executions"],
                 rpc_transmissions=count["rpc_transmissions"],

@@ -59,7 +59,8 @@ def draw_hosts(r, names, victims):
         f = c.failure = Record(who=r.choice(victims), host=r.random() < 0.6, at=span(r, 1500, 6000))
         f.until = f.at + span(r, 200, 5000) if r.random() < 0.8 else NEVER
         if f.host:
-            c.text += section("failure f", kind="crash", nodes=names.index(f.who) + 1, at=us(f.at), recover_after=us(f.until - f.at))
+            c.text += section("failure f", kind="crash", nodes=names.index(f.who) + 1, at=us(f.at),
+                              recover_after=us(f.until - f.at))
         else:
             c.text += section("failure f", kind="process-crash", target=f.who, at=us(f.at), until=us(f.until))
         c.tags.append(f"{f.who} {'host' if f.host else 'process'} {'stops' if f.until == NEVER else 'restarts'}")

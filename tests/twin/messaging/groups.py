@@ -8,26 +8,32 @@ from common import NEVER, Clock, S, launch, mean_ms, ratio, section, span, us
 
 
 def draw_groups(r):
-    c = Record(nodes=r.randint(5, 16), arity=r.randint(1, 3), protocol=r.choice(["tree", "prune", "prune", "flood"]), end=16 * S,
+    c = Record(nodes=r.randint(5, 16), arity=r.randint(1, 3), protocol=r.choice(["tree", "prune", "prune", "flood"]),
+               end=16 * S,
                deadline=r.choice([NEVER, span(r, 150, 1500)]), groups=[], crash=None)
     ring = c.protocol == "flood" and r.random() < 0.7
     c.parent = {v: (v - 1) // c.arity for v in range(1, c.nodes)}
-    c.text = section("scenario", defaults=3, replications=1, seed=r.randrange(10 ** 6), duration=us(c.end), deadline=us(c.deadline))
+    c.text = section("scenario", defaults=3, replications=1, seed=r.randrange(10 ** 6), duration=us(c.end),
+                     deadline=us(c.deadline))
     c.text += section("network", latency="10 ms") + section("record", deliveries="yes")
     c.text += section("overlay", nodes=c.nodes, kind="ring" if ring else "kary-tree", arity=None if ring else c.arity)
-    c.text += section("protocol", kind="flood" if c.protocol == "flood" else "tree", prune="yes" if c.protocol == "prune" else None)
+    c.text += section("protocol", kind="flood" if c.protocol == "flood" else "tree",
+                      prune="yes" if c.protocol == "prune" else None)
     c.links, c.tags = collections.defaultdict(dict), [c.protocol]
     for a, b in [(v, (v + 1) % c.nodes) for v in range(c.nodes)] if ring else c.parent.items():
         c.links[a][b] = c.links[b][a] = span(r, 5, 150)
         c.text += section(f"link {min(a, b)}-{max(a, b)}", latency=us(c.links[a][b]))
     for i in range(r.choice([1, 1, 2])):
-        g = Record(name=f"g{i}", members=sorted(r.sample(range(c.nodes), r.randint(2, c.nodes))), random=r.random() < 0.6,
+        g = Record(name=f"g{i}", members=sorted(r.sample(range(c.nodes), r.randint(2, c.nodes))),
+                   random=r.random() < 0.6,
                    sources=r.choice([[0], [0], sorted(r.sample(range(c.nodes), r.randint(1, 2)))]),
                    start=span(r, 1, 1000), gap=span(r, 80, 400), count=r.randint(10, 28))
-        keys = r.choice(["join", "session", "join session", "join session downtime"] + ["session downtime"] * 3 * g.random).split()
+        choices = ["join", "session", "join session", "join session downtime"] + ["session downtime"] * 3 * g.random
+        keys = r.choice(choices).split()
         g.times = {key: span(r, 300, 3000) for key in keys}
         c.text += section(f"group {g.name}", members=", ".join(map(str, g.members)),
-                          **{key: f"exponential({us(time)})" if g.random else us(time) for key, time in g.times.items()})
+                          **{key: f"exponential({us(time)})" if g.random else us(time)
+                             for key, time in g.times.items()})
         c.text += section(f"workload {g.name}", kind="publish", group=g.name, source=", ".join(map(str, g.sources)),
                           start=us(g.start), interval=us(g.gap), publications=g.count)
         c.groups.append(g)
@@ -103,7 +109,8 @@ def run_group(c, g, sessions, count):
         count["copies"] += 1
         count["strays"] += not subscribed and node.name != p.source
         # Taken from Banyan: an unwanted copy causes another prune, at most once per `retry`.
-        if c.protocol == "prune" and sender == c.parent.get(node.name) and not node.grafted and clock.now >= node.asked + S:
+        is_unwanted = c.protocol == "prune" and sender == c.parent.get(node.name) and not node.grafted
+        if is_unwanted and clock.now >= node.asked + S:
             ask(node, node.request)
         if p.time not in node.seen:
             if subscribed:
@@ -155,5 +162,6 @@ def model_groups(c, db):
     return dict({name: count[name] for name in ("deliveries", "payload_messages", "control_messages")},
                 delivery_ratio=ratio(len(latencies), count["expected"]), latency_mean_ms=mean_ms(latencies),
                 delivery_ratio_stayed=ratio(count["stayed and got"], count["stayed"]),
-                delivery_ratio_all=ratio(count["deliveries"], count["all"]), non_member_share=ratio(count["strays"], count["copies"]),
+                delivery_ratio_all=ratio(count["deliveries"], count["all"]),
+                non_member_share=ratio(count["strays"], count["copies"]),
                 first_delivery_mean_ms=mean_ms(waits), first_delivery_share=ratio(len(waits), count["joins"]))

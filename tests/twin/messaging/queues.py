@@ -16,10 +16,12 @@ def draw_queue(r):
     c.text += section("queue jobs", node=0, maxdepth=c.depth)
     c.tags.append(c.ack)
     c.producers = [draw_producer(r, c, name, "jobs") for name in producers]
-    c.consumers = [Record(name=name, service=r.choice([0, span(r, 10, 300), span(r, 300, 1500)]), start=span(r, 100, 900) if i else 0)
+    c.consumers = [Record(name=name, service=r.choice([0, span(r, 10, 300), span(r, 300, 1500)]),
+                          start=span(r, 100, 900) if i else 0)
                    for i, name in enumerate(consumers)]
     for k in c.consumers:
-        c.text += section(f"consumer {k.name}", processes=k.name, from_="jobs", ack=c.ack, service_time=us(k.service), start=us(k.start))
+        c.text += section(f"consumer {k.name}", processes=k.name, from_="jobs", ack=c.ack, service_time=us(k.service),
+                          start=us(k.start))
     return c
 
 
@@ -69,7 +71,9 @@ def model_queue(c, _):
         clock.after(hop, probe if c.failure.host else close, (k.name, k.life - 1))
 
     def probe(session):
-        """The queue probes every 10 s, and a restarted host resets.  Taken from Banyan: counted from the last request."""
+        """The queue probes every 10 s, and a restarted host resets.
+
+        Taken from Banyan: the time counts from the last request."""
         if session in heard:
             if clock.now == heard[session] + 10 * S:
                 heard[session] = clock.now
@@ -119,7 +123,8 @@ def model_queue(c, _):
         clock.after(2 * hop * (c.ack == "manual"), ask, k, owner=k)
 
     producers = [launch(clock, c.failure, p, start_producer, stop_producer, made=0, sends=[]) for p in c.producers]
-    consumers = {k.name: launch(clock, c.failure, k, start_consumer, stop_consumer, last=None, completed=0) for k in c.consumers}
+    consumers = {k.name: launch(clock, c.failure, k, start_consumer, stop_consumer, last=None, completed=0)
+                 for k in c.consumers}
     clock.run(c.end)
     planned = sum(len(p.due) for p in producers)
     senders = [producer_account(p, 1, [at_consumer.get((p.name, due), sent) for due, sent in zip(p.due, p.sends)],

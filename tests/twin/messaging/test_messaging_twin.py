@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares Banyan with a second simulator for messaging, and for groups whose members join and leave.
 
-    BANYAN=build/release/banyan PYTHONPATH=tests python3 tests/twin/messaging/test_messaging_twin.py [SEED COUNT [FIRST]]
+    BANYAN=./banyan PYTHONPATH=tests python3 tests/twin/messaging/test_messaging_twin.py [SEED COUNT [FIRST]]
 
 Times are drawn so that events rarely coincide.  The model follows the manual; rules that were taken from Banyan are
 marked.  It has no sockets, loss, bandwidth, crash of a queue, or failure of RPC over a stream."""
@@ -34,7 +34,8 @@ def compare(seed=1207, count=400 if lab.SLOW else 40, first=0):
         draw, model = FAMILIES[number % len(FAMILIES)]
         case = draw(random.Random(f"{seed} {number}"))
         lines = differences(case, model)
-        lab.check(not lines, f"scenario {number} of seed {seed}: {', '.join(case.tags)}", "\n".join([*lines, case.text]))
+        lab.check(not lines, f"scenario {number} of seed {seed}: {', '.join(case.tags)}",
+                  "\n".join([*lines, case.text]))
     lab.end()
 
 

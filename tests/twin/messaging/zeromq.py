@@ -15,7 +15,8 @@ def draw_zmq(r):
     c.fan_out, c.publish = fan_out, publish
     c.tags += ["PUB" if publish else "PUSH", "binds" if fan_out else "connects"]
     c.producers = [draw_producer(r, c, name, name) for name in producers]
-    c.consumers = [Record(name=name, service=r.choice([0, span(r, 10, 300), span(r, 300, 1500)]) if len(producers) == 1 else 0,
+    c.consumers = [Record(name=name, service=r.choice([0, span(r, 10, 300),
+                                                       span(r, 300, 1500)]) if len(producers) == 1 else 0,
                           at=span(r, 1, 1400) if i else 0) for i, name in enumerate(consumers)]
     for p in c.producers:
         end = dict(bind="producer0.port") if fan_out else dict(connect="consumer0.port")
