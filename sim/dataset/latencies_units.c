@@ -29,7 +29,18 @@ static const char *unit_at(const Sheet *table, guint row, guint column)
     return *word && !is_letter ? unit_spelled(word, UNIT_TIME) : NULL;
 }
 
-/* In a list of pairs, two columns have no unit.  In a matrix, only that of the labels has none. */
+/* True if the titles above a row also have the labels of the two rows below it. */
+static bool is_between_labels(const Sheet *table, guint row)
+{
+    for (guint below = row + 1; below <= row + 2; below++) {
+        const char *label = below < table->rows ? sheet_cell(table, below, 0) : "";
+        if (!*label || sheet_find_title(table, row - 1, label) == SHEET_NONE)
+            return false;
+    }
+    return true;
+}
+
+/* In a list of pairs, two columns have no unit.  In a matrix, only those of labels and remarks have none. */
 static bool has_units_of_matrix(const Sheet *table, guint row)
 {
     guint units = 0;
@@ -40,8 +51,8 @@ static bool has_units_of_matrix(const Sheet *table, guint row)
         else if (*sheet_cell(table, row, c) || *sheet_cell(table, row + 1, c))
             others++;
     }
-    return units >= 2 && others <= 1 && *sheet_cell(table, row - 1, units - 1) && !sheet_has_value(table, row) &&
-           (sheet_has_value(table, row + 1) || sheet_has_value(table, table->rows - 1));
+    return units >= 2 && (others <= 1 || is_between_labels(table, row)) && *sheet_cell(table, row - 1, units - 1) &&
+           !sheet_has_value(table, row) && (sheet_has_value(table, row + 1) || sheet_has_value(table, table->rows - 1));
 }
 
 bool latency_take_units(Sheet *table, const LatencyFile *file, GError **error)
@@ -56,6 +67,9 @@ bool latency_take_units(Sheet *table, const LatencyFile *file, GError **error)
     const char *unit = NULL;
     for (guint c = 0; c < table->width; c++) {
         const char *own = unit_at(table, row, c);
+        const char *cell = sheet_cell(table, row, c);
+        if (!own && c && !cell_is_missing(cell) && sheet_has_numbers(table, row + 1, c))
+            return sheet_fault(table, row, SIM_ERROR_UNKNOWN, error, "unknown unit '%s'; use ns, us, ms or s", cell);
         if (own && unit && strcmp(own, unit) != 0)
             return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                                "the columns have different units, %s and %s; use one unit, or write it in each cell",

@@ -454,6 +454,15 @@ static bool may_have_second_header(const Sheet *sheet)
     return false;
 }
 
+static void note_second_header(Sheet *sheet)
+{
+    if (may_have_second_header(sheet))
+        sheet_note(sheet,
+                   "line %u is read as a node; if it is the header, delete the lines above it, and if it describes "
+                   "the columns, delete it",
+                   sheet_row(sheet, 0)->line);
+}
+
 #define WITHOUT_HEADER "write table(FILE, name = NUMBER) with the number of the column that has the names, from 1"
 
 /* For a header without a usual title of names.  `chosen` is what the user has written for `name`, or NULL. */
@@ -496,11 +505,7 @@ static bool take_header(Sheet *sheet, GError **error)
                    sheet_row(sheet, header)->line);
 
     sheet_take_header(sheet, header);
-    if (may_have_second_header(sheet))
-        sheet_note(sheet,
-                   "line %u is read as a node; if it is the header, delete the lines above it, and if it describes "
-                   "the columns, delete it",
-                   sheet_row(sheet, 0)->line);
+    note_second_header(sheet);
     return sheet_check_filled(sheet, error) && (is_certain || check_doubtful_header(sheet, chosen, error));
 }
 
@@ -510,7 +515,13 @@ NodeTable *node_table_read_rows(const char *source, GError **error)
     Sheet *sheet = &table->sheet;
     sheet->has_texts = true;
     table_source_parse(&sheet->source, source);
-    if (!inventory_read_nodes(sheet, &table->origin, error) || (!sheet->titles && !take_header(sheet, error)))
+    if (!inventory_read_nodes(sheet, &table->origin, error))
+        return NULL;
+
+    /* Inventories have their titles already, and so has CSV with quotes around every cell. */
+    if (sheet->titles && !table->origin.place)
+        note_second_header(sheet);
+    if (!sheet->titles && !take_header(sheet, error))
         return NULL;
 
     for (guint row = 0; row < sheet->rows; row++)

@@ -29,7 +29,8 @@ def second_headers():
     file = scenario("kind = star\nnode-table = hosts.csv")
     rows = "a,europe,4\nb,europe,20\nc,asia,3\n"
     for table in ("Machine,Place,Network\nhost,region,upload\n" + rows, "host,region,upload\nname,text,Mbit/s\n" + rows,
-                  "Machine,Place\nhost,region\na,europe\nb,asia\n"):
+                  "Machine,Place\nhost,region\na,europe\nb,asia\n",
+                  '"host","upload"\n"name","Mbit/s"\n"a","4"\n"b","20"\n'):
         write("hosts.csv", table)
         says(0, "line 2 is read as a node", f"a second header gets a note: {table.split()[1]}", "run", file, "--fresh",
              "--strict")
@@ -51,6 +52,10 @@ def units_of_matrices():
     for header in "from,Oslo,Berlin,Riga\n,us,us,us", "from,Oslo (us),Berlin (us),Riga (us)", "rtt_us,Oslo,Berlin,Riga":
         says(0, "says us, but the unit of the scenario is used", f"another unit gets a note: {header!r}", "check",
              chain_over("m.csv", f"{header}\n{rows}"))
+    remarks = f"from,Oslo,Berlin,Riga\n,ms,ms,ms\n{rows}".replace("\n", ",remark\n")
+    equal(metric("latency_max_ms", chain_over("m.csv", remarks)), 16 + 12, "units beside a column of remarks")
+    says(2, "m.csv:2: unknown unit 'km'", "an unknown unit is refused", "check",
+         chain_over("m.csv", f"from,Oslo,Berlin,Riga\n,ms,km,ms\n{rows}"))
     says(2, "m.csv:2: the columns have different units", "mixed units are refused", "check",
          chain_over("m.csv", f"from,Oslo,Berlin,Riga\n,ms,us,ms\n{rows}"))
 
@@ -98,6 +103,9 @@ def chosen_states():
          log("Status", "down", "running"))
     says(0, "read as outages", "but a type beside crashes is", "check", log("Type", "crash", "maintenance"))
     says(0, "'a b' is read as one node", "two names in one cell get a note", "check", "s.ini")
+
+    write("log.csv", "Start,End,Type,Host\n-,-,,\n1,2,down,a\n4,5,down,b\n6,9,down,c\n")
+    says(0, "the trace has 3 nodes", "dashes in place of units, also in a square table", "check", "s.ini")
 
 
 for test in second_headers, units_of_matrices, nested_rows, no_link, chosen_states:

@@ -124,7 +124,7 @@ static bool has_row_of_units(const Sheet *table)
             return false;
         units += unit != NULL;
     }
-    return units || table->rows != table->width; /* the first row of a matrix can be empty, too */
+    return units || !table->is_matrix || table->rows != table->width; /* the first row of a matrix can be empty, too */
 }
 
 static void take_units(Sheet *table)
