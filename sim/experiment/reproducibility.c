@@ -78,6 +78,16 @@ static bool are_equal(const char *name, double then, double now)
     return isfinite(then) && fabs(then - now) <= relative_error * fabs(then) + (is_in_ms(name) ? nanosecond_in_ms : 0);
 }
 
+/* Returns NULL if the rows agree.  The denominator of a ratio matters for pooled values and intervals.  Free the text. */
+static char *difference_of(const MetricRow *old, const MetricRow *now)
+{
+    if (!are_equal(now->name, old->value, now->value))
+        return g_strdup_printf("%.10g then, %.10g now", old->value, now->value);
+    if (old->denominator > 0 && now->denominator > 0 && !are_equal(now->name, old->denominator, now->denominator))
+        return g_strdup_printf("the denominator %.10g then, %.10g now", old->denominator, now->denominator);
+    return NULL;
+}
+
 /* Appends a line for each of the first metrics that differ. */
 static void list_differences(GString *out, const RunResult *stored, const RunResult *repeated)
 {
@@ -91,9 +101,9 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
     for (guint i = 0; i < repeated->metrics->len; i++) {
         const MetricRow *now = &g_array_index(repeated->metrics, MetricRow, i);
         const MetricRow *old = g_hash_table_lookup(then, now->name);
-        if (!old || are_equal(now->name, old->value, now->value) || ++count > LISTED)
-            continue;
-        g_string_append_printf(out, "  %s: %.10g then, %.10g now\n", now->name, old->value, now->value);
+        g_autofree char *difference = old ? difference_of(old, now) : NULL;
+        if (difference && ++count <= LISTED)
+            g_string_append_printf(out, "  %s: %s\n", now->name, difference);
     }
 
     if (count > LISTED)

@@ -297,12 +297,14 @@ bool store_is_mixed(const Store *store)
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)
 {
     g_autoptr(sqlite3_stmt) row =
-        sql_prepare(store->writer.db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL");
+        sql_prepare(store->writer.db, "SELECT name, value, denominator FROM metric WHERE run = ? AND name NOT NULL");
     g_autoptr(RunResult) result = result_new();
     sqlite3_bind_int64(row, 1, (int64_t)id);
     while (sql_next(row)) {
         MetricRow metric = { result_text(result, (const char *)sqlite3_column_text(row, 0)), NAN, NAN, NAN };
         if (sqlite3_column_type(row, 1) != SQLITE_NULL) metric.value = sqlite3_column_double(row, 1);
+        if (sqlite3_column_type(row, 2) != SQLITE_NULL)
+            metric.denominator = sqlite3_column_double(row, 2);
         g_array_append_val(result->metrics, metric);
     }
     return sql_check(store->writer.path, error) ? g_steal_pointer(&result) : NULL;

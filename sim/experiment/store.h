@@ -62,7 +62,7 @@ bool store_take_over(Store *store, struct Supplement *supplement, GError **error
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool store_is_mixed(const Store *store);
 
-/* Returns a result with the names and values of the stored metrics of a run.  On failure, returns NULL. */
+/* Returns a result with the name, value and denominator of each metric of a run.  On failure, returns NULL. */
 RunResult *store_metrics(Store *store, uint64_t id, GError **error);
 
 void store_free(Store *store);

@@ -29,7 +29,7 @@ def releases():
 
         screens = [table(text("run", scenario, "-j", 1, "-o", place, "--replications", 3)) for place in (old, new)]
         equal(screens[0], screens[1], f"{what}: the screen")
-        equal(sorted(exports(old)["summary.csv"]), sorted(exports(new)["summary.csv"]), f"{what}: all means and intervals")
+        equal(*(sorted(exports(place)["summary.csv"]) for place in (old, new)), f"{what}: all means and intervals")
 
 
 def lacking_rows():
@@ -58,6 +58,10 @@ def refusal():
     before = everything("r")
     ends(run(BASE, "r", "--replications", 4), 2, "no run was added", "a changed value in the last run is refused")
     check(everything("r") == before, "and the runs before it get no rows")
+
+    run(BASE, "d")
+    alter("d", AS_EARLIER + "UPDATE metric SET denominator = 2 * denominator WHERE name = 'delivery_ratio'")
+    ends(run(BASE, "d", "--replications", 4), 2, "the denominator", "so is an equal ratio of other counts")
 
 
 def precision_of_a_new_metric():

@@ -200,7 +200,7 @@ def descriptors():
 def through_pipe(name, *words):
     """Returns what a command writes into a named pipe, whose name is its last argument."""
     os.mkfifo(name)
-    with open("received", "wb") as received, subprocess.Popen(["timeout", "60", "cat", name], stdout=received) as reader:
+    with open("received", "wb") as file, subprocess.Popen(["timeout", "60", "cat", name], stdout=file) as reader:
         if subprocess.run(["timeout", "60", BANYAN, *words, name], capture_output=True, check=False).returncode:
             reader.terminate()
     return Path("received").read_text()
@@ -217,8 +217,8 @@ def reports_into_pipes():
 
 
 def traces_into_streams():
-    """With `auto`, the slow upload needs several tries."""
-    write("s.ini", STAR.replace("10 ms", "10 ms\nupload = 1 kbit/s").replace("star", "chain"))
+    """With `auto`, the slow links need several tries."""
+    write("s.ini", STAR.replace("10 ms", "7 s").replace("star", "chain"))
     for drain in "auto", "30s":
         words = ["run", "s.ini", "-o", drain, f"--set=scenario.drain={drain}", "--only", "default:0:0", "--trace"]
         text(*words, "file.tsv")
