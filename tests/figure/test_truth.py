@@ -202,7 +202,7 @@ class Figure:
         """Each other variant is compared with the first at each sweep point."""
         tests = len(self.points) * (len(self.variants) - 1)
         for line in list(self.open):
-            if found := re.search(r"(?:^|the )(\d+) %(?: level|$)", line):
+            if found := re.search(r"(?:the |^(?=.{1,4}% level))(\d+) %", line):
                 self.explain(line, found[1] == "5", "setting")
             elif found := re.search(r"(\d+) comparisons", line):
                 self.explain(line, int(found[1]) == tests, "setting")
