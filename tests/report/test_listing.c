@@ -60,7 +60,7 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
     static const char *const patterns[] = {
         "hops_max: maximum hops\n.*\ntree +9\\* +all 3 runs +baseline\nmesh +9 +all 3 runs +0",
-        "delivery_ratio: delivery ratio \\(%\\)\n.*\ntree +60 +35 to 81 +baseline\nmesh +100 +all 3 runs +\\+40 +± 25\n",
+        "delivery_ratio: delivery ratio \\(%\\)\n.*\ntree +60 +35 to 81 +baseline\nmesh +100 +all 3 runs +\\+40 +15 to 65\n",
         "latency_p99_ms: latency p99 \\(s\\)\n.*\ntree +0.3914\\* .*\nmesh +2.6 ",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(patterns); i++)

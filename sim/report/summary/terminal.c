@@ -191,7 +191,7 @@ static void add_next_commands(Screen *screen, const Samples *samples, const char
     screen_closing(screen, "The results are in %s.", directory);
     screen_command(screen, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
-        screen_command(screen, "test the differences for significance", "banyan compare %s%s", source, plugins);
+        screen_command(screen, "test for significant differences", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
         screen_command(screen, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                        "banyan why %s%s", stored, plugins);

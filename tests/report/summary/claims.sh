@@ -81,7 +81,7 @@ shows 0 'node 30 crashes' "a crash of a given node" joined run s.ini --fresh
 lacks 'oo few' "is no chance"
 
 # ---- differences ----
-says steady-winner 'banyan compare .* significance' "the summary leaves 16 wins to 0 to compare"
+says steady-winner 'banyan compare .* significant' "the summary leaves 16 wins to 0 to compare"
 shows 0 '\+1\.9 0\.3 to 4\.0 yes' "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
 shows 0 '−41 ±35 no .* an interval can exclude 0 by chance' "an interval without 0 that is not significant is explained" \

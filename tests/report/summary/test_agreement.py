@@ -169,7 +169,7 @@ def check_figure(row, metrics):
         assert int(mark["hollow"]) == ("*" in cell), (mark, row)
 
     assert caption_names("Overload", row) == ("!" in row.marks), row
-    assert caption_names("Runs ended early", row) == (">" in cells[leading(row)[1]]), row
+    assert caption_names("Runs ended early", row) == any(">" in cells[mark["metric"]] for mark in marks), row
 
 
 def check_compare(rows):
