@@ -137,7 +137,7 @@ lab.text("run", write("sockets.ini", SOCKETS), "-o", "sockets", "-j", 1)
 HEADER = pathlib.Path("sockets/runs.csv").read_text().partition("\n")[0].split(",")
 for columns in list(banyan.load("sockets")), HEADER:
     check(min(map(columns.index, ("completed_ratio", "completion_mean_ms[c]", "due_to_done_mean_ms"))) >
-          columns.index("socket_unattempted"), "a ratio that is new for sockets follows their released columns", columns)
+          columns.index("socket_unattempted"), "the new ratio of sockets follows their released columns", columns)
 
 # ---- set ----
 runs = banyan.run(CHAIN, set={"workload.news.size": [1000, "2 KiB"], "network.upload": [8e6, "2 MB/s", "unlimited"],

@@ -145,7 +145,8 @@ def model_groups(c, db):
             up = [(-NEVER, c.crash.at), (c.crash.until, NEVER)] if c.crash and c.crash.who == v else [(-NEVER, NEVER)]
             present = [(max(a, x), min(b, y)) for a, b in sessions[v] for x, y in up if max(a, x) < min(b, y)]
             others = [p for p in publications if p.source != v]
-            got = {p.time: p.arrivals[v][0] for p in others if p.arrivals[v] and p.arrivals[v][0] - p.time <= c.deadline}
+            got = {p.time: p.arrivals[v][0] for p in others
+                   if p.arrivals[v] and p.arrivals[v][0] - p.time <= c.deadline}
             count["all"] += len(others)
             count["deliveries"] += len(got)
             for p in others:
