@@ -89,6 +89,16 @@ says(0, "is met, but not proven", "ten runs prove no three nines", "run", "s.ini
 use(STAR + "loss = gilbert-elliott(0.001 %, 0.1 %)")
 check(width(estimate(1, "delivery_ratio")) > 0.1, "a burst of loss can cost a receiver its whole run")
 
+use(CALLS.replace("node = 0", "node = random(1)").replace("nodes = 10", "nodes = 100") + "nodes = 5")
+found = estimate(1, "completed_ratio")
+check(found["mean"] == 1 and covers(found, 1 - 0.01 * 491 / 500), "a fixed crash can hit a random server", found)
+
+# One receiver in 50 has a downlink that carries an eighth of the stream.
+write("classes.csv", "0.98, 1 Mbit/s, 1 Mbit/s\n0.02, 1 Mbit/s, 1 kbit/s\n")
+use(STAR + "loss = 1 %; classes = classes.csv; queue = 1 kB")
+found = estimate(1, "delivery_ratio")
+check(found["mean"] > 0.98 and covers(found, 0.98 * 0.99 + 0.02 / 8), "a full queue drops throughout a run", found)
+
 use(STAR + "loss = 1 %")
 found = estimate(1, "delivery_ratio")
 check(covers(found, 0.99) and 0.002 < width(found) < 0.005, "20,000 independent trials give about ±0.14 points", found)
