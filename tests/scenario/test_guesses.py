@@ -50,6 +50,10 @@ def sections_of_one_variant():
         says(0, "without this key: rpc, queue", f"{key} alone creates no section", "check", "s.ini",
              "--set", key + "=5")
 
+    write("s.ini", ORDERS + "[variant gossip]\noverlay.kind = complete\nprotocol.kind = gossip\n"
+          "workload.w.kind = publish\nworkload.w.publications = 1\n[sweep]\nprotocol.fanout = 1, 2\n")
+    says(0, "without this key: rpc, queue", "nor does a key of the protocol", "check", "s.ini")
+
 
 def one_meaning():
     equal(column(FLOOD + "[sweep]\noverlay.nodes = 3 .. 5\n", "messages"), [(n - 1) ** 2 for n in (3, 4, 5)],
