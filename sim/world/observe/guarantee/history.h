@@ -22,6 +22,7 @@ typedef struct {
     LogEntry *entries;
     uint32_t count, room;
     uint64_t repeats;      /* number of repeated deliveries */
+    bool has_echo;         /* it has forgotten a publication without a restart, and has received it again */
     LogEntry first_repeat; /* its `publication` stays an index */
 } NodeLog;
 

@@ -33,6 +33,11 @@ expect("with feedback, once more for each node that needed it",
 equal(cost(GOSSIP, 60), cost(GOSSIP, 120), "endless rounds do not keep the window open")
 equal(cost(STRANDED, 60), cost(STRANDED, 120), "nor does a node that gets no answer")
 
+FORGETS = GOSSIP + "rounds = 20; forget-after = "
+expect("a memory that outlasts the rounds changes no cost", FORGETS + "30 s; [scenario] duration = 60 s",
+       messages_per_delivery=10 * 5 * 20 / 9)
+equal(cost(FORGETS + "5 s; ", 60), cost(FORGETS + "5 s; ", 120), "a shorter one makes the rounds endless")
+
 check(is_lower_bound(GOSSIP + "rounds = 40; [scenario] duration = 30 s"), "a run that ends first gives a lower bound")
 check(not is_lower_bound(GOSSIP + "rounds = 20; [scenario] duration = 30 s"), "one that is long enough does not")
 equal(metrics(GOSSIP + "rounds = 400")["messages"], metrics(GOSSIP)["messages"], "the run does not wait for the rounds")
