@@ -67,6 +67,7 @@ typedef struct {
     uint64_t found;             /* number of finished runs that earlier commands stored, also outside the plan */
     bool has_added;             /* this command has stored a run or failure that the results lacked */
     GError *not_stored;         /* why a step between two results has failed; else NULL */
+    char *trace_buffer;         /* the file that the worker writes in place of that of --trace; NULL: none */
 } Course;
 
 static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
@@ -88,8 +89,8 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     g_autofree char *trace = NULL;
     if (!(job & JOB_REPEAT) && (experiment->trace || recording.trace)) {
         g_autofree char *name = trace_of(course, run);
-        g_autofree char *buffer = name ? NULL : trace_buffer(experiment->directory, scenario, experiment->trace);
-        trace = name ? trace_prepare(experiment->directory, name, error) : g_strdup(buffer ? buffer : experiment->trace);
+        const char *named = course->trace_buffer ? course->trace_buffer : experiment->trace;
+        trace = name ? trace_prepare(experiment->directory, name, error) : g_strdup(named);
         if (!trace) return NULL;
     }
     recording.trace = trace;
@@ -552,7 +553,10 @@ static bool run_with_trace(Course *course, GError **error)
 {
     const Experiment *experiment = course->experiment;
     const Scenario *scenario = course->plan->scenarios[course->next % course->group_count];
-    g_autofree char *buffer = experiment->trace ? trace_buffer(experiment->directory, scenario, experiment->trace) : NULL;
+    if (experiment->trace)
+        course->trace_buffer = trace_buffer(experiment->directory, scenario, experiment->trace);
+
+    const char *buffer = course->trace_buffer;
     if (!buffer)
         return run_all(course, error);
 
@@ -647,6 +651,7 @@ static void clear(Course *course)
     store_free(course->store);
     g_free(course->groups);
     g_free(course->repeats);
+    g_free(course->trace_buffer);
     for (uint64_t i = 0; course->runs && i < course->total; i++) g_clear_error(&course->runs[i].failure);
     g_free(course->runs);
 }

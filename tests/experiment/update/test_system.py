@@ -226,9 +226,12 @@ def traces_into_streams():
         check(expected and through_pipe(f"{drain}.pipe", *words) == expected, f"drain = {drain}: a pipe gets the trace")
 
         with open(write("log", "first\n"), "a", encoding="utf-8") as log:
-            subprocess.run([BANYAN, *words, f"/proc/self/fd/{log.fileno()}"], pass_fds=[log.fileno()],
-                           capture_output=True, check=False)
-        check(Path("log").read_text() == "first\n" + expected, f"drain = {drain}: and so does a descriptor")
+            high = fcntl.fcntl(log, fcntl.F_DUPFD, 63)      # as from >(…) in bash
+            for file in log.fileno(), high:
+                subprocess.run([BANYAN, *words, f"/proc/self/fd/{file}"], pass_fds=[file], capture_output=True,
+                               check=False)
+            os.close(high)
+        check(Path("log").read_text() == "first\n" + 2 * expected, f"drain = {drain}: and so do descriptors")
     check(query("auto")("SELECT tries FROM run_length")[0][0] > 1, "although there were several tries")
     check(not [*Path().rglob("*.part")], "no temporary file is left")
 
