@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "report/format/layout_cell.h"
 #include "report/format/table.h"
 
 /* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They
@@ -75,6 +76,48 @@ GPtrArray *layout_wrap(const char *text, guint width)
         g_string_append_printf(line, "%s%s", line->len ? " " : "", *word);
     }
     if (line->len) g_ptr_array_add(lines, g_strdup(line->str));
+    return lines;
+}
+
+/* Returns the part of a line that moves to the next one; "" if all of it fits. */
+static char *rest_of_word(char *line, guint width)
+{
+    char *rest = layout_overflow(line, width);
+    char *hyphen = *rest ? g_strrstr_len(line, rest - line, "-") : NULL;
+    return hyphen ? hyphen + 1 : rest;
+}
+
+static void end_colors(GPtrArray *lines)
+{
+    gunichar current = MARK_END;
+    for (guint i = 0; i < lines->len; i++) {
+        g_autofree char *text = lines->pdata[i];
+        GString *line = g_string_new(text);
+        if (current != MARK_END)
+            g_string_prepend_unichar(line, current);
+
+        for (const char *at = text; *at; at = g_utf8_next_char(at))
+            if (is_mark(g_utf8_get_char(at)))
+                current = g_utf8_get_char(at);
+
+        if (current != MARK_END)
+            g_string_append_unichar(line, MARK_END);
+        lines->pdata[i] = g_string_free(line, FALSE);
+    }
+}
+
+GPtrArray *layout_wrap_cell(const char *text, guint width)
+{
+    GPtrArray *lines = layout_wrap(text, width);
+    for (guint i = 0; i < lines->len; i++) {
+        char *rest = rest_of_word(lines->pdata[i], width);
+        if (*rest) {
+            g_ptr_array_insert(lines, (int)i + 1, g_strdup(rest));
+            *rest = '\0';
+        }
+    }
+
+    end_colors(lines);
     return lines;
 }
 

@@ -65,10 +65,13 @@ void screen_free(Screen *screen)
 
 static Part *add_part(GPtrArray *parts, PartKind kind, const char *label, const char *text)
 {
+    g_autoptr(GString) joined = g_string_new(text);
+    g_string_replace(joined, " %", NO_BREAK "%", 0);
+
     Part *part = g_new0(Part, 1);
     part->kind = kind;
     part->label = table_clean_unbroken(label);
-    part->text = table_clean_unbroken(text);
+    part->text = table_clean_unbroken(joined->str);
     g_ptr_array_add(parts, part);
     return part;
 }

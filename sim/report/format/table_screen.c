@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "report/format/layout.h"
+#include "report/format/layout_cell.h"
 #include "report/format/table_private.h"
 
 enum {
@@ -17,6 +18,7 @@ typedef struct {
     guint gap;           /* between two columns; a mark of one character stands in it */
     guint heading_width; /* a heading is wrapped if it is wider than this, and than its cells */
     guint group_width;   /* the same for the heading of a group */
+    guint word_width;    /* a longer word in a heading is broken; 0: none is */
 } Spacing;
 
 static const Spacing ROOMY = { .gap = 3, .heading_width = 14, .group_width = 28 };
@@ -63,6 +65,13 @@ static guint wrapped_width(const char *text, guint width)
 {
     g_autoptr(GPtrArray) lines = layout_wrap(text, width);
     return layout_widest(lines);
+}
+
+static guint heading_width(const char *text, guint wanted, Spacing spacing)
+{
+    guint width = wrapped_width(text, wanted);
+    guint limit = MAX(wanted, spacing.word_width);
+    return spacing.word_width ? MIN(width, limit) : width;
 }
 
 /* Returns the text of a cell.  A number is padded so that decimal points align, and ends with the overhang.  Free it. */
@@ -120,7 +129,8 @@ static Column measure_column(const Table *table, guint index, Spacing spacing)
     const char *heading = table_cell(table, 0, index)->unbroken;
     column.group = shares_heading(table, index) ? heading : NULL;
     column.heading = g_strjoin(" ", column.group ? "" : heading, table_extra(table, 0, index), NULL);
-    column.width = MAX(column.width, wrapped_width(column.heading, MAX(column.width, spacing.heading_width)));
+    guint needed = heading_width(column.heading, MAX(column.width, spacing.heading_width), spacing);
+    column.width = MAX(column.width, needed);
     return column;
 }
 
@@ -180,7 +190,7 @@ static Grid grid_measure(const Table *table, Spacing spacing)
         if (!grid.columns[c].group)
             continue;
         guint room = span_width(&grid, c, group_end(&grid, c));
-        guint needed = wrapped_width(grid.columns[c].group, MAX(room, spacing.group_width));
+        guint needed = heading_width(grid.columns[c].group, MAX(room, spacing.group_width), spacing);
         widen_group(&grid, c, MAX(needed, room) - room);
     }
     return grid;
@@ -223,12 +233,22 @@ static guint longest_word(const Grid *grid, guint c)
     return longest;
 }
 
-/* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest.  A single
- * column of labels gets up to two thirds if that keeps a name in one piece. */
+/* Returns the width that the row labels need if no word in them is broken. */
+static guint unbroken_labels_width(const Grid *grid)
+{
+    guint width = span_width(grid, 0, grid->labels);
+    for (guint c = 0; c < grid->labels; c++)
+        if (grid->columns[c].is_left)
+            width -= grid->columns[c].width - longest_word(grid, c);
+    return width;
+}
+
+/* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest.  The labels
+ * get up to two thirds if that keeps their names in one piece. */
 static void fit_parts(Grid *grid, guint width)
 {
-    guint word = grid->labels == 1 ? longest_word(grid, 0) : 0;
-    guint room = word <= 2 * width / 3 ? MAX(word, width / 2) : width / 2;
+    guint unbroken = unbroken_labels_width(grid);
+    guint room = unbroken <= 2 * width / 3 ? MAX(unbroken, width / 2) : width / 2;
     for (guint limit = room; limit >= MIN_LABEL_WIDTH && span_width(grid, 0, grid->labels) > room; limit--)
         for (guint c = 0; c < grid->labels; c++)
             narrow(&grid->columns[c], G_MAXUINT, limit);
@@ -254,20 +274,6 @@ static guint part_end(const Grid *grid, guint first, guint width)
 }
 
 /* ---- writing ---- */
-
-/* Like layout_wrap(), but also breaks a word that is too long. */
-static GPtrArray *wrap_strictly(const char *text, guint width)
-{
-    GPtrArray *lines = layout_wrap(text, width);
-    for (guint i = 0; i < lines->len; i++) {
-        char *rest = layout_overflow(lines->pdata[i], width);
-        if (*rest) {
-            g_ptr_array_insert(lines, (int)i + 1, g_strdup(rest));
-            *rest = '\0';
-        }
-    }
-    return lines;
-}
 
 static void line_free(gpointer line)
 {
@@ -302,7 +308,7 @@ static char *rule_new(guint width)
 static guint put_heading(GPtrArray *lines, const Grid *part, guint c)
 {
     const Column *column = &part->columns[c];
-    g_autoptr(GPtrArray) texts = wrap_strictly(column->heading, column->width);
+    g_autoptr(GPtrArray) texts = layout_wrap_cell(column->heading, column->width);
     for (guint i = 0; i < texts->len; i++) {
         guint space = column->width - MIN(column->width, layout_width(texts->pdata[i]));
         put(lines, texts->len - 1 - i, column_x(part, c) + (column->is_left ? 0 : space), texts->pdata[i]);
@@ -325,7 +331,7 @@ static void put_group_headings(GPtrArray *lines, const Grid *part, guint first)
     g_autofree char *rule = rule_new(width);
     put(lines, height, column_x(part, first), rule);
 
-    g_autoptr(GPtrArray) texts = wrap_strictly(part->columns[first].group, width);
+    g_autoptr(GPtrArray) texts = layout_wrap_cell(part->columns[first].group, width);
     for (guint i = 0; i < texts->len; i++) {
         guint space = width - MIN(width, layout_width(texts->pdata[i]));
         put(lines, height + texts->len - i, column_x(part, first) + space / 2, texts->pdata[i]);
@@ -365,7 +371,7 @@ static void write_row(GString *out, const Grid *part, guint row)
         } else if (layout_width(text) <= column->width) {
             put(lines, 0, x, text);
         } else {
-            g_autoptr(GPtrArray) texts = wrap_strictly(text, column->width);
+            g_autoptr(GPtrArray) texts = layout_wrap_cell(text, column->width);
             for (guint i = 0; i < texts->len; i++)
                 put(lines, i, x, texts->pdata[i]);
         }
@@ -411,7 +417,9 @@ void table_write_screen(const Table *table, guint width, GString *out)
         write_whole(out, &view, TIGHT, width))
         return;
 
-    g_auto(Grid) grid = grid_measure(&view, ROOMY);
+    Spacing spacing = ROOMY;
+    spacing.word_width = width / 4;
+    g_auto(Grid) grid = grid_measure(&view, spacing);
     fit_parts(&grid, width);
     for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width)) {
         if (first > grid.labels)
