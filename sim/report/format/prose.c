@@ -3,10 +3,21 @@
 
 #include "report/format/layout.h"
 
+char *prose_escape(const char *text, TableStyle style)
+{
+    if (style != TABLE_LATEX)
+        return table_escape(text, style);
+
+    g_autoptr(GRegex) quotation = g_regex_new("(^|[ (])\"([^\"]+)\"", 0, 0, NULL);
+    g_autofree char *clean = table_clean(text);
+    g_autofree char *quoted = g_regex_replace(quotation, clean, -1, 0, "\\1“\\2”", 0, NULL);
+    return table_escape(quoted, style);
+}
+
 void prose_paragraph(const char *text, TableStyle style, GString *out)
 {
     enum { WIDTH = 80 };
-    g_autofree char *safe = table_escape(text, style);
+    g_autofree char *safe = prose_escape(text, style);
     if (style == TABLE_PLAIN)
         layout_paragraph(out, safe, WIDTH);
     else

@@ -7,3 +7,6 @@ void prose_begin(const char *title, TableStyle style, GString *out);
 void prose_paragraph(const char *text, TableStyle style, GString *out);
 void prose_table(Table *table, TableStyle style, GString *out); /* fits it to the page in LaTeX, and frees it */
 void prose_end(TableStyle style, GString *out);
+
+/* Like table_escape(), for sentences: in LaTeX, a pair of straight quotes becomes typographic.  Free the text. */
+char *prose_escape(const char *text, TableStyle style);

@@ -68,7 +68,7 @@ static void write_floats(GString *out, const Differences *differences)
         g_autofree char *label = latex_named_table_label(samples->stem, name);
         g_autofree char *text =
             g_strdup_printf("%s. %s", table->title, i ? "Set-up and method are those of the previous table." : setup);
-        g_autofree char *caption = table_escape(text, TABLE_LATEX);
+        g_autofree char *caption = prose_escape(text, TABLE_LATEX);
 
         g_autoptr(GPtrArray) notes = notices_new();
         if (i == 0)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The frame of a report in LaTeX, and its figures and tables with captions and labels. */
 #include "report/format/latex.h"
+#include "report/format/prose.h"
 #include "web/page/page_private.h"
 
 enum { WAITING = 12 }; /* LaTeX can keep only a few figures and tables until it has room for them */
@@ -29,7 +30,7 @@ static void end_float(Page *page, const char *kind)
 
 void page_latex_figure(Page *page, const char *name, const char *caption)
 {
-    g_autofree char *safe = table_escape(caption, TABLE_LATEX);
+    g_autofree char *safe = prose_escape(caption, TABLE_LATEX);
     g_autofree char *labels = latex_figure_labels(page->samples->stem, name);
     g_string_append_printf(page->out,
                            "\\begin{figure}\\centering\n\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n"
@@ -42,7 +43,7 @@ void page_latex_figure(Page *page, const char *name, const char *caption)
 void page_latex_table(Page *page, Table *table, const char *caption)
 {
     g_autoptr(GPtrArray) parts = table_end_pages(table);
-    g_autofree char *safe = table_escape(caption, TABLE_LATEX);
+    g_autofree char *safe = prose_escape(caption, TABLE_LATEX);
     *safe = g_ascii_toupper(*safe);
 
     for (guint i = 0; i < parts->len; i++) {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/prose.h"
 #include "web/page/page_private.h"
 
 /* What each format writes before and after an element. */
@@ -15,6 +16,12 @@ static const struct { Mark paragraph, code, line, list, item; } marks[] = {
 static void put(Page *page, Mark mark, const char *text)
 {
     g_autofree char *safe = table_escape(text, page->format);
+    g_string_append_printf(page->out, "%s%s%s", mark.before, safe, mark.after);
+}
+
+static void put_prose(Page *page, Mark mark, const char *text)
+{
+    g_autofree char *safe = prose_escape(text, page->format);
     g_string_append_printf(page->out, "%s%s%s", mark.before, safe, mark.after);
 }
 
@@ -59,7 +66,7 @@ void page_fold_end(Page *page)
 
 void page_paragraph(Page *page, const char *text)
 {
-    put(page, marks[page->format].paragraph, text);
+    put_prose(page, marks[page->format].paragraph, text);
 }
 
 /* Escapes the text in HTML and LaTeX, so that it cannot end the code block.  In Markdown, indentation is enough. */
@@ -79,7 +86,7 @@ void page_list(Page *page, const GPtrArray *texts)
 {
     if (!texts->len) return;
     g_string_append(page->out, marks[page->format].list.before);
-    for (guint i = 0; i < texts->len; i++) put(page, marks[page->format].item, texts->pdata[i]);
+    for (guint i = 0; i < texts->len; i++) put_prose(page, marks[page->format].item, texts->pdata[i]);
     g_string_append(page->out, marks[page->format].list.after);
 }
 
