@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "report/format/layout.h"
+#include "report/format/rounding.h"
+#include "report/judge/comparison.h"
 #include "report/judge/survivor_bias.h"
 #include "report/listing.h"
 #include "report/summary/terminal.h"
@@ -21,9 +23,10 @@ typedef struct {
 /* Shares always get a range, which needs no parentheses in a column of its own.  Free the text. */
 static char *interval_text(const Printed *printed, const char *metric)
 {
-    if (printed->around && !measure_is_share(metric))
-        return g_strdup(printed->around);
-    return g_strstrip(g_strdelimit(g_strdup(printed->range), "()", ' '));
+    bool is_symmetric = printed->around && !measure_is_share(metric);
+    g_autoptr(GString) text = g_string_new(is_symmetric ? printed->around : printed->range);
+    g_string_replace(text, "± ", "±", 1);
+    return rounded_with_commas(g_strstrip(g_strdelimit(text->str, "()", ' ')));
 }
 
 static void add_mean(Listing *listing, Table *table, guint variant, guint point, guint metric, Scale scale)
@@ -34,7 +37,8 @@ static void add_mean(Listing *listing, Table *table, guint variant, guint point,
     g_auto(Printed) printed = listing->has_intervals ? listing_value(samples, variant, point, metric, scale)
                                                      : listing_bare_value(samples, variant, point, metric, scale);
 
-    table_add_marked(table, printed.number, cell_symbols(samples, variant, point, &cell, &listing->marks));
+    g_autofree char *number = rounded_with_commas(printed.number);
+    table_add_marked(table, number, cell_symbols(samples, variant, point, &cell, &listing->marks));
     if (!listing->has_intervals)
         return;
 
@@ -49,11 +53,18 @@ static void add_mean(Listing *listing, Table *table, guint variant, guint point,
     }
 }
 
+static const char *difference_symbols(const Samples *samples, guint variant, guint point, guint metric)
+{
+    Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, variant, 0, point, metric);
+    return finding_why_empty(&finding) ? "" : summary_symbols(finding.marks);
+}
+
 static void add_difference(const Listing *listing, Table *table, guint variant, guint point, guint metric, Scale scale)
 {
     g_auto(Printed) printed = variant ? listing_difference(listing->samples, variant, point, metric, scale)
                                       : printed_alone(g_strdup("baseline"));
-    table_add(table, printed.number);
+    g_autofree char *number = rounded_with_commas(printed.number);
+    table_add_marked(table, number, variant ? difference_symbols(listing->samples, variant, point, metric) : "");
     if (listing->has_intervals)
         table_take(table, interval_text(&printed, samples_metric(listing->samples, metric)));
 }
@@ -199,6 +210,22 @@ static void add_each_once(Listing *listing, const GArray *chosen)
     }
 }
 
+/* Returns the marks of the metrics that leave out too little to have a caveat of their own. */
+static guint marks_without_caveat(const Samples *samples, const GArray *chosen)
+{
+    guint marks = 0;
+    for (guint i = 0; i < chosen->len; i++) {
+        const char *metric = samples_metric(samples, g_array_index(chosen, guint, i));
+        if (caveat_of(samples, metric))
+            continue;
+
+        for (guint v = 0; v < samples->variants->len; v++)
+            for (guint p = 0; p < samples->points->len; p++)
+                marks |= cell_judge(samples, v, p, metric).marks;
+    }
+    return marks;
+}
+
 static void add_notes(Listing *listing, const GArray *chosen)
 {
     const Samples *samples = listing->samples;
@@ -211,7 +238,8 @@ static void add_notes(Listing *listing, const GArray *chosen)
             summary_symbols(listing->marks & MARKS_PARTIAL);
 
     /* The caveats are more precise than the general footnotes, and standard error has the other two. */
-    guint explained = (*caveats ? MARKS_PARTIAL : 0) | 1U << MARK_FEW_RUNS | 1U << MARK_LOAD_UNCHECKED;
+    guint explained = MARKS_PARTIAL & ~marks_without_caveat(samples, chosen);
+    explained |= 1U << MARK_FEW_RUNS | 1U << MARK_LOAD_UNCHECKED;
     marks_explain(samples, listing->marks & ~explained, listing->footnotes);
     notices_add_to_screen(listing->screen, listing->footnotes);
 }

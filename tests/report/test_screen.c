@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "report/format/layout.h"
+#include "report/format/rounding.h"
 #include "report/format/screen.h"
 
 static void assert_prints(const Screen *screen, guint width, const char *expected)
@@ -108,6 +109,57 @@ static void every_width_keeps_every_number(void)
     }
 }
 
+static void long_heading_breaks_after_hyphens(void)
+{
+    Table *table = table_new("lr");
+    table_row(table, "cause", "binary-tree-without-repair-or-recovery", NULL);
+    table_row(table, "loss", "1", NULL);
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, NULL, table);
+    assert_prints(screen, 40,
+                  "          binary-tree-\n"
+                  "              without-\n"
+                  "            repair-or-\n"
+                  "cause         recovery\n"
+                  "──────────────────────\n"
+                  "loss                 1\n");
+}
+
+static void color_stays_in_its_cell(void)
+{
+    Table *table = table_new("lr");
+    table_row(table, "variant", "value", NULL);
+    table_take(table, layout_variant("binary-tree-without-repair-or-recovery", 0));
+    table_add(table, "1");
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, NULL, table);
+    g_autofree char *text = screen_text(screen, 40, true);
+    g_assert_nonnull(strstr(text, "without-\033[0m       1\n\033[38;5;25mrepair"));
+}
+
+static void name_stays_whole_beside_two_keys(void)
+{
+    Table *table = table_new("rrlrrr");
+    table_set_labels(table, 3);
+    table_row(table, "messages lost", "nodes crashed", "variant", "a", "b", "c", NULL);
+    table_row(table, "1 %", "2 %", "tree-with-repair", "111,111,111,111", "222,222,222,222", "333,333,333,333", NULL);
+
+    g_autoptr(Screen) screen = screen_new();
+    screen_table(screen, NULL, table);
+    g_autofree char *text = screen_text(screen, 80, false);
+    g_assert_nonnull(strstr(text, "tree-with-repair   333"));
+}
+
+static void numbers_stay_readable(void)
+{
+    g_autofree char *numbers = rounded_with_commas("−1234567.12345 to 999, ±1800, 1e-06");
+    g_autoptr(Screen) screen = screen_new();
+    screen_paragraph(screen, "%s 5 %%", numbers);
+    assert_prints(screen, 40, "−1,234,567.12345 to 999, ±1,800, 1e-06\n5 %\n");
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -115,5 +167,9 @@ int main(int argc, char **argv)
     g_test_add_func("/screen/numbers-align-beside-marks", numbers_align_beside_marks);
     g_test_add_func("/screen/wide-table-continues-below", wide_table_continues_below);
     g_test_add_func("/screen/every-width-keeps-every-number", every_width_keeps_every_number);
+    g_test_add_func("/screen/long-heading-breaks-after-hyphens", long_heading_breaks_after_hyphens);
+    g_test_add_func("/screen/color-stays-in-its-cell", color_stays_in_its_cell);
+    g_test_add_func("/screen/name-stays-whole-beside-two-keys", name_stays_whole_beside_two_keys);
+    g_test_add_func("/screen/numbers-stay-readable", numbers_stay_readable);
     return g_test_run();
 }

@@ -2,6 +2,7 @@
 #include "report/format/rounding.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "report/format/measure.h"
 
@@ -72,4 +73,20 @@ char *rounded_number(double value)
 
     int places = value == 0 ? 0 : SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
     return places > 0 ? digits_fixed(value, places) : measure_count(rint(value));
+}
+
+char *rounded_with_commas(const char *numbers)
+{
+    GString *text = g_string_new("");
+    bool in_fraction = false;
+    for (const char *at = numbers; *at; at++) {
+        g_string_append_c(text, *at);
+
+        size_t following = strspn(at + 1, G_CSET_DIGITS);
+        if (!g_ascii_isdigit(*at))
+            in_fraction = *at == '.';
+        else if (!in_fraction && following && following % 3 == 0)
+            g_string_append_c(text, ',');
+    }
+    return g_string_free(text, FALSE);
 }

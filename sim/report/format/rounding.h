@@ -18,3 +18,6 @@ char *rounded_percent_interval(double low, double high);
 
 /* Formats a number with at least three significant digits, such as "1.20" or "4,622".  Free the text. */
 char *rounded_number(double value);
+
+/* Groups the thousands of each number in a text: "1,200.5 to 3,400" for "1200.5 to 3400".  Free the text. */
+char *rounded_with_commas(const char *numbers);
