@@ -100,11 +100,12 @@ static PairedTest test_of(const Steps *a, const Steps *b)
 /* The mean of the finite values; NaN if the infinite ones are more.  `lacking` gets their number, and may be NULL. */
 static Reading mean_of(const Reading *values, uint32_t count, uint32_t *lacking)
 {
-    double sum = 0;
+    double sum = 0, omitted = 0;
     uint32_t known = 0, endless = 0;
     bool is_bound = false;
     for (uint32_t i = 0; i < count; i++) {
         is_bound |= values[i].is_bound;
+        omitted += values[i].omitted;
         endless += isinf(values[i].value) != 0;
         if (isfinite(values[i].value)) {
             sum += values[i].value;
@@ -114,7 +115,9 @@ static Reading mean_of(const Reading *values, uint32_t count, uint32_t *lacking)
 
     if (lacking)
         *lacking = endless;
-    return known && known >= endless ? (Reading){ sum / known, is_bound } : (Reading){ NAN, false };
+    if (!known || known < endless)
+        return (Reading){ .value = NAN };
+    return (Reading){ sum / known, is_bound, omitted / (known + endless) };
 }
 
 /* ---- the variants as written ---- */

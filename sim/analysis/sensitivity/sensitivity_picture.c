@@ -143,8 +143,10 @@ static void draw_axis(Chart *chart, const PlotAxis *axis, const GArray *ticks)
 
 static char *value_words(const Row *row)
 {
-    g_autofree char *before = sensitivity_value(row->metric, (Reading){ row->before, row->before_is_bound });
-    g_autofree char *after = sensitivity_value(row->metric, (Reading){ row->after, row->after_is_bound });
+    g_autofree char *before =
+        sensitivity_value(row->metric, (Reading){ .value = row->before, .is_bound = row->before_is_bound });
+    g_autofree char *after =
+        sensitivity_value(row->metric, (Reading){ .value = row->after, .is_bound = row->after_is_bound });
     return strcmp(before, after) == 0 ? g_strdup(after) : g_strconcat(before, " → ", after, NULL);
 }
 

@@ -245,6 +245,20 @@ static bool has_no_case(const RunResult *result, const char *metric)
     return result && cases && isnan(result_metric(result, cases->share));
 }
 
+/* A metric of one section takes the share of that section, if there is one. */
+static double omitted_share(const RunResult *result, const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    if (!result || !cases)
+        return 0;
+
+    g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
+    double covered = result_metric(result, own);
+    if (isnan(covered))
+        covered = result_metric(result, cases->share);
+    return isnan(covered) ? 0 : 1 - covered;
+}
+
 static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
 {
     Series *series = request.series;
@@ -263,8 +277,8 @@ static void trial_read(Runs *runs, RunRequest request, const Trial *trial)
         if (isnan(value) && is_awaited && sensitivity_is_time(runs->metrics[m]))
             value = INFINITY;
 
-        Reading reading = { value,
-                            trial->result && isfinite(value) && is_lower_bound(trial->result, runs->metrics[m]) };
+        Reading reading = { value, trial->result && isfinite(value) && is_lower_bound(trial->result, runs->metrics[m]),
+                            omitted_share(trial->result, runs->metrics[m]) };
         runs->has_bounds |= reading.is_bound;
 
         /* Such a ratio is still compared, because an overload would otherwise have no effect. */

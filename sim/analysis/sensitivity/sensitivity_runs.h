@@ -15,7 +15,8 @@ enum {
 /* A metric in one run, or its mean. */
 typedef struct {
     double value;
-    bool is_bound; /* the end of a run has cut off this time, so the true value can be higher */
+    bool is_bound;  /* the end of a run has cut off this time, so the true value can be higher */
+    double omitted; /* the share of its cases that it leaves out, such as the missed deliveries of a latency */
 } Reading;
 
 /* The runs of one variant with one variation, or as written.  A time that never comes is infinite.  Any other missing

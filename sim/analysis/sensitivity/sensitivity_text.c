@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
@@ -44,6 +45,16 @@ static bool has_variants(const Sensitivity *sensitivity)
     return sensitivity->plan->variant_count > 1;
 }
 
+/* Returns "*", and adds its note, if the value leaves out cases; else "". */
+static const char *mark_partial(Screen *screen, const char *metric, Reading reading)
+{
+    if (reading.omitted <= 1 - CAVEAT_FULL_COVERAGE + 1e-12)
+        return "";
+
+    screen_note(screen, "*", "%s", caveat_sentence(metric));
+    return "*";
+}
+
 /* ---- the result as written ---- */
 
 static void add_result(Screen *screen, const Sensitivity *sensitivity)
@@ -52,7 +63,9 @@ static void add_result(Screen *screen, const Sensitivity *sensitivity)
     g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
         g_autofree char *name = name_of(sensitivity, v);
-        g_autofree char *value = sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]);
+        g_autofree char *number = sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]);
+        const char *mark = mark_partial(screen, sensitivity->metrics[0], sensitivity->present[v]);
+        g_autofree char *value = g_strconcat(number, mark, NULL);
         g_ptr_array_add(values,
                         has_variants(sensitivity) ? g_strdup_printf("%s for \"%s\"", value, name) : g_strdup(value));
     }
@@ -77,7 +90,7 @@ static char *setting_text(const Effect *effect)
     return g_strconcat(effect->variation->key, " = ", effect_varied(effect)->to, NULL);
 }
 
-static void add_row(Table *table, const Sensitivity *sensitivity, const Effect *effect)
+static void add_row(Screen *screen, Table *table, const Sensitivity *sensitivity, const Effect *effect)
 {
     const VariedScenario *varied = effect_varied(effect);
     table_add(table, effect->variation->key);
@@ -90,13 +103,16 @@ static void add_row(Table *table, const Sensitivity *sensitivity, const Effect *
 
     const char *metric = sensitivity->metrics[effect->metric];
     const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
+    g_autofree char *before = sensitivity_value(metric, shift->before);
+    table_add_marked(table, before, mark_partial(screen, metric, shift->before));
+
     g_autofree char *after = sensitivity_value(metric, shift->after);
-    table_take(table, sensitivity_value(metric, shift->before));
-    table_add_marked(table, after, shift->lacking && !isnan(shift->after.value) ? "*" : "");
+    const char *mark = mark_partial(screen, metric, shift->after);
+    table_add_marked(table, after, shift->lacking && !isnan(shift->after.value) ? "*" : mark);
 }
 
 /* Returns the changes that move this one of sensitivity->metrics most; NULL if there are none. */
-static Table *table_of(const Sensitivity *sensitivity, guint metric)
+static Table *table_of(Screen *screen, const Sensitivity *sensitivity, guint metric)
 {
     g_autofree char *label = measure_label(sensitivity->metrics[metric]);
     g_autoptr(Table) table = table_new("");
@@ -109,7 +125,7 @@ static Table *table_of(const Sensitivity *sensitivity, guint metric)
 
     for (guint i = 0; i < sensitivity->found->len; i++)
         if (effect_at(sensitivity, i)->metric == metric)
-            add_row(table, sensitivity, effect_at(sensitivity, i));
+            add_row(screen, table, sensitivity, effect_at(sensitivity, i));
     return table_rows(table) ? g_steal_pointer(&table) : NULL;
 }
 
@@ -175,7 +191,7 @@ static void add_order(Screen *screen, const Sensitivity *sensitivity)
 static void add_answer(Screen *screen, const Sensitivity *sensitivity)
 {
     add_result(screen, sensitivity);
-    Table *own = table_of(sensitivity, 0);
+    Table *own = table_of(screen, sensitivity, 0);
     if (own)
         screen_table(screen, NULL, own);
     else if (!sensitivity->found->len)
@@ -183,7 +199,7 @@ static void add_answer(Screen *screen, const Sensitivity *sensitivity)
     else
         screen_line(screen, "The changes that were found affect the delivery ratio more; see below.");
 
-    Table *of_delivery = sensitivity->metrics[1] ? table_of(sensitivity, 1) : NULL;
+    Table *of_delivery = sensitivity->metrics[1] ? table_of(screen, sensitivity, 1) : NULL;
     if (of_delivery)
         screen_table(screen, "Changes that mainly affect the delivery ratio", of_delivery);
     if (has_variants(sensitivity) && sensitivity->found->len)
@@ -255,7 +271,9 @@ Screen *sensitivity_screen(const Sensitivity *sensitivity)
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
         add_answer(screen, answer);
         has_bounds |= answer->has_bounds;
-        if (caveat_sentence(answer->metrics[0]))
+
+        /* Without a share of the cases, no single value has a mark. */
+        if (caveat_sentence(answer->metrics[0]) && !metric_cases(measure_find(answer->metrics[0])))
             screen_note(screen, "", "%s", caveat_sentence(answer->metrics[0]));
     }
 

@@ -9,7 +9,9 @@
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
+#include "report/format/rounding.h"
 #include "report/judge/overload.h"
+#include "report/judge/survivor_bias.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
 #include "report/summary/terminal.h"
@@ -178,8 +180,29 @@ static char *with_unit(const char *words, const Expect *goal)
     return *goal_unit(goal) ? g_strdup_printf("%s (%s)", words, goal_unit(goal)) : g_strdup(words);
 }
 
+/* Returns false if the results have no run of the setting. */
+static bool find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
+{
+    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
+    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
+    *variant = (guint)v;
+    *point = (guint)p;
+    return v >= 0 && p >= 0;
+}
+
+/* Returns "*", and adds its note, if the metric leaves out cases in this setting; else "". */
+static const char *mark_partial(Screen *screen, const Tuning *tuning, const Candidate *setting, const char *metric)
+{
+    guint variant, point;
+    if (!find_row(tuning, setting, &variant, &point) || !caveat_is_partial(tuning->samples, variant, point, metric))
+        return "";
+
+    screen_note(screen, "*", "%s", caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(MARK_PARTIAL));
+    return "*";
+}
+
 /* Adds the value for a goal and its interval, with enough digits to see on which side of the goal they lie. */
-static void add_value(Table *table, const Candidate *setting)
+static void add_value(Screen *screen, Table *table, const Tuning *tuning, const Candidate *setting)
 {
     const Estimate *value = &setting->value;
     if (!setting->goal || !value->count) {
@@ -190,21 +213,23 @@ static void add_value(Table *table, const Candidate *setting)
     bool is_share = measure_is_share(setting->goal->metric);
     Estimate scaled = digits_scaled(*value, is_share ? 100 : 1);
     g_auto(Printed) printed = is_share ? digits_share(&scaled) : digits_printed(&scaled);
-    table_add(table, printed.number);
+    g_autofree char *number = rounded_with_commas(printed.number);
+    table_add_marked(table, number, mark_partial(screen, tuning, setting, setting->goal->metric));
 
     if (value->exact && !value->cut)
         table_add(table, "exact");
     else if (value->count > 1 && value->least == value->most)
         table_add(table, equal_runs_text(value->count));
     else
-        table_take(table, *printed.range ? g_strndup(printed.range + 1, strlen(printed.range) - 2) : g_strdup(""));
+        table_take(table, rounded_with_commas(g_strstrip(g_strdelimit(printed.range, "()", ' '))));
 }
 
 static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
 {
-    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    return v < 0 || p < 0 ? "no run" : cell_why_empty(tuning->samples, (guint)v, (guint)p, tuning->metric);
+    guint variant, point;
+    if (!find_row(tuning, setting, &variant, &point))
+        return "no run";
+    return cell_why_empty(tuning->samples, variant, point, tuning->metric);
 }
 
 static Table *table_with_headings(const Tuning *tuning, Scale scale)
@@ -230,7 +255,7 @@ static Table *table_with_headings(const Tuning *tuning, Scale scale)
     return table;
 }
 
-static void add_row(Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
+static void add_row(Screen *screen, Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
 {
     g_auto(Printed) cost = measure_printed(&setting->cost, scale, -1);
     table_take(table, name_of(tuning, setting));
@@ -239,12 +264,12 @@ static void add_row(Table *table, const Tuning *tuning, const Candidate *setting
     else if (isnan(setting->cost.value))
         table_add(table, why_no_cost(tuning, setting));
     else
-        table_add(table, cost.number);
+        table_add_marked(table, cost.number, mark_partial(screen, tuning, setting, tuning->metric));
     table_take(table, g_strconcat(verdict_of(tuning, setting), is_marked(setting) ? " !" : "", NULL));
 
     if (tuning->plan->expects->len > 1)
         table_take(table, setting->goal ? with_unit(setting->goal->name, setting->goal) : g_strdup(""));
-    add_value(table, setting);
+    add_value(screen, table, tuning, setting);
     table_take(table, measure_count(setting->runs));
 }
 
@@ -277,7 +302,7 @@ static void add_table(Screen *screen, const Tuning *tuning)
 
     Table *table = table_with_headings(tuning, scale);
     for (uint32_t i = 0; i < rows; i++) {
-        add_row(table, tuning, &shown[i], scale);
+        add_row(screen, table, tuning, &shown[i], scale);
         explain_row(screen, &shown[i]);
     }
 
