@@ -35,7 +35,8 @@ def equal_runs_have_no_bound():
 
 def phases_refer_to_the_publication():
     shown = run(f"{TREE}; {STREAM}; [failure f]; kind = partition; nodes = 62; at = 0.5 s; until = 1.1 s").stdout
-    check(re.search(r"Publications sent during the failure \(0.6 s to 1 s\).* if published .*before", words(shown)),
+    check(re.search(r"sent during the failure \(the first at 0.6 s, the last at 1 s\).* if published .*before",
+                    words(shown)),
           "title and heading say that a phase is the time of the publication", shown)
 
 
@@ -84,6 +85,26 @@ def only_an_unlimited_network_is_called_so():
         equal(("unlimited" in network, "no loss" in network), (unlimited, lossless), f"the network with '{keys}'")
 
 
+def a_partial_value_is_marked_everywhere():
+    """The crash of node 15 cuts off two leaves, so 59 of 61 receivers remain.  The last hop ends after 5 times 400 ms."""
+    shown = run(f"{TREE}; {STREAM}; [variant whole]; [variant cut]; failure.f.kind = crash; failure.f.nodes = 15; "
+                "[expect fast]; metric = latency_p50_ms; op = le; value = 3 s",
+                "--metric", "hops_max,latency_max_ms", network="latency = 400 ms").stdout
+    check(re.search(r"whole 5 .*? cut 5\* .*?0\* .*latency_max_ms", words(shown)), "--metric marks a difference", shown)
+    check("This value covers only the rest" in words(shown), "the mark of a hop count has a note that fits it", shown)
+
+    tuned = words(text("tune", "s.ini", "--minimize", "hops_max", "-j", 1))
+    check(re.search(r"cut 5(\.0+)?\* \S+ 2,000\* .*\* Latency covers", tuned), "tune marks cost and goal", tuned)
+    check(re.search(r"whole 5(\.0+)? \S+ [\d,]+ ", tuned), "but not where all is delivered", tuned)
+
+    varied = words(text("sensitivity", "s.ini", "--metric", "latency_max_ms", "-j", 1))
+    check(re.search(r's for "whole" and 2(\.0+)? s\* for "cut".*\* Latency covers', varied), "so does sensitivity", varied)
+
+    latex = text("compare", "out", "--format", "latex")
+    check("``whole''" in latex and "symbol{34}" not in latex, "LaTeX has typographic quotes", latex)
+
+
+a_partial_value_is_marked_everywhere()
 equal_runs_have_no_bound()
 phases_refer_to_the_publication()
 all_metrics_have_their_names()
