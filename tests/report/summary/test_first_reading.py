@@ -86,7 +86,7 @@ def only_an_unlimited_network_is_called_so():
 
 
 def a_partial_value_is_marked_everywhere():
-    """The crash of node 15 cuts off two leaves, so 59 of 61 receivers remain.  The last hop ends after 5 times 400 ms."""
+    """The crash of node 15 cuts off two leaves, so 59 of 61 receivers remain.  A leaf needs 5 hops of 400 ms."""
     shown = run(f"{TREE}; {STREAM}; [variant whole]; [variant cut]; failure.f.kind = crash; failure.f.nodes = 15; "
                 "[expect fast]; metric = latency_p50_ms; op = le; value = 3 s",
                 "--metric", "hops_max,latency_max_ms", network="latency = 400 ms").stdout
@@ -98,7 +98,8 @@ def a_partial_value_is_marked_everywhere():
     check(re.search(r"whole 5(\.0+)? \S+ [\d,]+ ", tuned), "but not where all is delivered", tuned)
 
     varied = words(text("sensitivity", "s.ini", "--metric", "latency_max_ms", "-j", 1))
-    check(re.search(r's for "whole" and 2(\.0+)? s\* for "cut".*\* Latency covers', varied), "so does sensitivity", varied)
+    check(re.search(r's for "whole" and 2(\.0+)? s\* for "cut".*\* Latency covers', varied),
+          "so does sensitivity", varied)
 
     latex = text("compare", "out", "--format", "latex")
     check("``whole''" in latex and "symbol{34}" not in latex, "LaTeX has typographic quotes", latex)
