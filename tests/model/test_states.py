@@ -160,7 +160,7 @@ def dead_letters() -> None:
 def sockets() -> None:
     three = SOCKETS, "socket-client k: send = 3 * 100 B; think-time = 1 s"
     row = expect("the server reads three messages", *three, planned=3, completed=3)
-    has(row, "each is late by the handshake", completed_ratio=1, due_to_done_mean_ms=30, completed_per_s=3 / 3.02)
+    has(row, "each is late by the handshake", completed_ratio=1, due_to_done_mean_ms=30, completed_per_s=1)
     has(simulate(*three, ECHO), "with an echo, only the first is", due_to_done_mean_ms=(40 + 20 + 20) / 3)
     has(simulate(*three, DATAGRAMS), "datagrams need none", completed_ratio=1, due_to_done_mean_ms=10)
     expect("a message needs its last byte", *three, "socket-server s: read-size = 90 B; read-delay = 25 s",
@@ -205,6 +205,13 @@ def rates() -> None:
     has(simulate(QUEUE, RPC, "rpc-client k: calls = 20; loop = open; start = 19 s"), "each rate has its own window",
         completed_per_s__p=1, completed_per_s__k=1, completed_per_s=30 / 40)
     has(simulate(PIPE, "consumer c: start = 20 s"), "waiting for a consumer is active time", completed_per_s=10 / 20)
+
+    ten = SOCKETS, "socket-client k: send = 10 * 100 B"
+    has(simulate(*ten), "a single connection is followed by no pause", completed_per_s=10 / 0.03)
+    has(simulate(*ten, ECHO, "socket-client k: think-time = 80 ms"), "but by one think time", completed_per_s=10 / 1.02)
+    has(simulate(*ten, "socket-client k: wait-for-end = yes"), "an idle connection is not active",
+        completed_per_s=10 / 0.03)
+    has(simulate(*ten, "socket-client k: connections = 2"), "several have a pause each", completed_per_s=20 / 2.04)
 
 
 for test in calls, plans, messages, subscribers, relays, dead_letters, sockets, rates:
