@@ -57,6 +57,8 @@ KEY_CONTRASTS(server_params,
     { "capacity", "refuses calls beyond {capacity} at a time", NULL },
     { "discipline", "{discipline} scheduling", NULL },
     { "service-time", "{service-time} per call", NULL },
+    { "idempotent", "idempotent (clients resend calls if the connection breaks)",
+      "idempotent = yes and transport = stream" },
     { "idempotent", "idempotent", "idempotent = yes" },
     { "idempotent", "not idempotent", NULL },
     { "orphans", "handles orphans by {orphans}", "orphans != ignore" })

@@ -102,6 +102,19 @@ def charts() -> None:
     check("poll" in texts and "get" not in texts, "a poll is no get", texts)
 
 
-for test in unused_overlay, leading_metrics, different_models, advice, charts:
+def dead_letters() -> None:
+    screen = screen_of(AMQP, "amqp-queue r.q: dead-letter-exchange = r; dead-letter-routing-key = dead",
+                       "amqp-queue r.dead:", "consumer c: ack = manual; reject-rate = 100 %",
+                       "consumer audit: processes = a; from = r.dead")
+    check("audit 0 0 10 " in screen and "such as dead letters" in screen, "their reader does not seem idle", screen)
+
+
+def idempotent_calls() -> None:
+    for transport in "stream", "datagram":
+        screen = screen_of(RPC, f"rpc s: idempotent = yes; transport = {transport}")
+        equal("clients resend calls" in screen, transport == "stream", f"the set-up fits transport = {transport}")
+
+
+for test in unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls:
     test()
 end()

@@ -227,6 +227,19 @@ static bool consumers_compete(const Summary *summary)
     return false;
 }
 
+static bool receives_for_others(const Summary *consumers)
+{
+    const double rounding = 1e-6;
+    for (guint i = 0; i < consumers->rows->len; i++) {
+        const SummaryRow *row = summary_row(consumers, i);
+        double distinct = count_in(consumers->samples, row, "consumer_taken") -
+                          count_in(consumers->samples, row, "consumer_duplicates");
+        if (row->section && distinct > count_in(consumers->samples, row, ACCOUNT_ADDRESSED) + rounding)
+            return true;
+    }
+    return false;
+}
+
 static void add_consumers(Summary *summary)
 {
     if (most_sections(summary, account_consumers) < 2)
@@ -235,7 +248,13 @@ static void add_consumers(Summary *summary)
     Draft draft = draft_new(summary, "Messages of each consumer");
     divide_rows(&draft, account_consumers, "consumer");
     add_count(&draft, ACCOUNT_ADDRESSED);
-    add_count(&draft, ACCOUNT_PROCESSED);
+    SummaryColumn *processed = add_count(&draft, ACCOUNT_PROCESSED);
+    if (receives_for_others(&draft.view)) {
+        column_rename(processed, NULL, "of these, processed");
+        column_rename(add_count(&draft, "consumer_taken"), NULL, "received in all");
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
+                    "\"Received in all\" includes duplicates, and messages for other consumers, such as dead letters.");
+    }
     add_own_time(&draft, "consumer_latency_mean_ms", "mean latency");
 
     if (consumers_compete(summary))
