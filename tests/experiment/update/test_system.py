@@ -122,11 +122,11 @@ def linked_directories():
                        (["linked/../top.ini"], "."),
                        (["linked/s.ini", "--set=overlay.path=table(../links.csv, from = target, to = source)"], ".")]:
         said = nodes_in(*words, cwd=cwd)
-        check("nodes 3 " in said and "symbolic" not in said, f"'..' leaves the target: {words} in {cwd}", said)
+        check(": 3 nodes " in said and "symbolic" not in said, f"'..' leaves the target: {words} in {cwd}", said)
 
     os.remove("study/links.csv")
     said = nodes_in("linked/s.ini", "--strict")
-    check("nodes 5 " in said and "behind a symbolic link" in said, "a file beside the link is read, with a note", said)
+    check(": 5 nodes " in said and "behind a symbolic link" in said, "a file beside the link is read, with a note", said)
 
 
 def modes():
