@@ -73,6 +73,14 @@ static void add_next_commands(Screen *screen, const char *argument)
     screen_command(screen, "set a title, labels and ranges", "banyan explain plot");
 }
 
+static bool lacks_first_figure(const GArray *entries, const GPtrArray *paths)
+{
+    for (guint i = 0; i < paths->len; i++)
+        if (g_str_equal(paths->pdata[i], g_array_index(entries, PlotEntry, 0).path))
+            return false;
+    return true;
+}
+
 /* A pipe gets only the paths of the main figures, for scripts.  If there are more, the list goes to standard error. */
 static void print_figures(const GArray *entries, const GPtrArray *paths, const char *argument)
 {
@@ -93,7 +101,7 @@ static void print_figures(const GArray *entries, const GPtrArray *paths, const c
     if (is_for_reader) {
         add_next_commands(screen, argument);
         print_screen(screen);
-    } else if (unlisted) {
+    } else if (unlisted || lacks_first_figure(entries, paths)) {
         g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
         fputs(text, stderr);
     }

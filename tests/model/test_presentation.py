@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from lab import check, end, equal, text, write
+from lab import banyan, check, end, equal, text, write
 from rows import run, scenario, values
 from setups import AMQP, HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
@@ -115,6 +115,13 @@ def idempotent_calls() -> None:
         equal("clients resend calls" in screen, transport == "stream", f"the set-up fits transport = {transport}")
 
 
-for test in unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls:
+def main_figure() -> None:
+    screen_of(RPC, QUEUE, SOCKETS, failure("host-crash", "b", 2.5))
+    done = banyan("plot", "out")
+    check("summary.svg" in done.stderr and "summary.svg" not in done.stdout, "it is named beside a pipe", done)
+
+
+for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
+             main_figure):
     test()
 end()
