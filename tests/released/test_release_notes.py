@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lines that the list of corrections gives do restore earlier results.  The expected values were measured with 0.8.0."""
+"""The lines in corrections.md do restore earlier results.  The expected values were measured with 0.8.0."""
 from pathlib import Path
 
 from lab import HERE, check, end, equal, run, text, write
