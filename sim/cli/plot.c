@@ -46,10 +46,9 @@ static void note_image_as_directory(GPtrArray *advice)
                                                 directory, ending + 1));
 }
 
-/* Adds the main figures, or else the others.  Returns their number. */
-static guint list_figures(Screen *screen, const GArray *entries, bool unlisted)
+/* Adds the main figures, or else the others. */
+static void list_figures(Screen *screen, const GArray *entries, bool unlisted)
 {
-    guint count = 0;
     for (guint i = 0; i < entries->len; i++) {
         const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
         if (entry->unlisted != unlisted)
@@ -57,9 +56,15 @@ static guint list_figures(Screen *screen, const GArray *entries, bool unlisted)
 
         g_autofree char *file = g_path_get_basename(entry->path);
         screen_field(screen, file, "%s", entry->topic);
-        count++;
     }
-    return count;
+}
+
+static bool has_all_figures(GPtrArray *paths, const GArray *entries)
+{
+    for (guint i = 0; i < entries->len; i++)
+        if (!g_ptr_array_find_with_equal_func(paths, g_array_index(entries, PlotEntry, i).path, g_str_equal, NULL))
+            return false;
+    return true;
 }
 
 static void add_next_commands(Screen *screen, const char *argument)
@@ -73,16 +78,8 @@ static void add_next_commands(Screen *screen, const char *argument)
     screen_command(screen, "set a title, labels and ranges", "banyan explain plot");
 }
 
-static bool lacks_first_figure(const GArray *entries, const GPtrArray *paths)
-{
-    for (guint i = 0; i < paths->len; i++)
-        if (g_str_equal(paths->pdata[i], g_array_index(entries, PlotEntry, 0).path))
-            return false;
-    return true;
-}
-
 /* A pipe gets only the paths of the main figures, for scripts.  If there are more, the list goes to standard error. */
-static void print_figures(const GArray *entries, const GPtrArray *paths, const char *argument)
+static void print_figures(const GArray *entries, GPtrArray *paths, const char *argument)
 {
     bool is_for_reader = isatty(STDOUT_FILENO) && !animate;
     for (guint i = 0; !is_for_reader && i < paths->len; i++)
@@ -95,13 +92,13 @@ static void print_figures(const GArray *entries, const GPtrArray *paths, const c
     g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
     screen_title(screen, "Figures in %s", place);
     list_figures(screen, entries, false);
-    guint unlisted = list_figures(screen, entries, true);
+    list_figures(screen, entries, true);
     screen_closing(screen, "Each has its caption in NAME.caption.md.");
 
     if (is_for_reader) {
         add_next_commands(screen, argument);
         print_screen(screen);
-    } else if (unlisted || lacks_first_figure(entries, paths)) {
+    } else if (!has_all_figures(paths, entries)) {
         g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
         fputs(text, stderr);
     }

@@ -123,8 +123,16 @@ def messaging():
     draws_stored_metrics("messaging")
 
 
+def new_figures_beside_a_pipe():
+    scenario = Path(f"{HERE}/../../scenarios/ipc/socket-connect.ini").read_text(encoding="utf-8")
+    start(write("connect.ini", scenario))
+    done = banyan("plot", "out")
+    equal([name for name in images() if name not in done.stdout + done.stderr], [], "no figure is written in silence")
+
+
 variants()
 sweep()
+new_figures_beside_a_pipe()
 messaging()
 times_of_messaging()
 end()
