@@ -69,12 +69,17 @@ static void add_line(JsonArray *lines, const char *first, const char *second, Js
 static JsonNode *pairs_of(JsonArray *rows, NestedKeys keys)
 {
     const char *targets = "to|target|destination|dest|dst|receiver";
-    bool is_inbound = title_match(keys.label, targets) || title_match(keys.values, "from|sources") > TITLE_PART;
-    bool names_end = title_match(keys.values, targets) || title_match(keys.values, "from|source|src");
+    const char *sources = "from|source|sources|src|sender";
+    bool is_inbound =
+        title_match(keys.label, targets) || (title_match(keys.values, sources) && !title_match(keys.label, sources));
+
+    /* The title of the values must not look like that of an end, but keeps its unit. */
+    bool names_end = title_match(keys.values, targets) || title_match(keys.values, sources);
+    g_autofree char *neutral = g_strjoin("_", "latency", title_unit(keys.values, UNIT_TIME), NULL);
 
     g_autoptr(JsonArray) lines = json_array_new();
     add_line(lines, is_inbound ? "to" : "from", is_inbound ? "from" : "to",
-             json_node_init_string(json_node_alloc(), names_end ? "latency" : keys.values));
+             json_node_init_string(json_node_alloc(), names_end ? neutral : keys.values));
 
     for (guint row = 0; row < json_array_get_length(rows); row++) {
         g_autofree char *name = json_value_text(member_of_row(rows, row, keys.label));
@@ -86,7 +91,21 @@ static JsonNode *pairs_of(JsonArray *rows, NestedKeys keys)
     return json_node_init_array(json_node_alloc(), lines);
 }
 
-bool latency_read_table(Sheet *table, Text *text, bool *is_nested, GError **error)
+/* Returns true after a note on the unit that an object names.  `object` may be NULL. */
+static bool check_unit(Sheet *table, JsonObject *object, const LatencyFile *file)
+{
+    g_autoptr(GList) members = object ? json_object_get_members(object) : NULL;
+    for (const GList *member = members; member; member = member->next) {
+        JsonNode *value = json_member(object, member->data);
+        bool is_unit = JSON_NODE_HOLDS_VALUE(value) && title_match(member->data, "unit|units");
+        g_autofree char *text = is_unit ? json_value_text(value) : NULL;
+        if (text && latency_check_unit_member(table, text, file))
+            return true;
+    }
+    return false;
+}
+
+bool latency_read_table(Sheet *table, Text *text, const LatencyFile *file, bool *is_nested, GError **error)
 {
     g_autoptr(JsonNode) root = NULL;
     if (!document_load(text, &root, error))
@@ -99,5 +118,11 @@ bool latency_read_table(Sheet *table, Text *text, bool *is_nested, GError **erro
     *is_nested = rows && find_keys(rows, &keys);
 
     g_autoptr(JsonNode) pairs = *is_nested ? pairs_of(rows, keys) : NULL;
-    return sheet_read_json(table, text, pairs ? pairs : root, 2, error);
+    if (!sheet_read_json(table, text, pairs ? pairs : root, 2, error))
+        return false;
+
+    bool is_noted = check_unit(table, json_map(root), file);
+    for (guint row = 0; *is_nested && !is_noted && row < json_array_get_length(rows); row++)
+        is_noted = check_unit(table, json_map(json_array_get_element(rows, row)), file);
+    return true;
 }

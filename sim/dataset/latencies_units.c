@@ -21,6 +21,16 @@ void latency_check_unit(Sheet *table, const char *title, const LatencyFile *file
         sheet_note(table, "the title '%s' says %s, but the unit of the scenario is used", title, unit);
 }
 
+bool latency_check_unit_member(Sheet *table, const char *text, const LatencyFile *file)
+{
+    const char *unit = unit_spelled(text, UNIT_TIME);
+    if (!differs_from_scenario(unit, file))
+        return false;
+
+    sheet_note(table, "the file says %s, but the unit of the scenario is used", unit);
+    return true;
+}
+
 /* Returns the unit of a cell such as "ms" or "[ms]"; else NULL. */
 static const char *unit_at(const Sheet *table, guint row, guint column)
 {

@@ -62,11 +62,19 @@ def units_of_matrices():
 
 def nested_rows():
     values = {"a": {"b": 16, "c": 11}, "b": {"a": 17, "c": 12}, "c": {"a": 10, "b": 13}}
-    for label, member, total in ("From", "Values", 16 + 12), ("name", "to", 16 + 12), ("To", "Values", 17 + 13):
+    for label, member, total in (("From", "Values", 16 + 12), ("name", "to", 16 + 12), ("To", "Values", 17 + 13),
+                                 ("name", "latency_from", 17 + 13), ("source", "rtt_from_source", 16 + 12)):
         rows = [{"year": 2020, label: name, member: row} for name, row in values.items()]
         for document in rows, {"data": rows}:
             file = chain_over("m.json", json.dumps(document))
             equal(metric("latency_max_ms", file), total, f"one object per place, with {label} and {member}")
+
+    rows = [{"from": name, "rtt": row} for name, row in values.items()]
+    for where, document in (("of the file", {"unit": "us", "data": rows}),
+                            ("of a place", [*rows[:2], rows[2] | {"Unit": "us"}]),
+                            ("in a key", [{"name": name, "rtt_from_us": row} for name, row in values.items()])):
+        says(0, "says us, but the unit", f"another unit {where} gets a note", "check",
+             chain_over("m.json", json.dumps(document)))
 
     rows = [{"from": name, "loss": row, "rtt": row} for name, row in values.items()]
     says(2, "one object of latencies", "two objects per place are refused", "check",
