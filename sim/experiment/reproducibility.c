@@ -88,6 +88,12 @@ static char *difference_of(const MetricRow *old, const MetricRow *now)
     return NULL;
 }
 
+/* True if this version would record the metric wherever it has a value.  The user may have stored others. */
+static bool is_still_measured(const char *name)
+{
+    return metric_find(name) && !metric_is_of_machine(name);
+}
+
 /* Appends a line for each of the first metrics that differ. */
 static void list_differences(GString *out, const RunResult *stored, const RunResult *repeated)
 {
@@ -104,6 +110,16 @@ static void list_differences(GString *out, const RunResult *stored, const RunRes
         g_autofree char *difference = old ? difference_of(old, now) : NULL;
         if (difference && ++count <= LISTED)
             g_string_append_printf(out, "  %s: %s\n", now->name, difference);
+        g_hash_table_remove(then, now->name);
+    }
+
+    /* A value that a correction has withdrawn would stay in the means. */
+    for (guint i = 0; i < stored->metrics->len; i++) {
+        const MetricRow *old = &g_array_index(stored->metrics, MetricRow, i);
+        if (!g_hash_table_contains(then, old->name) || isnan(old->value) || !is_still_measured(old->name))
+            continue;
+        if (++count <= LISTED)
+            g_string_append_printf(out, "  %s: %.10g then, no value now\n", old->name, old->value);
     }
 
     if (count > LISTED)

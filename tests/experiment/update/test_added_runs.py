@@ -63,6 +63,12 @@ def refusal():
     alter("d", AS_EARLIER + "UPDATE metric SET denominator = 2 * denominator WHERE name = 'delivery_ratio'")
     ends(run(BASE, "d", "--replications", 4), 2, "the denominator", "so is an equal ratio of other counts")
 
+    run(BASE, "w")
+    alter("w", AS_EARLIER + "INSERT INTO metric(run, name, value) VALUES (1, 'due_to_done_mean_ms', 10)")
+    ends(run(BASE, "w", "--replications", 4), 2, "10 then, no value now", "and a value that this version has withdrawn")
+    alter("w", "UPDATE metric SET name = 'mine' WHERE name = 'due_to_done_mean_ms'")
+    equal(run(BASE, "w", "--replications", 4).returncode, 0, "but not a metric that the user has inserted")
+
 
 def precision_of_a_new_metric():
     run(BASE, "r")
