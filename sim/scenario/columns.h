@@ -11,6 +11,9 @@
  * The user's metrics, and those that are named after a section, count as the first ones. */
 const char *column_release(const char *name);
 
+/* True for the metrics that 1.2.0 has added to runs whose failures leave the overlay as it is. */
+bool column_is_connectivity(const char *name);
+
 /* Like column_release(), for a metric that the runs store only after wall_s.  They put a released metric there if its
  * release did not report it for such a run. */
 const char *column_release_if_late(const char *name);

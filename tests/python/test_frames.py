@@ -331,6 +331,15 @@ for seed in "12":
     check(done.stdout == "1.0\n" and not os.path.exists("twice/earlier"),
           f"a class with sets and a table of handlers runs, and keeps its results ({seed})", done)
 
+# Up to 1.1.0, a failure that leaves the overlay as it is gave no metrics of connectivity.
+mute = banyan.run(CHAIN + "[failure f]\nkind = mute\nnodes = 2\n", output="mute")
+for what, names in ("the frame", mute.columns), ("runs.csv", pandas.read_csv("mute/runs.csv").columns):
+    equal(sorted(names[-2:]), ["connected_least", "connected_mean"], f"they move no released column of {what}")
+
+banyan.run(CHAIN + "[failure f]\nkind = crash\n[sweep]\nfailure.f.fraction = 0 %, 50 %\n", output="from-zero")
+names = list(pandas.read_csv("from-zero/runs.csv").columns)
+check(names.index("connected_mean") > names.index("failure_f_crashed_share"), "nor in a sweep from 0 %", names)
+
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")
 source, = pathlib.Path("source").iterdir()

@@ -267,11 +267,11 @@ def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
     return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
-def _extended_metrics(database: Any) -> set[str]:
-    """Returns the ratios and times that 1.1.0 did not report for these runs.  The runs store them after wall_s."""
+def _extended_metrics(database: Any, names: list[str]) -> set[str]:
+    """Returns those of these metrics that 1.1.0 did not report for the runs.  The runs store them after wall_s."""
     rows = database.execute("SELECT run, name, place FROM metric_row WHERE name = 'wall_s' OR "
-                            "substr(name, 1, instr(name || '[', '[') - 1) IN "
-                            "('completed_ratio', 'completion_mean_ms', 'due_to_done_mean_ms')").fetchall()
+                            f"substr(name, 1, instr(name || '[', '[') - 1) IN ({', '.join('?' * len(names))})",
+                            names).fetchall()
     wall = {run: place for run, name, place in rows if name == "wall_s"}
     return {name for _, name, _ in rows} - {name for run, name, place in rows if place <= wall.get(run, place)}
 
@@ -290,8 +290,13 @@ def _in_column_order(database: Any, metrics: list[str]) -> list[str]:
                      if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)), 0)
 
     release = {metric: release_of(metric) for metric in metrics}
+    extended = [name for name in ("connected_mean", "connected_least") if name in release]
     if release.get("work_planned"):
-        release.update({name: release["work_planned"] for name in _extended_metrics(database) if release.get(name)})
+        extended += filter(release_of, ("completed_ratio", "completion_mean_ms", "due_to_done_mean_ms"))
+
+    release_1_2 = release_of("work_planned")    # 0 in the results of earlier releases
+    if extended and release_1_2:
+        release.update(dict.fromkeys(_extended_metrics(database, extended), release_1_2))
     return sorted(metrics, key=lambda metric: (release[metric], metric))
 
 
