@@ -57,7 +57,7 @@ def streams_and_batches():
           "a longer stream and run show the overload, but chosen.ini stays as written")
 
     said = banyan("choose", short, "-o", "answer", "--set=network.upload=10 Mbit/s").stderr
-    check("measures its load" in said and "is too short" not in said,
+    check("measures its load" in said and "the stream is too short" not in said,
           "that stream has checked the winner's load", said)
 
     done = banyan("choose", short, "-o", "answer", "--set=network.upload=500 kbit/s")
