@@ -166,6 +166,12 @@ static bool ends_spread_start(const Draft *draft, const Subject *subject, const 
     return plan && plan->scenarios[0]->joins_in_turn;
 }
 
+/* `until = off` replaces an inherited `recover-after`, with a note; failure/test_recover_after.py tests this. */
+static bool replaces_recovery(const Draft *draft, const char *section, const Param *key)
+{
+    return g_str_equal(key->name, "until") && value_in(draft, section, "recover-after");
+}
+
 /* False if the draft has the key already, or is invalid with it. */
 static bool write_default(Draft *draft, const Subject *subject, const char *section, const Param *key)
 {
@@ -179,7 +185,8 @@ static bool write_default(Draft *draft, const Subject *subject, const char *sect
         else
             draft_set(draft, "network.latency=%.*s, %s = %s)", (int)strlen(call) - 1, call, key->name, key->fallback);
     } else {
-        if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key))
+        if (value_in(draft, section, key->name) || ends_spread_start(draft, subject, key) ||
+            replaces_recovery(draft, section, key))
             return false;
         draft_set(draft, "%s.%s=%s", section, key->name, key->fallback);
     }

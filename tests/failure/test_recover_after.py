@@ -41,6 +41,7 @@ equal(completed("recover-after = 5 s\n"), [15, 15], "a process restarts like its
 equal(completed("[sweep]\nfailure.f.recover-after = 0, 2, 5 sec\n"), [20, 18, 15] * 2, "one sweep serves both kinds")
 equal(completed("recover-after = 5 s\nuntil = 5.5 s\n"), [15, 18], "until wins over an inherited key")
 says(0, "because 'until' wins", "with a note", "check", "s.ini")
+says(0, "because 'until' wins", "also if it is off", "check", "s.ini", "--set", "failure.f.until=off")
 equal(completed("recover-after = uniform(4.9 s, 5.1 s)\n"), [15, 3], "an inherited distribution is ignored")
 says(0, "use a fixed duration", "with a note", "check", "s.ini")
 
