@@ -85,7 +85,7 @@ static bool run(char **arguments, GError **error)
     if (screen) {
         g_autofree char *results = question_arguments(place, NULL);
         screen_closing(screen, "The results are in %s.", place);
-        screen_command(screen, "draw benefit against cost", "banyan plot %s", results);
+        screen_command(screen, "draw the goal's metric against cost", "banyan plot %s", results);
         print_screen(screen);
     } else {
         question_print(tuning_json(&tuning));

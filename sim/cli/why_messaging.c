@@ -53,6 +53,7 @@ static Samples *simulate(const MessagingQuestion *question, const char *director
 static void screen_print(const MessagingQuestion *question, const Shortfall *shortfall)
 {
     g_autoptr(Screen) screen = screen_new();
+    setup_add_to_screen(screen, shortfall->samples);
     shortfall_add(screen, shortfall);
     if (question->stored && question->stored != shortfall->samples)
         screen_note(screen, "", "The stored results have no final states, so Banyan has simulated the scenario again.");

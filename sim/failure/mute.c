@@ -51,4 +51,4 @@ const Failure failure_mute = {
 };
 
 KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} no publications]" CLAUSE_LASTING("from"))
+    ON_SCREEN SUBJECT_SELECTION "[ receive{#s} publications but do{#es} not forward them]" CLAUSE_LASTING("from"))

@@ -30,18 +30,20 @@ def labels(svg: str) -> set[str]:
 
 
 def first_screen() -> None:
-    lines = text("why", case("student"), "-o", "figure").splitlines()
+    lines = text("why", case("student"), "-o", "figure").partition("\n\n")[2].splitlines()
     ratios = dict(run(case("student"))("SELECT variant, avg(value) FROM outcome WHERE metric = 'delivery_ratio' "
                                        "GROUP BY 1"))
     missed = 100 * (1 - ratios["tree"])
     equal([lines[3].split(), lines[5].split()],
           [["cause", "tree", "mesh"], f"no working path from the source {missed:.1f} 0".split()],
-          "the table comes first, and has the mean of `run`")
-    check("mean of 10 runs" in lines[1] and "nodes and links" not in str(lines), "it lists no nodes", lines)
+          "the table follows the set-up, and has the mean of `run`")
+    check("mean of 10 runs" in lines[1] and "nodes and links" not in str(lines[:-2]), "it lists no nodes", lines)
 
     wanted = {"tree", "mesh", "no working path from the source", f"{missed:.1f}"}
     check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
-    equal(text("why", "out").splitlines()[:8], lines[:8], "stored results give the same table")
+    setup, _, answer = text("why", "out").partition("\n\n")
+    equal(setup, text("compare", "out").partition("\n\n")[0], "stored results have the set-up of the other screens")
+    equal(answer.splitlines()[:8], lines[:8], "stored results give the same table")
     text("report", "out")
     figure = Path("out/report.html").read_text().partition('data-name="why"')[2].partition("</figure>")[0]
     check(wanted <= labels(figure), "the report includes the figure")

@@ -51,7 +51,7 @@ file = scenario(VARYING + "loss = 1 %", "kary-tree\nnodes = 200\narity = 3", *RE
                 failure("crashes", "crash", "fraction = 20 %\nat = 1 s\nspare = source"))
 equal((ask("why", file)["causes"], misses(file, "network.loss=0")), ({"loss": misses(file)}, 0),
       "crashes that were repaired are not blamed for loss")
-says(0, "a copy was lost on link", "not in the example either", "why", file)
+says(0, "the network lost it between nodes", "not in the example either", "why", file)
 
 file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", *REPAIRED,
                 failure("old", "crash", "nodes = 1\nat = 1 s") +

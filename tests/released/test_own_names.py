@@ -90,7 +90,7 @@ def built_in_kinds_keep_their_keys() -> None:
 def own_metrics() -> None:
     said = run(f"{BASE}{RING}{FLOOD}[failure f]\nkind = own\n", *PLUGIN)
     equal(values("failure_f_sources_apart"), [7], "a failure of a plug-in keeps its metric sources_apart")
-    check("smaller side" not in said, "which is not taken for a partition", said)
+    check("smaller" not in said, "which is not taken for a partition", said)
 
     names = "connection_share", "failure_f_sources_apart", "run_length", "behind"
     sections = "".join(f"[metric {name}]\nof = messages\nper = publications\n" for name in names)

@@ -201,6 +201,12 @@ static const char *mark_partial(Screen *screen, const Tuning *tuning, const Cand
     return "*";
 }
 
+static void add_equal_runs(Screen *screen, Table *table, size_t count)
+{
+    table_add(table, equal_runs_text(count));
+    screen_note(screen, "", "A number of runs in place of a CI means that all these runs gave the same value.");
+}
+
 /* Adds the value for a goal and its interval, with enough digits to see on which side of the goal they lie. */
 static void add_value(Screen *screen, Table *table, const Tuning *tuning, const Candidate *setting)
 {
@@ -219,7 +225,7 @@ static void add_value(Screen *screen, Table *table, const Tuning *tuning, const 
     if (value->exact && !value->cut)
         table_add(table, "exact");
     else if (value->count > 1 && value->least == value->most)
-        table_add(table, equal_runs_text(value->count));
+        add_equal_runs(screen, table, value->count);
     else
         table_take(table, rounded_with_commas(g_strstrip(g_strdelimit(printed.range, "()", ' '))));
 }
@@ -281,7 +287,11 @@ static void explain_row(Screen *screen, const Candidate *setting)
         return;
 
     if (setting->state == CANDIDATE_OPEN)
-        screen_note(screen, "", "An \"undecided\" setting costs too much to win, so it got no further runs.");
+        screen_note(
+            screen, "",
+            "An \"undecided\" setting has too few runs for a verdict. It got no more, because it costs too much to win.");
+    if (setting->state == CANDIDATE_MISSES && !setting->endless && !setting->cases.count)
+        screen_note(screen, "", "\"Misses\" means that the setting does not meet a goal.");
     if (setting->state == CANDIDATE_UNPROVEN)
         screen_note(screen, "",
                     "\"Not proven\" means that the mean meets the goal, but the runs are too few to rule "
@@ -304,6 +314,9 @@ static void add_table(Screen *screen, const Tuning *tuning)
     for (uint32_t i = 0; i < rows; i++) {
         add_row(screen, table, tuning, &shown[i], scale);
         explain_row(screen, &shown[i]);
+        if (shown[i].runs != shown->runs)
+            screen_note(screen, "",
+                        "The numbers of runs differ, because Banyan adds runs only where it needs them to decide.");
     }
 
     screen_table(screen, "The settings, from the cheapest to the most expensive", table);
@@ -379,8 +392,10 @@ static void add_confirmation(Screen *screen, const Tuning *tuning)
     if (!best || best == tuning->unproven)
         return;
 
-    screen_note(screen, "", "The best setting was confirmed in %u runs with new random seeds.",
-                best->runs - best->unseen);
+    screen_note(
+        screen, "",
+        "To guard against luck, the best setting was checked again with new random seeds. That took %u of its %u runs.",
+        best->runs - best->unseen, best->runs);
     if (!has_exact_goal(tuning, best))
         return;
 
@@ -408,6 +423,8 @@ Screen *tuning_screen(const Tuning *tuning)
     screen_paragraph(screen, "%s", headline->str);
 
     screen_note(screen, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval (CI) does.");
+    if (!tuning->of_key && g_str_equal(tuning->metric, "messages"))
+        screen_note(screen, "", "The cost is the number of messages that all nodes together send in one run.");
     add_table(screen, tuning);
     add_cases(screen, tuning);
     add_endless(screen, tuning);

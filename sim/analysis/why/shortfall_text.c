@@ -140,14 +140,15 @@ static void add_trials(Screen *screen, const Shortfall *shortfall, const Shortfa
     }
 
     screen_title(screen, "What the failures and losses cost%s", variant);
-    if (row->replications->len > 1)
-        screen_line(screen, "Banyan tried each change on the same %u runs, none of which completed everything.",
-                    row->replications->len);
-    else
-        screen_line(screen, "Banyan tried each change on run %u.", g_array_index(row->replications, uint32_t, 0));
+    g_autofree char *runs = why_repeated_text(&g_array_index(row->replications, uint32_t, 0), row->replications->len,
+                                              row->runs, "that did not complete everything");
+    screen_line(screen, "%s%s", runs,
+                row->replications->len < row->runs
+                    ? " \"No change\" covers no other run, so it can differ from the mean above."
+                    : "");
 
     Table *table = table_new("");
-    table_column(table, 'l', "change", "");
+    table_column(table, 'l', "change in the scenario", "");
     add_sender_columns(table, row, "completed (%)");
     for (guint t = 0; t < row->trials->len; t++) {
         const ShortfallTrial *trial = &g_array_index(row->trials, ShortfallTrial, t);
@@ -200,8 +201,8 @@ void shortfall_add(Screen *screen, const Shortfall *shortfall)
             add_complete(screen, shortfall, row);
     }
 
-    if (has_shortfall && shortfall->samples->points->len > 1)
-        why_sweep_note_add(screen);
+    if (has_shortfall && shortfall->samples->points->len > 1 && shortfall->plan->point_count > 1)
+        why_sweep_note_add(screen, shortfall->plan, g_array_index(shortfall->rows, ShortfallRow, 0).variant);
 }
 
 /* ---- JSON ---- */

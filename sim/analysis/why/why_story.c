@@ -24,6 +24,14 @@ static void add_path(GString *text, const Why *why, const GArray *path)
         g_string_append_printf(text, " (%u hops)", path->len - 1);
 }
 
+static bool path_has_hop(const GArray *path, const Blame *blame)
+{
+    for (guint i = 1; i < path->len; i++)
+        if (g_array_index(path, NodeId, i - 1) == blame->from && g_array_index(path, NodeId, i) == blame->to)
+            return true;
+    return false;
+}
+
 static void add_miss(GString *text, const Why *why, const Story *story)
 {
     const Blame *blame = &story->blame;
@@ -50,6 +58,13 @@ static void add_miss(GString *text, const Why *why, const Story *story)
         g_string_append_printf(text, "of packet %u ", story->packet);
     g_string_append(text, story->arrived || story->earlier ? "came along " : "would have come along ");
     add_path(text, why, story->path);
+
+    if (blame->cause == DROP_LOSS && blame->node == NODE_NONE && !story->earlier && path_has_hop(story->path, blame)) {
+        g_autofree char *from = why_node_name(why, blame->from);
+        g_autofree char *to = why_node_name(why, blame->to);
+        g_string_append_printf(text, ", but the network lost it between nodes %s and %s.", from, to);
+        return;
+    }
 
     bool refused = blame->cause == CAUSE_NOT_DELIVERED;
     g_string_append_printf(text, ", but %s%s.", story->earlier ? "then " : "",

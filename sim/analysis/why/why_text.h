@@ -35,7 +35,10 @@ char *why_reason(const Why *why, const Blame *blame);
 void why_places_add(Screen *screen, const Why *why);
 
 /* why_text.c: the note that the screen shows only one sweep point. */
-void why_sweep_note_add(Screen *screen);
+void why_sweep_note_add(Screen *screen, const Plan *plan, uint32_t variant);
+
+/* Returns a sentence on the `count` of `total` runs on which changes were tried.  They are the first that meet `criterion`. */
+char *why_repeated_text(const uint32_t *replications, guint count, guint total, const char *criterion);
 
 /* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
 void why_causes_add(Screen *screen, const Why *why, const WhyRun *run);

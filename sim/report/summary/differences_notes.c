@@ -16,11 +16,13 @@ static void explain_pairs(const Differences *differences, GPtrArray *notes)
     guint against = differences->comparison->against;
     g_autofree char *other = samples->variants->len == 2 ? g_strdup_printf("\"%s\"", samples_label(samples, !against))
                                                          : g_strdup("the variant");
-    const char *pairing = " Runs with the same random seed are compared in pairs. CI is the confidence interval of "
-                          "the difference.";
-
-    notices_add(notes, NOTICE_FOOTNOTE, "A difference is %s minus the baseline, \"%s\".%s", other,
-                samples_label(samples, against), differences->some_row.is_tested ? pairing : "");
+    notices_add(notes, NOTICE_FOOTNOTE,
+                "A difference is %s minus the baseline, \"%s\". It is computed before rounding.", other,
+                samples_label(samples, against));
+    if (differences->some_row.is_tested)
+        notices_add(
+            notes, NOTICE_FOOTNOTE,
+            "Each run is compared with the baseline's run that has the same random seed. CI is the confidence interval: the range in which the true difference probably lies.");
 }
 
 /* After an update, one variant can have runs that the other lacks.  Every run has the metric `events`. */
@@ -49,9 +51,9 @@ static void explain_significance(const Differences *differences, GPtrArray *note
     for (guint i = 0; i < differences->tables->len; i++)
         run_count_include(&tests, ((const DifferenceTable *)differences->tables->pdata[i])->tests);
 
-    g_autofree char *holm = g_strdup_printf(", corrected for %s %u tests in %s table (Holm's method)",
-                                            tests.least < tests.most ? "up to" : "the", tests.most,
-                                            differences->tables->len > 1 ? "each" : "the");
+    g_autofree char *holm = g_strdup_printf(
+        ". More tests give chance more opportunities, so p is corrected for %s %u tests in %s table (Holm's method)",
+        tests.least < tests.most ? "up to" : "the", tests.most, differences->tables->len > 1 ? "each" : "the");
     notices_add(notes, NOTICE_FOOTNOTE, "Significant means unlikely to be chance: p" NO_BREAK "<" NO_BREAK "0.05%s.",
                 tests.most > 1 ? holm : "");
 
@@ -124,6 +126,25 @@ void differences_explain(const Differences *differences, GPtrArray *notes)
     explain_values(differences, notes);
 }
 
+/* Continues the last note on partial values, if there is one from the index `first` on. */
+static void explain_partial_difference(GPtrArray *notes, guint first, bool is_tested)
+{
+    const char *mark = summary_symbols(1U << MARK_PARTIAL);
+    g_autofree char *sentence = g_strdup_printf(
+        "The variants may leave out different cases, so %s difference with this mark does not show which variant is better.",
+        is_tested ? "even a significant" : "a");
+
+    for (guint i = notes->len; i > first; i--) {
+        ResultNotice *note = notes->pdata[i - 1];
+        if (g_str_equal(note->mark, mark)) {
+            g_autofree char *beginning = note->text;
+            note->text = g_strjoin(" ", beginning, sentence, NULL);
+            return;
+        }
+    }
+    notices_add(notes, NOTICE_FOOTNOTE, "%s", sentence)->mark = mark;
+}
+
 void differences_explain_marks(const Differences *differences, guint first, guint end, GPtrArray *notes)
 {
     const guint partial = 1U << MARK_PARTIAL;
@@ -141,10 +162,11 @@ void differences_explain_marks(const Differences *differences, guint first, guin
         marks |= caveat ? table->marks & ~partial : table->marks;
         has_partial_difference |= table->has_partial_difference;
     }
-    if (has_partial_difference)
-        g_ptr_array_add(sentences, (gpointer) "A difference with this mark does not show which variant is better.");
 
+    guint first_note = notes->len;
     marks_explain(differences->comparison->samples, marks, notes);
     for (guint i = 0; i < sentences->len; i++)
         notices_add(notes, NOTICE_FOOTNOTE, "%s", (char *)sentences->pdata[i])->mark = summary_symbols(partial);
+    if (has_partial_difference)
+        explain_partial_difference(notes, first_note, differences->some_row.is_tested);
 }

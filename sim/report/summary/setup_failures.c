@@ -299,7 +299,11 @@ static void add_sources_apart(Description *setup, const Section *section)
     if (!(apart.max > 0))
         return;
 
-    phrase_range(setup, ", with a source on the smaller side in ", apart, "of");
+    phrase_range(setup,
+                 setup->is_caption || !setup_only_source(setup)
+                     ? ", with a source on the smaller side in "
+                     : "; the source is in the smaller part of the network in ",
+                 apart, "of");
     phrase_count(setup, " ", runs, "run");
 }
 
@@ -373,6 +377,20 @@ bool failure_is_of_variants(const Description *setup, const Section *section)
     return false;
 }
 
+/* For a failure that takes no node down; source_risk() covers the others. */
+static void add_spared_source(Description *setup, const Section *section)
+{
+    const Entry *entry = section_entry(section, "spare");
+    bool is_spared = entry && entry->layer != LAYER_SUPPLIED &&
+                     g_strcmp0(description_shared(setup, section->title, "spare"), "source") == 0;
+    bool draws_nodes = section_entry(section, "fraction") || section_entry(section, "count");
+    if (!is_spared || !draws_nodes || !setup_only_source(setup))
+        return;
+
+    g_string_append(setup->text, " (the source is never chosen)");
+    description_tell(setup, section->title, "spare");
+}
+
 static void add_failure(Description *setup, const Section *section)
 {
     if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
@@ -391,6 +409,8 @@ static void add_failure(Description *setup, const Section *section)
     const Variant *kind = built_in_kind(setup, section);
     if (took_nodes_down(setup, section) && source_risk(setup) == SOURCES_SPARED)
         description_tell(setup, section->title, "spare");
+    else if (kind && !setup->is_caption && !took_nodes_down(setup, section))
+        add_spared_source(setup, section);
     phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
     if (kind) /* a plug-in can have its own metric of that name */
         add_sources_apart(setup, section);

@@ -88,8 +88,8 @@ static void add_latency(Description *setup)
 
 static void add_bandwidth(Description *setup)
 {
-    add_property(setup, setup->is_caption ? "upload bandwidth" : "upload", "upload");
-    add_property(setup, setup->is_caption ? "download bandwidth" : "download", "download");
+    add_property(setup, setup->is_caption ? "upload bandwidth" : "upload per node", "upload");
+    add_property(setup, setup->is_caption ? "download bandwidth" : "download per node", "download");
     add_property(setup, "rate limit per node", "rate");
     if (description_shared(setup, "network", "classes")) {
         g_string_append(setup->text, "; bandwidth by class");
@@ -139,6 +139,19 @@ static void add_other_network_keys(Description *setup, const Section *section)
     phrase_other_keys(setup, "; ", section, section_kind("network")->params);
 }
 
+/* Returns false unless the sweep sets the loss to a few percentages. */
+static bool add_swept_loss(Description *setup)
+{
+    g_autofree char *shares = description_swept_values(setup, "network", "loss");
+    if (!shares || !g_str_has_suffix(shares, "%"))
+        return false;
+
+    phrase_new_line(setup);
+    g_string_append_printf(setup->text, "; the share of messages lost is set to %s", shares);
+    description_tell(setup, "network", "loss");
+    return true;
+}
+
 static void add_loss(Description *setup, bool is_plain)
 {
     const char *shared = description_shared(setup, "network", "loss");
@@ -152,7 +165,8 @@ static void add_loss(Description *setup, bool is_plain)
         phrase_shared(setup, "; ", "network", "loss");
         g_string_append(setup->text, " of the messages are lost, and the network does not resend them");
     } else {
-        add_property(setup, "loss", "loss");
+        if (!is_plain || !add_swept_loss(setup))
+            add_property(setup, "loss", "loss");
         if (is_final)
             g_string_append(setup->text, "; the network does not resend lost messages");
     }

@@ -4,6 +4,7 @@
 
 #include "registry.h"
 #include "report/format/layout.h"
+#include "report/stored/sweep.h"
 #include "report/summary/setup_private.h"
 #include "report/format/table.h"
 #include "scenario/look.h"
@@ -88,6 +89,34 @@ KeyValues description_values(const Description *setup, const char *section, cons
     if (values.varies)
         values.base = base_value(setup, section, key);
     return values;
+}
+
+char *description_swept_values(const Description *setup, const char *section, const char *key)
+{
+    enum { MAX_VALUES = 6 };
+    g_autofree char *name = g_strconcat(section, ".", key, NULL);
+    int swept = sweep_find(setup->samples, name);
+    if (swept < 0 || !sweep_key(setup->samples, (guint)swept)->numeric)
+        return NULL;
+
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const SummaryRow *row = description_row(setup, i);
+        const char *value = settings_value(settings_of(setup->samples, row->variant, row->point), section, key);
+        if (value && !g_ptr_array_find_with_equal_func(values, value, g_str_equal, NULL))
+            g_ptr_array_add(values, (gpointer)value);
+    }
+    if (values->len < 2 || values->len > MAX_VALUES)
+        return NULL;
+
+    GString *text = g_string_new("");
+    for (guint i = 0; i < values->len; i++) {
+        g_autofree char *value = phrase_unbroken(values->pdata[i]);
+        if (i)
+            g_string_append(text, i + 1 < values->len ? ", " : " or ");
+        g_string_append(text, value);
+    }
+    return g_string_free(text, FALSE);
 }
 
 const char *description_shared(const Description *setup, const char *section, const char *key)

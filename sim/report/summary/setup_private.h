@@ -58,6 +58,9 @@ static inline const SummaryRow *description_row(const Description *setup, guint 
 
 KeyValues description_values(const Description *setup, const char *section, const char *key);
 
+/* Returns, for example, "2, 4 or 8"; NULL unless the key is swept over a few numbers.  Free the text. */
+char *description_swept_values(const Description *setup, const char *section, const char *key);
+
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
 const char *description_shared(const Description *setup, const char *section, const char *key);
 

@@ -29,7 +29,7 @@ says five-metrics 'bytes/byte .*maximum .*duplicates' "the metrics of answer fol
 says runs-without-value '[0-9]\* .*\* The source was down in [0-9-]+ of 10 runs' "runs without a value are marked"
 
 # ---- marks ----
-says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*value covers only the rest' "a p99 says which deliveries it covers"
+says deadline 'deadline .*stalled 9[12]\.[0-9] [^*]*\* 80\.0\* .*value covers only those that arrived' "a p99 says which deliveries it covers"
 has 'Node sets .* far .* healthy 100\.0 .* stalled( [0-9.]+)* 0\.0 ' "a node set that the mean hides has a column"
 shows 0 'deadline 500 ms' "the set-up follows --set" joined run "$cases/deadline.ini" --fresh --set scenario.deadline=500ms
 says cut-off ' >9\.6[0-9]\*.* > This is a lower bound: deliveries still pending' "a latency that the end has cut is a lower bound"

@@ -89,7 +89,8 @@ def check_screen(rows, screen, names, sweep):
             found, = (one for one in records
                       if (one["metric"], one["variant"], one["point"]) == (metric, variant, point))
             own, base = ("other variant", "baseline") if variant in LONG else (variant, names[0])
-            values = [row["its value"], row[f"value of {base}"]] if names[2:] else [row[own], row[base]]
+            heading = base if variant in LONG else f"baseline ({base})"
+            values = [row["this variant"], row[heading]] if names[2:] else [row[own], row[base]]
             check_row(rows, values + cells[-3:], found)
 
 

@@ -80,7 +80,8 @@ def variant_lines() -> None:
     has(shown, "all variants: 3-ary tree, orphans rejoin below the root Workload", "shared phrases are in the set-up")
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
-    has(shown, " kary-tree overlay, orphans rejoin below the root Workload", "phrases with swept values are left out")
+    has(shown, r" N-ary tree \(N = \d or \d\), orphans rejoin below the root Workload",
+        "the overlay lists its swept values, and other phrases with such values are left out")
     lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout 9", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
         "root, heartbeat timeout 4 s except in a", "a value that a node set overrides names the set")
@@ -124,7 +125,7 @@ def transport() -> None:
     equal([name for name, line in lines_of(shown).items() if line.endswith(", over connections")], ["plumtree"],
           "one variant has connections")
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
-    has(text("compare", "out"), "graft after 1 s, over connections .*" + re.escape(EQUALIZER), "so does compare")
+    has(text("compare", "out"), "requests a missing copy after 1 s, over connections .*" + re.escape(EQUALIZER), "so does compare")
     caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
@@ -168,11 +169,11 @@ def setup() -> None:
 
     shown = case("partition-source-side", "--set", "overlay.nodes=50")
     low, = query("out")("SELECT count(*) FROM metric WHERE name = 'delivery_ratio_during' AND value < 0.4")[0]
-    has(shown, f"with a source on the smaller side in {low} of 10 runs", "the side of the source")
+    has(shown, f"the source is in the smaller part of the network in {low} of 10 runs", "the side of the source")
 
     has(written(BASE + "size = 2 kB\ngroup = g\nsource = 3\n[group g]\nmembers = 4\n" + RING + FLOOD +
                 "[failure f]\nkind = crash\ncount = 1\n", "--set", "network.upload=1Mbit/s"),
-        "upload 1 ?Mbit/s.*node 3 sends 10 publications of 2 kB to 4 members, .* the source can fail",
+        "upload per node 1 ?Mbit/s.*node 3 sends 10 publications of 2 kB to 4 members, .* the source can fail",
         "bandwidth and group")
     lacks(written(BASE + TREE + CRASH + "[failure g]\nkind = host-restart\ntarget = n1\nat = 5 s\n"), "stays down",
           "another section can restart the nodes")

@@ -28,7 +28,7 @@ for failure, expected in (
         ("loss; loss = 10 %; [sweep]; failure.f.nodes = 1, 2", "10 % loss on selected nodes from 0 s "),
         ("loss; loss = 10 %; at = 1 s; [sweep]; failure.f.until = 2 s, 3 s", "10 % loss from 1 s, end varies "),
         ("mute; nodes = 1; [variant a]; [variant b]; failure.f.nodes = 2", "nodes = 1 (some variants)"),
-        ("mute; nodes = all", "all nodes forward no publications from 0 s "),
+        ("mute; nodes = all", "all nodes receive publications but do not forward them from 0 s "),
         ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down, nodes = ALL; the source stays up"),
         ("crash; count = 2; [sweep]; failure.f.kind = crash, attack", "depending on the row, count = 2"),
         ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "at = 1 s (some variants)"),

@@ -94,7 +94,7 @@ def control_traffic_counts():
     for drain in (10, 60):
         text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
         assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
-        assert "all messages" in text and f"simulating {9 + drain} s" in text, text
+        assert "includes control messages" in text and f"simulating {9 + drain} s" in text, text
 
 
 def retransmitted_loss_needs_no_more_runs():
