@@ -172,7 +172,8 @@ def footnotes() -> None:
     check("unseen" not in text("compare", "out"), "but not on the screen")
 
     shown = case("catch-up")
-    has(shown, "requests a missing copy after 1 s, no catch-up on restart .* a restarted node fetches what it has missed",
+    has(shown,
+        "requests a missing copy after 1 s, no catch-up on restart .* a restarted node fetches what it has missed",
         "a protocol without a key for it does not catch up")
     check(means("caught_up")[0] > 0 == means("caught_up")[1], "as the metric confirms", means("caught_up"))
 

@@ -92,7 +92,8 @@ def a_partial_value_is_marked_everywhere():
                 "[expect fast]; metric = latency_p50_ms; op = le; value = 3 s",
                 "--metric", "hops_max,latency_max_ms", network="latency = 400 ms").stdout
     check(re.search(r"whole 5 .*? cut 5\* .*?0\* .*latency_max_ms", words(shown)), "--metric marks a difference", shown)
-    check("This value covers only those that arrived" in words(shown), "the mark of a hop count has a note that fits it", shown)
+    check("This value covers only those that arrived" in words(shown),
+          "the mark of a hop count has a note that fits it", shown)
 
     tuned = words(text("tune", "s.ini", "--minimize", "hops_max", "-j", 1))
     check(re.search(r"cut 5(\.0+)?\* \S+ 2,000\* .*\* Latency covers", tuned), "tune marks cost and goal", tuned)

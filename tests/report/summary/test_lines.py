@@ -125,7 +125,8 @@ def transport() -> None:
     equal([name for name, line in lines_of(shown).items() if line.endswith(", over connections")], ["plumtree"],
           "one variant has connections")
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
-    has(text("compare", "out"), "requests a missing copy after 1 s, over connections .*" + re.escape(EQUALIZER), "so does compare")
+    has(text("compare", "out"), "requests a missing copy after 1 s, over connections .*" + re.escape(EQUALIZER),
+        "so does compare")
     caption_has("summary", "connections. Variants without connections send datagrams", "the caption has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
