@@ -165,12 +165,26 @@ static void begin_block(GString *out)
         g_string_append_c(out, '\n');
 }
 
+/* Words that belong together, such as a key and its long value, are separated if nothing else makes them fit. */
+static GPtrArray *wrap_to_fit(const char *text, guint width)
+{
+    g_autoptr(GPtrArray) lines = layout_wrap(text, width);
+    if (layout_widest(lines) <= width)
+        return g_steal_pointer(&lines);
+
+    g_autofree char *breakable = table_clean(text);
+    return layout_wrap(breakable, width);
+}
+
 /* Writes `lead`, and the text from column `indent` on.  The text begins below a lead that needs this room.  Its further
  * lines are indented by `hanging` more. */
 static void write_entry(GString *out, const char *lead, guint indent, guint hanging, const char *text, guint width)
 {
     guint room = MAX(width, indent + MIN_TEXT_WIDTH) - indent;
-    g_autoptr(GPtrArray) lines = layout_wrap(text, layout_width(text) <= room ? room : room - hanging);
+    if (layout_width(text) > room)
+        room -= hanging;
+
+    g_autoptr(GPtrArray) lines = wrap_to_fit(text, room);
     if (layout_width(lead) >= indent || !lines->len) {
         layout_end_line(g_string_append(out, lead));
         lead = "";
