@@ -21,9 +21,15 @@ static void skipped_publications_have_a_note(Results *results, gconstpointer unu
     g_autoptr(Summary) summary = summary_new(samples);
 
     const SummaryTable *table = summary->tables->pdata[0];
-    g_assert_cmpstr(summary_cell(table->columns->pdata[0], 0)->mark, ==, "+");
-    g_autofree char *line = notice_line(table->footnotes->pdata[0]);
-    g_assert_cmpstr(line, ==, "+ Source down in 1 of 10 runs; its skipped publications do not count.");
+    g_assert_cmpstr(summary_cell(table->columns->pdata[0], 0)->mark, ==, "*");
+
+    const char *wanted = "* The source was down in 1 of 10 runs; its skipped publications do not count.";
+    guint found = 0;
+    for (guint i = 0; i < table->footnotes->len; i++) {
+        g_autofree char *line = notice_line(table->footnotes->pdata[i]);
+        found += g_str_equal(line, wanted);
+    }
+    g_assert_cmpuint(found, ==, 1);
 }
 
 int main(int argc, char **argv)
