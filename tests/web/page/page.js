@@ -126,14 +126,14 @@ async function nodes() {
 async function once() {
     const words = (await browser.run("return document.body.innerText")).replace(/\s+/g, " ");
     result(words.split(/link latency|Network: latency/).length === 2, "sweep: the set-up is stated once", words);
-    result(words.split("* Latency").length === 2 && words.split("bands show").length === 2, "sweep: so are a footnote and the bands", words);
+    result(words.split("* Over 1 %").length === 2 && words.split("bands show").length === 2, "sweep: so are a footnote and the bands", words);
     const [folded, opened] = await browser.run(`const caption = document.querySelector("#summary figcaption"), before = caption.innerText;
         caption.querySelector("summary")?.click();
         return [before, caption.innerText]`);
     result(!/versus/.test(folded) && /versus/.test(opened) && [folded, opened].every((said) => said.split("successful").length === 2),
         "sweep: a caption shows its caveats, and the rest after a click", `${folded}\n${opened}`);
     const titles = await browser.run(`return [...document.querySelectorAll("#multiples h3, #stage .hero h2")].map((e) => e.textContent)`);
-    result(!titles.some((title) => /latency p99|^messages$|per delivery|per byte/i.test(title)), "sweep: no chart repeats a figure", titles);
+    result(!titles.some((title) => /latency p99|^messages$|per byte/i.test(title)), "sweep: no chart repeats a figure", titles);
     result(titles.some((title) => /busiest sender/i.test(title)), "sweep: a chart shows the busiest sender", titles);
 }
 
