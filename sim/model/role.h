@@ -9,10 +9,10 @@
 #pragma once
 #include "core/phrase.h"
 
-typedef enum { ROLE_PROCESS, ROLE_SENDER, ROLE_VIA, ROLE_RECEIVER, ROLE_COUNT } Role;
+typedef enum { ROLE_PROCESS, ROLE_SENDER, ROLE_VIA, ROLE_RECEIVER, ROLE_COUNT } MessagingRole;
 
 typedef struct {
-    Role role;
+    MessagingRole role;
     const char *item; /* what a sender sends, in the singular; else NULL */
 } KindRole;
 

@@ -138,7 +138,7 @@ static void add_timeline(Description *setup, const char *shared)
     setup_add_network(setup);
 
     g_auto(SectionEntries) sections = section_entries_new(setup);
-    for (Role role = 0; role < ROLE_COUNT; role++)
+    for (MessagingRole role = 0; role < ROLE_COUNT; role++)
         setup_add_role(setup, &sections, role);
 
     add_workload(setup, &all);
@@ -231,7 +231,7 @@ GPtrArray *setup_fields(const Samples *samples)
     end_field(&setup, "Workload", fields);
 
     g_auto(SectionEntries) sections = section_entries_new(&setup);
-    for (Role role = 0; role < ROLE_COUNT; role++) {
+    for (MessagingRole role = 0; role < ROLE_COUNT; role++) {
         setup_add_role(&setup, &sections, role);
         end_field(&setup, role_label(role), fields);
     }

@@ -121,7 +121,7 @@ static bool has_several_processes(const Ini *settings, const Section *section)
 }
 
 /* The array is empty if the variant lacks the section. */
-static GPtrArray *clauses_of(const Samples *samples, guint variant, const Section *merged, Role role)
+static GPtrArray *clauses_of(const Samples *samples, guint variant, const Section *merged, MessagingRole role)
 {
     GPtrArray *clauses = texts_new();
     const Ini *settings = settings_of_variant(samples, variant);
@@ -176,7 +176,7 @@ static void add_entry(GPtrArray *entries, const Section *section, const GPtrArra
     g_ptr_array_add(entries, g_strconcat(name, separator, list->str, NULL));
 }
 
-static void add_section(SectionEntries *entries, const Description *setup, const Section *merged, Role role)
+static void add_section(SectionEntries *entries, const Description *setup, const Section *merged, MessagingRole role)
 {
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
     for (guint v = 0; v < setup->variants; v++)
@@ -189,7 +189,7 @@ static void add_section(SectionEntries *entries, const Description *setup, const
 }
 
 /* The figure of one variant still says how it differs, so the keys of all variants count. */
-static void add_role(SectionEntries *entries, const Description *setup, Role role)
+static void add_role(SectionEntries *entries, const Description *setup, MessagingRole role)
 {
     guint count = 0;
     for (guint i = 0; setup->variants && i < setup->sections->len; i++) {
@@ -209,7 +209,7 @@ SectionEntries section_entries_new(const Description *setup)
     for (guint v = 0; v < setup->variants; v++)
         g_ptr_array_add(entries.own, texts_new());
 
-    for (Role role = 0; role < ROLE_COUNT; role++) {
+    for (MessagingRole role = 0; role < ROLE_COUNT; role++) {
         entries.shared[role] = texts_new();
         add_role(&entries, setup, role);
     }
@@ -219,17 +219,17 @@ SectionEntries section_entries_new(const Description *setup)
 void section_entries_clear(SectionEntries *entries)
 {
     g_ptr_array_unref(entries->own);
-    for (Role role = 0; role < ROLE_COUNT; role++)
+    for (MessagingRole role = 0; role < ROLE_COUNT; role++)
         g_ptr_array_unref(entries->shared[role]);
 }
 
-const char *role_label(Role role)
+const char *role_label(MessagingRole role)
 {
     static const char *const labels[ROLE_COUNT] = { "Processes", "Senders", "Via", "Receivers" };
     return labels[role];
 }
 
-void setup_add_role(Description *setup, const SectionEntries *entries, Role role)
+void setup_add_role(Description *setup, const SectionEntries *entries, MessagingRole role)
 {
     const char *separator = setup->is_caption || role == ROLE_PROCESS ? "; " : "\n; ";
     for (guint i = 0; i < entries->shared[role]->len; i++)

@@ -14,10 +14,10 @@ void section_entries_clear(SectionEntries *entries);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SectionEntries, section_entries_clear)
 
 /* Returns the label of a field, such as "Senders". */
-const char *role_label(Role role);
+const char *role_label(MessagingRole role);
 
 /* Appends the shared entries of a role to the text of the set-up.  On a screen, each has its own line. */
-void setup_add_role(Description *setup, const SectionEntries *entries, Role role);
+void setup_add_role(Description *setup, const SectionEntries *entries, MessagingRole role);
 
 /* Appends " (office)" if a few processes, queues or brokers have exactly this value of `node`. */
 void setup_add_residents(Description *setup, const char *node);
