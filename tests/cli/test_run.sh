@@ -31,7 +31,7 @@ outcome $? "another seed gives different results"
 shows 2 '\+ --set scenario.seed=2' "results of other settings are refused, and the differences listed" "$BANYAN" run two.ini -o j1 --seed 2
 shows 0 ' Next:$' "--fresh replaces the results" "$BANYAN" run two.ini -o j2 --seed 2 --fresh
 
-shows 0 '; 1 run, ' "--only repeats one run" "$BANYAN" run two.ini -o only --only mesh:1:3 --trace trace.tsv
+shows 0 ' 1 run\b' "--only repeats one run" "$BANYAN" run two.ini -o only --only mesh:1:3 --trace trace.tsv
 [ "$(sqlite3 only/results.db "SELECT group_concat(id) FROM run")" = 16 ] && [ -s trace.tsv ]
 outcome $? "--only keeps the id of the run, and --trace writes its events"
 a=$(sqlite3 only/results.db "SELECT name, value FROM metric WHERE run = 16 AND name NOT IN ('wall_s', 'events_per_s')")

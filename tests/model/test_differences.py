@@ -25,7 +25,7 @@ def taken(*lines):
     return row["consumer_taken[c]"]
 
 
-for status, remedy in (("DEADLINE_EXCEEDED", "retry-interval"), ("INTERNAL", "use UNAVAILABLE"),
+for status, remedy in (("DEADLINE_EXCEEDED", "attempt-timeout"), ("INTERNAL", "use UNAVAILABLE"),
                        ("RESOURCE_EXHAUSTED", "capacity"), ("FAILED_PRECONDITION", "checks-incarnation")):
     said = notes(RPC, RETRIES + "UNAVAILABLE, " + status)
     check(f"{status} has no effect" in said and remedy in said, f"no attempt ends with {status}", said)

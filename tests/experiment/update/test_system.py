@@ -126,7 +126,8 @@ def linked_directories():
 
     os.remove("study/links.csv")
     said = nodes_in("linked/s.ini", "--strict")
-    check(": 5 nodes " in said and "behind a symbolic link" in said, "a file beside the link is read, with a note", said)
+    check(": 5 nodes " in said and "behind a symbolic link" in said,
+          "a file beside the link is read, with a note", said)
 
 
 def modes():
