@@ -116,11 +116,12 @@ def agree(results):
     """Returns the faults of the law `agree`.  Call Results.draw() first."""
     faults = [*tables_agree(results), *differences_agree(results)]
 
-    base = results.figure[0]
+    base = next(row for row in results.figure if row["metric"] != "delivery_ratio_after")
     value = drawn_value(base)
     first_table = re.search(r"(^\|.*\n)+", results.call("compare", "out", "--format", "markdown"), re.M)[0]
     columns = zip(*(line.strip("| ").split(" | ") for line in first_table.replace("|  ", "| - ").splitlines()))
-    cells, = (cells for heading, _, *cells in columns if heading.removeprefix("value of ") == base["variant"])
+    headings = base["variant"], f"baseline ({base['variant']})"
+    cells, = (cells for heading, _, *cells in columns if heading in headings)
     if not math.isnan(value) and not shows("  ".join([base["variant"], *cells]), base["variant"], value):
         faults.append(f"compare does not lead with {base['metric']} = {base['rounded']}")
     return faults
