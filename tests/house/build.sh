@@ -56,9 +56,20 @@ fi
 build PYTHON= CFLAGS=-O0 BUILD=plain plain/tests/core/test_nothing > log && [ -f plain/tests/core/test_nothing.o ]
 outcome $? "the objects of tests are kept"
 
+# A compiler that keeps its name, but reports another version later.
+# shellcheck disable=SC2016  # the script expands it
+printf '#!/bin/sh\n[ "$1" != --version ] || exec cat version\nexec %s "$@"\n' "$compiler" > cc
+chmod +x cc
+$compiler --version > version
+program CC=./cc > log
+sed -i '1s/$/ (the next version)/' version
+shows 0 'CC +sim$' "a new compiler builds everything again" program CC=./cc
+
+sed 's/^Version: .*/Version: 99/' "$(pkg-config --variable=pcfiledir gsl)/gsl.pc" > gsl.pc
+PKG_CONFIG_PATH=.:${PKG_CONFIG_PATH:-} shows 0 'CC +sim$' "and so does a new library" program CC=./cc
+
 if command -v clang > /dev/null; then
     printf '#!/bin/sh\nexec clang "$@"\n' > cc
-    chmod +x cc
     shows 0 'LINK' "a cc that is clang gets the options of clang" program CC=./cc WERROR=-Werror
 else
     outcome 0 "# SKIP clang is not installed"
