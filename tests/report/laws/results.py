@@ -112,16 +112,23 @@ def differences_agree(results):
             yield f"compare has {difference:+.3f} for {one['metric']}, the figure {owns} and {bases}"
 
 
+def leading_cells(results, baseline):
+    """Returns the baseline's column of the first table of `compare` that has numbers there, not only "source down"."""
+    for table in re.findall(r"(?:^\|.*\n)+", results.call("compare", "out", "--format", "markdown"), re.M):
+        columns = zip(*(line.strip("| ").split(" | ") for line in table.replace("|  ", "| - ").splitlines()))
+        cells, = (cells for heading, _, *cells in columns if heading in (baseline, f"baseline ({baseline})"))
+        if any(map(numbers, cells)):
+            return cells
+    return []
+
+
 def agree(results):
     """Returns the faults of the law `agree`.  Call Results.draw() first."""
     faults = [*tables_agree(results), *differences_agree(results)]
 
     base = next(row for row in results.figure if row["metric"] != "delivery_ratio_after")
     value = drawn_value(base)
-    first_table = re.search(r"(^\|.*\n)+", results.call("compare", "out", "--format", "markdown"), re.M)[0]
-    columns = zip(*(line.strip("| ").split(" | ") for line in first_table.replace("|  ", "| - ").splitlines()))
-    headings = base["variant"], f"baseline ({base['variant']})"
-    cells, = (cells for heading, _, *cells in columns if heading in headings)
+    cells = leading_cells(results, base["variant"])
     if not math.isnan(value) and not shows("  ".join([base["variant"], *cells]), base["variant"], value):
         faults.append(f"compare does not lead with {base['metric']} = {base['rounded']}")
     return faults
