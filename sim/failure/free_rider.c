@@ -47,4 +47,4 @@ const Failure failure_free_rider = {
 };
 
 KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} only some publications]" CLAUSE_LASTING("from"))
+    ON_SCREEN SUBJECT_SELECTION "[ withhold{#s} publications]" CLAUSE_LASTING("from"))
