@@ -107,6 +107,24 @@ def a_partial_value_is_marked_everywhere():
     check("``whole''" in latex and "symbol{34}" not in latex, "LaTeX has typographic quotes", latex)
 
 
+def failures_are_described_truly():
+    for keys, wanted in (("free-rider; nodes = 1", "node 1 withholds publications"),
+                         ("attack; count = 2; at = 1 s", "2 nodes crash at 1 s"),
+                         ("attack; count = 2; at = 1 s; every = 2 s", "2 nodes crash 2 s apart from 1 s")):
+        shown = words(run(f"{TREE}; {STREAM}; [failure f]; kind = {keys}").stdout)
+        check(wanted in shown, wanted, shown)
+
+
+def why_draws_the_latency_if_the_failure_costs_nothing():
+    run(f"{TREE}; {STREAM}; [failure a]; kind = mute; nodes = 1; until = 500 ms; "
+        "[failure b]; kind = slow; nodes = 62; factor = 2; at = 1 s")
+    text("why", "out", "-j", 1)
+    check(Path("out/plots/why.svg").exists(), "why has a figure although all misses precede the failure")
+
+
+failures_are_described_truly()
+if shutil.which("gnuplot"):
+    why_draws_the_latency_if_the_failure_costs_nothing()
 a_partial_value_is_marked_everywhere()
 equal_runs_have_no_bound()
 phases_refer_to_the_publication()
