@@ -2,7 +2,7 @@
 /* Lets the source of a plug-in for Banyan 0.1 compile: use `pkg-config --cflags banyan-0.1`.
  *
  * Do not include this file.  With these flags, protocol/protocol.h is a small file that includes the present header,
- * defines BANYAN_0_1_PROTOCOL and includes this file; the other five contracts do the same.  docs/plug-ins.md lists
+ * defines BANYAN_0_1_PROTOCOL and includes this file; the other five contracts do the same.  The release notes list
  * what must be changed by hand. */
 #ifndef BANYAN_0_1
 #define BANYAN_0_1

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Writes the results for other programs, as CSV, JSON and tables (SCENARIO.md, Results).
+/* Writes the results for other programs, as CSV, JSON and tables (docs/results.md).
  *
  * Each number has enough digits, so that a program reads exactly the same value.  Unknown values are empty fields in
  * CSV and null in JSON. */

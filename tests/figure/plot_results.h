@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Results made by hand for the tests of figures: the tables of SCENARIO.md with
+/* Results made by hand for the tests of figures: the tables of results.db with
  * chosen numbers in them. */
 #pragma once
 #include <glib.h>

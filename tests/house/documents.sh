@@ -63,6 +63,13 @@ for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.m
     outcome $? "a saved link to $link works"
 done
 
+# Former sections of the release notes, each with its place among the corrected results.
+for move in corrected-results{:110,-1:100,-2:070,-3:060,-4:050} changed-results{:090,-1:080} \
+    results-that-change{:040,-1:030,-2:020} supplied-defaults:supplied-defaults; do
+    grep -F "<a id=\"${move%:*}\">" .github/RELEASES.md | grep -qF "corrections.md#${move#*:})"
+    outcome $? "a saved link to RELEASES.md#${move%:*} leads to its corrections"
+done
+
 for page in sim/docs/*.md sim/docs/details/*.md; do
     [ "$page" = sim/docs/README.md ] || grep -qE "^\| .*\]\(${page#sim/docs/}\)" sim/docs/README.md
     outcome $? "$page is in the index of the manual"
@@ -91,7 +98,7 @@ cat "$scratch/missing"
 outcome $? "the paths that the documents name exist"
 
 # Comments and messages name pages as docs/NAME.md.
-grep -rhoE --include='*.[ch]' --include='*.py' 'docs/[a-z/-]+\.md' sim scenarios | sort -u | while read -r page; do
+grep -rhoE --include='*.[ch]' --include='*.py' --include='*.ini' 'docs/[a-z/-]+\.md' sim scenarios | sort -u | while read -r page; do
     [ -e "sim/$page" ] || echo "# no page $page"
 done > "$scratch/missing"
 cat "$scratch/missing"
