@@ -299,8 +299,11 @@ void phrase_section(Description *setup, const Section *section)
 {
     gsize start = setup->text->len;
     phrase_value(setup, "; ", section->title);
+    phrase_section_end(setup, section, start, setup->text->len);
+}
 
-    gsize without_keys = setup->text->len;
+void phrase_section_end(Description *setup, const Section *section, gsize start, gsize without_keys)
+{
     phrase_other_keys(setup, ", ", section, section_kind(section->kind)->params);
     if (setup->text->len == without_keys)
         g_string_truncate(setup->text, start);

@@ -95,6 +95,9 @@ void phrase_new_line(Description *setup);
 /* Names a section with the keys that the text has not covered; says nothing if there are none. */
 void phrase_section(Description *setup, const Section *section);
 
+/* Does the rest of this for a section whose name is in the text, from the offset `start` to `without_keys`. */
+void phrase_section_end(Description *setup, const Section *section, gsize start, gsize without_keys);
+
 NodesKind written_nodes_kind(const char *text);
 
 /* Appends `words` and "node 3" or "nodes 1, 5..7".  Returns false for a selector or a long list. */
