@@ -121,7 +121,23 @@ def main_figure() -> None:
     check("summary.svg" in done.stderr and "summary.svg" not in done.stdout, "it is named beside a pipe", done)
 
 
+def raised_rate() -> None:
+    """20 items take 40 s.  If the slow reader crashes, 11 take 10 s; if the fast one does, 15 take 40 s."""
+    caveat = "Losing slow work can raise the rate"
+    readers = (PUBLISH, "process w: node = 3", "zmq i: processes = b, w",
+               "consumer slow: processes = w; from = i; service-time = 4 s", "variant calm:")
+    screen = screen_of(*readers, variant("hit", failure("host-crash", "w", 6)))
+    check(" 1.10* " in screen and " 0.500 " in screen and caveat in screen,
+          "a rate that rises by a loss is marked", screen)
+    check(caveat in " ".join(text("compare", "out").split()), "also in a comparison")
+    text("plot", "out")
+    check(caveat in Path("out/plots/summary.caption.md").read_text(encoding="utf-8"), "and in the figure")
+
+    screen = screen_of(*readers, variant("hit", failure("host-crash", "b", 5.5)))
+    check(" 0.375 " in screen and caveat not in screen, "a rate that falls is not", screen)
+
+
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
-             main_figure):
+             main_figure, raised_rate):
     test()
 end()

@@ -127,3 +127,57 @@ char *work_counts(const Samples *samples, guint variant, guint point, const char
     g_autofree char *planned = measure_count(counts.planned);
     return g_strdup_printf("%s of %s", done, planned);
 }
+
+typedef struct {
+    int planned, completed, rate; /* indices of metrics; -1: not measured */
+} RateMetrics;
+
+typedef struct {
+    double planned, completed, rate;
+} Throughput;
+
+static RateMetrics rate_metrics(const Samples *samples, const char *sender)
+{
+    return (RateMetrics){ samples_find(samples->metrics, account_metric(ACCOUNT_PLANNED, sender)),
+                          samples_find(samples->metrics, account_metric(ACCOUNT_COMPLETED, sender)),
+                          samples_find(samples->metrics, account_metric(WORK_RATE, sender)) };
+}
+
+/* All members are 0 if the row has no rate. */
+static Throughput throughput_of(const Samples *samples, guint variant, guint point, RateMetrics metrics)
+{
+    if (metrics.planned < 0 || metrics.completed < 0 || metrics.rate < 0 ||
+        !samples_mean(samples, variant, point, (guint)metrics.rate).count)
+        return (Throughput){ 0 };
+
+    return (Throughput){ samples_mean(samples, variant, point, (guint)metrics.planned).value,
+                         samples_mean(samples, variant, point, (guint)metrics.completed).value,
+                         samples_mean(samples, variant, point, (guint)metrics.rate).value };
+}
+
+static bool clearly_exceeds(double value, double other)
+{
+    const double margin = 1.01;
+    return value > other * margin;
+}
+
+bool work_rate_misleads(const Samples *samples, guint variant, guint point, const char *rate)
+{
+    g_autofree char *sender = measure_object(rate);
+    RateMetrics of_sender = rate_metrics(samples, sender), of_run = rate_metrics(samples, NULL);
+    Throughput own = throughput_of(samples, variant, point, of_sender);
+    if (!clearly_exceeds(own.planned, own.completed))
+        return false;
+
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++) {
+            Throughput other = throughput_of(samples, v, p, of_sender);
+            if (other.planned == 0)
+                other = throughput_of(samples, v, p, of_run); /* that variant has other senders */
+
+            if (!clearly_exceeds(other.planned, own.planned) && clearly_exceeds(other.completed, own.completed) &&
+                clearly_exceeds(own.rate, other.rate))
+                return true;
+        }
+    return false;
+}

@@ -30,5 +30,9 @@ double work_planned(const Samples *samples, guint variant, guint point, const ch
 /* True if `ratio` is one of the two ratios, of the run or of a sender, and rows differ in its denominator. */
 bool work_plans_differ(const Samples *samples, const char *ratio);
 
+/* True if `rate`, which is WORK_RATE of the run or of a sender, is higher in this row than in one that completes more of
+ * a plan that is no larger. */
+bool work_rate_misleads(const Samples *samples, guint variant, guint point, const char *rate);
+
 /* Returns the mean counts behind such a ratio, such as "14 of 15"; NULL if the row has none.  Free the text. */
 char *work_counts(const Samples *samples, guint variant, guint point, const char *ratio);

@@ -8,6 +8,7 @@
 #include "core/metric_text.h"
 #include "model/role.h"
 #include "report/format/rounding.h"
+#include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -169,14 +170,23 @@ static void add_senders(Summary *summary)
     divide_by_sender(&draft);
 
     add_plan(&draft);
-    for (const char *const *metric = work_metrics(samples); *metric; metric++)
-        add_metric(&draft, *metric, COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0));
+    guint rate_marks = 0;
+    for (const char *const *metric = work_metrics(samples); *metric; metric++) {
+        guint options = COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0);
+        const SummaryColumn *column = add_metric(&draft, *metric, options);
+        if (g_str_equal(*metric, WORK_RATE))
+            rate_marks = column->marks & MARKS_PARTIAL;
+    }
     if (messaging_has_closed_loop(samples))
         add_own_time(&draft, "rpc_latency_mean_ms", "mean call duration");
     add_own_time(&draft, WORK_ECHO_TIME, "mean round trip");
 
     messaging_define_headline(samples, draft.table->footnotes);
     draft_end(&draft, summary, metric_cases(metric_of_model(WORK_TIME))->caveat);
+    if (rate_marks) {
+        ResultNotice *note = notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", caveat_sentence(WORK_RATE));
+        note->mark = summary_symbols(rate_marks);
+    }
 }
 
 /* ---- final states ---- */
