@@ -137,7 +137,13 @@ def raised_rate() -> None:
     check(" 0.375 " in screen and caveat not in screen, "a rate that falls is not", screen)
 
 
+def asked_ratio() -> None:
+    answer = "scenario: answer = completed_ratio"
+    equal(screen_of(QUEUE, answer).count("100.0"), 1, "an answer that is the headline is shown once")
+    equal(screen_of(QUEUE, RPC, answer).count("100.0"), 3, "two senders also get their overall ratio")
+
+
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
-             main_figure, raised_rate):
+             main_figure, raised_rate, asked_ratio):
     test()
 end()
