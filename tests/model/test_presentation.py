@@ -143,7 +143,16 @@ def asked_ratio() -> None:
     equal(screen_of(QUEUE, RPC, answer).count("100.0"), 3, "two senders also get their overall ratio")
 
 
+def beside_publications() -> None:
+    screen = screen_of(RPC, "rpc-client k: calls = 10; loop = open", failure("process-crash", "b", 4.5),
+                       "overlay: kind = ring", "protocol: kind = flood", "workload w: kind = publish")
+    check("10 calls 40.0" in screen, "publications do not hide failed calls", screen)
+    text("plot", "out")
+    table = Path("out/plots/summary.table.tex").read_text(encoding="utf-8")
+    check("latency" in table and "Completed work" not in table, "but they remain the headline", table)
+
+
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
-             main_figure, raised_rate, asked_ratio):
+             main_figure, raised_rate, asked_ratio, beside_publications):
     test()
 end()
