@@ -152,7 +152,16 @@ def beside_publications() -> None:
     check("latency" in table and "Completed work" not in table, "but they remain the headline", table)
 
 
+def surplus_drops() -> None:
+    """The message of 2 s is repeated at 5 s and 8.2 s.  Only then does the restarted host reset the connection."""
+    note = "sends into a dead connection"
+    screen = screen_of(PUBLISH, failure("host-crash", "b", 1.5, 5.5))
+    check(note in screen, "7 drops beside 4 missed messages are explained", screen)
+    check(note in " ".join(text("why", "out", "-j", 1).split()), "also by why")
+    check(note not in screen_of(PUBLISH, failure("process-crash", "b", 1.5, 5.5)), "a closed connection needs no note")
+
+
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
-             main_figure, raised_rate, asked_ratio, beside_publications):
+             main_figure, raised_rate, asked_ratio, beside_publications, surplus_drops):
     test()
 end()

@@ -6,6 +6,7 @@
 #include "analysis/why/why_text.h"
 #include "report/format/json.h"
 #include "report/stored/account.h"
+#include "report/summary/messaging.h"
 
 /* ---- words ---- */
 
@@ -114,6 +115,10 @@ static void add_drops(Screen *screen, const Shortfall *shortfall, const Shortfal
     screen_title(screen, "Drops, backlog and duplicates%s", variant);
     screen_table(screen, NULL, g_steal_pointer(&table));
     screen_note(screen, "", "Drops and backlog count copies, so they need not match the final states.");
+
+    const char *surplus = messaging_surplus_drops(shortfall->samples, row->stored_variant, row->stored_point);
+    if (surplus)
+        screen_note(screen, "", "%s", surplus);
 }
 
 static void add_packets(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)

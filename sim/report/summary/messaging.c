@@ -318,6 +318,14 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     if (drops->len && work_is_measured(summary->samples))
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
                     "Drops count copies. A message that is sent again can still be completed.");
+
+    const char *surplus = NULL;
+    for (guint i = 0; !surplus && i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        surplus = messaging_surplus_drops(summary->samples, row->variant, row->point);
+    }
+    if (surplus)
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", surplus);
     draft_end(&draft, summary, NULL);
 }
 

@@ -30,3 +30,6 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes);
 void messaging_advise(const Samples *samples, GPtrArray *footnotes);
 
 bool messaging_has_closed_loop(const Samples *samples);
+
+/* Returns a note on why a row has more drops than its subscribers have missed; NULL if it does not. */
+const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point);

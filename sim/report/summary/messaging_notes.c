@@ -123,6 +123,18 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
     }
 }
 
+const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point)
+{
+    bool has_subscribers = samples_named(samples, variant, point, ACCOUNT_UNWANTED).count > 0;
+    double surplus = samples_value(samples, variant, point, "zmq_dropped_peer_gone") -
+                     samples_value(samples, variant, point, "work_not_received");
+    if (!has_subscribers || surplus <= 0)
+        return NULL;
+
+    return "A ZeroMQ publisher sends into a dead connection until it notices the break. These copies are dropped even "
+           "if the subscriber is back and gets the messages over a new connection.";
+}
+
 void messaging_advise(const Samples *samples, GPtrArray *footnotes)
 {
     if (occurs_by_default(samples, "rpc_unfinished", "rpc-client", "deadline", "off"))
