@@ -112,8 +112,23 @@ def idle_keys():
     for cause, lines in (("only one server", (FAILOVER, ONE_SERVER)),
                          ("max-attempts", ("rpc-client c: failover = yes",)),
                          ("spread is turns", (FAILOVER, "rpc-client c: spread = all")),
+                         ("`deadline` passes first", ("rpc-client c: deadline = 2 s; retry-interval = 2 s",)),
+                         ("`attempt-timeout` passes first", (TIMEOUT, "rpc-client c: retry-interval = 500 ms")),
+                         ("during the backoff", (TIMEOUT, "rpc-client c: max-attempts = 2; deadline = 400 ms")),
                          ("ends the call first", (TIMEOUT, "rpc-client c: deadline = 300 ms"))):
         says(0, cause, f"a key without an effect is reported: {cause}", "check", file(*lines))
+
+
+def unrepeated_calls():
+    short, long = "rpc-client c: deadline = 1 s", "rpc-client c: deadline = 1001 ms"
+    for what, note, wanted, lines in (
+            ("a deadline that prevents retransmissions", "never retransmitted", True, (short,)),
+            ("a longer one", "never retransmitted", False, (long,)),
+            ("a connection", "never retransmitted", False, (short, STREAM)),
+            ("maybe semantics", "never retransmitted", False, (short, "rpc r: semantics = maybe")),
+            ("failover without a timeout", "no further attempt", True, (long, FAILOVER)),
+            ("a single attempt", "no further attempt", False, (long,))):
+        equal(note in run(file(SILENT, *lines))[0], wanted, f"{what} gets {'a' if wanted else 'no'} note")
 
 
 failover()
@@ -121,4 +136,5 @@ timeouts()
 restarts()
 described_behavior()
 idle_keys()
+unrepeated_calls()
 end()

@@ -1,11 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes of the tables of a messaging scenario. */
+#include "core/units.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
+
+static bool has_value(const Section *section, const char *key, const char *value)
+{
+    const Entry *entry = section_entry(section, key);
+    return entry && g_ascii_strcasecmp(entry->value, value) == 0;
+}
+
+static bool has_default(const Section *section, const char *key, const char *usual)
+{
+    return !section_entry(section, key) || has_value(section, key, usual);
+}
 
 /* True if `metric` is above 0 in a row in which a section of this kind leaves `key` at its default, `usual`. */
 static bool occurs_by_default(const Samples *samples, const char *metric, const char *kind, const char *key,
@@ -19,8 +31,7 @@ static bool occurs_by_default(const Samples *samples, const char *metric, const 
         const Ini *settings = settings_of(samples, variant, point);
         for (guint s = 0; s < settings->sections->len; s++) {
             const Section *section = settings->sections->pdata[s];
-            const Entry *entry = g_str_equal(section->kind, kind) ? section_entry(section, key) : NULL;
-            if (g_str_equal(section->kind, kind) && (!entry || g_ascii_strcasecmp(entry->value, usual) == 0))
+            if (g_str_equal(section->kind, kind) && has_default(section, key, usual))
                 return true;
         }
     }
@@ -135,8 +146,56 @@ const char *messaging_surplus_drops(const Samples *samples, guint variant, guint
            "if the subscriber is back and gets the messages over a new connection.";
 }
 
+typedef bool ClientTest(const Ini *settings, const Section *client);
+
+static bool retransmits(const Ini *settings, const Section *client)
+{
+    const Entry *servers = section_entry(client, "rpc");
+    g_auto(GStrv) names = parse_list(servers ? servers->value : "");
+    for (char **name = names; *name; name++) {
+        g_autofree char *title = g_strconcat("rpc ", *name, NULL);
+        const Section *server = settings_section(settings, title);
+        if (!server || has_value(server, "transport", "stream") || has_value(server, "semantics", "maybe"))
+            return false;
+    }
+
+    const Entry *entry = section_entry(client, "retry-interval");
+    SimTime interval = 0;
+    return !entry || (parse_duration(entry->value, &interval, NULL) && interval > 0);
+}
+
+static bool retries_only_errors(const Ini *settings, const Section *client)
+{
+    return !has_default(client, "max-attempts", "1") && has_default(client, "attempt-timeout", "off");
+}
+
+/* True if calls of such a client time out in a row in which its count `repetitions` is 0. */
+static bool times_out_without(const Samples *samples, const char *repetitions, ClientTest *applies)
+{
+    for (guint i = 0; i < row_count(samples); i++) {
+        guint variant = i % samples->variants->len, point = i / samples->variants->len;
+        if (!(samples_value(samples, variant, point, "rpc_deadline_exceeded") > 0))
+            continue;
+
+        const Ini *settings = settings_of(samples, variant, point);
+        for (guint s = 0; s < settings->sections->len; s++) {
+            const Section *client = settings->sections->pdata[s];
+            if (g_str_equal(client->kind, "rpc-client") && applies(settings, client) &&
+                account_count(samples, variant, point, "rpc_deadline_exceeded", client->name) > 0 &&
+                account_count(samples, variant, point, repetitions, client->name) == 0)
+                return true;
+        }
+    }
+    return false;
+}
+
 void messaging_advise(const Samples *samples, GPtrArray *footnotes)
 {
+    if (times_out_without(samples, "rpc_retransmissions", retransmits))
+        add_note(footnotes, "An unanswered request is retransmitted after retry-interval, by default 1 s. A call or "
+                            "attempt that times out by then is never retransmitted.");
+    if (times_out_without(samples, "rpc_retries", retries_only_errors))
+        add_note(footnotes, "Without attempt-timeout, a call that gets no answer has no further attempt.");
     if (occurs_by_default(samples, "rpc_unfinished", "rpc-client", "deadline", "off"))
         add_note(footnotes, "A call without a deadline can wait for ever.");
 
