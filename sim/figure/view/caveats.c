@@ -230,6 +230,8 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
     guint marks = plot_cell_judge(samples, cell, metric).marks;
     if (marks & MARKS_PARTIAL)
         return caveat_condition(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
+    if (marks & 1U << MARK_UNTIL_RESTART)
+        return "counted only until a restart";
     return marks & 1U << MARK_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
 }
 

@@ -16,6 +16,7 @@ typedef struct Doubt {
     double runs_needed;        /* the replications to use if rare failures could change the result noticeably; else 0 */
     bool ended_early;          /* a run ended while publications were in flight */
     bool lacks_rounds;         /* a run ended while nodes repeated publications */
+    bool restart_cuts_cost;    /* a restart closed the cost window of a run while they did */
     bool load_unchecked;       /* the stream was too short for a check of the load */
     bool load_exceeds_briefly; /* but while it lasted, most runs needed more capacity than they had */
     bool starts_with_crash;    /* most runs have the remark REMARK_START, */

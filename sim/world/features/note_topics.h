@@ -47,3 +47,6 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 
 /* The topic of the note that the run ended before the last of a limited number of rounds. */
 #define REMARK_ROUNDS_LEFT REMARK_NOTE "rounds left"
+
+/* The topic of the note that a restart closed the cost window while nodes still repeated publications. */
+#define REMARK_RESTART_CUTS_COST REMARK_NOTE "restart cuts cost"

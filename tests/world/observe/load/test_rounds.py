@@ -3,7 +3,7 @@
 import re
 
 from by_hand import expect, metrics, scenario
-from lab import check, end, equal, text
+from lab import banyan, check, end, equal, text
 
 TEN = "[overlay] kind = complete; nodes = 10; [workload w] publications = 1; "
 GOSSIP = TEN + "[protocol] kind = gossip; fanout = 5; infect = forever; "
@@ -41,4 +41,13 @@ equal(cost(FORGETS + "5 s; ", 60), cost(FORGETS + "5 s; ", 120), "a shorter one 
 check(is_lower_bound(GOSSIP + "rounds = 40; [scenario] duration = 30 s"), "a run that ends first gives a lower bound")
 check(not is_lower_bound(GOSSIP + "rounds = 20; [scenario] duration = 30 s"), "one that is long enough does not")
 equal(metrics(GOSSIP + "rounds = 400")["messages"], metrics(GOSSIP)["messages"], "the run does not wait for the rounds")
+
+RESTART = "[scenario] duration = 90 s; [failure f] kind = crash; nodes = 3; recover-after = 1 s; at = "
+for what, keys, is_marked in (("a restart during the rounds marks the cost", f"rounds = 40; {RESTART}12 s", True),
+                              ("also during endless rounds", f"{RESTART}3 s", True),
+                              ("but not after the last round", f"rounds = 5; {RESTART}9 s", False),
+                              ("nor if the node only fetches", f"mode = pull; {RESTART}7 s", False)):
+    done = banyan("run", scenario(GOSSIP + keys), "--fresh", "-j", 1, "--metric", "messages_per_delivery")
+    signs = bool(re.search(r"\d\*", done.stdout)), "late restart" in done.stdout, "cost-window = run" in done.stderr
+    check(done.returncode == 0 and set(signs) == {is_marked}, what, done)
 end()
