@@ -247,8 +247,7 @@ static const char *absence_of(const Tuning *tuning, const Candidate *setting)
 static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
     guint v, p;
-    return expectation_has_upper_limit(goal) && find_row(tuning, setting, &v, &p) &&
-           cell_judge(tuning->samples, v, p, goal->metric).estimate.cut;
+    return find_row(tuning, setting, &v, &p) && expectation_rests_on_bound(goal, tuning->samples, v, p);
 }
 
 static void judge(const Tuner *tuner, Candidate *setting)

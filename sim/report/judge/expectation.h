@@ -45,7 +45,10 @@ char *expectation_stream_note(const Plan *plan, const Samples *samples);
 /* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
 bool expectation_needs_all_runs(const char *metric);
 
-/* True if a time of one of the two variants is a lower bound, so that their true difference could miss the goal. */
+/* True if the value of one of the two variants is a lower bound, so that their true difference could miss the goal. */
+bool expectation_difference_may_miss(const Expect *expect, const Samples *samples, guint variant, guint point);
+
+/* The same for times only.  Such a goal has no value, whereas one on costs keeps the verdict that releases gave it. */
 bool expectation_subtracts_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */

@@ -28,6 +28,9 @@ char *expectation_unproven_note(const Expect *expect, const Plan *plan, const Sa
 /* True if a higher value could miss the expectation, so that a lower bound does not prove it. */
 bool expectation_has_upper_limit(const Expect *expect);
 
+/* True if a value in this row is a lower bound, and the true one could miss the expectation. */
+bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
+
 #define ONLY_LOWER_BOUND "is only a lower bound, because the run ended first"
 
 /* Returns the warnings of all [expect] sections, as "FILE:LINE: …". */

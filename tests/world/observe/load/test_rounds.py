@@ -50,4 +50,15 @@ for what, keys, is_marked in (("a restart during the rounds marks the cost", f"r
     done = banyan("run", scenario(GOSSIP + keys), "--fresh", "-j", 1, "--metric", "messages_per_delivery")
     signs = bool(re.search(r"\d\*", done.stdout)), "late restart" in done.stdout, "cost-window = run" in done.stderr
     check(done.returncode == 0 and set(signs) == {is_marked}, what, done)
+
+# The true difference is 10 * 5 * (40 - 10) / 9 = 167 messages.  The run sees about 20 of these 30 rounds.
+GOAL = (GOSSIP + "rounds = 40; [scenario] duration = 30 s; replications = 3; [variant few] protocol.rounds = 10; "
+        "[variant many] [expect e] metric = messages_per_delivery; ")
+for keys, status, has_doubt in (("against = few; op = lt; value = 140", 0, True),
+                                ("against = many; op = gt; value = -140", 0, True),
+                                ("against = few; op = gt; value = 140", 3, True),
+                                ("against = few; op = gt; value = 0", 0, False)):
+    done = banyan("run", scenario(GOAL + keys), "--fresh", "-j", 1)
+    equal((done.returncode, bool(re.search(r"\[expect e\].*only a lower bound", done.stderr))), (status, has_doubt),
+          f"the verdict says if it rests on a lower bound: {keys}")
 end()
