@@ -19,6 +19,7 @@ enum { LOAD_TOPICS = G_N_ELEMENTS(load_topics), ADVICE_TOPIC = LOAD_TOPICS - 1 }
 
 typedef struct {
     const char *topic, *text;
+    const char *reason; /* remarks on one topic are merged only if they agree in this; may be NULL */
     gint64 run;
     guint variant, point;
     bool row_overloaded, variant_overloaded;
@@ -46,7 +47,7 @@ typedef struct {
 typedef struct {
     guint variants;
     GPtrArray *list;    /* Cause * */
-    GHashTable *by_key; /* the same, by kind and topic */
+    GHashTable *by_key; /* the same, by kind, topic and reason */
 } Causes;
 
 /* ---- grouping ---- */
@@ -73,9 +74,10 @@ static void causes_clear(Causes *causes)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Causes, causes_clear)
 
-static Cause *find_or_add(Causes *causes, CauseKind kind, const char *topic)
+static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
 {
-    g_autofree char *key = g_strdup_printf("%d %s", kind, kind == CAUSE_OTHER ? topic : "");
+    g_autofree char *key = g_strdup_printf("%d %s\n%s", kind, kind == CAUSE_OTHER ? remark->topic : "",
+                                           remark->reason ? remark->reason : "");
     Cause *cause = g_hash_table_lookup(causes->by_key, key);
     if (cause)
         return cause;
@@ -111,7 +113,7 @@ static void causes_add(Causes *causes, const Remark *remark)
         rank = remark->row_overloaded ? topic : LOAD_TOPICS + topic;
     }
 
-    Cause *cause = find_or_add(causes, kind, remark->topic);
+    Cause *cause = find_or_add(causes, kind, remark);
     cause->is_warning |= !g_str_has_prefix(remark->topic, REMARK_NOTE);
     cause->texts_differ |= cause->quoted.text && strcmp(cause->quoted.text, remark->text) != 0;
     quote_if_better(&cause->quoted, remark, rank);
@@ -189,6 +191,20 @@ static bool was_stored_with_label(const char *topic, const char *version)
     return is_overload && strverscmp(version, "0.7") < 0;
 }
 
+/* A failure has one topic, but may have had no effect for another reason in each variant.  Returns the first text of
+ * the variant on this failure, which `firsts` owns; NULL for other topics. */
+static const char *reason_of(const Remark *remark, GHashTable *firsts)
+{
+    if (!g_str_has_prefix(remark->topic, REMARK_FAILURE) &&
+        !g_str_has_prefix(remark->topic, REMARK_CHANCE REMARK_FAILURE))
+        return NULL;
+
+    g_autofree char *key = g_strdup_printf("%u %s", remark->variant, remark->topic);
+    if (!g_hash_table_contains(firsts, key))
+        g_hash_table_insert(firsts, g_strdup(key), g_strdup(remark->text));
+    return g_hash_table_lookup(firsts, key);
+}
+
 static void read_remarks(const Samples *samples, const char *except, Causes *causes)
 {
     guint points = samples->points->len;
@@ -199,6 +215,7 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
         variants_overloaded[i / points] |= rows_overloaded[i];
     }
 
+    g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, remarks_query, REMARK_CHANCE);
     while (sql_next(row)) {
         Remark remark = { .topic = query_text(row, 0),
@@ -214,6 +231,7 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
         remark.row_overloaded = rows_overloaded[remark.variant * points + remark.point];
         remark.variant_overloaded = variants_overloaded[variant];
         remark.has_label = was_stored_with_label(remark.topic, query_text(row, 5));
+        remark.reason = reason_of(&remark, firsts);
         causes_add(causes, &remark);
     }
 }

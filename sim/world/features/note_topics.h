@@ -50,3 +50,6 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 
 /* The topic of the note that a restart closed the cost window while nodes still repeated publications. */
 #define REMARK_RESTART_CUTS_COST REMARK_NOTE "restart cuts cost"
+
+/* The topic of a warning about a failure is this and its name, perhaps after REMARK_CHANCE. */
+#define REMARK_FAILURE "failure "

@@ -37,6 +37,11 @@ for failure, expected in (
 
 describes("of 1 kB from random(1)", workload="source = random(1)")
 
+IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
+        "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
+describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
+describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
+
 NOTE = "add defaults = 3"
 LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"
 check(NOTE in screen(head="", more=LATE_CRASH), "a note comes if a crash could hit the source, also after the stream")
