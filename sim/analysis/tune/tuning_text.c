@@ -197,7 +197,8 @@ static const char *mark_partial(Screen *screen, const Tuning *tuning, const Cand
     if (!find_row(tuning, setting, &variant, &point) || !caveat_is_partial(tuning->samples, variant, point, metric))
         return "";
 
-    screen_note(screen, "*", "%s", caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(MARK_PARTIAL));
+    screen_note(screen, "*", "%s",
+                caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(tuning->samples, MARK_PARTIAL));
     return "*";
 }
 

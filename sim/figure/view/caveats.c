@@ -182,7 +182,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         marks &= ~(1U << MARK_CUT_OFF);
 
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
-        const char *meaning = mark_meaning(mark);
+        const char *meaning = mark_meaning(samples, mark);
         g_autofree char *sentence = g_strdup_printf("%s: %c%s", noun, g_ascii_tolower(*meaning), meaning + 1);
         if (marks & 1U << mark)
             add_caveat(sheet, sentence, rows_text(samples, rows, mark, NULL));
@@ -210,7 +210,7 @@ void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *cons
     g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(shown));
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         if (!mark_warning(mark)) /* the set-up has these */
-            add_caveat(sheet, mark_meaning(mark), rows_text(roles->samples, rows, mark, NULL));
+            add_caveat(sheet, mark_meaning(roles->samples, mark), rows_text(roles->samples, rows, mark, NULL));
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
                rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }

@@ -113,7 +113,7 @@ static bool add_rows(Rows *rows, RunCount *pairs, bool *has_partial)
         rows_add(rows, row);
         run_count_include(pairs, (guint)mean.count);
         if (findings[i].is_void)
-            plot_sheet_explain(rows->sheet, "%s", mark_meaning(MARK_NO_DIFFERENCE));
+            plot_sheet_explain(rows->sheet, "%s", mark_meaning(rows->roles->samples, MARK_NO_DIFFERENCE));
     }
     return doubtful;
 }

@@ -42,6 +42,9 @@ IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
 describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 
+lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
+check("rare losses" in lossy and "rare failure" not in lossy, "without failures, the runs lack rare losses", lossy)
+
 NOTE = "add defaults = 3"
 LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"
 check(NOTE in screen(head="", more=LATE_CRASH), "a note comes if a crash could hit the source, also after the stream")
