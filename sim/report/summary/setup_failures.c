@@ -307,16 +307,65 @@ static void add_sources_apart(Description *setup, const Section *section)
     phrase_count(setup, " ", runs, "run");
 }
 
+static const Entry *kind_in_row(const Description *setup, guint i, const Section *section)
+{
+    const SummaryRow *row = description_row(setup, i);
+    return settings_entry(settings_of(setup->samples, row->variant, row->point), section->title, "kind");
+}
+
+static bool kind_is_swept(const Description *setup, const Section *section)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Entry *kind = kind_in_row(setup, i, section);
+        if (!kind || kind->layer != LAYER_SWEEP)
+            return false;
+    }
+    return !description_shared(setup, section->title, "kind");
+}
+
+/* Describes the failure of the rows that have the same kind as the row `first`. */
+static void add_swept_kind(const Description *setup, const Section *section, guint first)
+{
+    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    for (guint i = first; i < setup->rows->len; i++)
+        if (g_str_equal(kind_in_row(setup, i, section)->value, kind_in_row(setup, first, section)->value))
+            g_array_append_vals(rows, description_row(setup, i), 1);
+
+    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Description own = *setup;
+    own.rows = rows;
+    own.told = told;
+
+    const SummaryRow *row = description_row(setup, first);
+    const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
+    const Variant *kind = built_in_kind(&own, keys);
+    description_tell(&own, keys->title, "kind");
+    add_phrase(&own, keys, false);
+    phrase_other_keys(&own, ", ", keys, kind ? kind->params : NULL);
+}
+
+static void add_swept_kinds(Description *setup, const Section *section)
+{
+    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < setup->rows->len; i++) {
+        if (!g_hash_table_add(named, (gpointer)kind_in_row(setup, i, section)->value))
+            continue;
+
+        if (i)
+            phrase_new_line(setup);
+        g_string_append(setup->text, i ? "; or " : "depending on the row, ");
+        add_swept_kind(setup, section, i);
+    }
+}
+
 /* Appends, for example, "crash or attack, depending on the row". */
 static void add_kinds(Description *setup, const Section *section)
 {
     g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
-        const char *kind =
-            settings_value(settings_of(setup->samples, row->variant, row->point), section->title, "kind");
-        if (kind && g_hash_table_add(named, (gpointer)kind))
-            phrase_value(setup, g_hash_table_size(named) == 1 ? "" : " or ", kind);
+        const Entry *kind = kind_in_row(setup, i, section);
+        if (kind && g_hash_table_add(named, (gpointer)kind->value))
+            phrase_value(setup, g_hash_table_size(named) == 1 ? "" : " or ", kind->value);
     }
 
     g_string_append(setup->text, ", depending on the row");
@@ -400,6 +449,11 @@ static void add_failure(Description *setup, const Section *section)
 
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
+    if (kind_is_swept(setup, section)) {
+        add_swept_kinds(setup, section);
+        return;
+    }
+
     description_tell(setup, section->title, "kind");
     if (description_shared(setup, section->title, "kind"))
         add_phrase(setup, section, false);

@@ -30,7 +30,8 @@ for failure, expected in (
         ("mute; nodes = 1; [variant a]; [variant b]; failure.f.nodes = 2", "nodes = 1 (some variants)"),
         ("mute; nodes = all", "all nodes receive publications but do not forward them from 0 s "),
         ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down, nodes = ALL; the source stays up"),
-        ("crash; count = 2; [sweep]; failure.f.kind = crash, attack", "depending on the row, count = 2"),
+        ("crash; count = 2; [sweep]; failure.f.kind = crash, attack",
+         "depending on the row, 2 nodes crash at 0 s and stay down or in a targeted attack, 2 nodes crash at 0 s"),
         ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "at = 1 s (some variants)"),
         ("link-loss; target = 0-1; value = 5 %", "link loss on 0-1 from 0 s, value = 5 % ")):
     describes(expected, more=f"[failure f]; kind = {failure}")
