@@ -110,7 +110,8 @@ def a_partial_value_is_marked_everywhere():
 def failures_are_described_truly():
     for keys, wanted in (("free-rider; nodes = 1", "node 1 withholds publications"),
                          ("attack; count = 2; at = 1 s", "2 nodes crash at 1 s"),
-                         ("attack; count = 2; at = 1 s; every = 2 s", "2 nodes crash 2 s apart from 1 s")):
+                         ("attack; count = 2; at = 1 s; every = 2 s", "crash one by one from 1 s (interval 2 s)"),
+                         ("attack; count = 2; at = 1 s; [sweep]; failure.f.every = 1 s, 2 s", "(interval varies)")):
         shown = words(run(f"{TREE}; {STREAM}; [failure f]; kind = {keys}").stdout)
         check(wanted in shown, wanted, shown)
 
