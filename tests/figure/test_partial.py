@@ -108,7 +108,16 @@ def recovery():
     equal(chain[2], ("latency_failure_p99_ms", 0.01), "three labels still belong to ratio, latency and cost")
 
 
+def wide_interval():
+    lossy = "[sweep]\nnetwork.loss = 20 %, 40 %\nworkload.w.size = 100 B, 200 B\n"
+    run(write("d.ini", BASE + lossy + "[plot wide]\ny = delivery_ratio\nx = network.loss, workload.w.size\n"), "-j", 1)
+    text("plot", "out")
+    check("*" not in words("wide") and any(word.endswith("?") for word in texts("wide")),
+          "a wide interval in a heat map has a symbol of its own", words("wide"))
+
+
 every_kind()
+wide_interval()
 report()
 recovery()
 end()

@@ -73,7 +73,7 @@ def last_digit(text):
 
 def agrees(text, value):
     """True if the text is the value to its last digit.  Shares may be rounded down, to stay below a round one."""
-    digits = text.replace(",", "").replace("−", "-").lstrip("<>+").rstrip("*")
+    digits = text.replace(",", "").replace("−", "-").lstrip("<>+").rstrip("*?")
     shown, unit = float(digits), 10.0 ** -len(digits.partition(".")[2])
     if text[0] in "<>":
         return value > shown if text[0] == ">" else value < shown

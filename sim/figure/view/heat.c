@@ -6,7 +6,7 @@
 #include "figure/view/view.h"
 
 #define GAP 4.0            /* distance between panels, mm */
-#define WIDE_INTERVAL 0.05 /* a confidence interval that reaches further from a share gets a star */
+#define WIDE_INTERVAL 0.05 /* a confidence interval that reaches further from a share gets a question mark */
 #define HIGHEST 150.0      /* greatest height of a panel, mm */
 #define DARK_FROM 0.55     /* of the colour scale; darker cells need white text */
 
@@ -34,7 +34,7 @@ typedef struct {
     PlotRoles *roles;
     const SweepKey *x, *y;
     bool classes;             /* shares have one of a few colours */
-    bool stars;               /* some cells have a wide confidence interval */
+    bool has_wide;            /* some cells have a wide confidence interval */
     PlotAxis value;           /* the colours */
     int places;               /* decimal places of all cells */
     double text;              /* width of the widest text in a cell or below it, mm */
@@ -54,7 +54,7 @@ static guint class_of(double share)
     return index;
 }
 
-static bool has_star(const Heat *heat, const PlotCell *cell)
+static bool has_wide_interval(const Heat *heat, const PlotCell *cell)
 {
     Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
     return heat->value.is_share && mean.least < mean.most &&
@@ -68,7 +68,7 @@ static char *text_of(const Heat *heat, const PlotCell *cell)
     mean.low = mean.high = NAN;
     g_autofree char *interval = NULL, *number = measure_aligned(&mean, heat->value.scale, heat->places, &interval);
     bool is_partial = view_why_partial(heat->samples, cell, heat->roles->metrics[cell->y]);
-    return g_strconcat(number, is_partial || has_star(heat, cell) ? "*" : NULL, NULL);
+    return g_strconcat(number, is_partial ? "*" : "", has_wide_interval(heat, cell) ? "?" : "", NULL);
 }
 
 static double widest_tick(const SweepKey *key)
@@ -248,7 +248,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
         g_autofree char *text = text_of(&heat, plot_cell(roles, i));
         heat.text = fmax(heat.text, frame_width(text));
         view_mark_partial(sheet, PARTIAL_STAR, samples, plot_cell(roles, i), ask->y);
-        heat.stars |= has_star(&heat, plot_cell(roles, i));
+        heat.has_wide |= has_wide_interval(&heat, plot_cell(roles, i));
     }
 
     frame_axis(sheet, 'x', &(PlotAxis){ .low = 0.5, .high = heat.x->count + 0.5 }, NULL);
@@ -258,9 +258,10 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
     view_caveat(sheet, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);
-    if (heat.stars) {
-        plot_sheet_explain(sheet, "A star marks a 95\u00a0%% confidence interval wider than ±\u00a05 points.");
-        plot_sheet_remark(sheet, "*\u00a0The confidence interval is wide.");
+    if (heat.has_wide) {
+        plot_sheet_explain(sheet,
+                           "A question mark indicates a 95\u00a0%% confidence interval wider than ±\u00a05 points.");
+        plot_sheet_remark(sheet, "?\u00a0The confidence interval is wide.");
     }
 
     place(sheet, &heat, ask);
