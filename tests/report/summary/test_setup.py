@@ -46,6 +46,10 @@ describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
 check("rare losses" in lossy and "rare failure" not in lossy, "without failures, the runs lack rare losses", lossy)
 
+OUTAGE = {"workload": "publications = 30", "more": "[failure f]; kind = mute; nodes = 3; at = 10 s; until = 20 s"}
+equal(["hide a drop" in screen("--set", f"network.loss={loss} %", **OUTAGE) for loss in (0, 10)], [False, True],
+      "the definition of a drop says what loss does to it")
+
 NOTE = "add defaults = 3"
 LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"
 check(NOTE in screen(head="", more=LATE_CRASH), "a note comes if a crash could hit the source, also after the stream")
