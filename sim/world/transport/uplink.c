@@ -7,11 +7,11 @@
 /* Makes the uplink idle. */
 static void uplink_reset(World *world, NodeId node)
 {
-    SimTime last = MIN(outage_next(world, node) - 1, world->end);
+    SimTime last = MIN(outage_next(world, node) - 1, world->access->horizon);
     world->access->stages[STAGE_UPLOAD].stations[node] = (Station){ .last = last };
 }
 
-bool uplinks_foresee(World *world, bool steady)
+bool uplinks_foresee(World *world, bool steady, SimTime horizon)
 {
     Access *access = world->access;
     const StageSetting *upload = &access->stages[STAGE_UPLOAD];
@@ -22,6 +22,7 @@ bool uplinks_foresee(World *world, bool steady)
     if (!access->foresees)
         return false;
 
+    access->horizon = horizon;
     for (NodeId v = 0; v < world->nodes; v++)
         uplink_reset(world, v);
 
@@ -59,7 +60,7 @@ static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, c
 
     world->bodies.list[body].copies++;
     Waiting waiting = { .other = hop->to, .link = hop->link, .body = body };
-    if (station->last == world->end)
+    if (station->last == world->access->horizon)
         world->parked++;
     else
         station_append(world, STAGE_UPLOAD, hop->from, &waiting);

@@ -10,8 +10,8 @@
 
 /* Sets Access.foresees if the uplinks of this run need no events.  `steady` is true if nothing but partitions and
  * [network] loss and jitter affects messages between the nodes.  Returns true if, in addition, there are no other
- * queues. */
-bool uplinks_foresee(World *world, bool steady);
+ * queues.  A message that would leave after `horizon` stays in its queue. */
+bool uplinks_foresee(World *world, bool steady, SimTime horizon);
 
 /* Sends one copy through the uplink and the network.  Needs Access.foresees.  Counts the copy in Body.copies. */
 void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body);
