@@ -97,11 +97,11 @@ void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
     why_memo_add_result(memo, run, result);
 }
 
-static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint *count)
+static const Sample *runs_of(const Samples *samples, const WhyRun *run, const char *metric, guint *count)
 {
     int v = samples_find(samples->variants, run->plan->variants[run->variant]);
     int p = samples_find(samples->points, run->plan->points[run->point].json);
-    int m = samples_find(samples->metrics, "delivery_ratio");
+    int m = samples_find(samples->metrics, metric);
     *count = 0;
     return v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, count);
 }
@@ -109,11 +109,21 @@ static const Sample *ratios_of(const Samples *samples, const WhyRun *run, guint 
 double replay_stored_misses(const Samples *samples, const WhyRun *run)
 {
     guint count;
-    const Sample *list = ratios_of(samples, run, &count);
+    const Sample *list = runs_of(samples, run, "delivery_ratio", &count);
     for (guint i = 0; i < count; i++)
         if (list[i].replication == run->replication)
             return list[i].denominator - list[i].numerator;
     return NAN;
+}
+
+bool replay_is_faultless(const Samples *samples, const WhyRun *run, const char *ratio)
+{
+    guint count;
+    const Sample *list = runs_of(samples, run, ratio, &count);
+    for (guint i = 0; i < count; i++)
+        if (list[i].numerator != list[i].denominator)
+            return false;
+    return true;
 }
 
 /* Orders settings by delivery ratio, and those that deliver everything by latency.  The lowest is the one to
@@ -139,7 +149,7 @@ char *replay_table_differs(const Samples *samples, const MissTable *table)
             WhyRun run = { table->plan, column->variant, table->point, column->runs[r].replication };
             double stored = replay_stored_misses(samples, &run);
             double repeated = (double)mechanisms_missed(&column->runs[r].mechanisms);
-            if (!isnan(stored) && stored != repeated)
+            if (!column->runs[r].is_stored && !isnan(stored) && stored != repeated)
                 return g_strdup_printf("run %u of %s has %.0f missing deliveries in the results, but %.0f with this "
                                        "version of banyan",
                                        run.replication, table->plan->variants[run.variant], stored, repeated);
@@ -158,7 +168,7 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant
             continue;
 
         guint count, least = 0;
-        const Sample *list = ratios_of(samples, &run, &count);
+        const Sample *list = runs_of(samples, &run, "delivery_ratio", &count);
 
         double sum = 0;
         for (guint i = 0; i < count; i++) {

@@ -32,3 +32,6 @@ char *replay_table_differs(const Samples *samples, const MissTable *table);
 
 /* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
 double replay_stored_misses(const Samples *samples, const WhyRun *run);
+
+/* True if a delivery ratio is 100 % in all stored runs with the variant and the sweep point of `run`. */
+bool replay_is_faultless(const Samples *samples, const WhyRun *run, const char *ratio);
