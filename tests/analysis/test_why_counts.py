@@ -28,6 +28,14 @@ def pause_before_delivery():
               {"travelling": 50, "protocol": 450, "pause": 2500}, f"{field}: a pause is not protocol time")
 
 
+def queue_at_the_end():
+    """Each copy needs 2 s on an uplink, so the trial without the crash delivers most of them after the end."""
+    file = chain(3, "flood", 3, "size = 250 kB\n[failure c]\nkind = crash\nnodes = 1\nat = 0 s\n"
+                 "[scenario]\ndrain = 1 s\ndeadline = 1 min\n")
+    answer = ask("why", file, "--set", "network.upload=1 Mbit/s")
+    equal((answer["missed"], answer["undisturbed"]), (3, 0), "a trial empties its upload queues after the end")
+
+
 def bad_luck():
     """Almost any other salt cures an unlucky run, but no salt is better on average."""
     file = chain(2, "lottery\nsalt = 1", 1, "[scenario]\nreplications = 200\n")
@@ -41,5 +49,6 @@ def bad_luck():
 
 alternating_culprits()
 pause_before_delivery()
+queue_at_the_end()
 bad_luck()
 end()

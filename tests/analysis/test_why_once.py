@@ -65,6 +65,12 @@ run(scenario(STAR, f"fanout = 4\n{CUTS}", "replications = 1\ndrain = 10 ms"), *P
 equal(ask("why", "out", *PLUGIN)["causes"], {"link_cut": 9, "run_ended": 1}, "few misses are in flight")
 equal(len(simulations("why", "out")), 1 + 1 + 2, "the run, one without all cuts, a doubled fanout and a longer drain")
 
+# Leaf 1 crashes while its first copy is on the way, and nothing is missed afterwards.
+run(scenario(STAR, "[failure c]\nkind = crash\nat = 1010 ms\nnodes = 1\n"), *PLUGIN)
+equal(len(simulations("why", "out")), 1 + 1, "misses only before the failure: one run, and one without the crash")
+equal([sum(one["missed"].values()) for one in ask("why", "out", *PLUGIN)["mechanisms"][0]["runs"]], [1] * 4,
+      "JSON has these misses for all runs")
+
 # ---- the notes of `run` need no run of their own ----
 
 file = scenario(CHAIN, "", "replications = 1\ndrain = 100 ms")
