@@ -32,6 +32,15 @@ bool uplinks_foresee(World *world, bool steady, SimTime horizon)
     return true;
 }
 
+bool uplinks_are_ahead(const World *world)
+{
+    const Access *access = world->access;
+    for (NodeId v = 0; access && access->foresees && v < world->nodes; v++)
+        if (access->stages[STAGE_UPLOAD].stations[v].event_time > world->now)
+            return true;
+    return false;
+}
+
 void uplink_node_down(World *world, NodeId node)
 {
     if (world->access->foresees)
