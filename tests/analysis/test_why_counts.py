@@ -36,6 +36,16 @@ def queue_at_the_end():
     equal((answer["missed"], answer["undisturbed"]), (3, 0), "a trial empties its upload queues after the end")
 
 
+def partition_at_the_end():
+    """The run ends at 4 s.  Without its crash, node 1 would pass on the three copies after 5 s."""
+    for verb, period, missed in ("ends", "at = 0 s\nuntil = 4.5 s", 3), ("begins", "at = 4.5 s", 0):
+        file = chain(3, "flood", 3, "size = 250 kB\n[failure c]\nkind = crash\nnodes = 1\nat = 0 s\n"
+                     f"[failure p]\nkind = partition\nnodes = 2\n{period}\n[scenario]\ndrain = 1 s\ndeadline = 1 min\n")
+        found = ask("why", file, "--set", "network.upload=1 Mbit/s")["disturbances"]
+        equal([one["without"] for one in found if one["name"] == "failure.c"], [missed],
+              f"no partition {verb} after the end of a trial")
+
+
 def bad_luck():
     """Almost any other salt cures an unlucky run, but no salt is better on average."""
     file = chain(2, "lottery\nsalt = 1", 1, "[scenario]\nreplications = 200\n")
@@ -50,5 +60,6 @@ def bad_luck():
 alternating_culprits()
 pause_before_delivery()
 queue_at_the_end()
+partition_at_the_end()
 bad_luck()
 end()
