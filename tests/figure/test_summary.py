@@ -160,7 +160,7 @@ def check(text, columns, work):
         return done.stdout
 
     (work / "s.ini").write_text(text)
-    screen = call(BANYAN, "run", "s.ini", "-j", "1")
+    call(BANYAN, "run", "s.ini", "-j", "1")
     figures = [work / path for path in call(BANYAN, "plot", "s.ini", "--columns", str(columns)).split()]
     call(TEXTS, *figures)
     for figure in figures:
@@ -173,11 +173,9 @@ def check(text, columns, work):
         delivers = re.search(r",latency_p99_ms,\d", (work / "results/s/summary.csv").read_text())
         assert names[0] == "summary" and (names[1:2] == ["spread"]) == bool(delivers), names
         check_summary(text, work / "results/s")
-    elif "Completed work" in screen:     # the table leads with completed work
+    else:
         assert names[0] == "summary", names
         check_completed(work / "results/s")
-    else:
-        assert names and "summary" not in names, names
 
     if earlier := os.environ.get("EARLIER"):
         call(earlier, "run", "s.ini", "-j", "1", "-o", "then")
