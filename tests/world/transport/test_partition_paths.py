@@ -19,7 +19,7 @@ CHOICES = [
      "[nodes slow] members = 0..30; network.upload = 80 kbit/s"],
     ["", "[network] loss = 5 %", "[network] jitter = uniform(0 ms, 9 ms)"],
     ["", "[scenario] warmup = 2.2 s", "[scenario] settle = 2 s"],
-    ["[failure f] at = 0 s", "[failure f] at = 2 s; until = 4.1 s", "[failure f] at = 1.1 s; until = 3 s"],
+    ["[failure f] at = 0 s", "[failure f] at = 2 s; until = 4.1 s", "[failure f] at = 1.1 s; until = 4 s"],
     ["", "[failure g] kind = partition; nodes = 3..9; at = 3 s; until = 5 s",
      "[failure g] kind = crash; fraction = 20 %; at = 2 s; recover-after = 1 s"],
 ]
