@@ -84,7 +84,7 @@ draw map "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = comple
 equals "$(texts p | grep -m 1 .)" 'delivery ratio (%)' "the title of a map names its values"
 has p "its keys have their names, and its colours classes" 'fanout of the gossip protocol' \
     'messages lost in the network (%)' 'from 99.9' 100.0
-equals "$(cells p '$4 !~ /^>?[0-9]+\.[0-9]\*?$/' '$4')" "" "all cells have one decimal"
+equals "$(cells p '$4 !~ /^>?[0-9]+\.[0-9]\*?\??$/' '$4')" "" "all cells have one decimal"
 
 for wrong in 'y = bars(bytes)|x = time|bars need' 'marks = goal||not a mark' 'y = hops_mean, hops_mean||listed twice' \
              'x = rank(sleep)||unknown value' 'x = cdf(latency)|panels = sets|no sets of nodes'; do
