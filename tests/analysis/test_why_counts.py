@@ -46,6 +46,16 @@ def partition_at_the_end():
               f"no partition {verb} after the end of a trial")
 
 
+def lost_copy_at_the_end():
+    """The copy for node 1 leaves at 5 s, into a partition.  Without its crash, node 2 turns to the source meanwhile."""
+    file = chain(3, "tree\nrepair = grandparent\nrecover = yes\ntimeout = 5 s", 1,
+                 "size = 500 kB\n[failure p]\nkind = partition\nnodes = 1\nat = 0.5 s\n"
+                 "[failure c]\nkind = crash\nnodes = 2\nat = 1.5 s\n[scenario]\ndrain = 1 s\n")
+    found = ask("why", file, "--set", "network.upload=1 Mbit/s")["disturbances"]
+    equal([one["without"] for one in found if one["name"] == "failure.c"], [1],
+          "a trial goes on while a copy that will be lost is in its uplink")
+
+
 def bad_luck():
     """Almost any other salt cures an unlucky run, but no salt is better on average."""
     file = chain(2, "lottery\nsalt = 1", 1, "[scenario]\nreplications = 200\n")
@@ -61,5 +71,6 @@ alternating_culprits()
 pause_before_delivery()
 queue_at_the_end()
 partition_at_the_end()
+lost_copy_at_the_end()
 bad_luck()
 end()
