@@ -23,6 +23,10 @@ typedef struct {
  * configuration with the plan, so free the result before the plan.  Never returns NULL. */
 Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
 
+/* The same, but the edited keys count as the user's own, which can change a default: a written `timeout` withdraws
+ * suspect-busy = no.  Use it to try advice that the user is to copy. */
+Edited *plan_edit_as_written(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
+
 void edited_free(Edited *edited);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Edited, edited_free)
 

@@ -56,4 +56,43 @@ for remedy in remedies:
 check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the period of the failure", screen)
 says(0, "during the failure In %", "but not if it differs between the runs", "why", TREE, "-j1",
      "--set=failure.c.at=uniform(1 s, 3 s)")
+
+# Each copy fills the uplink for 1 s.  With a written timeout, nodes give up busy neighbors.
+BUSY = write("busy.ini", """[scenario]
+defaults = 3
+replications = 1
+seed = 2075
+[network]
+latency = uniform(10 ms, 90 ms)
+upload = 1 Mbit/s
+download = 2 Mbit/s
+[overlay]
+kind = kary-tree
+arity = 2
+nodes = 20
+[protocol]
+kind = tree
+repair = grandparent
+recover = yes
+[workload w]
+kind = publish
+source = random
+start = 1 s
+publications = 3
+size = 125 kB
+[failure f0]
+kind = partition
+fraction = 50 %
+at = 3.5 s
+recover-after = 5 s
+[failure f1]
+kind = flap
+at = 4 s
+up = 3 s
+down = 1 s
+""")
+before, after = (run(BUSY, "-j1", *change)("SELECT 1 - value FROM outcome WHERE metric = 'delivery_ratio'")[0][0]
+                 for change in ([], ["--set=protocol.timeout=7 s"]))
+check(after > before > 0, "a shorter timeout harms a busy tree", (before, after))
+says(0, "timeout = 7 s in the scenario, but this did not help", "so it is no remedy", "why", BUSY, "-j1")
 end()
