@@ -286,7 +286,10 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
-    setting->value.cut = setting->goal && limits_lower_bound(tuner->tuning, setting, setting->goal);
+
+    /* A difference is no lower bound if the value that it subtracts is one. */
+    const Expect *shown = setting->goal;
+    setting->value.cut = shown && !shown->against && limits_lower_bound(tuner->tuning, setting, shown);
     setting->absence = absence_of(tuner->tuning, setting);
 }
 

@@ -61,4 +61,9 @@ for keys, status, has_doubt in (("against = few; op = lt; value = 140", 0, True)
     done = banyan("run", scenario(GOAL + keys), "--fresh", "-j", 1)
     equal((done.returncode, bool(re.search(r"\[expect e\].*only a lower bound", done.stderr))), (status, has_doubt),
           f"the verdict says if it rests on a lower bound: {keys}")
+
+done = banyan("tune", scenario(GOAL + "against = many; op = gt; value = -140"), "-o", "tuned", "-j", 1)
+words = " ".join((done.stdout + done.stderr).split())
+check("of one variant is only a lower bound" in words, "tune says so too", done)
+check(not re.search(r">[-−]\d", words), "and does not print the difference as a lower bound", done)
 end()
