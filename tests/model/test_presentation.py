@@ -136,6 +136,11 @@ def raised_rate() -> None:
     screen = screen_of(*readers, variant("hit", failure("host-crash", "b", 5.5)))
     check(" 0.375 " in screen and caveat not in screen, "a rate that falls is not", screen)
 
+    screen = screen_of(RPC, "rpc s: service-time = 150 ms; capacity = 3", "rpc-client k: calls = 100; loop = open",
+                       "sweep: rpc-client.k.arrivals = 100 ms, 200 ms")
+    check(re.search(r" 6\.6\d ", screen) and caveat not in screen,
+          "nor that of a full server, which completes a call every 150 ms", screen)
+
 
 def asked_ratio() -> None:
     answer = "scenario: answer = completed_ratio"
@@ -151,6 +156,11 @@ def beside_publications() -> None:
     table = Path("out/plots/summary.table.tex").read_text(encoding="utf-8")
     check("latency" in table and "Completed work" not in table, "but they remain the headline", table)
 
+    screen = screen_of(RPC, "rpc-client k: calls = 10; loop = open", "failure f: kind = crash; nodes = 1, 2; at = 0 s",
+                       "overlay: kind = ring", "protocol: kind = flood", "workload w: kind = publish; source = 2")
+    calls = screen.partition("Completed work")[2].partition("Final states")[0]
+    check("none done" in calls and "source down" not in calls, "calls lack a time for their own reason", screen)
+
 
 def surplus_drops() -> None:
     """The message of 2 s is repeated at 5 s and 8.2 s.  Only then does the restarted host reset the connection."""
@@ -159,6 +169,12 @@ def surplus_drops() -> None:
     check(note in screen, "7 drops beside 4 missed messages are explained", screen)
     check(note in " ".join(text("why", "out", "-j", 1).split()), "also by why")
     check(note not in screen_of(PUBLISH, failure("process-crash", "b", 1.5, 5.5)), "a closed connection needs no note")
+
+    requests = ("process x: node = 2", "process y: node = 3", "zmq asks: process = x; type = REQ; connect = y.answers",
+                "zmq answers: process = y; type = REP; bind = y.answers", "producer q: processes = x; to = asks",
+                "consumer d: processes = y; from = answers")
+    screen = screen_of(PUBLISH, *requests, failure("host-crash", "y", 2.5, 4))
+    check("peer disconnected" in screen and note not in screen, "nor does the drop of another socket", screen)
 
 
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "registry.h"
+#include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
@@ -43,19 +45,55 @@ static bool has_section(const Ini *settings, const Model *model, const char *nam
     return false;
 }
 
-bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric)
+/* Returns NULL if the metric belongs to no communication model. */
+static const Model *model_of_metric(const char *metric)
 {
     g_autofree char *base = measure_base(metric);
-    const char *bracket = strchr(metric, '[');
-    g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
     if (!measure_is_built_in(base))
+        return NULL;
+
+    for (guint i = 0; models[i]; i++)
+        if (declares(models[i], base) || has_counter(models[i], base))
+            return models[i];
+    return NULL;
+}
+
+bool model_owns_metric(const char *metric)
+{
+    return model_of_metric(metric) != NULL;
+}
+
+bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    const Model *model = model_of_metric(metric);
+    if (!model)
         return false;
 
-    for (guint i = 0; models[i]; i++) {
-        if (declares(models[i], base))
-            return !has_section(settings_of(samples, variant, point), models[i], section);
-        if (has_counter(models[i], base))
-            return !has_section(settings_of(samples, variant, point), models[i], NULL);
+    g_autofree char *base = measure_base(metric);
+    const char *bracket = declares(model, base) ? strchr(metric, '[') : NULL;
+    g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
+    return !has_section(settings_of(samples, variant, point), model, section);
+}
+
+static bool is_sender(const Samples *samples, const Section *section)
+{
+    return section->type && section->type->model &&
+           samples_find(samples->metrics, account_metric(ACCOUNT_PLANNED, section->name)) >= 0;
+}
+
+bool model_paces_differ(const Samples *samples, guint variant, guint point, guint other_variant, guint other_point)
+{
+    const Ini *own = settings_of(samples, variant, point);
+    const Ini *other = settings_of(samples, other_variant, other_point);
+    for (guint i = 0; i < own->sections->len; i++) {
+        const Section *section = own->sections->pdata[i];
+        if (!is_sender(samples, section) || !settings_section(other, section->title))
+            continue;
+
+        for (const Param *param = section->type->params; param && param->type; param++)
+            if (key_is(param, KEY_PERIOD) && g_strcmp0(settings_value(own, section->title, param->name),
+                                                       settings_value(other, section->title, param->name)) != 0)
+                return true;
     }
     return false;
 }

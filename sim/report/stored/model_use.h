@@ -6,5 +6,11 @@
 /* Stands in place of a metric of a model or section that the row lacks. */
 #define MODEL_NOT_USED "not used"
 
+/* True if `metric` belongs to a communication model, and so does not depend on publications. */
+bool model_owns_metric(const char *metric);
+
 /* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
 bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True if the two rows have the same sender, with different times between its calls or messages. */
+bool model_paces_differ(const Samples *samples, guint variant, guint point, guint other_variant, guint other_point);

@@ -5,6 +5,7 @@
 
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
+#include "report/stored/model_use.h"
 
 #define EARLIER_TIME "completion_mean_ms" /* takes the place of WORK_TIME in results before 1.1.0 */
 
@@ -176,7 +177,7 @@ bool work_rate_misleads(const Samples *samples, guint variant, guint point, cons
                 other = throughput_of(samples, v, p, of_run); /* that variant has other senders */
 
             if (!clearly_exceeds(other.planned, own.planned) && clearly_exceeds(other.completed, own.completed) &&
-                clearly_exceeds(own.rate, other.rate))
+                clearly_exceeds(own.rate, other.rate) && !model_paces_differ(samples, variant, point, v, p))
                 return true;
         }
     return false;

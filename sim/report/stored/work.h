@@ -31,7 +31,7 @@ double work_planned(const Samples *samples, guint variant, guint point, const ch
 bool work_plans_differ(const Samples *samples, const char *ratio);
 
 /* True if `rate`, which is WORK_RATE of the run or of a sender, is higher in this row than in one that completes more of
- * a plan that is no larger. */
+ * a plan that is no larger, and has the same pace. */
 bool work_rate_misleads(const Samples *samples, guint variant, guint point, const char *rate);
 
 /* Returns the mean counts behind such a ratio, such as "14 of 15"; NULL if the row has none.  Free the text. */

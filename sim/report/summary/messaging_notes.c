@@ -134,12 +134,25 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
     }
 }
 
+/* Returns the copies that the publishing sockets of ZeroMQ have dropped because their peer was gone. */
+static double drops_of_publishers(const Samples *samples, guint variant, guint point)
+{
+    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+    double drops = 0;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        bool publishes = has_value(section, "type", "PUB") || has_value(section, "type", "XPUB");
+        if (g_str_equal(section->kind, "zmq") && publishes)
+            drops += account_count(samples, variant, point, "zmq_dropped_peer_gone", section->name);
+    }
+    return drops;
+}
+
 const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point)
 {
     bool has_subscribers = samples_named(samples, variant, point, ACCOUNT_UNWANTED).count > 0;
-    double surplus = samples_value(samples, variant, point, "zmq_dropped_peer_gone") -
-                     samples_value(samples, variant, point, "work_not_received");
-    if (!has_subscribers || surplus <= 0)
+    double missed = samples_value(samples, variant, point, "work_not_received");
+    if (!has_subscribers || drops_of_publishers(samples, variant, point) <= missed)
         return NULL;
 
     return "A ZeroMQ publisher sends into a dead connection until it notices the break. These copies are dropped even "
