@@ -24,7 +24,8 @@ typedef struct {
 Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
 
 /* The same, but the edited keys count as the user's own, which can change a default: a written `timeout` withdraws
- * suspect-busy = no.  Use it to try advice that the user is to copy. */
+ * suspect-busy = no.  The defaults that another version has stored do not apply.  Use it to try advice that the user is
+ * to copy. */
 Edited *plan_edit_as_written(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
 
 void edited_free(Edited *edited);

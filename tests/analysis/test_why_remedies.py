@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The effect that `why` prints for a remedy is the one that `run` measures in the same runs."""
 import re
+import sqlite3
 from statistics import mean
 
 from lab import ask, check, end, equal, run, says, text, write
@@ -62,6 +63,7 @@ BUSY = write("busy.ini", """[scenario]
 defaults = 3
 replications = 1
 seed = 2075
+settle = 14 s
 [network]
 latency = uniform(10 ms, 90 ms)
 upload = 1 Mbit/s
@@ -95,4 +97,11 @@ before, after = (run(BUSY, "-j1", *change)("SELECT 1 - value FROM outcome WHERE 
                  for change in ([], ["--set=protocol.timeout=7 s"]))
 check(after > before > 0, "a shorter timeout harms a busy tree", (before, after))
 says(0, "timeout = 7 s in the scenario, but this did not help", "so it is no remedy", "why", BUSY, "-j1")
+
+run(BUSY, "-j1")
+with sqlite3.connect("out/results.db") as database:
+    database.execute("UPDATE meta SET value = '1.1.0' WHERE key = 'version'")
+database.close()
+says(0, "timeout = 7 s in the scenario, but this did not help", "nor with the defaults that a release has stored",
+     "why", "out", "-j1")
 end()
