@@ -250,6 +250,17 @@ static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, c
     return find_row(tuning, setting, &v, &p) && expectation_rests_on_bound(goal, tuning->samples, v, p);
 }
 
+/* A difference is no lower bound if the value that it subtracts is one. */
+static bool is_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+{
+    guint v, p;
+    if (!find_row(tuning, setting, &v, &p) || !expectation_rests_on_bound(goal, tuning->samples, v, p))
+        return false;
+
+    int against = goal->against ? samples_find(tuning->samples->variants, goal->against) : -1;
+    return against < 0 || !samples_named(tuning->samples, (guint)against, p, goal->metric).cut;
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
@@ -286,10 +297,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
-
-    /* A difference is no lower bound if the value that it subtracts is one. */
-    const Expect *shown = setting->goal;
-    setting->value.cut = shown && !shown->against && limits_lower_bound(tuner->tuning, setting, shown);
+    setting->value.cut = setting->goal && is_lower_bound(tuner->tuning, setting, setting->goal);
     setting->absence = absence_of(tuner->tuning, setting);
 }
 

@@ -66,4 +66,7 @@ done = banyan("tune", scenario(GOAL + "against = many; op = gt; value = -140"), 
 words = " ".join((done.stdout + done.stderr).split())
 check("of one variant is only a lower bound" in words, "tune says so too", done)
 check(not re.search(r">[-−]\d", words), "and does not print the difference as a lower bound", done)
+
+done = banyan("tune", scenario(GOAL + "against = few; op = lt; value = 1400"), "-o", "opposite", "-j", 1)
+check(re.search(r">1\d\d\b", done.stdout), "but the opposite difference is one", done)
 end()
