@@ -133,6 +133,10 @@ def raised_rate() -> None:
     text("plot", "out")
     check(caveat in Path("out/plots/summary.caption.md").read_text(encoding="utf-8"), "and in the figure")
 
+    for change in "producer p: arrivals = 1000 ms", "rpc-client k: arrivals = 2 s":
+        screen = screen_of(RPC, *readers, variant("hit", failure("host-crash", "w", 6), change))
+        check(" 1.10* " in screen, f"also with {change}, which keeps the pace of the sender", screen)
+
     screen = screen_of(*readers, variant("hit", failure("host-crash", "b", 5.5)))
     check(" 0.375 " in screen and caveat not in screen, "a rate that falls is not", screen)
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells which communication models a row uses, for tables that compare several. */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/stored/settings.h"
 
 /* Stands in place of a metric of a model or section that the row lacks. */
 #define MODEL_NOT_USED "not used"
@@ -12,5 +12,5 @@ bool model_owns_metric(const char *metric);
 /* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
 bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
 
-/* True if the two rows have the same sender, with different times between its calls or messages. */
-bool model_paces_differ(const Samples *samples, guint variant, guint point, guint other_variant, guint other_point);
+/* True if both settings have the sender, with different times between its calls or messages.  NULL: any sender. */
+bool model_paces_differ(const Samples *samples, const Ini *first, const Ini *second, const char *sender);

@@ -170,6 +170,7 @@ bool work_rate_misleads(const Samples *samples, guint variant, guint point, cons
     if (!clearly_exceeds(own.planned, own.completed))
         return false;
 
+    const Ini *settings = settings_of(samples, variant, point);
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             Throughput other = throughput_of(samples, v, p, of_sender);
@@ -177,7 +178,8 @@ bool work_rate_misleads(const Samples *samples, guint variant, guint point, cons
                 other = throughput_of(samples, v, p, of_run); /* that variant has other senders */
 
             if (!clearly_exceeds(other.planned, own.planned) && clearly_exceeds(other.completed, own.completed) &&
-                clearly_exceeds(own.rate, other.rate) && !model_paces_differ(samples, variant, point, v, p))
+                clearly_exceeds(own.rate, other.rate) &&
+                !model_paces_differ(samples, settings, settings_of(samples, v, p), sender))
                 return true;
         }
     return false;
