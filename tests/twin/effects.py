@@ -117,6 +117,27 @@ def has_effect(failure, world):
     return not down.issuperset(failure.nodes)
 
 
+def is_inside(failure, world):
+    """True if it hits a node or link of the overlay, which a group can make smaller than the network."""
+    if failure.kind == "cut":
+        return any(b in world.neighbors.get(a, []) for a, b in failure.links)
+
+    inside = set(world.neighbors)
+    hits_some = not inside.isdisjoint(failure.nodes)
+    return hits_some and not (failure.kind == "partition" and inside.issubset(failure.nodes))
+
+
+def counted_failures(world):
+    """Leaves out the failures outside the overlay, if there are others (details/failures.md)."""
+    failures = world.scenario.failures
+    if not any(is_inside(one, world) and has_effect(one, world) and one.begin <= world.end for one in failures):
+        return failures
+
+    may_use_any_link = "repair" in world.scenario.protocol
+    all_cuts_count = may_use_any_link and any(message.fate == "dropped_link_cut" for message in world.messages)
+    return [one for one in failures if is_inside(one, world) or (one.kind == "cut" and all_cuts_count)]
+
+
 def phase_of(time, windows):
     if all(time < begin for begin, _ in windows):
         return "before"
@@ -135,7 +156,8 @@ def phases(world, outcomes):
         return headline_of(outcomes) | dict(delivery_drop_ms=None, delivery_recovered=None)
 
     # Churn has its window even if the run ends before it.
-    windows = [failure.window for failure in failures
+    counted = [failure for failure in counted_failures(world) if failure in failures]
+    windows = [failure.window for failure in counted
                if has_effect(failure, world) and (failure.at <= world.end or failure.kind == "leave")]
     phase = {time: phase_of(time, windows) for time in due}
     found = {f"delivery_ratio_{name}": delivery_ratio([one for one in outcomes if phase[one.time] == name])
