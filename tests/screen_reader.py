@@ -66,12 +66,13 @@ def rows_of(block):
     return [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body]
 
 
-def with_whole_labels(rows, labels):
-    """Joins the lines of a wrapped label, and fills in the labels that repeat those above them."""
+def with_whole_labels(rows, labels, first_part):
+    """Joins the lines of a wrapped label, and fills in the labels that repeat those above them.  `first_part` shows
+    which lines continue a label, because a row without values gives its reason only once."""
     whole = []
-    for row in rows:
+    for row, first in zip(rows, first_part):
         names = list(row)[:labels]
-        is_continued = whole and not any(list(row.values())[labels:])
+        is_continued = whole and not any([*row.values()][labels:] + [*first.values()][labels:])
         for name in names:
             if is_continued:
                 whole[-1][name] = f"{whole[-1][name]} {row[name]}".strip()
@@ -85,13 +86,16 @@ def with_whole_labels(rows, labels):
 def tables(screen, labels=0):
     """Returns the rows of each table by its title, or by "".  The first `labels` columns name the rows, and each part
     of a table that continues below must repeat them."""
-    found, title = {}, ""
+    found, first_parts, title = {}, {}, ""
     for block in screen.split("\n\n")[1:]:
-        rows = with_whole_labels(rows_of(block), labels)
-        if not rows:
+        lines = rows_of(block)
+        if not lines:
             title = words(block)
             continue
 
+        first_part = first_parts.setdefault(title, rows_of(block))
+        assert len(lines) == len(first_part), screen
+        rows = with_whole_labels(lines, labels, first_part)
         earlier = found.setdefault(title, rows)
         assert [list(row.items())[:labels] for row in rows] == [list(row.items())[:labels] for row in earlier], screen
         for row, more in zip(earlier, rows):

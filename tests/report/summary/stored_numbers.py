@@ -55,6 +55,8 @@ def check_mean(cell, name, row, factor):
     ratio = "delivery_ratio_failure" if "failure" in name else "delivery_ratio"
     omits = row[name]["n"] != row["events"]["n"] or (name.startswith("latency") and float(row[ratio]["mean"]) < 0.99)
     may_omit = name.startswith("delivery_ratio") and float(row["publications_skipped"]["mean"]) > 0
+    if name in COSTS:       # a pooled cost also has the messages of the runs without a delivery
+        omits, may_omit = False, omits
     assert omits <= ("*" in cell) <= (omits or may_omit), fault
 
 
