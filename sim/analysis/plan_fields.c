@@ -4,7 +4,7 @@
 #include "analysis/tune/tuning.h"
 #include "report/judge/expectation.h"
 
-void plan_fields_scenario(Screen *screen, const Plan *plan, uint32_t point)
+void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point)
 {
     uint32_t least = UINT32_MAX;
     uint32_t most = 0;
@@ -18,13 +18,13 @@ void plan_fields_scenario(Screen *screen, const Plan *plan, uint32_t point)
     g_autofree char *from = measure_grouped(least);
     g_autofree char *to = measure_grouped(most);
     if (least < most)
-        screen_field(screen, "Scenario", "%s: %s to %s nodes", plan->title, from, to);
+        document_field(document, "Scenario", "%s: %s to %s nodes", plan->title, from, to);
     else
-        screen_field(screen, "Scenario", "%s: %s node%s", plan->title, to, most == 1 ? "" : "s");
+        document_field(document, "Scenario", "%s: %s node%s", plan->title, to, most == 1 ? "" : "s");
 
     if (point != PLAN_ALL_POINTS && plan->point_count > 1)
-        screen_field(screen, "Sweep", "only at %s; --point selects one of the points 0 to %u",
-                     plan->points[point].label, plan->point_count - 1);
+        document_field(document, "Sweep", "only at %s; --point selects one of the points 0 to %u",
+                       plan->points[point].label, plan->point_count - 1);
 }
 
 /* Says which variants and sweep points a goal is about; "" for all.  Free the text. */
@@ -48,7 +48,7 @@ static char *scope_text(const Plan *plan, const Expect *goal)
     return g_string_free(text, FALSE);
 }
 
-void plan_fields_goals(Screen *screen, const Plan *plan)
+void plan_fields_goals(Document *document, const Plan *plan)
 {
     for (guint i = 0; i < plan->expects->len; i++) {
         const Expect *goal = plan->expects->pdata[i];
@@ -57,8 +57,8 @@ void plan_fields_goals(Screen *screen, const Plan *plan)
         g_autofree char *text = g_strconcat(condition, scope, NULL);
 
         if (plan->expects->len > 1)
-            screen_named_field(screen, "Goals", goal->name, text);
+            document_named_field(document, "Goals", goal->name, text);
         else
-            screen_field(screen, "Goal", "%s", text);
+            document_field(document, "Goal", "%s", text);
     }
 }

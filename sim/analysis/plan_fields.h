@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The set-up on a screen, as far as the scenario tells it without any stored runs. */
 #pragma once
-#include "report/format/screen.h"
+#include "report/document/document.h"
 #include "scenario/plan.h"
 
 #define PLAN_ALL_POINTS UINT32_MAX
 
 /* Adds the title with the number of nodes, and the swept values of `point`. */
-void plan_fields_scenario(Screen *screen, const Plan *plan, uint32_t point);
+void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point);
 
 /* Adds the [expect] sections. */
-void plan_fields_goals(Screen *screen, const Plan *plan);
+void plan_fields_goals(Document *document, const Plan *plan);

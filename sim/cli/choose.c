@@ -23,17 +23,17 @@ static const GOptionEntry options[] = {
 
 static void print_answer(const Choice *choice, const char *place)
 {
-    g_autoptr(Screen) screen = choice_screen(choice);
+    g_autoptr(Document) document = choice_screen(choice);
     if (choice->meeting) {
         g_autofree char *chosen = g_build_filename(place, CHOICE_FILE, NULL);
         g_autofree char *scenario = question_arguments(chosen, NULL);
         g_autofree char *results = layout_shell_path(place);
 
-        screen_closing(screen, "The results are in %s.", place);
-        screen_command(screen, "draw latency against cost", "banyan plot %s", results);
-        screen_command(screen, "run all that meet the goal", "banyan run %s", scenario);
+        document_closing(document, "The results are in %s.", place);
+        document_command(document, "draw latency against cost", "banyan plot %s", results);
+        document_command(document, "run all that meet the goal", "banyan run %s", scenario);
     }
-    print_screen(screen);
+    print_screen(document);
 }
 
 static void announce(const Choice *choice, unsigned workers)

@@ -47,7 +47,7 @@ static void note_image_as_directory(GPtrArray *advice)
 }
 
 /* Adds the main figures, or else the others. */
-static void list_figures(Screen *screen, const GArray *entries, bool unlisted)
+static void list_figures(Document *document, const GArray *entries, bool unlisted)
 {
     for (guint i = 0; i < entries->len; i++) {
         const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
@@ -55,7 +55,7 @@ static void list_figures(Screen *screen, const GArray *entries, bool unlisted)
             continue;
 
         g_autofree char *file = g_path_get_basename(entry->path);
-        screen_field(screen, file, "%s", entry->topic);
+        document_field(document, file, "%s", entry->topic);
     }
 }
 
@@ -67,15 +67,15 @@ static bool has_all_figures(GPtrArray *paths, const GArray *entries)
     return true;
 }
 
-static void add_next_commands(Screen *screen, const char *argument)
+static void add_next_commands(Document *document, const char *argument)
 {
     g_autofree char *word = layout_shell(argument), *stored = results ? layout_shell(results) : NULL;
     g_autofree char *source = g_strjoin(" --results ", word, stored, NULL);
     if (!metric_lists)
-        screen_command(screen, "draw any other metric", "banyan plot %s --metric NAME", source);
+        document_command(document, "draw any other metric", "banyan plot %s --metric NAME", source);
     if (!metric_lists && !format)
-        screen_command(screen, "draw the figures as PDF", "banyan plot %s --format pdf", source);
-    screen_command(screen, "set a title, labels and ranges", "banyan explain plot");
+        document_command(document, "draw the figures as PDF", "banyan plot %s --format pdf", source);
+    document_command(document, "set a title, labels and ranges", "banyan explain plot");
 }
 
 /* A pipe gets only the paths of the main figures, for scripts.  If there are more, the list goes to standard error. */
@@ -88,18 +88,18 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const char *a
     if (!entries->len || outputs_are_temporary())
         return;
 
-    g_autoptr(Screen) screen = screen_new();
+    g_autoptr(Document) document = document_new();
     g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
-    screen_title(screen, "Figures in %s", place);
-    list_figures(screen, entries, false);
-    list_figures(screen, entries, true);
-    screen_closing(screen, "Each has its caption in NAME.caption.md.");
+    document_title(document, "Figures in %s", place);
+    list_figures(document, entries, false);
+    list_figures(document, entries, true);
+    document_closing(document, "Each has its caption in NAME.caption.md.");
 
     if (is_for_reader) {
-        add_next_commands(screen, argument);
-        print_screen(screen);
+        add_next_commands(document, argument);
+        print_screen(document);
     } else if (!has_all_figures(paths, entries)) {
-        g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+        g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
         fputs(text, stderr);
     }
 }

@@ -17,7 +17,7 @@
 #include "report/listing.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 #include "report/judge/violation.h"
 #include "scenario/metrics.h"
 
@@ -187,9 +187,9 @@ bool print_colored(void)
     return isatty(STDOUT_FILENO) && !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") != 0;
 }
 
-void print_screen(const Screen *screen)
+void print_screen(const Document *document)
 {
-    g_autofree char *text = screen_text(screen, print_width(), print_colored());
+    g_autofree char *text = document_terminal(document, print_width(), print_colored());
     fputs(text, stdout);
 }
 
@@ -227,8 +227,8 @@ static char *complete_text(Samples *samples, const GArray *verdicts, const Print
     if (!every && !chosen) return NULL;
 
     if (is_format(order, "table")) {
-        g_autoptr(Screen) screen = listing_screen(samples, chosen, verdicts, asks_for_all(samples, order));
-        return screen_text(screen, print_width(), print_colored());
+        g_autoptr(Document) document = listing_document(samples, chosen, verdicts, asks_for_all(samples, order));
+        return document_terminal(document, print_width(), print_colored());
     }
     return is_format(order, "none") ? g_strdup("") :
            is_format(order, "json") ? export_json_of(samples, chosen, verdicts) :
@@ -240,8 +240,8 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
 {
     if (is_format(order, "table") && !order->all && !order->metrics) {
         g_autoptr(Summary) summary = summary_new(samples);
-        g_autoptr(Screen) screen = summary_screen(summary, verdicts, order->results);
-        print_screen(screen);
+        g_autoptr(Document) document = summary_document(summary, verdicts, order->results);
+        print_screen(document);
         warnings_of_summary(summary);
         return true;
     }

@@ -4,7 +4,7 @@
 #include "experiment/experiment.h"
 #include "report/judge/expectation.h"
 #include "report/stored/samples.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
 typedef struct {
     const char *results;        /* names the results for `banyan plot`: their directory or their scenario file */
@@ -68,4 +68,4 @@ guint print_width(void);
 bool print_colored(void);
 
 /* Prints a screen on standard output, in the width and with the colours of the terminal. */
-void print_screen(const Screen *screen);
+void print_screen(const Document *document);

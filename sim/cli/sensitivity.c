@@ -208,13 +208,13 @@ static bool draw(const char *place, const char *file, GError **error)
 /* `figure` is NULL if none could be drawn. */
 static void print_answer(const Sensitivity *sensitivity, const char *figure)
 {
-    g_autoptr(Screen) screen = sensitivity_screen(sensitivity);
+    g_autoptr(Document) document = sensitivity_screen(sensitivity);
     if (figure)
-        screen_closing(screen, "The figure is %s.", figure);
+        document_closing(document, "The figure is %s.", figure);
 
     g_autofree char *next = layout_shell(sensitivity->next ? sensitivity->next : "NAME");
-    screen_closing(screen, "For another metric, use --metric" NO_BREAK "%s.", next);
-    print_screen(screen);
+    document_closing(document, "For another metric, use --metric" NO_BREAK "%s.", next);
+    print_screen(document);
 }
 
 static bool run(char **arguments, GError **error)

@@ -75,18 +75,18 @@ static bool run(char **arguments, GError **error)
     if (!verdicts)
         return false;
 
-    g_autoptr(Screen) screen = question_wants_json() ? NULL : tuning_screen(&tuning);
+    g_autoptr(Document) document = question_wants_json() ? NULL : tuning_screen(&tuning);
     g_autoptr(GPtrArray) notices = notices_of(&tuning);
 
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error))
         return false;
 
-    if (screen) {
+    if (document) {
         g_autofree char *results = question_arguments(place, NULL);
-        screen_closing(screen, "The results are in %s.", place);
-        screen_command(screen, "draw the goal's metric against cost", "banyan plot %s", results);
-        print_screen(screen);
+        document_closing(document, "The results are in %s.", place);
+        document_command(document, "draw the goal's metric against cost", "banyan plot %s", results);
+        print_screen(document);
     } else {
         question_print(tuning_json(&tuning));
     }

@@ -8,7 +8,7 @@
 #include "report/judge/result_warnings.h"
 #include "report/stored/account.h"
 #include "report/summary/messaging.h"
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 
 static bool is_of_variant(const Plan *plan, uint64_t group, uint32_t variant)
 {
@@ -52,16 +52,17 @@ static Samples *simulate(const MessagingQuestion *question, const char *director
 
 static void screen_print(const MessagingQuestion *question, const Shortfall *shortfall)
 {
-    g_autoptr(Screen) screen = screen_new();
-    setup_add_to_screen(screen, shortfall->samples);
-    shortfall_add(screen, shortfall);
+    g_autoptr(Document) document = document_new();
+    setup_add_to_document(document, shortfall->samples);
+    shortfall_add(document, shortfall);
     if (question->stored && question->stored != shortfall->samples)
-        screen_note(screen, "", "The stored results have no final states, so Banyan has simulated the scenario again.");
+        document_note(document, "",
+                      "The stored results have no final states, so Banyan has simulated the scenario again.");
 
     g_autoptr(GPtrArray) advice = notices_new();
     messaging_advise(shortfall->samples, advice);
-    notices_add_to_screen(screen, advice);
-    print_screen(screen);
+    notices_add_to_document(document, advice);
+    print_screen(document);
 }
 
 static bool answer(const MessagingQuestion *question, const Samples *samples, GError **error)

@@ -14,7 +14,7 @@
 #include "report/format/prose.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
-#include "report/summary/document.h"
+#include "report/summary/main_table.h"
 #include "report/format/table.h"
 
 static const char *const images[] = { "svg", "pdf", "png", "tex", NULL };

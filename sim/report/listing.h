@@ -2,11 +2,11 @@
 /* Any metrics, for all variants and sweep points, with more digits than the summary has.  `chosen` holds the indices of
  * the metrics (guint), and `verdicts` may be NULL. */
 #pragma once
-#include "report/format/screen.h"
+#include "report/document/document.h"
 #include "report/stored/samples.h"
 
 /* The screen of --metric, or of --all if `is_complete`. */
-Screen *listing_screen(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete);
+Document *listing_document(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete);
 
 /* The means, and the paired differences to the first variant, as Markdown or LaTeX.  Free the text. */
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style);

@@ -7,12 +7,12 @@
 #include "report/judge/comparison.h"
 #include "report/judge/survivor_bias.h"
 #include "report/listing.h"
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 #include "report/traffic.h"
 
 typedef struct {
     const Samples *samples;
-    Screen *screen;
+    Document *document;
     GPtrArray *footnotes; /* ResultNotice * */
     guint marks;          /* of all cells so far */
     bool has_intervals;
@@ -86,7 +86,7 @@ static void add_mean_columns(const Listing *listing, Table *table, const char *g
 static Table *metric_table_new(const Listing *listing)
 {
     const Samples *samples = listing->samples;
-    Table *table = screen_table_with_labels(samples);
+    Table *table = table_with_row_labels(samples);
     add_mean_columns(listing, table, "");
 
     g_autofree char *difference = g_strdup_printf("difference to \"%s\"", samples_label(samples, 0));
@@ -118,10 +118,10 @@ static void add_metric_table(Listing *listing, guint metric)
 
     g_autofree char *heading = listing_heading(samples, metric, scale);
     g_autofree char *title = g_strconcat(samples_metric(samples, metric), ": ", heading, NULL);
-    screen_table(listing->screen, title, table);
+    document_table(listing->document, title, table);
     if (variants > 1)
-        screen_note(listing->screen, "",
-                    "The differences compare the runs in pairs. Percentages differ in percentage points.");
+        document_note(listing->document, "",
+                      "The differences compare the runs in pairs. Percentages differ in percentage points.");
 }
 
 /* Adds a table with a row for each of these metrics, at the first sweep point and for the first `variants` variants.
@@ -153,7 +153,7 @@ static void add_list(Listing *listing, const char *title, const GArray *metrics,
         if (has_words)
             table_take(table, listing_heading(samples, metric, (Scale){ .unit = "" }));
     }
-    screen_table(listing->screen, title, table);
+    document_table(listing->document, title, table);
 }
 
 /* True if all runs of all rows have one value, which no mark qualifies. */
@@ -195,9 +195,9 @@ static void add_all(Listing *listing, const GArray *chosen)
     listing->has_intervals = false;
     add_list(listing, "Metrics with the same value in every run", constant, 1);
 
-    traffic_add_to_screen(listing->screen, samples);
-    screen_closing(listing->screen, "For single metrics with intervals and differences, use --metric NAME,NAME.");
-    screen_closing(listing->screen, "'banyan explain NAME' defines a metric.");
+    traffic_add_to_document(listing->document, samples);
+    document_closing(listing->document, "For single metrics with intervals and differences, use --metric NAME,NAME.");
+    document_closing(listing->document, "'banyan explain NAME' defines a metric.");
 }
 
 static void add_each_once(Listing *listing, const GArray *chosen)
@@ -241,14 +241,14 @@ static void add_notes(Listing *listing, const GArray *chosen)
     guint explained = MARKS_PARTIAL & ~marks_without_caveat(samples, chosen);
     explained |= 1U << MARK_FEW_RUNS | 1U << MARK_LOAD_UNCHECKED;
     marks_explain(samples, listing->marks & ~explained, listing->footnotes);
-    notices_add_to_screen(listing->screen, listing->footnotes);
+    notices_add_to_document(listing->document, listing->footnotes);
 }
 
-Screen *listing_screen(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete)
+Document *listing_document(const Samples *samples, const GArray *chosen, const GArray *verdicts, bool is_complete)
 {
     g_autoptr(GPtrArray) footnotes = notices_new();
-    Listing listing = { samples, screen_new(), footnotes, .has_intervals = samples->replications > 1 };
-    setup_add_to_screen(listing.screen, samples);
+    Listing listing = { samples, document_new(), footnotes, .has_intervals = samples->replications > 1 };
+    setup_add_to_document(listing.document, samples);
 
     if (is_complete)
         add_all(&listing, chosen);
@@ -256,7 +256,7 @@ Screen *listing_screen(const Samples *samples, const GArray *chosen, const GArra
         add_each_once(&listing, chosen);
 
     if (verdicts && verdicts->len)
-        screen_table(listing.screen, "Expectations", listing_verdicts(verdicts));
+        document_table(listing.document, "Expectations", listing_verdicts(verdicts));
     add_notes(&listing, chosen);
-    return listing.screen;
+    return listing.document;
 }

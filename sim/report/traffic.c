@@ -192,7 +192,7 @@ GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char *
     return tables;
 }
 
-void traffic_add_to_screen(Screen *screen, const Samples *samples)
+void traffic_add_to_document(Document *document, const Samples *samples)
 {
     enum { MAX_TABLES = 8 };
     const char *omitted;
@@ -200,9 +200,9 @@ void traffic_add_to_screen(Screen *screen, const Samples *samples)
 
     for (guint i = 0; i < tables->len; i++) {
         TrafficTable *traffic = tables->pdata[i];
-        screen_table(screen, traffic->title, g_steal_pointer(&traffic->table));
+        document_table(document, traffic->title, g_steal_pointer(&traffic->table));
     }
 
     if (omitted)
-        screen_note(screen, "", "%s", omitted);
+        document_note(document, "", "%s", omitted);
 }

@@ -2,7 +2,7 @@
 /* The tables of messages and bytes by message kind, for results with [record] messages. */
 #pragma once
 #include "report/stored/samples.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
 typedef struct {
     char *title;
@@ -13,4 +13,4 @@ typedef struct {
  * `max_tables`, returns only those of the last sweep point, and sets *omitted to a static sentence; else to NULL. */
 GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char **omitted);
 
-void traffic_add_to_screen(Screen *screen, const Samples *samples);
+void traffic_add_to_document(Document *document, const Samples *samples);

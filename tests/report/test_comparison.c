@@ -30,8 +30,8 @@ static GArray *all_metrics(const Samples *samples)
 static char *screen_of(const Samples *samples, guint against)
 {
     g_autoptr(GArray) all = all_metrics(samples);
-    g_autoptr(Screen) screen = differences_screen(&(Comparison){ samples, against, all, .are_named = true });
-    g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+    g_autoptr(Document) document = differences_screen(&(Comparison){ samples, against, all, .are_named = true });
+    g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
     g_test_message("%s", text);
 
     g_auto(GStrv) words = g_regex_split_simple("[\\s─]+", text, 0, 0);

@@ -56,8 +56,8 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     for (guint m = 0; m < 3; m++)
         g_array_append_val(chosen, m);
 
-    g_autoptr(Screen) screen = listing_screen(samples, chosen, NULL, false);
-    g_autofree char *text = screen_text(screen, SCREEN_WIDTH, false);
+    g_autoptr(Document) document = listing_document(samples, chosen, NULL, false);
+    g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
     static const char *const patterns[] = {
         "hops_max: maximum hops\n.*\ntree +9\\* +all 3 runs +baseline\nmesh +9 +all 3 runs +0",
         "delivery_ratio: delivery ratio \\(%\\)\n.*\ntree +60 +35 to 81 +baseline\nmesh +100 +all 3 runs +\\+40 +15 to 65\n",

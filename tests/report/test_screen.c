@@ -4,27 +4,27 @@
 
 #include "report/format/layout.h"
 #include "report/format/rounding.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
-static void assert_prints(const Screen *screen, guint width, const char *expected)
+static void assert_prints(const Document *document, guint width, const char *expected)
 {
-    g_autofree char *text = screen_text(screen, width, false);
+    g_autofree char *text = document_terminal(document, width, false);
     g_assert_cmpstr(text, ==, expected);
 }
 
 static void parts_have_their_order(void)
 {
-    g_autoptr(Screen) screen = screen_new();
-    screen_command(screen, "draw", "banyan plot a");
-    screen_note(screen, "*", "Marked.");
-    screen_note(screen, "", "Plain.");
-    screen_note(screen, "", "Plain.");
-    screen_closing(screen, "Done.");
-    screen_field(screen, "Network", "latency %d ms, unlimited bandwidth", 10);
-    screen_named_field(screen, "Variants", "tree", "no repair");
-    screen_named_field(screen, "Variants", "hybrid", "a\033b");
+    g_autoptr(Document) document = document_new();
+    document_command(document, "draw", "banyan plot a");
+    document_note(document, "*", "Marked.");
+    document_note(document, "", "Plain.");
+    document_note(document, "", "Plain.");
+    document_closing(document, "Done.");
+    document_field(document, "Network", "latency %d ms, unlimited bandwidth", 10);
+    document_named_field(document, "Variants", "tree", "no repair");
+    document_named_field(document, "Variants", "hybrid", "a\033b");
 
-    assert_prints(screen, 40,
+    assert_prints(document, 40,
                   "Network    latency 10 ms, unlimited\n"
                   "           bandwidth\n"
                   "Variants   tree     no repair\n"
@@ -51,9 +51,9 @@ static void numbers_align_beside_marks(void)
     table_add_marked(table, "391", "*");
     table_row(table, "1 %", "mesh", "10.25", "92", NULL);
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, NULL, table);
-    assert_prints(screen, 80,
+    g_autoptr(Document) document = document_new();
+    document_table(document, NULL, table);
+    assert_prints(document, 80,
                   "                   latency\n"
                   "                 ───────────\n"
                   "loss   variant     p50   p99\n"
@@ -68,9 +68,9 @@ static void wide_table_continues_below(void)
     table_row(table, "variant", "a", "b", "c", NULL);
     table_row(table, "tree", "111,111,111", "222,222,222", "333,333,333", NULL);
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, "Title", table);
-    assert_prints(screen, 40,
+    g_autoptr(Document) document = document_new();
+    document_table(document, "Title", table);
+    assert_prints(document, 40,
                   "Title\n"
                   "\n"
                   "variant             a             b\n"
@@ -94,10 +94,10 @@ static void every_width_keeps_every_number(void)
     for (int c = 0; c < COLUMNS; c++)
         table_take(table, g_strdup_printf("%d.5", 1000 + c));
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, NULL, table);
+    g_autoptr(Document) document = document_new();
+    document_table(document, NULL, table);
     for (guint width = 40; width <= 220; width++) {
-        g_autofree char *text = screen_text(screen, width, false);
+        g_autofree char *text = document_terminal(document, width, false);
         g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
         for (char **line = lines; *line; line++)
             g_assert_cmpuint(layout_width(*line), <=, width);
@@ -115,9 +115,9 @@ static void long_heading_breaks_after_hyphens(void)
     table_row(table, "cause", "binary-tree-without-repair-or-recovery", NULL);
     table_row(table, "loss", "1", NULL);
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, NULL, table);
-    assert_prints(screen, 40,
+    g_autoptr(Document) document = document_new();
+    document_table(document, NULL, table);
+    assert_prints(document, 40,
                   "          binary-tree-\n"
                   "              without-\n"
                   "            repair-or-\n"
@@ -133,9 +133,9 @@ static void color_stays_in_its_cell(void)
     table_take(table, layout_variant("binary-tree-without-repair-or-recovery", 0));
     table_add(table, "1");
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, NULL, table);
-    g_autofree char *text = screen_text(screen, 40, true);
+    g_autoptr(Document) document = document_new();
+    document_table(document, NULL, table);
+    g_autofree char *text = document_terminal(document, 40, true);
     g_assert_nonnull(strstr(text, "without-\033[0m       1\n\033[38;5;25mrepair"));
 }
 
@@ -146,18 +146,18 @@ static void name_stays_whole_beside_two_keys(void)
     table_row(table, "messages lost", "nodes crashed", "variant", "a", "b", "c", NULL);
     table_row(table, "1 %", "2 %", "tree-with-repair", "111,111,111,111", "222,222,222,222", "333,333,333,333", NULL);
 
-    g_autoptr(Screen) screen = screen_new();
-    screen_table(screen, NULL, table);
-    g_autofree char *text = screen_text(screen, 80, false);
+    g_autoptr(Document) document = document_new();
+    document_table(document, NULL, table);
+    g_autofree char *text = document_terminal(document, 80, false);
     g_assert_nonnull(strstr(text, "tree-with-repair   333"));
 }
 
 static void numbers_stay_readable(void)
 {
     g_autofree char *numbers = rounded_with_commas("−1234567.12345 to 999, ±1800, 1e-06");
-    g_autoptr(Screen) screen = screen_new();
-    screen_paragraph(screen, "%s 5 %%", numbers);
-    assert_prints(screen, 40, "−1,234,567.12345 to 999, ±1,800, 1e-06\n5 %\n");
+    g_autoptr(Document) document = document_new();
+    document_paragraph(document, "%s 5 %%", numbers);
+    assert_prints(document, 40, "−1,234,567.12345 to 999, ±1,800, 1e-06\n5 %\n");
 }
 
 int main(int argc, char **argv)

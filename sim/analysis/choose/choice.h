@@ -7,7 +7,7 @@
 #include "experiment/experiment.h"
 #include "analysis/choose/limit.h"
 #include "analysis/choose/search.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
 #define CHOICE_COST "bytes_per_byte"
 #define CHOICE_LATENCY "latency_p99_ms"
@@ -75,7 +75,7 @@ bool chosen_store(const Choice *choice, const Experiment *experiment, GPtrArray 
 /* ---- text.c ---- */
 
 /* The answer, without the next commands. */
-Screen *choice_screen(const Choice *choice);
+Document *choice_screen(const Choice *choice);
 char *choice_json(const Choice *choice);
 
 /* ---- notes.c ---- */

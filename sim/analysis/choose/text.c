@@ -171,7 +171,8 @@ static Scale scale_of(const Choice *choice, const char *metric)
     return measure_scale(metric, isnan(best) ? 1 : fabs(best));
 }
 
-static void add_cell(Screen *screen, Table *table, const Choice *choice, const Standing *standing, const char *metric)
+static void add_cell(Document *document, Table *table, const Choice *choice, const Standing *standing,
+                     const char *metric)
 {
     double value = cell_value(choice, standing, metric);
     const MetricCases *cases = metric_cases(measure_find(metric));
@@ -180,10 +181,10 @@ static void add_cell(Screen *screen, Table *table, const Choice *choice, const S
     g_autofree char *text = cell_text(choice, metric, value, scale_of(choice, metric));
     table_add_marked(table, text, is_partial ? "*" : "");
     if (is_partial)
-        screen_note(screen, "*", "%s", cases->caveat);
+        document_note(document, "*", "%s", cases->caveat);
 }
 
-static void add_table(Screen *screen, const Choice *choice)
+static void add_table(Document *document, const Choice *choice)
 {
     g_autoptr(GPtrArray) columns = columns_of(choice);
     Table *table = table_new("");
@@ -196,7 +197,7 @@ static void add_table(Screen *screen, const Choice *choice)
         table_take(table, name_of(choice, one));
         table_add(table, verdict_text(one));
         for (guint c = 0; c < columns->len; c++)
-            add_cell(screen, table, choice, one, columns->pdata[c]);
+            add_cell(document, table, choice, one, columns->pdata[c]);
     }
 
     table_begin_totals(table);
@@ -207,29 +208,30 @@ static void add_table(Screen *screen, const Choice *choice)
         table_take(table,
                    isnan(limit) ? g_strdup("unknown") : cell_text(choice, metric, limit, scale_of(choice, metric)));
     }
-    screen_table(screen, "Each protocol with the best setting that was found for it", table);
+    document_table(document, "Each protocol with the best setting that was found for it", table);
 }
 
 /* ---- the notes ---- */
 
-static void explain_verdict(Screen *screen, const Choice *choice, const Standing *standing)
+static void explain_verdict(Document *document, const Choice *choice, const Standing *standing)
 {
     if (standing->too_few_runs)
-        screen_note(screen, "",
-                    "\"Not proven\" means that the runs met the goal, but are too few to rule out a rare miss.");
+        document_note(document, "",
+                      "\"Not proven\" means that the runs met the goal, but are too few to rule out a rare miss.");
     else if (standing->verdict == VERDICT_MEETS)
-        screen_note(screen, "", "\"Meets\" means that the setting met the goal again in %u runs with new random seeds.",
-                    choice->confirming);
+        document_note(document, "",
+                      "\"Meets\" means that the setting met the goal again in %u runs with new random seeds.",
+                      choice->confirming);
     else if (standing->verdict == VERDICT_OVERLOADED)
-        screen_note(screen, "",
-                    "\"Overloaded\" means that the workload, as a continuous stream, exceeds the capacity "
-                    "of a link or processor. " STREAM_ADVICE);
+        document_note(document, "",
+                      "\"Overloaded\" means that the workload, as a continuous stream, exceeds the capacity "
+                      "of a link or processor. " STREAM_ADVICE);
     else if (standing->contender->family)
-        screen_note(screen, "",
-                    "\"None found\" means that no setting that was tried met the goal reliably. Another one might.");
+        document_note(document, "",
+                      "\"None found\" means that no setting that was tried met the goal reliably. Another one might.");
 }
 
-static void explain_winner(Screen *screen, const Choice *choice)
+static void explain_winner(Document *document, const Choice *choice)
 {
     const Standing *winner = choice->standings;
     if (winner->further_runs->len) {
@@ -237,73 +239,73 @@ static void explain_winner(Screen *screen, const Choice *choice)
         double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
         g_autofree char *ratio = cell_text(choice, metric, mean, measure_scale(metric, 1));
         g_autofree char *label = measure_label(metric);
-        screen_note(screen, "", "The winner got %u further runs, in which its %s was %s" NO_BREAK "%%.",
-                    winner->further_runs->len, label, ratio);
+        document_note(document, "", "The winner got %u further runs, in which its %s was %s" NO_BREAK "%%.",
+                      winner->further_runs->len, label, ratio);
     }
 
     if (winner->held_longer)
-        screen_note(screen, "", "The winner also sustained a stream %.4g times as long as written.",
-                    choice->question->longer.factor);
+        document_note(document, "", "The winner also sustained a stream %.4g times as long as written.",
+                      choice->question->longer.factor);
 
     g_autoptr(GPtrArray) assumptions = choice_assumptions(choice);
     if (assumptions->len) {
         g_autofree char *list = layout_list(assumptions);
-        screen_note(screen, "", "The winner assumes %s.", list);
+        document_note(document, "", "The winner assumes %s.", list);
     }
 }
 
-static void explain_table(Screen *screen, const Choice *choice)
+static void explain_table(Document *document, const Choice *choice)
 {
     for (const Standing *one = choice->standings; one < standings_end(choice); one++)
-        explain_verdict(screen, choice, one);
-    screen_note(screen, "",
-                "The physical limit is a bound from the latencies and bandwidths alone, which no protocol can beat.");
+        explain_verdict(document, choice, one);
+    document_note(document, "",
+                  "The physical limit is a bound from the latencies and bandwidths alone, which no protocol can beat.");
 
     if (choice->unfit->len) {
         g_autofree char *list = layout_list(choice->unfit);
-        screen_note(screen, "", "The table leaves out %s, which cannot run %s.", list,
-                    choice->question->overlay_stays ? "on this overlay" : "in this scenario");
+        document_note(document, "", "The table leaves out %s, which cannot run %s.", list,
+                      choice->question->overlay_stays ? "on this overlay" : "in this scenario");
     }
 }
 
 /* ---- the screen ---- */
 
-static void add_setup(Screen *screen, const Choice *choice)
+static void add_setup(Document *document, const Choice *choice)
 {
-    plan_fields_scenario(screen, choice->question->written, PLAN_ALL_POINTS);
-    plan_fields_goals(screen, choice->question->base);
+    plan_fields_scenario(document, choice->question->written, PLAN_ALL_POINTS);
+    plan_fields_goals(document, choice->question->base);
     if (!choice->runs)
         return;
 
     g_autofree char *cost = measure_label(choice->metric);
     g_autofree char *runs = measure_grouped((double)choice->runs);
-    screen_field(screen, "Search", "for the lowest cost (%s) among %u protocol%s; %s runs in all", cost,
-                 choice->contenders->len, choice->contenders->len == 1 ? "" : "s", runs);
+    document_field(document, "Search", "for the lowest cost (%s) among %u protocol%s; %s runs in all", cost,
+                   choice->contenders->len, choice->contenders->len == 1 ? "" : "s", runs);
 }
 
-Screen *choice_screen(const Choice *choice)
+Document *choice_screen(const Choice *choice)
 {
-    Screen *screen = screen_new();
-    add_setup(screen, choice);
+    Document *document = document_new();
+    add_setup(document, choice);
 
     g_autoptr(GString) headline = g_string_new("");
     add_headline(headline, choice);
-    screen_paragraph(screen, "%s", headline->str);
+    document_paragraph(document, "%s", headline->str);
     if (!choice->runs) {
-        screen_closing(screen, "Nothing was searched; --force finds the closest setting.");
-        return screen;
+        document_closing(document, "Nothing was searched; --force finds the closest setting.");
+        return document;
     }
 
-    add_table(screen, choice);
-    explain_table(screen, choice);
+    add_table(document, choice);
+    explain_table(document, choice);
     if (choice->meeting) {
         const Standing *winner = choice->standings;
         g_autofree char *section = g_strdup_printf("[variant %s]\n%s", winner->contender->name, winner->setup->text);
-        screen_title(screen, "The setting of the winner, as a section for your scenario");
-        screen_verbatim(screen, section);
-        explain_winner(screen, choice);
+        document_title(document, "The setting of the winner, as a section for your scenario");
+        document_code(document, section);
+        explain_winner(document, choice);
     }
-    return screen;
+    return document;
 }
 
 /* ---- JSON ---- */

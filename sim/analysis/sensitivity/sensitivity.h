@@ -8,7 +8,7 @@
  * A variation is one change of one key, such as doubling it.  "As written" means without a variation. */
 #pragma once
 #include "analysis/sensitivity/sensitivity_runs.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
 /* The number of keys that are tested with new seeds: for the answer, and in addition for the latency.  Further keys are
  * tested only if their effect is striking. */
@@ -111,7 +111,7 @@ bool effect_measure(Sensitivity *sensitivity, Runs *runs);
 /* ---- sensitivity_text.c ---- */
 
 /* The answer, without its closing lines. */
-Screen *sensitivity_screen(const Sensitivity *sensitivity);
+Document *sensitivity_screen(const Sensitivity *sensitivity);
 char *sensitivity_json(const Sensitivity *sensitivity);
 
 bool sensitivity_is_time(const char *metric);

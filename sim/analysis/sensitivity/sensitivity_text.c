@@ -46,33 +46,33 @@ static bool has_variants(const Sensitivity *sensitivity)
 }
 
 /* Returns "*", and adds its note, if the value leaves out cases; else "". */
-static const char *mark_partial(Screen *screen, const char *metric, Reading reading)
+static const char *mark_partial(Document *document, const char *metric, Reading reading)
 {
     if (reading.omitted <= 1 - CAVEAT_FULL_COVERAGE + 1e-12)
         return "";
 
-    screen_note(screen, "*", "%s", caveat_sentence(metric));
+    document_note(document, "*", "%s", caveat_sentence(metric));
     return "*";
 }
 
 /* ---- the result as written ---- */
 
-static void add_result(Screen *screen, const Sensitivity *sensitivity)
+static void add_result(Document *document, const Sensitivity *sensitivity)
 {
     g_autofree char *label = measure_label(sensitivity->metrics[0]);
     g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
         g_autofree char *name = name_of(sensitivity, v);
         g_autofree char *number = sensitivity_value(sensitivity->metrics[0], sensitivity->present[v]);
-        const char *mark = mark_partial(screen, sensitivity->metrics[0], sensitivity->present[v]);
+        const char *mark = mark_partial(document, sensitivity->metrics[0], sensitivity->present[v]);
         g_autofree char *value = g_strconcat(number, mark, NULL);
         g_ptr_array_add(values,
                         has_variants(sensitivity) ? g_strdup_printf("%s for \"%s\"", value, name) : g_strdup(value));
     }
 
     g_autofree char *list = layout_list(values);
-    screen_title(screen, "Changes that affect the %s", label);
-    screen_line(screen, "Without any change, the result is %s.", list);
+    document_title(document, "Changes that affect the %s", label);
+    document_line(document, "Without any change, the result is %s.", list);
 }
 
 /* ---- the changes ---- */
@@ -90,7 +90,7 @@ static char *setting_text(const Effect *effect)
     return g_strconcat(effect->variation->key, " = ", effect_varied(effect)->to, NULL);
 }
 
-static void add_row(Screen *screen, Table *table, const Sensitivity *sensitivity, const Effect *effect)
+static void add_row(Document *document, Table *table, const Sensitivity *sensitivity, const Effect *effect)
 {
     const VariedScenario *varied = effect_varied(effect);
     table_add(table, effect->variation->key);
@@ -104,15 +104,15 @@ static void add_row(Screen *screen, Table *table, const Sensitivity *sensitivity
     const char *metric = sensitivity->metrics[effect->metric];
     const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
     g_autofree char *before = sensitivity_value(metric, shift->before);
-    table_add_marked(table, before, mark_partial(screen, metric, shift->before));
+    table_add_marked(table, before, mark_partial(document, metric, shift->before));
 
     g_autofree char *after = sensitivity_value(metric, shift->after);
-    const char *mark = mark_partial(screen, metric, shift->after);
+    const char *mark = mark_partial(document, metric, shift->after);
     table_add_marked(table, after, shift->lacking && !isnan(shift->after.value) ? "*" : mark);
 }
 
 /* Returns the changes that move this one of sensitivity->metrics most; NULL if there are none. */
-static Table *table_of(Screen *screen, const Sensitivity *sensitivity, guint metric)
+static Table *table_of(Document *document, const Sensitivity *sensitivity, guint metric)
 {
     g_autofree char *label = measure_label(sensitivity->metrics[metric]);
     g_autoptr(Table) table = table_new("");
@@ -125,7 +125,7 @@ static Table *table_of(Screen *screen, const Sensitivity *sensitivity, guint met
 
     for (guint i = 0; i < sensitivity->found->len; i++)
         if (effect_at(sensitivity, i)->metric == metric)
-            add_row(screen, table, sensitivity, effect_at(sensitivity, i));
+            add_row(document, table, sensitivity, effect_at(sensitivity, i));
     return table_rows(table) ? g_steal_pointer(&table) : NULL;
 }
 
@@ -165,7 +165,7 @@ static char *order_text(const Sensitivity *sensitivity, const Effect *effect)
     return g_string_free(text, FALSE);
 }
 
-static void add_order(Screen *screen, const Sensitivity *sensitivity)
+static void add_order(Document *document, const Sensitivity *sensitivity)
 {
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "change", "");
@@ -181,34 +181,34 @@ static void add_order(Screen *screen, const Sensitivity *sensitivity)
     g_autofree char *label = measure_label(sensitivity->metrics[0]);
     g_autofree char *title = g_strconcat("Changes that alter the ranking by ", label, NULL);
     if (table_rows(table))
-        screen_table(screen, title, g_steal_pointer(&table));
+        document_table(document, title, g_steal_pointer(&table));
     else if (sensitivity->ranked)
-        screen_paragraph(screen, "No change was found to alter the ranking of the variants by %s.", label);
+        document_paragraph(document, "No change was found to alter the ranking of the variants by %s.", label);
     else
-        screen_paragraph(screen, "Without any change, the variants do not differ clearly in %s.", label);
+        document_paragraph(document, "Without any change, the variants do not differ clearly in %s.", label);
 }
 
-static void add_answer(Screen *screen, const Sensitivity *sensitivity)
+static void add_answer(Document *document, const Sensitivity *sensitivity)
 {
-    add_result(screen, sensitivity);
-    Table *own = table_of(screen, sensitivity, 0);
+    add_result(document, sensitivity);
+    Table *own = table_of(document, sensitivity, 0);
     if (own)
-        screen_table(screen, NULL, own);
+        document_table(document, NULL, own);
     else if (!sensitivity->found->len)
-        screen_line(screen, "No parameter was found that decides this result.");
+        document_line(document, "No parameter was found that decides this result.");
     else
-        screen_line(screen, "The changes that were found affect the delivery ratio more; see below.");
+        document_line(document, "The changes that were found affect the delivery ratio more; see below.");
 
-    Table *of_delivery = sensitivity->metrics[1] ? table_of(screen, sensitivity, 1) : NULL;
+    Table *of_delivery = sensitivity->metrics[1] ? table_of(document, sensitivity, 1) : NULL;
     if (of_delivery)
-        screen_table(screen, "Changes that mainly affect the delivery ratio", of_delivery);
+        document_table(document, "Changes that mainly affect the delivery ratio", of_delivery);
     if (has_variants(sensitivity) && sensitivity->found->len)
-        add_order(screen, sensitivity);
+        add_order(document, sensitivity);
 }
 
 /* ---- the notes ---- */
 
-static void explain_rows(Screen *screen, const Sensitivity *sensitivity)
+static void explain_rows(Document *document, const Sensitivity *sensitivity)
 {
     g_autoptr(GPtrArray) unwritten = g_ptr_array_new();
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
@@ -221,70 +221,71 @@ static void explain_rows(Screen *screen, const Sensitivity *sensitivity)
             const Shift *shift = &g_array_index(effect->shifts, Shift, 0);
             g_autofree char *setting = setting_text(effect);
             if (shift->lacking && !isnan(shift->after.value))
-                screen_note(screen, "*", "With %s, %u of %u runs have no value. The mean covers only the rest.",
-                            setting, shift->lacking, shift->runs);
+                document_note(document, "*", "With %s, %u of %u runs have no value. The mean covers only the rest.",
+                              setting, shift->lacking, shift->runs);
         }
     }
     if (!unwritten->len)
         return;
 
     g_autofree char *list = layout_list(unwritten);
-    screen_note(screen, "", "The scenario does not set %s. Check that %s your system.", list,
-                unwritten->len == 1 ? "its default matches" : "their defaults match");
+    document_note(document, "", "The scenario does not set %s. Check that %s your system.", list,
+                  unwritten->len == 1 ? "its default matches" : "their defaults match");
 }
 
-static void explain_omissions(Screen *screen, const Sensitivity *sensitivity)
+static void explain_omissions(Document *document, const Sensitivity *sensitivity)
 {
     if (sensitivity->proportional->len) {
         g_autofree char *list = layout_list(sensitivity->proportional);
         g_autofree char *label = measure_label(sensitivity->metrics[0]);
-        screen_note(screen, "",
-                    "The %s also depends on %s, but at most in proportion to the change, so the table leaves that out.",
-                    label, list);
+        document_note(
+            document, "",
+            "The %s also depends on %s, but at most in proportion to the change, so the table leaves that out.", label,
+            list);
     }
 
     if (sensitivity->untested->len) {
         g_autofree char *list = layout_list(sensitivity->untested);
-        screen_note(screen, "",
-                    "A first run suggests that %s may matter too. Only the %u most promising changes got "
-                    "further runs.",
-                    list, sensitivity->tested);
+        document_note(document, "",
+                      "A first run suggests that %s may matter too. Only the %u most promising changes got "
+                      "further runs.",
+                      list, sensitivity->tested);
     }
 
     for (guint i = 0; i < sensitivity->failed->len; i++) {
         const Variation *failed = sensitivity->failed->pdata[i];
-        screen_note(screen, "", "The change of %s (%s) could not be run: %.*s.", failed->key, failed->how,
-                    (int)strcspn(failed->obstacle, ";\n"), failed->obstacle);
+        document_note(document, "", "The change of %s (%s) could not be run: %.*s.", failed->key, failed->how,
+                      (int)strcspn(failed->obstacle, ";\n"), failed->obstacle);
     }
 }
 
-Screen *sensitivity_screen(const Sensitivity *sensitivity)
+Document *sensitivity_screen(const Sensitivity *sensitivity)
 {
-    Screen *screen = screen_new();
+    Document *document = document_new();
     guint tried = sensitivity->tried->len;
     g_autofree char *runs = measure_grouped((double)sensitivity->runs);
-    plan_fields_scenario(screen, sensitivity->plan, sensitivity->point);
-    screen_field(screen, "Search", "%u parameter%s halved, doubled or switched, one at a time; %s runs", tried,
-                 tried == 1 ? "" : "s", runs);
+    plan_fields_scenario(document, sensitivity->plan, sensitivity->point);
+    document_field(document, "Search", "%u parameter%s halved, doubled or switched, one at a time; %s runs", tried,
+                   tried == 1 ? "" : "s", runs);
 
     bool has_bounds = false;
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
-        add_answer(screen, answer);
+        add_answer(document, answer);
         has_bounds |= answer->has_bounds;
 
         /* Without a share of the cases, no single value has a mark. */
         if (caveat_sentence(answer->metrics[0]) && !metric_cases(measure_find(answer->metrics[0])))
-            screen_note(screen, "", "%s", caveat_sentence(answer->metrics[0]));
+            document_note(document, "", "%s", caveat_sentence(answer->metrics[0]));
     }
 
-    explain_rows(screen, sensitivity);
-    explain_omissions(screen, sensitivity);
-    screen_note(screen, "", "These runs have other random seeds than \"banyan run\", so its values can differ.");
+    explain_rows(document, sensitivity);
+    explain_omissions(document, sensitivity);
+    document_note(document, "", "These runs have other random seeds than \"banyan run\", so its values can differ.");
     if (has_bounds)
-        screen_note(screen, "",
-                    "Some runs ended before all deliveries, so their times are lower bounds (>), which can "
-                    "hide effects. Pending deliveries count as missed.");
-    return screen;
+        document_note(document, "",
+                      "Some runs ended before all deliveries, so their times are lower bounds (>), which can "
+                      "hide effects. Pending deliveries count as missed.");
+    return document;
 }
 
 /* ---- JSON ---- */

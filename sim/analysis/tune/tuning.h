@@ -11,7 +11,7 @@
 #pragma once
 #include "analysis/goal.h"
 #include "experiment/experiment.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 #include "report/stored/sweep.h"
 
 typedef enum {
@@ -89,5 +89,5 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error);
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error);
 
 /* The answer, without its closing lines.  It needs `samples`. */
-Screen *tuning_screen(const Tuning *tuning);
+Document *tuning_screen(const Tuning *tuning);
 char *tuning_json(const Tuning *tuning);

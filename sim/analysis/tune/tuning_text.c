@@ -14,7 +14,7 @@
 #include "report/judge/survivor_bias.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 
 enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */
 
@@ -191,25 +191,25 @@ static bool find_row(const Tuning *tuning, const Candidate *setting, guint *vari
 }
 
 /* Returns "*", and adds its note, if the metric leaves out cases in this setting; else "". */
-static const char *mark_partial(Screen *screen, const Tuning *tuning, const Candidate *setting, const char *metric)
+static const char *mark_partial(Document *document, const Tuning *tuning, const Candidate *setting, const char *metric)
 {
     guint variant, point;
     if (!find_row(tuning, setting, &variant, &point) || !caveat_is_partial(tuning->samples, variant, point, metric))
         return "";
 
-    screen_note(screen, "*", "%s",
-                caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(tuning->samples, MARK_PARTIAL));
+    document_note(document, "*", "%s",
+                  caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(tuning->samples, MARK_PARTIAL));
     return "*";
 }
 
-static void add_equal_runs(Screen *screen, Table *table, size_t count)
+static void add_equal_runs(Document *document, Table *table, size_t count)
 {
     table_add(table, equal_runs_text(count));
-    screen_note(screen, "", "A number of runs in place of a CI means that all these runs gave the same value.");
+    document_note(document, "", "A number of runs in place of a CI means that all these runs gave the same value.");
 }
 
 /* Adds the value for a goal and its interval, with enough digits to see on which side of the goal they lie. */
-static void add_value(Screen *screen, Table *table, const Tuning *tuning, const Candidate *setting)
+static void add_value(Document *document, Table *table, const Tuning *tuning, const Candidate *setting)
 {
     const Estimate *value = &setting->value;
     if (!setting->goal || !value->count) {
@@ -221,12 +221,12 @@ static void add_value(Screen *screen, Table *table, const Tuning *tuning, const 
     Estimate scaled = digits_scaled(*value, is_share ? 100 : 1);
     g_auto(Printed) printed = is_share ? digits_share(&scaled) : digits_printed(&scaled);
     g_autofree char *number = rounded_with_commas(printed.number);
-    table_add_marked(table, number, mark_partial(screen, tuning, setting, setting->goal->metric));
+    table_add_marked(table, number, mark_partial(document, tuning, setting, setting->goal->metric));
 
     if (value->exact && !value->cut)
         table_add(table, "exact");
     else if (value->count > 1 && value->least == value->most)
-        add_equal_runs(screen, table, value->count);
+        add_equal_runs(document, table, value->count);
     else
         table_take(table, rounded_with_commas(g_strstrip(g_strdelimit(printed.range, "()", ' '))));
 }
@@ -262,7 +262,7 @@ static Table *table_with_headings(const Tuning *tuning, Scale scale)
     return table;
 }
 
-static void add_row(Screen *screen, Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
+static void add_row(Document *document, Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
 {
     g_auto(Printed) cost = measure_printed(&setting->cost, scale, -1);
     table_take(table, name_of(tuning, setting));
@@ -271,35 +271,35 @@ static void add_row(Screen *screen, Table *table, const Tuning *tuning, const Ca
     else if (isnan(setting->cost.value))
         table_add(table, why_no_cost(tuning, setting));
     else
-        table_add_marked(table, cost.number, mark_partial(screen, tuning, setting, tuning->metric));
+        table_add_marked(table, cost.number, mark_partial(document, tuning, setting, tuning->metric));
     table_take(table, g_strconcat(verdict_of(tuning, setting), is_marked(setting) ? " !" : "", NULL));
 
     if (tuning->plan->expects->len > 1)
         table_take(table, setting->goal ? with_unit(setting->goal->name, setting->goal) : g_strdup(""));
-    add_value(screen, table, tuning, setting);
+    add_value(document, table, tuning, setting);
     table_take(table, measure_count(setting->runs));
 }
 
-static void explain_row(Screen *screen, const Candidate *setting)
+static void explain_row(Document *document, const Candidate *setting)
 {
     if (is_marked(setting) || setting->state == CANDIDATE_OVERLOADED)
-        screen_note(screen, is_marked(setting) ? "!" : "", "%s", "Overloaded: " OVERLOAD_MEANING ".");
+        document_note(document, is_marked(setting) ? "!" : "", "%s", "Overloaded: " OVERLOAD_MEANING ".");
     if (setting->absence || isnan(setting->cost.value))
         return;
 
     if (setting->state == CANDIDATE_OPEN)
-        screen_note(
-            screen, "",
+        document_note(
+            document, "",
             "An \"undecided\" setting has too few runs for a verdict. It got no more, because it costs too much to win.");
     if (setting->state == CANDIDATE_MISSES && !setting->endless && !setting->cases.count)
-        screen_note(screen, "", "\"Misses\" means that the setting does not meet a goal.");
+        document_note(document, "", "\"Misses\" means that the setting does not meet a goal.");
     if (setting->state == CANDIDATE_UNPROVEN)
-        screen_note(screen, "",
-                    "\"Not proven\" means that the mean meets the goal, but the runs are too few to rule "
-                    "out a rare miss.");
+        document_note(document, "",
+                      "\"Not proven\" means that the mean meets the goal, but the runs are too few to rule "
+                      "out a rare miss.");
 }
 
-static void add_table(Screen *screen, const Tuning *tuning)
+static void add_table(Document *document, const Tuning *tuning)
 {
     uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
     uint32_t rows = MIN(MAX_ROWS, tuning->count);
@@ -313,16 +313,16 @@ static void add_table(Screen *screen, const Tuning *tuning)
 
     Table *table = table_with_headings(tuning, scale);
     for (uint32_t i = 0; i < rows; i++) {
-        add_row(screen, table, tuning, &shown[i], scale);
-        explain_row(screen, &shown[i]);
+        add_row(document, table, tuning, &shown[i], scale);
+        explain_row(document, &shown[i]);
         if (shown[i].runs != shown->runs)
-            screen_note(screen, "",
-                        "The numbers of runs differ, because Banyan adds runs only where it needs them to decide.");
+            document_note(document, "",
+                          "The numbers of runs differ, because Banyan adds runs only where it needs them to decide.");
     }
 
-    screen_table(screen, "The settings, from the cheapest to the most expensive", table);
+    document_table(document, "The settings, from the cheapest to the most expensive", table);
     if (rows < tuning->count)
-        screen_note(screen, "", "The table shows %u of %u settings; --format json lists all.", rows, tuning->count);
+        document_note(document, "", "The table shows %u of %u settings; --format json lists all.", rows, tuning->count);
 }
 
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
@@ -342,7 +342,7 @@ static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 }
 
 /* Names the last setting before the best for which the share of the cases decides. */
-static void add_cases(Screen *screen, const Tuning *tuning)
+static void add_cases(Document *document, const Tuning *tuning)
 {
     const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
     for (const Candidate *s = tuning->settings; s < end; s++)
@@ -353,18 +353,18 @@ static void add_cases(Screen *screen, const Tuning *tuning)
 
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
-    screen_note(screen, "", "%s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
-                metric, 100 * tuning_cases(tuning, last->goal), name, share);
+    document_note(document, "", "%s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
+                  metric, 100 * tuning_cases(tuning, last->goal), name, share);
 }
 
-static void add_endless(Screen *screen, const Tuning *tuning)
+static void add_endless(Document *document, const Tuning *tuning)
 {
     for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
         if (!s->endless)
             continue;
 
-        screen_note(screen, "", "%s has no value in runs that %s, and its goal needs one in every run.",
-                    s->goal->metric, metric_text(measure_find(s->goal->metric), METRIC_ENDLESS));
+        document_note(document, "", "%s has no value in runs that %s, and its goal needs one in every run.",
+                      s->goal->metric, metric_text(measure_find(s->goal->metric), METRIC_ENDLESS));
         return;
     }
 }
@@ -387,50 +387,50 @@ char *tuning_note(const Tuning *tuning)
     return NULL;
 }
 
-static void add_confirmation(Screen *screen, const Tuning *tuning)
+static void add_confirmation(Document *document, const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
     if (!best || best == tuning->unproven)
         return;
 
-    screen_note(
-        screen, "",
+    document_note(
+        document, "",
         "To guard against luck, the best setting was checked again with new random seeds. That took %u of its %u runs.",
         best->runs - best->unseen, best->runs);
     if (!has_exact_goal(tuning, best))
         return;
 
     if (best->needs_bound)
-        screen_note(screen, "",
-                    "No number of runs can prove a goal that allows no miss. The best setting met it in all %u runs, "
-                    "but more runs could still show a rare exception.",
-                    best->runs);
+        document_note(document, "",
+                      "No number of runs can prove a goal that allows no miss. The best setting met it in all %u runs, "
+                      "but more runs could still show a rare exception.",
+                      best->runs);
     else
-        screen_note(screen, "", "Nothing in the best setting is random, so its delivery ratio is exact.");
+        document_note(document, "", "Nothing in the best setting is random, so its delivery ratio is exact.");
 }
 
-Screen *tuning_screen(const Tuning *tuning)
+Document *tuning_screen(const Tuning *tuning)
 {
-    Screen *screen = screen_new();
+    Document *document = document_new();
     g_autofree char *runs = measure_grouped((double)tuning->runs);
     g_autofree char *cost = cost_label(tuning);
-    setup_add_to_screen(screen, tuning->samples);
-    plan_fields_goals(screen, tuning->plan);
-    screen_field(screen, "Search", "for the lowest cost (%s) among %u setting%s; %s runs in all", cost, tuning->count,
-                 tuning->count == 1 ? "" : "s", runs);
+    setup_add_to_document(document, tuning->samples);
+    plan_fields_goals(document, tuning->plan);
+    document_field(document, "Search", "for the lowest cost (%s) among %u setting%s; %s runs in all", cost,
+                   tuning->count, tuning->count == 1 ? "" : "s", runs);
 
     g_autoptr(GString) headline = g_string_new("");
     add_headline(headline, tuning);
-    screen_paragraph(screen, "%s", headline->str);
+    document_paragraph(document, "%s", headline->str);
 
-    screen_note(screen, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval (CI) does.");
+    document_note(document, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval (CI) does.");
     if (!tuning->of_key && g_str_equal(tuning->metric, "messages"))
-        screen_note(screen, "", "The cost is the number of messages that all nodes together send in one run.");
-    add_table(screen, tuning);
-    add_cases(screen, tuning);
-    add_endless(screen, tuning);
-    add_confirmation(screen, tuning);
-    return screen;
+        document_note(document, "", "The cost is the number of messages that all nodes together send in one run.");
+    add_table(document, tuning);
+    add_cases(document, tuning);
+    add_endless(document, tuning);
+    add_confirmation(document, tuning);
+    return document;
 }
 
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error)

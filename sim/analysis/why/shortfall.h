@@ -46,5 +46,5 @@ bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error);
 
 /* ---- shortfall_text.c ---- */
 
-void shortfall_add(Screen *screen, const Shortfall *shortfall);
+void shortfall_add(Document *document, const Shortfall *shortfall);
 char *shortfall_json(const Shortfall *shortfall);

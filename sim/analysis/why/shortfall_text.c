@@ -64,26 +64,26 @@ static void add_count_row(Table *table, const Shortfall *shortfall, const Shortf
         table_take(table, mean_count_text(shortfall_count(shortfall, row, metric, row->senders->pdata[s])));
 }
 
-static void define(Screen *screen, const char *metric)
+static void define(Document *document, const char *metric)
 {
     const MetricName *declared = measure_find(metric);
-    screen_note(screen, "", "\"%c%s\" counts the %s.", g_ascii_toupper(*declared->label), declared->label + 1,
-                declared->help);
+    document_note(document, "", "\"%c%s\" counts the %s.", g_ascii_toupper(*declared->label), declared->label + 1,
+                  declared->help);
 }
 
-static void add_states(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row, const char *items)
+static void add_states(Document *document, const Shortfall *shortfall, const ShortfallRow *row, const char *items)
 {
     Table *table = table_new("");
     table_column(table, 'l', "final state", "");
     add_sender_columns(table, row, row->senders->len > 1 ? "sender" : items);
 
-    screen_note(screen, "", "An item is a call, or a message for one receiver. Each ends in exactly one state.");
+    document_note(document, "", "An item is a call, or a message for one receiver. Each ends in exactly one state.");
     add_count_row(table, shortfall, row, ACCOUNT_COMPLETED);
     for (guint i = 1; i < shortfall->states->len; i++) {
         const char *state = shortfall->states->pdata[i];
         if (shortfall_count(shortfall, row, state, NULL) > 0) {
             add_count_row(table, shortfall, row, state);
-            define(screen, state);
+            define(document, state);
         }
     }
 
@@ -91,12 +91,12 @@ static void add_states(Screen *screen, const Shortfall *shortfall, const Shortfa
     add_count_row(table, shortfall, row, ACCOUNT_PLANNED);
     if (shortfall_count(shortfall, row, ACCOUNT_EXTRA, NULL) > 0) {
         add_count_row(table, shortfall, row, ACCOUNT_EXTRA);
-        define(screen, ACCOUNT_EXTRA);
+        define(document, ACCOUNT_EXTRA);
     }
-    screen_table(screen, NULL, table);
+    document_table(document, NULL, table);
 }
 
-static void add_drops(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+static void add_drops(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     g_autoptr(Table) table = table_new("");
     table_column(table, 'l', "what happened", "");
@@ -112,21 +112,21 @@ static void add_drops(Screen *screen, const Shortfall *shortfall, const Shortfal
         return;
 
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
-    screen_title(screen, "Drops, backlog and duplicates%s", variant);
-    screen_table(screen, NULL, g_steal_pointer(&table));
-    screen_note(screen, "", "Drops and backlog count copies, so they need not match the final states.");
+    document_title(document, "Drops, backlog and duplicates%s", variant);
+    document_table(document, NULL, g_steal_pointer(&table));
+    document_note(document, "", "Drops and backlog count copies, so they need not match the final states.");
 
     const char *surplus = messaging_surplus_drops(shortfall->samples, row->stored_variant, row->stored_point);
     if (surplus)
-        screen_note(screen, "", "%s", surplus);
+        document_note(document, "", "%s", surplus);
 }
 
-static void add_packets(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+static void add_packets(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     double lost = shortfall_count(shortfall, row, SHORTFALL_PACKETS, NULL);
     g_autofree char *count = mean_count_text(lost);
     if (lost > 0)
-        screen_paragraph(screen, "In the network, %s packet%s did not arrive.", count, lost == 1 ? "" : "s");
+        document_paragraph(document, "In the network, %s packet%s did not arrive.", count, lost == 1 ? "" : "s");
 }
 
 static char *completed_text(const ShortfallTrial *trial, guint sender)
@@ -136,21 +136,21 @@ static char *completed_text(const ShortfallTrial *trial, guint sender)
     return isnan(trial->completed[sender]) ? g_strdup("none planned") : why_percent_text(trial->completed[sender]);
 }
 
-static void add_trials(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+static void add_trials(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
     if (!row->trials->len) {
-        screen_paragraph(screen, "There is no [failure] and no network loss%s, so neither is the cause.", variant);
+        document_paragraph(document, "There is no [failure] and no network loss%s, so neither is the cause.", variant);
         return;
     }
 
-    screen_title(screen, "What the failures and losses cost%s", variant);
+    document_title(document, "What the failures and losses cost%s", variant);
     g_autofree char *runs = why_repeated_text(&g_array_index(row->replications, uint32_t, 0), row->replications->len,
                                               row->runs, "that did not complete everything");
-    screen_line(screen, "%s%s", runs,
-                row->replications->len < row->runs
-                    ? " \"No change\" covers no other run, so it can differ from the mean above."
-                    : "");
+    document_line(document, "%s%s", runs,
+                  row->replications->len < row->runs
+                      ? " \"No change\" covers no other run, so it can differ from the mean above."
+                      : "");
 
     Table *table = table_new("");
     table_column(table, 'l', "change in the scenario", "");
@@ -162,52 +162,53 @@ static void add_trials(Screen *screen, const Shortfall *shortfall, const Shortfa
         for (guint s = 0; s < row->senders->len; s++)
             table_take(table, completed_text(trial, s));
         if (trial->problem)
-            screen_note(screen, "", "The trial %s%s has no result: %s.", label, variant, trial->problem);
+            document_note(document, "", "The trial %s%s has no result: %s.", label, variant, trial->problem);
     }
-    screen_table(screen, NULL, table);
+    document_table(document, NULL, table);
 }
 
-static void add_incomplete(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+static void add_incomplete(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     g_autofree char *items = items_text(shortfall, row);
     g_autofree char *place = place_text(shortfall->plan, row);
-    screen_title(screen, "Why %s were not completed%s", items, place);
+    document_title(document, "Why %s were not completed%s", items, place);
     if (row->runs > 1)
-        screen_line(screen, "Mean of %u runs", row->runs);
+        document_line(document, "Mean of %u runs", row->runs);
     else
-        screen_line(screen, "Run %u", g_array_index(row->replications, uint32_t, 0));
+        document_line(document, "Run %u", g_array_index(row->replications, uint32_t, 0));
 
-    add_states(screen, shortfall, row, items);
-    add_drops(screen, shortfall, row);
-    add_packets(screen, shortfall, row);
-    add_trials(screen, shortfall, row);
+    add_states(document, shortfall, row, items);
+    add_drops(document, shortfall, row);
+    add_packets(document, shortfall, row);
+    add_trials(document, shortfall, row);
 }
 
-static void add_complete(Screen *screen, const Shortfall *shortfall, const ShortfallRow *row)
+static void add_complete(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
 {
     g_autofree char *items = items_text(shortfall, row);
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
-    screen_paragraph(screen, "All planned %s were completed%s (%u run%s%s).", items, variant, row->runs,
-                     row->runs > 1 ? "s" : "", shortfall->samples->points->len > 1 ? " per sweep point" : "");
+    document_paragraph(document, "All planned %s were completed%s (%u run%s%s).", items, variant, row->runs,
+                       row->runs > 1 ? "s" : "", shortfall->samples->points->len > 1 ? " per sweep point" : "");
 }
 
-void shortfall_add(Screen *screen, const Shortfall *shortfall)
+void shortfall_add(Document *document, const Shortfall *shortfall)
 {
     if (!shortfall->rows->len)
-        screen_paragraph(screen, "No call or message was planned for any receiver, so there is nothing to explain.");
+        document_paragraph(document,
+                           "No call or message was planned for any receiver, so there is nothing to explain.");
 
     bool has_shortfall = false;
     for (guint i = 0; i < shortfall->rows->len; i++) {
         const ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
         has_shortfall |= row->replications->len > 0;
         if (row->replications->len)
-            add_incomplete(screen, shortfall, row);
+            add_incomplete(document, shortfall, row);
         else
-            add_complete(screen, shortfall, row);
+            add_complete(document, shortfall, row);
     }
 
     if (has_shortfall && shortfall->samples->points->len > 1 && shortfall->plan->point_count > 1)
-        why_sweep_note_add(screen, shortfall->plan, g_array_index(shortfall->rows, ShortfallRow, 0).variant);
+        why_sweep_note_add(document, shortfall->plan, g_array_index(shortfall->rows, ShortfallRow, 0).variant);
 }
 
 /* ---- JSON ---- */

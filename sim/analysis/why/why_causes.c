@@ -132,26 +132,26 @@ static char *all_suspects_text(const Why *why)
 }
 
 /* Describes the result of the run without any disturbance, and how the runs were repeated. */
-static void add_undisturbed(Screen *screen, const Why *why)
+static void add_undisturbed(Document *document, const Why *why)
 {
     g_autofree char *missing = why_missing_text(why->undisturbed);
     g_autofree char *all = all_suspects_text(why);
     if (why->undisturbed == UINT64_MAX)
-        screen_paragraph(screen, "The run without %s is too large.", all);
+        document_paragraph(document, "The run without %s is too large.", all);
     else
-        screen_paragraph(screen, "Without %s, %s.", all, missing);
+        document_paragraph(document, "Without %s, %s.", all, missing);
 
     if (why->causes[CAUSE_RUN_ENDED])
-        screen_line(screen, "The repeated runs wait for the copies that are still in flight at the end.");
+        document_line(document, "The repeated runs wait for the copies that are still in flight at the end.");
 
     guint together = 0;
     for (int i = 0; i < (int)why->suspects->len; i++)
         together += !why_suspect(why, i)->tried;
     if (together)
-        screen_line(screen, "To save time, %u causes were not tried alone, only together.", together);
+        document_line(document, "To save time, %u causes were not tried alone, only together.", together);
 }
 
-static void add_joint_causes(Screen *screen, const Why *why)
+static void add_joint_causes(Document *document, const Why *why)
 {
     for (int i = 0; i < (int)why->suspects->len; i++) {
         const Suspect *suspect = why_suspect(why, i);
@@ -159,31 +159,31 @@ static void add_joint_causes(Screen *screen, const Why *why)
             continue;
 
         g_autofree char *missing = why_missing_text(suspect->without);
-        screen_paragraph(screen, "%s does its harm together with another cause. Without %s, %s.", suspect->title,
-                         suspect->capacity ? "this limit" : "it", missing);
+        document_paragraph(document, "%s does its harm together with another cause. Without %s, %s.", suspect->title,
+                           suspect->capacity ? "this limit" : "it", missing);
     }
 }
 
-void why_causes_add(Screen *screen, const Why *why, const WhyRun *run)
+void why_causes_add(Document *document, const Why *why, const WhyRun *run)
 {
     g_autofree char *name = why_run_text(run);
     g_autofree char *missed = why_count_text(why->missed);
     g_autofree char *expected = why_count_text(why->expected);
-    screen_title(screen, "What caused the misses in %s", name);
-    screen_line(screen, "This run missed %s of %s deliveries%s.", missed, expected,
-                why->mechanisms.due_during ? ", counted over the whole stream" : "");
+    document_title(document, "What caused the misses in %s", name);
+    document_line(document, "This run missed %s of %s deliveries%s.", missed, expected,
+                  why->mechanisms.due_during ? ", counted over the whole stream" : "");
 
-    screen_table(screen, NULL, suspect_table(why));
+    document_table(document, NULL, suspect_table(why));
     if (why->suspects->len)
-        add_undisturbed(screen, why);
-    add_joint_causes(screen, why);
+        add_undisturbed(document, why);
+    add_joint_causes(document, why);
 }
 
 /* ---- settings, and what was not tried ---- */
 
-void why_settings_add(Screen *screen, const Why *why)
+void why_settings_add(Document *document, const Why *why)
 {
-    why_miss_causes_add(screen, why);
+    why_miss_causes_add(document, why);
 
     const LowParameter *low = &why->low_parameter;
     if (!low->key)
@@ -192,8 +192,8 @@ void why_settings_add(Screen *screen, const Why *why)
     g_autofree char *value = format_number(low->value);
     g_autofree char *raised = format_number(low->raised);
     g_autofree char *missing = why_missing_text(low->missed);
-    screen_paragraph(screen, "[protocol] %s = %s is too small. With the value %s, %s.", low->key, value, raised,
-                     missing);
+    document_paragraph(document, "[protocol] %s = %s is too small. With the value %s, %s.", low->key, value, raised,
+                       missing);
 }
 
 static char *untried_text(const Untried *untried)
@@ -213,13 +213,13 @@ static char *untried_text(const Untried *untried)
     return g_strdup_printf("Banyan did not wait for the last copies in the run without %s", names);
 }
 
-void why_untried_add(Screen *screen, const Why *why)
+void why_untried_add(Document *document, const Why *why)
 {
     for (guint i = 0; i < why->untried->len; i++) {
         g_autofree char *text = untried_text(&g_array_index(why->untried, Untried, i));
-        screen_note(screen, "", "%s. Add --force to go on.", text);
+        document_note(document, "", "%s. Add --force to go on.", text);
     }
 
     if (why->untimed)
-        screen_note(screen, "", "There is too little memory to divide the latencies. Choose one --publication.");
+        document_note(document, "", "There is too little memory to divide the latencies. Choose one --publication.");
 }

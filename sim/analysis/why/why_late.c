@@ -84,7 +84,7 @@ static char *trial_text(const LateCause *cause)
     return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");
 }
 
-static void cause_add(Screen *screen, const Why *why, const LateCause *cause)
+static void cause_add(Document *document, const Why *why, const LateCause *cause)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
     g_autofree char *load = cause->load ? table_clean(cause->load) : NULL;
@@ -99,33 +99,33 @@ static void cause_add(Screen *screen, const Why *why, const LateCause *cause)
         g_autofree char *missing = why_missing_text(cause->missed);
         g_string_append_printf(text, ", but %s", missing);
     }
-    screen_paragraph(screen, "%s.", text->str);
+    document_paragraph(document, "%s.", text->str);
 }
 
-void why_miss_causes_add(Screen *screen, const Why *why)
+void why_miss_causes_add(Document *document, const Why *why)
 {
     for (guint i = 0; i < why->miss_causes->len; i++) {
         const LateCause *cause = &g_array_index(why->miss_causes, LateCause, i);
         g_autofree char *title = cause_title(why, cause), *trial = trial_text(cause);
         g_autofree char *missing = why_missing_text(cause->missed);
-        screen_paragraph(screen, "One cause of the misses is %s. %s, %s.", title, trial, missing);
+        document_paragraph(document, "One cause of the misses is %s. %s, %s.", title, trial, missing);
     }
 }
 
-static void no_cause_add(Screen *screen, const Why *why)
+static void no_cause_add(Document *document, const Why *why)
 {
     const Slowest *slowest = &why->late->slowest;
     g_autofree char *tried = titles_text(why, why->late->rejected);
     if (tried)
-        screen_paragraph(screen,
-                         "Banyan found no single cause. It repeated the run with changes to %s, but none reliably "
-                         "made the slowest deliveries a third faster.",
-                         tried);
+        document_paragraph(document,
+                           "Banyan found no single cause. It repeated the run with changes to %s, but none reliably "
+                           "made the slowest deliveries a third faster.",
+                           tried);
     else if (!why->late->too_large)
-        screen_paragraph(screen, "Banyan found no failure, limit or timer that could delay these deliveries.");
+        document_paragraph(document, "Banyan found no failure, limit or timer that could delay these deliveries.");
 
     if (why->deadline >= 0 && slowest->parts[TIME_TRAVELLING] > (double)why->deadline)
-        screen_paragraph(screen, "Propagation alone exceeds the deadline.");
+        document_paragraph(document, "Propagation alone exceeds the deadline.");
 }
 
 /* Returns the node at which more than half of the latency arises, or NODE_NONE. */
@@ -135,7 +135,7 @@ static NodeId holder_of(const Slowest *slowest)
 }
 
 /* Names the node that accounts for most of the time, unless a cause has a more precise place. */
-static void holder_add(Screen *screen, const Why *why)
+static void holder_add(Document *document, const Why *why)
 {
     const Late *late = why->late;
     bool has_place = late->causes->len && g_array_index(late->causes, LateCause, 0).sort != LATE_SETTING;
@@ -143,9 +143,9 @@ static void holder_add(Screen *screen, const Why *why)
         return;
 
     g_autofree char *node = why_node_name(why, late->slowest.holder);
-    screen_paragraph(screen,
-                     "Of the latency of the slowest deliveries, %.0f" NO_BREAK "%% arises at node" NO_BREAK "%s.",
-                     100 * late->slowest.holder_share, node);
+    document_paragraph(document,
+                       "Of the latency of the slowest deliveries, %.0f" NO_BREAK "%% arises at node" NO_BREAK "%s.",
+                       100 * late->slowest.holder_share, node);
 }
 
 /* ---- the parts ---- */
@@ -187,7 +187,7 @@ static Table *part_table(const Late *late)
     return table;
 }
 
-static void slowest_add(Screen *screen, const Why *why)
+static void slowest_add(Document *document, const Why *why)
 {
     const Slowest *slowest = &why->late->slowest;
     g_autofree char *count = why_count_text(slowest->count);
@@ -197,28 +197,28 @@ static void slowest_add(Screen *screen, const Why *why)
     const char *unit = strcmp(hops, "1") ? "hops" : "hop";
 
     if (slowest->all == 1)
-        screen_line(screen, "The only delivery took %s and %s %s.", time, hops, unit);
+        document_line(document, "The only delivery took %s and %s %s.", time, hops, unit);
     else if (slowest->count == 1)
-        screen_line(screen, "The slowest of %s deliveries took %s and %s %s.", all, time, hops, unit);
+        document_line(document, "The slowest of %s deliveries took %s and %s %s.", all, time, hops, unit);
     else
-        screen_line(screen, "The %s slowest of %s deliveries took %s and %s %s on average.", count, all, time, hops,
-                    unit);
+        document_line(document, "The %s slowest of %s deliveries took %s and %s %s on average.", count, all, time, hops,
+                      unit);
 
     if (slowest->after_end) {
         g_autofree char *after_end = why_count_text(slowest->after_end);
-        screen_line(screen, "These times are from a longer run, which delivers %s more.", after_end);
+        document_line(document, "These times are from a longer run, which delivers %s more.", after_end);
     }
 }
 
-static void deadline_add(Screen *screen, const Why *why)
+static void deadline_add(Document *document, const Why *why)
 {
     g_autofree char *deadline = duration_of_time(why->deadline);
     g_autofree char *fastest = duration_of_time(why->late->mean.fastest);
     if (why->late->mean.fastest > why->deadline)
-        screen_line(screen, "The deadline of %s is shorter than the fastest delivery, which takes %s.", deadline,
-                    fastest);
+        document_line(document, "The deadline of %s is shorter than the fastest delivery, which takes %s.", deadline,
+                      fastest);
     else
-        screen_line(screen, "The deadline is %s.", deadline);
+        document_line(document, "The deadline is %s.", deadline);
 }
 
 bool why_is_about_latency(const Why *why)
@@ -227,28 +227,29 @@ bool why_is_about_latency(const Why *why)
     return why->late && !(why->story && why->story->copies) && 2 * delayed >= why->missed;
 }
 
-void why_late_add(Screen *screen, const Why *why, const WhyRun *run)
+void why_late_add(Document *document, const Why *why, const WhyRun *run)
 {
     const Late *late = why->late;
     g_autofree char *name = why_run_text(run);
-    screen_title(screen, "Where the time goes in %s", name);
-    slowest_add(screen, why);
+    document_title(document, "Where the time goes in %s", name);
+    slowest_add(document, why);
     if (why->deadline >= 0)
-        deadline_add(screen, why);
+        deadline_add(document, why);
     if (late->slowest.latency == 0)
         return;
 
-    screen_table(screen, NULL, part_table(late));
-    holder_add(screen, why);
+    document_table(document, NULL, part_table(late));
+    holder_add(document, why);
 
-    screen_title(screen, "What delays the slowest deliveries");
+    document_title(document, "What delays the slowest deliveries");
     for (guint i = 0; i < late->causes->len; i++)
-        cause_add(screen, why, &g_array_index(late->causes, LateCause, i));
+        cause_add(document, why, &g_array_index(late->causes, LateCause, i));
     if (!late->causes->len)
-        no_cause_add(screen, why);
+        no_cause_add(document, why);
     if (late->too_large)
-        screen_paragraph(screen, "To save time, Banyan left out %u trial%s of possible causes. Add --force to run all.",
-                         late->too_large, late->too_large > 1 ? "s" : "");
+        document_paragraph(document,
+                           "To save time, Banyan left out %u trial%s of possible causes. Add --force to run all.",
+                           late->too_large, late->too_large > 1 ? "s" : "");
 }
 
 /* ---- the hops of the story ---- */
@@ -300,7 +301,7 @@ static gint by_address(gconstpointer a, gconstpointer b)
     return (x > y) - (x < y);
 }
 
-void why_hops_add(Screen *screen, const Why *why)
+void why_hops_add(Document *document, const Why *why)
 {
     enum { HOPS_MOST = 12 };
     const GArray *hops = why->story->hops;
@@ -323,10 +324,10 @@ void why_hops_add(Screen *screen, const Why *why)
     if (!table_rows(table))
         return;
 
-    screen_table(screen, "Where the time went", g_steal_pointer(&table));
+    document_table(document, "Where the time went", g_steal_pointer(&table));
     if (shown->len < hops->len)
-        screen_paragraph(screen, "These are the %u slowest of %u hops; --format json lists all.", shown->len,
-                         hops->len);
+        document_paragraph(document, "These are the %u slowest of %u hops; --format json lists all.", shown->len,
+                           hops->len);
 }
 
 /* ---- JSON ---- */

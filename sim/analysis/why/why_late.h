@@ -16,13 +16,13 @@ char *why_wait_text(const Why *why, TimePart part, NodeId node);
 char *why_causes_text(const Why *why);
 
 /* Adds the parts of the latency, and the causes of the slowest deliveries.  Why.late must not be NULL. */
-void why_late_add(Screen *screen, const Why *why, const WhyRun *run);
+void why_late_add(Document *document, const Why *why, const WhyRun *run);
 
 /* Adds a paragraph for each of Why.miss_causes. */
-void why_miss_causes_add(Screen *screen, const Why *why);
+void why_miss_causes_add(Document *document, const Why *why);
 
 /* Adds a table with the times of the story's hops. */
-void why_hops_add(Screen *screen, const Why *why);
+void why_hops_add(Document *document, const Why *why);
 
 /* Add the member "late", and the members of the story that tell its time. */
 void why_late_json(JsonBuilder *json, const Why *why);

@@ -130,7 +130,7 @@ static char *fate_of(const Why *why, const Copy *copy)
     return copy->sent < 0 ? g_strconcat("not sent: ", event, NULL) : g_strdup_printf("%s, after %s", event, ended);
 }
 
-static void add_copies(Screen *screen, const Why *why, const char *receiver)
+static void add_copies(Document *document, const Why *why, const char *receiver)
 {
     Table *table = table_new("");
     table_column(table, 'l', "from node", "");
@@ -143,13 +143,13 @@ static void add_copies(Screen *screen, const Why *why, const char *receiver)
         table_take(table, fate_of(why, copy));
     }
 
-    screen_title(screen, "The copies for node %s", receiver);
-    screen_table(screen, NULL, table);
+    document_title(document, "The copies for node %s", receiver);
+    document_table(document, NULL, table);
     if (copies->len > COPIES_MOST)
-        screen_paragraph(screen, "These are %d of %u copies; --format json lists all.", COPIES_MOST, copies->len);
+        document_paragraph(document, "These are %d of %u copies; --format json lists all.", COPIES_MOST, copies->len);
 }
 
-void why_story_add(Screen *screen, const Why *why, const WhyRun *run)
+void why_story_add(Document *document, const Why *why, const WhyRun *run)
 {
     const Story *story = why->story;
     bool is_asked = story->copies != NULL;
@@ -157,16 +157,16 @@ void why_story_add(Screen *screen, const Why *why, const WhyRun *run)
     g_autofree char *variant = why_variant_text(run->plan, run->variant, is_asked ? " of " : " from ");
     const char *point = run->plan->points[run->point].label;
     if (is_asked)
-        screen_title(screen, "What happened at node %s%s%s%s", node, variant, *point ? " with " : "", point);
+        document_title(document, "What happened at node %s%s%s%s", node, variant, *point ? " with " : "", point);
     else if (why->mechanisms.due_during && !mechanisms_miss_during_failure(&why->mechanisms))
-        screen_title(screen, "An example%s, sent before or after the failure", variant);
+        document_title(document, "An example%s, sent before or after the failure", variant);
     else
-        screen_title(screen, "An example%s", variant);
+        document_title(document, "An example%s", variant);
 
     g_autofree char *text = story_text(why, run);
-    screen_paragraph(screen, "%s", text);
+    document_paragraph(document, "%s", text);
     if (story->hops)
-        why_hops_add(screen, why);
+        why_hops_add(document, why);
     if (is_asked && story->copies->len)
-        add_copies(screen, why, node);
+        add_copies(document, why, node);
 }

@@ -32,21 +32,21 @@ char *why_reason(const Why *why, const Blame *blame);
 /* ---- the parts of a screen about one run ---- */
 
 /* why_text.c: the table of the culprits. */
-void why_places_add(Screen *screen, const Why *why);
+void why_places_add(Document *document, const Why *why);
 
 /* why_text.c: the note that the screen shows only one sweep point. */
-void why_sweep_note_add(Screen *screen, const Plan *plan, uint32_t variant);
+void why_sweep_note_add(Document *document, const Plan *plan, uint32_t variant);
 
 /* Returns a sentence on the `count` of `total` runs on which changes were tried.  They are the first that meet `criterion`. */
 char *why_repeated_text(const uint32_t *replications, guint count, guint total, const char *criterion);
 
 /* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
-void why_causes_add(Screen *screen, const Why *why, const WhyRun *run);
-void why_settings_add(Screen *screen, const Why *why);
-void why_untried_add(Screen *screen, const Why *why);
+void why_causes_add(Document *document, const Why *why, const WhyRun *run);
+void why_settings_add(Document *document, const Why *why);
+void why_untried_add(Document *document, const Why *why);
 
 /* why_story.c: the example, or what happened at the node of the question. */
-void why_story_add(Screen *screen, const Why *why, const WhyRun *run);
+void why_story_add(Document *document, const Why *why, const WhyRun *run);
 
 /* ---- the rest ---- */
 

@@ -69,7 +69,7 @@ static bool is_harmless(const Worst *worst)
     return worst->ratio >= worst->plain;
 }
 
-static void add_setup(Screen *screen, const WorstAnswer *answer)
+static void add_setup(Document *document, const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
     bool has_own_failures = false;
@@ -79,16 +79,16 @@ static void add_setup(Screen *screen, const WorstAnswer *answer)
         runs += answer->found[v].runs;
     }
 
-    plan_fields_scenario(screen, plan, answer->point);
-    screen_field(screen, "Failures", "%u %s%s%s", answer->size, failures_noun(answer),
-                 has_own_failures ? " in addition to the scenario's own failures" : "",
-                 answer->links ? "" : "; the search crashes no source");
+    plan_fields_scenario(document, plan, answer->point);
+    document_field(document, "Failures", "%u %s%s%s", answer->size, failures_noun(answer),
+                   has_own_failures ? " in addition to the scenario's own failures" : "",
+                   answer->links ? "" : "; the search crashes no source");
 
     g_autofree char *count = measure_grouped(runs);
-    screen_field(screen, "Search",
-                 "for the lowest delivery ratio; %s runs, all with the overlay and the random seed of "
-                 "replication" NO_BREAK "%u",
-                 count, answer->replication);
+    document_field(document, "Search",
+                   "for the lowest delivery ratio; %s runs, all with the overlay and the random seed of "
+                   "replication" NO_BREAK "%u",
+                   count, answer->replication);
 }
 
 static Table *table_of_variants(const Plan *plan)
@@ -117,7 +117,7 @@ static void add_ratio(Table *table, double ratio)
     table_take(table, isnan(ratio) ? g_strdup("no value") : rounded_percentage(ratio));
 }
 
-static void add_findings(Screen *screen, const WorstAnswer *answer)
+static void add_findings(Document *document, const WorstAnswer *answer)
 {
     Table *table = table_of_variants(answer->plan);
     add_ratio_column(table, answer, "no added");
@@ -138,11 +138,11 @@ static void add_findings(Screen *screen, const WorstAnswer *answer)
         else
             table_take(table, g_strconcat(answer->links ? "link" : "node", answer->size > 1 ? "s " : " ", spots, NULL));
     }
-    screen_table(screen, "What the search found", table);
+    document_table(document, "What the search found", table);
 }
 
 /* Has a row for each variant in which the seeds make a difference. */
-static void add_repetitions(Screen *screen, const WorstAnswer *answer)
+static void add_repetitions(Document *document, const WorstAnswer *answer)
 {
     g_autoptr(Table) table = table_of_variants(answer->plan);
     add_ratio_column(table, answer, "random");
@@ -162,12 +162,12 @@ static void add_repetitions(Screen *screen, const WorstAnswer *answer)
     if (!table_rows(table))
         return;
 
-    screen_table(screen, "The worst case again, with new random seeds for the protocol", g_steal_pointer(&table));
-    screen_note(screen, "",
-                "A worst case is a weak spot if it still does more harm than random failures with the new seeds.");
+    document_table(document, "The worst case again, with new random seeds for the protocol", g_steal_pointer(&table));
+    document_note(document, "",
+                  "A worst case is a weak spot if it still does more harm than random failures with the new seeds.");
 }
 
-static void add_sections(Screen *screen, const WorstAnswer *answer)
+static void add_sections(Document *document, const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
@@ -175,45 +175,45 @@ static void add_sections(Screen *screen, const WorstAnswer *answer)
             continue;
 
         if (plan->variant_count > 1)
-            screen_title(screen, "To repeat the worst case of \"%s\", add this to the scenario", plan->variants[v]);
+            document_title(document, "To repeat the worst case of \"%s\", add this to the scenario", plan->variants[v]);
         else
-            screen_title(screen, "To repeat the worst case, add this to the scenario");
-        screen_verbatim(screen, answer->found[v].section);
+            document_title(document, "To repeat the worst case, add this to the scenario");
+        document_code(document, answer->found[v].section);
     }
 }
 
-static void explain_search(Screen *screen, const WorstAnswer *answer)
+static void explain_search(Document *document, const WorstAnswer *answer)
 {
-    screen_note(screen, "", "The column \"random %s\" is the mean over different choices of the %s%s.",
-                failures_noun(answer), answer->links ? "link" : "node", answer->size > 1 ? "s" : "");
+    document_note(document, "", "The column \"random %s\" is the mean over different choices of the %s%s.",
+                  failures_noun(answer), answer->links ? "link" : "node", answer->size > 1 ? "s" : "");
 
     g_autofree char *complete = variants_that(answer, is_complete);
     if (complete)
-        screen_note(screen, "", "All choices were tried%s, so this replication has no worse case.", complete);
+        document_note(document, "", "All choices were tried%s, so this replication has no worse case.", complete);
 
     g_autofree char *incomplete = variants_that(answer, may_be_worse);
     if (incomplete)
-        screen_note(screen, "",
-                    "Only some choices were tried%s, so a worse case may exist. A larger --runs tries more.",
-                    incomplete);
+        document_note(document, "",
+                      "Only some choices were tried%s, so a worse case may exist. A larger --runs tries more.",
+                      incomplete);
 
     uint32_t too_large = 0;
     for (uint32_t v = 0; v < answer->plan->variant_count; v++)
         too_large += answer->found[v].too_large;
     if (too_large)
-        screen_note(screen, "", "%u run%s too large to finish; --force lifts the limit.", too_large,
-                    too_large == 1 ? " was" : "s were");
+        document_note(document, "", "%u run%s too large to finish; --force lifts the limit.", too_large,
+                      too_large == 1 ? " was" : "s were");
 }
 
-Screen *worst_screen(const WorstAnswer *answer)
+Document *worst_screen(const WorstAnswer *answer)
 {
-    Screen *screen = screen_new();
-    add_setup(screen, answer);
-    add_findings(screen, answer);
-    explain_search(screen, answer);
-    add_repetitions(screen, answer);
-    add_sections(screen, answer);
-    return screen;
+    Document *document = document_new();
+    add_setup(document, answer);
+    add_findings(document, answer);
+    explain_search(document, answer);
+    add_repetitions(document, answer);
+    add_sections(document, answer);
+    return document;
 }
 
 /* ---- JSON ---- */

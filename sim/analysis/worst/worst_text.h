@@ -2,7 +2,7 @@
 /* The answer of `worst`: as a screen, as JSON, and as a picture of the overlay. */
 #pragma once
 #include "analysis/worst/worst.h"
-#include "report/format/screen.h"
+#include "report/document/document.h"
 #include "scenario/plan.h"
 
 typedef struct {
@@ -14,7 +14,7 @@ typedef struct {
 } WorstAnswer;
 
 /* The answer, without its closing lines. */
-Screen *worst_screen(const WorstAnswer *answer);
+Document *worst_screen(const WorstAnswer *answer);
 char *worst_json(const WorstAnswer *answer);
 
 /* Draws the overlay of each variant with its worst failures as worst.svg in `directory`, and adds the path to

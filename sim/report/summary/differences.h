@@ -2,7 +2,7 @@
 /* What `compare` shows to people: a table for each metric, with a row for each comparison of a variant with the
  * baseline. */
 #pragma once
-#include "report/format/screen.h"
+#include "report/document/document.h"
 #include "report/stored/samples.h"
 
 typedef struct {
@@ -13,7 +13,7 @@ typedef struct {
 } Comparison;
 
 /* The screen without its closing lines. */
-Screen *differences_screen(const Comparison *comparison);
+Document *differences_screen(const Comparison *comparison);
 
 /* The same tables as Markdown or LaTeX.  Free the text. */
 char *differences_document(const Comparison *comparison, TableStyle style);

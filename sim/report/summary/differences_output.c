@@ -3,10 +3,10 @@
 #include "report/format/latex.h"
 #include "report/format/prose.h"
 #include "report/summary/differences_private.h"
-#include "report/summary/document.h"
+#include "report/summary/main_table.h"
 #include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 
 #define CAPTION "Differences between variants"
 
@@ -18,33 +18,33 @@ static GPtrArray *all_notes(const Differences *differences)
     return notes;
 }
 
-static void add_definition(Screen *screen, const char *metric)
+static void add_definition(Document *document, const char *metric)
 {
     const MetricName *declared = measure_find(metric);
     bool has_help = declared && declared->help && *declared->help;
-    screen_line(screen, "%s%s%s", metric, has_help ? ": " : "", has_help ? declared->help : "");
+    document_line(document, "%s%s%s", metric, has_help ? ": " : "", has_help ? declared->help : "");
 }
 
-Screen *differences_screen(const Comparison *comparison)
+Document *differences_screen(const Comparison *comparison)
 {
     g_auto(Differences) differences = differences_build(comparison, true);
-    Screen *screen = screen_new();
-    setup_add_to_screen(screen, comparison->samples);
+    Document *document = document_new();
+    setup_add_to_document(document, comparison->samples);
 
     for (guint i = 0; i < differences.tables->len; i++) {
         DifferenceTable *table = differences.tables->pdata[i];
-        screen_title(screen, "%s", table->title);
+        document_title(document, "%s", table->title);
         if (comparison->are_named && table->metric)
-            add_definition(screen, table->metric);
+            add_definition(document, table->metric);
 
-        screen_table(screen, NULL, g_steal_pointer(&table->table));
+        document_table(document, NULL, g_steal_pointer(&table->table));
         for (guint k = 0; k < table->crossovers->len; k++)
-            screen_paragraph(screen, "%s", (char *)table->crossovers->pdata[k]);
+            document_paragraph(document, "%s", (char *)table->crossovers->pdata[k]);
     }
 
     g_autoptr(GPtrArray) notes = all_notes(&differences);
-    notices_add_to_screen(screen, notes);
-    return screen;
+    notices_add_to_document(document, notes);
+    return document;
 }
 
 static char *introduction(const Samples *samples)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/summary/terminal.h"
+#include "report/summary/blocks.h"
 
 #include <string.h>
 
@@ -17,33 +17,33 @@
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
-void setup_add_to_screen(Screen *screen, const Samples *samples)
+void setup_add_to_document(Document *document, const Samples *samples)
 {
     g_autoptr(GPtrArray) fields = setup_fields(samples);
     for (guint i = 0; i < fields->len; i++) {
         const SetupField *field = fields->pdata[i];
         if (field->variant < 0) {
-            screen_field(screen, field->label, "%s", field->text);
+            document_field(document, field->label, "%s", field->text);
         } else {
             guint variant = (guint)field->variant;
             g_autofree char *name = layout_variant(samples_label(samples, variant), variant);
-            screen_named_field(screen, field->label, name, field->text);
+            document_named_field(document, field->label, name, field->text);
         }
     }
 }
 
-void notices_add_to_screen(Screen *screen, const GPtrArray *footnotes)
+void notices_add_to_document(Document *document, const GPtrArray *footnotes)
 {
     guint legends = 0;
     for (guint i = 0; i < footnotes->len; i++) {
         const ResultNotice *footnote = footnotes->pdata[i];
         g_autofree char *text = notice_with_advice(footnote);
         if (footnote->kind == NOTICE_LEGEND && legends++ == 0)
-            screen_paragraph(screen, "%s", text);
+            document_paragraph(document, "%s", text);
         else if (footnote->kind == NOTICE_LEGEND)
-            screen_line(screen, "%s", text);
+            document_line(document, "%s", text);
         else if (footnote->kind != NOTICE_DEFINITION)
-            screen_note(screen, footnote->mark, "%s", text);
+            document_note(document, footnote->mark, "%s", text);
     }
 }
 
@@ -87,7 +87,7 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
     }
 }
 
-Table *screen_table_with_labels(const Samples *samples)
+Table *table_with_row_labels(const Samples *samples)
 {
     bool has_variants = samples->variants->len > 1;
     Table *table = table_new("");
@@ -100,9 +100,9 @@ Table *screen_table_with_labels(const Samples *samples)
     return table;
 }
 
-Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
+Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
 {
-    Table *table = screen_table_with_labels(summary->samples);
+    Table *table = table_with_row_labels(summary->samples);
     if (summary->section_heading) {
         table_column(table, 'l', summary->section_heading, "");
         table_set_labels(table, summary->samples->keys->len + (summary->samples->variants->len > 1) + 1);
@@ -115,11 +115,12 @@ Table *summary_screen_table(const Summary *summary, const GPtrArray *columns)
     return table;
 }
 
-static void add_table(Screen *screen, const Summary *summary, const SummaryTable *table)
+static void add_table(Document *document, const Summary *summary, const SummaryTable *table)
 {
     Summary view = summary_with_rows_of(summary, table);
-    screen_table(screen, summary->tables->len > 1 ? table->caption : NULL, summary_screen_table(&view, table->columns));
-    notices_add_to_screen(screen, table->footnotes);
+    document_table(document, summary->tables->len > 1 ? table->caption : NULL,
+                   summary_make_table(&view, table->columns));
+    notices_add_to_document(document, table->footnotes);
 }
 
 /* ---- the lines below the notes ---- */
@@ -132,7 +133,7 @@ static bool omits_publications(const Samples *samples, const Verdict *verdict)
            absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
 }
 
-static void add_expectations(Screen *screen, const Samples *samples, const GArray *verdicts)
+static void add_expectations(Document *document, const Samples *samples, const GArray *verdicts)
 {
     g_autoptr(GString) failed = g_string_new("");
     g_autoptr(GString) caveats = g_string_new("");
@@ -152,8 +153,8 @@ static void add_expectations(Screen *screen, const Samples *samples, const GArra
             g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
     }
 
-    screen_closing(screen, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str,
-                   has_mean_cost ? " They use mean costs, not pooled ones." : "", caveats->str);
+    document_closing(document, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str,
+                     has_mean_cost ? " They use mean costs, not pooled ones." : "", caveats->str);
 }
 
 /* `why` repeats runs in the simulator. */
@@ -177,7 +178,7 @@ static bool has_incomplete_work(const Samples *samples)
     return choice_of_models(samples) && account_is_recorded(samples) && states->len > 1;
 }
 
-static void add_next_commands(Screen *screen, const Samples *samples, const char *results)
+static void add_next_commands(Document *document, const Samples *samples, const char *results)
 {
     bool is_scenario = g_file_test(results, G_FILE_TEST_IS_REGULAR);
     g_autofree char *directory = is_scenario ? source_default_results(results) : g_strdup(results);
@@ -188,39 +189,39 @@ static void add_next_commands(Screen *screen, const Samples *samples, const char
     g_autofree char *overrides = database_meta(samples->db, "overrides");
     g_autofree char *source = layout_shell_path(overrides && *overrides ? directory : results);
 
-    screen_closing(screen, "The results are in %s.", directory);
-    screen_command(screen, "draw the figures", "banyan plot %s%s", source, plugins);
+    document_closing(document, "The results are in %s.", directory);
+    document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
-        screen_command(screen, "test for significant differences", "banyan compare %s%s", source, plugins);
+        document_command(document, "test for significant differences", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
-        screen_command(screen, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
-                       "banyan why %s%s", stored, plugins);
+        document_command(document, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
+                         "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
-        screen_command(screen, "explain what was not completed", "banyan why %s%s", stored, plugins);
+        document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
     if (choice_of_models(samples) && is_scenario && !(overrides && *overrides))
-        screen_command(screen, "list all metrics of each section", "banyan run %s%s --all", source, plugins);
+        document_command(document, "list all metrics of each section", "banyan run %s%s --all", source, plugins);
 }
 
-Screen *summary_screen(const Summary *summary, const GArray *verdicts, const char *results)
+Document *summary_document(const Summary *summary, const GArray *verdicts, const char *results)
 {
     const Samples *samples = summary->samples;
-    Screen *screen = screen_new();
-    setup_add_to_screen(screen, samples);
+    Document *document = document_new();
+    setup_add_to_document(document, samples);
     if (!samples->metrics->len)
-        return screen;
+        return document;
 
     g_autoptr(GPtrArray) definitions = notices_new();
     if (summary->overview)
         notes_define_headline(samples, definitions);
-    notices_add_to_screen(screen, definitions);
+    notices_add_to_document(document, definitions);
 
     for (guint i = 0; i < summary->tables->len; i++)
-        add_table(screen, summary, summary->tables->pdata[i]);
-    notices_add_to_screen(screen, summary->footnotes);
-    traffic_add_to_screen(screen, samples);
+        add_table(document, summary, summary->tables->pdata[i]);
+    notices_add_to_document(document, summary->footnotes);
+    traffic_add_to_document(document, samples);
 
     if (verdicts && verdicts->len)
-        add_expectations(screen, samples, verdicts);
-    add_next_commands(screen, samples, results);
-    return screen;
+        add_expectations(document, samples, verdicts);
+    add_next_commands(document, samples, results);
+    return document;
 }

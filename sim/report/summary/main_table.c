@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/summary/document.h"
+#include "report/summary/main_table.h"
 
 #include "report/format/latex.h"
 #include "report/format/prose.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/format/screen.h"
+#include "report/document/document.h"
 
 #include <string.h>
 
@@ -25,7 +25,7 @@ typedef struct {
 } Part;
 
 /* Four arrays of Part *. */
-struct Screen {
+struct Document {
     GPtrArray *body;
     GPtrArray *notes;
     GPtrArray *closing;
@@ -44,23 +44,23 @@ static void part_free(gpointer data)
     g_free(part);
 }
 
-Screen *screen_new(void)
+Document *document_new(void)
 {
-    Screen *screen = g_new(Screen, 1);
-    screen->body = g_ptr_array_new_with_free_func(part_free);
-    screen->notes = g_ptr_array_new_with_free_func(part_free);
-    screen->closing = g_ptr_array_new_with_free_func(part_free);
-    screen->commands = g_ptr_array_new_with_free_func(part_free);
-    return screen;
+    Document *document = g_new(Document, 1);
+    document->body = g_ptr_array_new_with_free_func(part_free);
+    document->notes = g_ptr_array_new_with_free_func(part_free);
+    document->closing = g_ptr_array_new_with_free_func(part_free);
+    document->commands = g_ptr_array_new_with_free_func(part_free);
+    return document;
 }
 
-void screen_free(Screen *screen)
+void document_free(Document *document)
 {
-    g_ptr_array_unref(screen->body);
-    g_ptr_array_unref(screen->notes);
-    g_ptr_array_unref(screen->closing);
-    g_ptr_array_unref(screen->commands);
-    g_free(screen);
+    g_ptr_array_unref(document->body);
+    g_ptr_array_unref(document->notes);
+    g_ptr_array_unref(document->closing);
+    g_ptr_array_unref(document->commands);
+    g_free(document);
 }
 
 static Part *add_part(GPtrArray *parts, PartKind kind, const char *label, const char *text)
@@ -83,78 +83,78 @@ static Part *add_part(GPtrArray *parts, PartKind kind, const char *label, const 
     g_autofree char *text = g_strdup_vprintf(format, arguments); \
     va_end(arguments)
 
-void screen_field(Screen *screen, const char *label, const char *format, ...)
+void document_field(Document *document, const char *label, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    add_part(screen->body, PART_FIELD, label, text);
+    add_part(document->body, PART_FIELD, label, text);
 }
 
-void screen_named_field(Screen *screen, const char *label, const char *name, const char *text)
+void document_named_field(Document *document, const char *label, const char *name, const char *text)
 {
-    add_part(screen->body, PART_FIELD, label, text)->name = table_clean_unbroken(name);
+    add_part(document->body, PART_FIELD, label, text)->name = table_clean_unbroken(name);
 }
 
-void screen_title(Screen *screen, const char *format, ...)
+void document_title(Document *document, const char *format, ...)
 {
     FORMAT_TEXT(format);
     g_autofree char *bold = layout_bold(text);
-    add_part(screen->body, PART_PARAGRAPH, "", bold);
+    add_part(document->body, PART_PARAGRAPH, "", bold);
 }
 
-void screen_paragraph(Screen *screen, const char *format, ...)
+void document_paragraph(Document *document, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    add_part(screen->body, PART_PARAGRAPH, "", text);
+    add_part(document->body, PART_PARAGRAPH, "", text);
 }
 
-void screen_line(Screen *screen, const char *format, ...)
+void document_line(Document *document, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    add_part(screen->body, PART_LINE, "", text);
+    add_part(document->body, PART_LINE, "", text);
 }
 
-void screen_verbatim(Screen *screen, const char *lines)
+void document_code(Document *document, const char *lines)
 {
     g_autofree char *trimmed = g_strchomp(g_strdup(lines));
     g_auto(GStrv) each = g_strsplit(trimmed, "\n", -1);
 
-    add_part(screen->body, PART_PARAGRAPH, "", "");
+    add_part(document->body, PART_PARAGRAPH, "", "");
     for (char **line = each; *line; line++)
-        add_part(screen->body, PART_VERBATIM, "", *line);
+        add_part(document->body, PART_VERBATIM, "", *line);
 }
 
-void screen_table(Screen *screen, const char *title, Table *table)
+void document_table(Document *document, const char *title, Table *table)
 {
     if (title)
-        screen_title(screen, "%s", title);
-    add_part(screen->body, PART_TABLE, "", "")->table = table;
+        document_title(document, "%s", title);
+    add_part(document->body, PART_TABLE, "", "")->table = table;
 }
 
-void screen_note(Screen *screen, const char *mark, const char *format, ...)
+void document_note(Document *document, const char *mark, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    const Part *note = add_part(screen->notes, PART_LINE, mark, text);
+    const Part *note = add_part(document->notes, PART_LINE, mark, text);
 
-    guint last = screen->notes->len - 1;
+    guint last = document->notes->len - 1;
     for (guint i = 0; i < last; i++) {
-        const Part *earlier = screen->notes->pdata[i];
+        const Part *earlier = document->notes->pdata[i];
         if (g_str_equal(earlier->label, note->label) && g_str_equal(earlier->text, note->text)) {
-            g_ptr_array_remove_index(screen->notes, last);
+            g_ptr_array_remove_index(document->notes, last);
             return;
         }
     }
 }
 
-void screen_closing(Screen *screen, const char *format, ...)
+void document_closing(Document *document, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    add_part(screen->closing, PART_LINE, "", text);
+    add_part(document->closing, PART_LINE, "", text);
 }
 
-void screen_command(Screen *screen, const char *purpose, const char *format, ...)
+void document_command(Document *document, const char *purpose, const char *format, ...)
 {
     FORMAT_TEXT(format);
-    add_part(screen->commands, PART_LINE, text, purpose);
+    add_part(document->commands, PART_LINE, text, purpose);
 }
 
 /* ---- laying it out ---- */
@@ -299,37 +299,37 @@ static void write_commands(GString *out, const GPtrArray *commands, guint width)
     }
 }
 
-static void write_closing(GString *out, const Screen *screen, guint width)
+static void write_closing(GString *out, const Document *document, guint width)
 {
-    for (guint i = 0; i < screen->closing->len; i++) {
-        const Part *line = screen->closing->pdata[i];
-        bool introduces = screen->commands->len && i + 1 == screen->closing->len;
+    for (guint i = 0; i < document->closing->len; i++) {
+        const Part *line = document->closing->pdata[i];
+        bool introduces = document->commands->len && i + 1 == document->closing->len;
         g_autofree char *text = g_strconcat(line->text, introduces ? " Next:" : "", NULL);
         layout_paragraph(out, text, width);
     }
 
-    if (!screen->closing->len)
+    if (!document->closing->len)
         g_string_append(out, "Next:\n");
 }
 
-char *screen_text(const Screen *screen, guint width, bool colored)
+char *document_terminal(const Document *document, guint width, bool colored)
 {
     width = MAX(width, MIN_WIDTH);
     guint text_width = MIN(width, MAX_TEXT_WIDTH);
     g_autoptr(GString) out = g_string_new("");
-    write_body(out, screen->body, width, text_width);
+    write_body(out, document->body, width, text_width);
 
-    if (screen->notes->len) {
+    if (document->notes->len) {
         begin_block(out);
         g_string_append(out, "Notes\n");
-        write_notes(out, screen->notes, false, text_width);
-        write_notes(out, screen->notes, true, text_width);
+        write_notes(out, document->notes, false, text_width);
+        write_notes(out, document->notes, true, text_width);
     }
 
-    if (screen->closing->len || screen->commands->len) {
+    if (document->closing->len || document->commands->len) {
         begin_block(out);
-        write_closing(out, screen, text_width);
-        write_commands(out, screen->commands, width);
+        write_closing(out, document, text_width);
+        write_commands(out, document->commands, width);
     }
     return layout_print(out->str, colored);
 }
