@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/value.h"
+
+#include <math.h>
+
+#include "report/format/layout.h"
+#include "report/format/rounding.h"
+
+#define NOISE 1e-6      /* floating-point error of a mean, in units of its last printed digit */
+#define EQUAL_RUNS 1e-9 /* relative width of an interval that comes from such errors alone */
+
+/* Beyond these limits, an exponent is shorter. */
+#define PLAIN_MIN 1e-5
+#define PLAIN_MAX 1e12
+
+enum {
+    SIGNIFICANT_DIGITS = 3,
+    MAX_EXTRA_PLACES = 6, /* added to keep a number on its side of a limit */
+};
+
+typedef enum { ROUND_DOWN, ROUND_NEAREST, ROUND_UP } Direction;
+
+/* ---- decimal places; all values are in the unit of their column ---- */
+
+static bool is_percentage(Scale scale)
+{
+    return g_str_equal(scale.unit, "%");
+}
+
+static double rounded(double value, int places, Direction direction)
+{
+    double factor = pow(10, places);
+    double digits = value * factor;
+    if (!isfinite(digits))
+        return value;
+
+    if (direction == ROUND_DOWN)
+        return floor(digits + NOISE) / factor;
+    if (direction == ROUND_UP)
+        return ceil(digits - NOISE) / factor;
+    return round(digits + copysign(NOISE, digits)) / factor;
+}
+
+/* Adds places until a value no longer looks like 0, unless it is too small for that. */
+static int places_to_show(double value, int places, Direction direction)
+{
+    for (int more = places; more <= places + MAX_EXTRA_PLACES; more++)
+        if (rounded(fabs(value), more, direction) > 0)
+            return more;
+    return places;
+}
+
+static int usual_percent_places(double percent)
+{
+    return rounded(percent, 1, ROUND_UP) == 100 && rounded(percent, 1, ROUND_DOWN) < 100 ? 2 : 1;
+}
+
+static int places_of(double value, Scale scale)
+{
+    const double carry = 0.9995; /* from here on, three digits round up to the next power of ten */
+    if (!isfinite(value))
+        return 0;
+
+    if (is_percentage(scale)) {
+        int places = places_to_show(value, usual_percent_places(value), ROUND_NEAREST);
+        while (percent_target_crossed(value, places))
+            places++;
+        return places;
+    }
+
+    if (value == 0 || (scale.whole && value == round(value) && fabs(value) < PLAIN_MAX))
+        return 0;
+
+    int places = SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
+    return fabs(value) < PLAIN_MAX ? MAX(places, 0) : places;
+}
+
+/* ---- texts ---- */
+
+/* `plus` precedes a positive number. */
+static char *number_text(double value, int places, Direction direction, const char *plus)
+{
+    if (isnan(value))
+        return g_strdup("–");
+
+    double size = fabs(rounded(value, places, direction));
+    bool has_exponent = size != 0 && (size < PLAIN_MIN || size >= PLAIN_MAX);
+    g_autofree char *digits = has_exponent ? digits_format("%.2e", size) : digits_fixed(size, MAX(places, 0));
+    g_autofree char *grouped = rounded_with_commas(digits);
+
+    const char *sign = value < 0 ? "−" : plus;
+    return g_strconcat(size == 0 ? "" : sign, grouped, NULL);
+}
+
+char *value_text(double value, Scale scale)
+{
+    value *= scale.factor;
+    return number_text(value, places_of(value, scale), ROUND_NEAREST, "");
+}
+
+char *value_with_unit(const char *number, Scale scale)
+{
+    return g_strconcat(number, *scale.unit ? NO_BREAK : "", scale.unit, NULL);
+}
+
+static char *end_text(double end, const Estimate *mean, Scale scale, Direction direction)
+{
+    scale.whole = false;
+    int places = places_of(mean->value != 0 ? mean->value : mean->high, scale);
+    if (is_percentage(scale))
+        places = places_to_show(mean->value, usual_percent_places(end), ROUND_NEAREST);
+
+    double shown = rounded(end, places, direction);
+    bool is_limit = shown == 0 || (is_percentage(scale) && shown == 100);
+    return number_text(shown, is_limit ? 0 : places, ROUND_NEAREST, "");
+}
+
+static bool has_interval(const Estimate *estimate)
+{
+    return estimate->count > 1 && isfinite(estimate->high - estimate->low);
+}
+
+static char *interval_text(const Estimate *mean, Scale scale)
+{
+    if (mean->exact)
+        return g_strdup(INTERVAL_EXACT);
+    if (!has_interval(mean))
+        return NULL;
+    if (mean->high - mean->low <= EQUAL_RUNS * fabs(mean->value))
+        return g_strdup(INTERVAL_EQUAL_RUNS);
+
+    /* Student's interval can reach below 0, although no time or count does. */
+    bool is_signed = mean->least < 0 || mean->value < 0;
+    g_autofree char *low = end_text(is_signed ? mean->low : fmax(mean->low, 0), mean, scale, ROUND_DOWN);
+    g_autofree char *high = end_text(mean->high, mean, scale, ROUND_UP);
+    return g_strconcat(low, " to ", high, NULL);
+}
+
+CellText value_cell(const Estimate *estimate, Scale scale, const char *mark)
+{
+    Estimate mean = digits_scaled(*estimate, scale.factor);
+    if (!mean.cut)
+        return (CellText){ value_text(estimate->value, scale), mark, interval_text(&mean, scale), false };
+
+    g_autofree char *bound = number_text(mean.value, places_of(mean.value, scale), ROUND_DOWN, "");
+    return (CellText){ .value = g_strconcat(">", bound, NULL), .mark = mark };
+}
+
+CellText value_missing(const char *reason)
+{
+    return (CellText){ .value = g_strdup(reason), .mark = "", .is_empty = true };
+}
+
+CellText value_difference(const Estimate *difference, double value, double base, Scale scale)
+{
+    Estimate change = digits_scaled(*difference, scale.factor);
+    double noise = EQUAL_RUNS * fmax(fabs(value), fabs(base)) * scale.factor;
+    int places = MAX(places_of(value * scale.factor, scale), places_of(base * scale.factor, scale));
+
+    if (!has_interval(&change) || change.high - change.low <= noise) {
+        places = fabs(change.value) <= noise ? 0 : places_to_show(change.value, places, ROUND_NEAREST);
+        return (CellText){ .value = number_text(change.value, places, ROUND_NEAREST, "+"),
+                           .mark = "",
+                           .interval = has_interval(&change) ? g_strdup(INTERVAL_EQUAL_RUNS) : NULL };
+    }
+
+    double distance_from_zero = fmax(change.low, -change.high);
+    if (distance_from_zero > 0)
+        places = places_to_show(distance_from_zero, places, ROUND_DOWN);
+
+    g_autofree char *low = number_text(change.low, places, ROUND_DOWN, "+");
+    g_autofree char *high = number_text(change.high, places, ROUND_UP, "+");
+    return (CellText){ .value = number_text(change.value, places, ROUND_NEAREST, "+"),
+                       .mark = "",
+                       .interval = g_strconcat(low, " to ", high, NULL) };
+}
+
+void cell_text_clear(CellText *cell)
+{
+    g_clear_pointer(&cell->value, g_free);
+    g_clear_pointer(&cell->interval, g_free);
+}
+
+void table_add_value(Table *table, const CellText *cell, bool has_interval_column)
+{
+    table_add_marked(table, cell->value, cell->mark);
+    if (has_interval_column)
+        table_add(table, cell->interval ? cell->interval : "");
+}

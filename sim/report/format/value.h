@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The one way to write a result: a value, its confidence interval, or a difference.
+ *
+ * A percentage has one decimal, and two above 99.9.  It gets more where it would be rounded to 0, or up to a target such
+ * as 99 or 100.  Other values have at least three significant digits.  The ends of an interval are rounded outwards, and
+ * a lower bound down.  All arguments are in the unit of the metric, which `scale` converts. */
+#pragma once
+#include "report/format/table.h"
+
+#define INTERVAL_HEADING "95\u00a0%\u00a0confidence interval"
+#define INTERVAL_EQUAL_RUNS "same in all runs"
+#define INTERVAL_EXACT "exact"
+
+typedef struct {
+    char *value;      /* such as "98.5", "1,200" or ">14.9" */
+    const char *mark; /* follows the value; may be "" */
+    char *interval;   /* "95.4 to 99.1", or the words above; NULL for one run, a median or a lower bound */
+    bool is_empty;    /* `value` says why there is no number */
+} CellText;
+
+void cell_text_clear(CellText *cell);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(CellText, cell_text_clear)
+
+/* Returns a number without its unit; "–" for NaN.  Free it. */
+char *value_text(double value, Scale scale);
+
+/* Returns such a number with its unit, for a sentence: "98.5 %".  Free it. */
+char *value_with_unit(const char *number, Scale scale);
+
+/* `mark` is not copied. */
+CellText value_cell(const Estimate *estimate, Scale scale, const char *mark);
+CellText value_missing(const char *reason);
+
+/* The difference of `value` to `base`, with its sign and at least the decimals of both.  An interval that excludes 0 is
+ * seen to do so. */
+CellText value_difference(const Estimate *difference, double value, double base, Scale scale);
+
+/* Adds the value with its mark to a table, and the interval as a second cell if the table has that column. */
+void table_add_value(Table *table, const CellText *cell, bool has_interval_column);

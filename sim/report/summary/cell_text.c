@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/cell_text.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/metric_text.h"
+#include "registry.h"
+#include "report/stored/headline.h"
+#include "scenario/rare_counts.h"
+
+/* ---- units ---- */
+
+/* Columns that stand under one heading share the unit of one metric, which this returns. */
+static const char *unit_leader(const Samples *samples, const char *metric)
+{
+    static const char *const latencies[] = { "latency_p50_ms", "latency_p99_ms", "latency_max_ms", NULL };
+    g_autofree char *base = measure_base(metric);
+    if (g_strv_contains(latencies, base) && headline_has(samples, "latency_p99_ms"))
+        return g_str_equal(headline_latency(samples), "latency_max_ms") ? "latency_max_ms" : "latency_p99_ms";
+    return g_str_equal(metric, "first_delivery_max_ms") ? "first_delivery_mean_ms" : metric;
+}
+
+typedef struct {
+    double least, most; /* of the sizes above 0; NaN if there is none */
+    bool has_fraction;
+} Extent;
+
+static void extent_include(Extent *extent, const Samples *samples, const char *metric)
+{
+    for (guint v = 0; v < samples->variants->len; v++) {
+        for (guint p = 0; p < samples->points->len; p++) {
+            double size = fabs(cell_judge(samples, v, p, metric).estimate.value);
+            if (size == 0 || !isfinite(size))
+                continue;
+
+            extent->least = fmin(extent->least, size);
+            extent->most = fmax(extent->most, size);
+            extent->has_fraction |= size != round(size);
+        }
+    }
+}
+
+/* Counts keep the unit of summary.csv.  Times get the unit of the figures, and sizes a prefix that suits them. */
+Scale cell_scale(const Samples *samples, const char *metric)
+{
+    const char *leader = unit_leader(samples, metric);
+    g_autofree char *total = measure_base(leader);
+    Scale scale = measure_scale(metric, 0);
+
+    /* The sections share the unit of their total, because they can be the rows of one column. */
+    Extent extent = { NAN, NAN, false };
+    if (*scale.unit && samples_find(samples->metrics, total) >= 0)
+        extent_include(&extent, samples, total);
+    if (isnan(extent.most))
+        extent_include(&extent, samples, leader);
+
+    if (*scale.unit)
+        return measure_scale(metric, measure_typical(leader, extent.least, extent.most));
+
+    scale.whole &= !extent.has_fraction && !measure_is_pooled(metric);
+    return scale;
+}
+
+/* ---- headings ---- */
+
+/* All communication models have counters such as "dropped".  Returns the prefix that tells this one from those of the
+ * other models in the results; NULL if it needs none. */
+static const char *model_prefix(const Samples *samples, const char *metric)
+{
+    const MetricName *declared = measure_find(metric);
+    const char *prefix = NULL;
+    bool has_others = false;
+    for (guint i = 0; declared && models[i]; i++) {
+        if (!models[i]->books)
+            continue;
+
+        g_autofree char *name = g_strconcat(models[i]->books, "_", declared->name, NULL);
+        if (strcmp(name, metric) == 0)
+            prefix = models[i]->books;
+        else
+            has_others |= samples_find(samples->metrics, name) >= 0;
+    }
+    return has_others ? prefix : NULL;
+}
+
+char *cell_heading(const Samples *samples, const char *metric, Scale scale)
+{
+    g_autofree char *base = measure_base(metric);
+    g_autofree char *total = rare_count_companion(metric);
+    const char *model = model_prefix(samples, total ? total : metric);
+    g_autofree char *object = model ? g_strdup(model) : measure_object(metric);
+    g_autofree char *label = measure_label(base);
+    const char *own_heading = metric_text(measure_find(metric), METRIC_HEADING);
+
+    g_autoptr(GString) heading = g_string_new("");
+    if (object)
+        g_string_printf(heading, "%s: ", object);
+    g_string_append(heading, own_heading ? own_heading : label);
+    if (cell_is_median(samples, metric))
+        g_string_append(heading, ", median");
+    if (*scale.unit)
+        g_string_append_printf(heading, " (%s)", scale.unit);
+    return table_clean(heading->str);
+}
+
+/* ---- values ---- */
+
+CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale)
+{
+    JudgedCell cell = cell_judge(samples, variant, point, metric);
+    if (cell.marks & 1U << MARK_NO_VALUE)
+        return value_missing(cell_why_empty(samples, variant, point, metric));
+
+    return value_cell(&cell.estimate, scale, summary_symbols(cell.marks & MARKS_AFTER_NUMBER));
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The name, unit and text of a stored result, which are the same wherever Banyan shows it. */
+#pragma once
+#include "report/format/value.h"
+#include "report/judge/cell.h"
+
+/* The unit of a metric in all tables of these results.  It reads all rows, so call it once per column. */
+Scale cell_scale(const Samples *samples, const char *metric);
+
+/* The metric in words, followed by the unit of `scale`, if it has one.  Free the text. */
+char *cell_heading(const Samples *samples, const char *metric, Scale scale);
+
+/* The value with its interval and its own marks, or the reason why there is none.  The marks of the row
+ * (marks_of_row()) are left out. */
+CellText cell_text(const Samples *samples, guint variant, guint point, const char *metric, Scale scale);
