@@ -200,14 +200,29 @@ static bool is_format(const PrintOrder *order, const char *format)
 
 bool print_check(const PrintOrder *order, GError **error)
 {
-    static const char *const formats[] = { "table", "json", "csv", "markdown", "latex", "none", NULL };
+    static const char *const formats[] = { "table", "json", "csv", "markdown", "md", "latex", "tex", "none", NULL };
     if (!order->format || find_named(formats, sizeof *formats, "format", order->format, error)) return true;
     return g_prefix_error(error, "--format: "), false;
 }
 
 TableStyle print_style(const PrintOrder *order)
 {
-    return is_format(order, "latex") ? TABLE_LATEX : is_format(order, "markdown") ? TABLE_MARKDOWN : TABLE_PLAIN;
+    if (is_format(order, "latex") || is_format(order, "tex"))
+        return TABLE_LATEX;
+    return is_format(order, "markdown") || is_format(order, "md") ? TABLE_MARKDOWN : TABLE_PLAIN;
+}
+
+void print_document(const Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form)
+{
+    TableStyle style = print_style(order);
+    if (style == TABLE_PLAIN) {
+        print_screen(document);
+        return;
+    }
+
+    DocumentFrame frame = { form, samples->title, samples->stem };
+    g_autofree char *text = style == TABLE_LATEX ? document_latex(document, frame) : document_markdown(document, frame);
+    fputs(text, stdout);
 }
 
 bool print_is_data(const PrintOrder *order) { return print_style(order) == TABLE_PLAIN && !is_format(order, "table"); }

@@ -16,7 +16,7 @@ typedef struct {
 /* The options of every command that prints tables. */
 #define PRINT_OPTIONS(order) \
     { "format", 0, 0, G_OPTION_ARG_STRING, &(order).format, \
-      "output format: table (default), json, csv, markdown, latex or none", "FORMAT" }, \
+      "output format: table (default), json, csv, markdown (md), latex (tex) or none", "FORMAT" }, \
     { "all", 0, 0, G_OPTION_ARG_NONE, &(order).all, "print every metric for every variant and sweep point", NULL }, \
     { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &(order).metrics, \
       "print these metrics, separated by commas, or `all`; may be repeated", "NAME" }
@@ -69,3 +69,6 @@ bool print_colored(void);
 
 /* Prints a screen on standard output, in the width and with the colours of the terminal. */
 void print_screen(const Document *document);
+
+/* The same in the format that the user chose, which must be one for people. */
+void print_document(const Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What a command prints on a terminal.  The command describes the parts, and document_terminal() lays them out:
+/* What a command shows to people.  The command describes the blocks, and does not know the format.  Four writers lay them
+ * out: for the terminal, Markdown, LaTeX and HTML.
  *
  *     Network    latency 10 ms, no loss            fields, tables and paragraphs, in the order in which they are added
  *     Variants   tree   4-ary tree
@@ -8,14 +9,12 @@
  *     ────────────────────────────
  *     tree                    69.7*
  *
- *     Notes                                        the notes; those with a mark come last
- *       * Some runs ended early.
+ *     * Some runs ended early.                     the notes of the table (table_note()), and those of the section
  *
- *     The results are in results/first. Next:      the closing sentences, and the next commands
+ *     The results are in results/first. Next:      only on the terminal: closing sentences, and the next commands
  *       banyan plot first.ini   draw the figures
  *
- * A screen is as long as it needs to be.  All texts are copied, and their control characters are replaced.  They may
- * contain NO_BREAK, and the colours of layout.h. */
+ * All texts are copied, and the writers escape them.  They may contain NO_BREAK, and the colours of layout.h. */
 #pragma once
 #include "report/format/table.h"
 
@@ -27,35 +26,78 @@ Document *document_new(void);
 void document_free(Document *document);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Document, document_free)
 
+/* ---- blocks ---- */
+
+/* Begins a section.  One that stays empty is left out.  HTML shows a folded one on request. */
+void document_section(Document *document, const char *title, bool is_folded);
+
 /* Adds an entry of the set-up.  Consecutive entries form one block, in which a repeated label is printed once. */
 void document_field(Document *document, const char *label, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* The same for an entry with a name, such as a variant.  The names under one label form a column. */
 void document_named_field(Document *document, const char *label, const char *name, const char *text);
 
-/* Begins a block with a title, in bold. */
+/* Adds a heading within a section. */
 void document_title(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Begins a block with running text. */
 void document_paragraph(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* Adds running text on a new line of the current block, such as the unit below a title. */
+/* The same, but the terminal leaves no blank line above it. */
 void document_line(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* Adds a block whose lines are never wrapped, such as a part of a scenario that the user may copy. */
+/* Adds lines that are never wrapped, such as a part of a scenario that the user may copy. */
 void document_code(Document *document, const char *lines);
 
-/* Adds a table as a block (see table_write_screen()), and takes it over.  `title` may be NULL. */
+/* Adds a table with its notes, and takes it over.  `title` may be NULL.  The terminal prints a note that several tables
+ * share below the last of them, and it alone prints the advice of a note. */
 void document_table(Document *document, const char *title, Table *table);
 
-/* Adds a note of whole sentences, unless the screen has it already.  `mark` is the symbol that it explains, or "". */
+/* Adds sentences to the title of the table that was added last. */
+void document_table_caption(Document *document, const char *sentences);
+
+/* Gives that table the LaTeX label tab:STEM-NAME, or tab:STEM if `name` is "".  It can have several. */
+void document_table_label(Document *document, const char *name);
+
+/* Adds the figure in the files plots/NAME.*; `name` must be safe in all formats.  HTML shows `html` instead, unescaped. */
+void document_figure(Document *document, const char *name, const char *caption, const char *html);
+
+/* Adds markup that only HTML has, unescaped. */
+void document_html(Document *document, const char *html);
+
+/* Adds a note for the end of the section, unless it has it already.  `mark` is the symbol that it explains, or "". */
 void document_note(Document *document, const char *mark, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* Adds sentences on a new line below the notes. */
+/* The same for each ResultNotice * of an array. */
+void document_add_notes(Document *document, const GPtrArray *notices);
+
+/* ---- only on the terminal ---- */
+
+/* Adds sentences on a new line at the end. */
 void document_closing(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Adds a command to try next, with a few words on its purpose.  It is never wrapped, so that it can be copied. */
 void document_command(Document *document, const char *purpose, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* Lays the screen out for `width` columns, of which running text takes at most 100.  Free the text. */
+/* ---- writers; free their texts ---- */
+
+/* Lays the document out for `width` columns, of which running text takes at most 100. */
 char *document_terminal(const Document *document, guint width, bool colored);
+
+typedef enum {
+    FORM_TEXT,   /* tables stand in the text, so users can wrap it in a float; it also compiles alone */
+    FORM_FLOATS, /* a part of the user's document, without a title; tables are floats */
+    FORM_REPORT, /* numbered sections, tables and figures; it also compiles alone */
+} DocumentForm;
+
+typedef struct {
+    DocumentForm form;
+    const char *title;
+    const char *stem; /* the name of the scenario, for labels */
+} DocumentFrame;
+
+char *document_markdown(const Document *document, DocumentFrame frame);
+char *document_latex(const Document *document, DocumentFrame frame);
+
+/* Returns the elements of the body, with numbered tables and figures. */
+char *document_html_body(const Document *document);

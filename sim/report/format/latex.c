@@ -11,6 +11,7 @@ typedef struct {
 
 /* Characters that have a special meaning in LaTeX, or that its default fonts have under another name. */
 static const Spelling in_text[] = {
+    { 0xa0, "~" },
     { '\\', "\\textbackslash{}" },
     { '{', "\\{" },
     { '}', "\\}" },

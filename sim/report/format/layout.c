@@ -195,3 +195,19 @@ char *layout_print(const char *text, bool colored)
     }
     return g_string_free(out, FALSE);
 }
+
+char *layout_without_marks(const char *text)
+{
+    GString *out = g_string_new("");
+    for (; *text; text = g_utf8_next_char(text))
+        if (!is_mark(g_utf8_get_char(text)))
+            g_string_append_unichar(out, g_utf8_get_char(text));
+    return g_string_free(out, FALSE);
+}
+
+char *layout_prose(const char *text)
+{
+    g_autoptr(GString) joined = g_string_new(text);
+    g_string_replace(joined, " %", NO_BREAK "%", 0);
+    return table_clean_unbroken(joined->str);
+}

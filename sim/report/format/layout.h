@@ -54,3 +54,9 @@ char *layout_bold(const char *text);
 /* Replaces the marks for colours and bold text with escape sequences for the terminal.  If `colored` is false, removes
  * the marks.  Free the result. */
 char *layout_print(const char *text, bool colored);
+
+/* Removes these marks, and keeps the no-break spaces.  Free the result. */
+char *layout_without_marks(const char *text);
+
+/* Replaces control characters, and keeps a percent sign on the line of its number.  Free the result. */
+char *layout_prose(const char *text);

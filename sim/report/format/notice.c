@@ -26,6 +26,42 @@ ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *forma
     return notice;
 }
 
+ResultNotice *notices_find(const GPtrArray *notices, const char *mark, const char *text)
+{
+    for (guint i = 0; i < notices->len; i++) {
+        ResultNotice *notice = notices->pdata[i];
+        if (g_str_equal(notice->mark, mark) && g_str_equal(notice->text, text))
+            return notice;
+    }
+    return NULL;
+}
+
+ResultNotice *notices_add_footnote(GPtrArray *footnotes, const char *mark, const char *text)
+{
+    ResultNotice *footnote = notices_find(footnotes, mark, text);
+    if (footnote)
+        return footnote;
+
+    guint place = footnotes->len;
+    while (*mark && place && !*((const ResultNotice *)footnotes->pdata[place - 1])->mark)
+        place--;
+
+    footnote = g_new(ResultNotice, 1);
+    *footnote = (ResultNotice){ NOTICE_FOOTNOTE, g_intern_string(mark), g_strdup(text), NULL };
+    g_ptr_array_insert(footnotes, (gint)place, footnote);
+    return footnote;
+}
+
+void notices_merge(GPtrArray *footnotes, const GPtrArray *more)
+{
+    for (guint i = 0; i < more->len; i++) {
+        const ResultNotice *notice = more->pdata[i];
+        ResultNotice *copy = notices_add_footnote(footnotes, notice->mark, notice->text);
+        if (!copy->advice)
+            copy->advice = g_strdup(notice->advice);
+    }
+}
+
 char *notice_line(const ResultNotice *notice)
 {
     if (notice->kind != NOTICE_WARNING && notice->kind != NOTICE_NOTE)

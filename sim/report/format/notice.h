@@ -24,6 +24,15 @@ GPtrArray *notices_new(void);
 /* Appends a notice without a mark, and returns it. */
 ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
+/* Returns the notice with this mark and text, or NULL. */
+ResultNotice *notices_find(const GPtrArray *notices, const char *mark, const char *text);
+
+/* Adds a footnote unless the array has it, and returns it.  Those with a mark come before the others. */
+ResultNotice *notices_add_footnote(GPtrArray *footnotes, const char *mark, const char *text);
+
+/* The same for each notice of `more`, with its advice. */
+void notices_merge(GPtrArray *footnotes, const GPtrArray *more);
+
 /* Returns the text with its prefix: "warning: ", "note: " or the mark.  Free it. */
 char *notice_line(const ResultNotice *notice);
 

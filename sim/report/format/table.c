@@ -57,6 +57,7 @@ Table *table_new(const char *columns)
 {
     Table *table = g_new0(Table, 1);
     table->labels = 1;
+    table->notes = notices_new();
     table->columns = g_array_new(FALSE, FALSE, sizeof(TableColumn));
     table->cells = g_array_new(FALSE, FALSE, sizeof(TableCell));
     g_array_set_clear_func(table->cells, cell_clear);
@@ -68,6 +69,7 @@ void table_free(Table *table)
 {
     g_array_unref(table->columns);
     g_array_unref(table->cells);
+    g_ptr_array_unref(table->notes);
     g_free(table);
 }
 
@@ -133,6 +135,26 @@ void table_begin_totals(Table *table)
     table->first_total = table_rows(table) + 1;
 }
 
+ResultNotice *table_note(Table *table, const char *mark, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+
+    return notices_add_footnote(table->notes, mark, text);
+}
+
+void table_add_notes(Table *table, const GPtrArray *notices)
+{
+    notices_merge(table->notes, notices);
+}
+
+const GPtrArray *table_notes(const Table *table)
+{
+    return table->notes;
+}
+
 guint table_rows(const Table *table) { return table->cells->len / table_columns(table) - 1; }
 
 Table table_in_one_notation(const Table *table, guint rows, guint columns)
@@ -159,15 +181,32 @@ static void append_markdown(GString *out, const char *text)
     }
 }
 
-char *table_escape(const char *text, TableStyle style)
+static char *escape_clean(const char *clean, TableStyle style)
 {
-    g_autofree char *clean = table_clean(text);
     if (style == TABLE_HTML) return g_markup_escape_text(clean, -1);
-    if (style == TABLE_PLAIN) return g_steal_pointer(&clean);
+    if (style == TABLE_PLAIN) return g_strdup(clean);
     GString *out = g_string_new("");
     if (style == TABLE_LATEX) latex_append(out, clean);
     else append_markdown(out, clean);
     return g_string_free(out, FALSE);
+}
+
+char *table_escape(const char *text, TableStyle style)
+{
+    g_autofree char *clean = table_clean(text);
+    return escape_clean(clean, style);
+}
+
+char *table_markup(const char *text, TableStyle style)
+{
+    g_autofree char *clean = layout_prose(text);
+    g_autofree char *plain = layout_without_marks(clean);
+    if (style != TABLE_LATEX || !strchr(plain, '"'))
+        return escape_clean(plain, style);
+
+    g_autoptr(GRegex) quotation = g_regex_new("(^|[ (])\"([^\"]+)\"", 0, 0, NULL);
+    g_autofree char *quoted = g_regex_replace(quotation, plain, -1, 0, "\\1“\\2”", 0, NULL);
+    return escape_clean(quoted, style);
 }
 
 char *table_cell_text(const Table *table, guint row, guint column, TableStyle style)

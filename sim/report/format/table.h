@@ -4,6 +4,7 @@
 #include <glib.h>
 
 #include "report/format/measure.h"
+#include "report/format/notice.h"
 
 typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle;
 
@@ -58,6 +59,31 @@ void table_set_labels(Table *table, guint count);
 /* Declares that the rows that are added from now on are totals.  A screen draws a line above them. */
 void table_begin_totals(Table *table);
 
+/* Adds a note of whole sentences, unless the table has it already.  `mark` is the static symbol that it explains, or "".
+ * The caller may set its `advice` if that is NULL. */
+ResultNotice *table_note(Table *table, const char *mark, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* The same for each ResultNotice * of an array. */
+void table_add_notes(Table *table, const GPtrArray *notices);
+
+/* Returns the notes (ResultNotice *), which the writers of a document print. */
+const GPtrArray *table_notes(const Table *table);
+
+/* Append a pipe table, or the elements <thead> and <tbody>. */
+void table_write_markdown(const Table *table, GString *out);
+void table_write_html(const Table *table, GString *out);
+
+typedef struct {
+    char *latex; /* needs the macros \banyanrule and \banyanspan */
+    guint width; /* in characters */
+    guint lines;
+} Tabular;
+
+enum { TABLE_PAGE_LINES = 32 }; /* so many lines of cells fit on a page, with headings, caption and notes */
+
+/* Returns as many Tabular as the table needs to fit on paper.  Free the array. */
+GArray *table_tabulars(const Table *table);
+
 /* Appends the table as a screen shows it, with aligned decimal points.  Row labels that repeat those above them are left
  * out, except the last.  What is wider than `width` continues below, with the row labels again. */
 void table_write_screen(const Table *table, guint width, GString *out);
@@ -77,6 +103,10 @@ GPtrArray *table_end_pages(Table *table);
 
 /* Returns a copy of `text` in which the special characters of HTML, Markdown or LaTeX are escaped.  Free it. */
 char *table_escape(const char *text, TableStyle style);
+
+/* The same for a text of a document.  It keeps its no-break spaces, and loses its colours.  In LaTeX, a pair of straight
+ * quotes becomes typographic. */
+char *table_markup(const char *text, TableStyle style);
 
 /* Returns a copy of `text` that cannot send commands to the terminal: "?" replaces control characters and invalid
  * UTF-8.  Also replaces no-break spaces with normal ones.  Free the result. */

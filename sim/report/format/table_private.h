@@ -18,6 +18,7 @@ struct Table {
     GArray *cells;     /* TableCell, row by row; row 0 has the headings */
     guint labels;      /* the number of columns that name the rows */
     guint first_total; /* the row at which the totals begin, or 0 */
+    GPtrArray *notes;  /* ResultNotice * */
     bool has_ranges;   /* all intervals are written as ranges */
 };
 

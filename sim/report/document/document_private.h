@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The content of a document, for its writers. */
+#pragma once
+#include "report/document/document.h"
+
+typedef enum {
+    BLOCK_FIELD,
+    BLOCK_TITLE,
+    BLOCK_PARAGRAPH,
+    BLOCK_LINE,
+    BLOCK_CODE,
+    BLOCK_TABLE,
+    BLOCK_FIGURE,
+    BLOCK_HTML,
+} BlockKind;
+
+typedef struct {
+    BlockKind kind;
+    char *text;   /* the title of a table, which may be ""; the caption of a figure; the purpose of a command */
+    char *label;  /* of a field; a command */
+    char *name;   /* of a figure or a named field, else NULL */
+    char *html;   /* of BLOCK_FIGURE and BLOCK_HTML */
+    char **lines; /* of code */
+    Table *table;
+    char *caption;     /* follows the title of a table, or NULL */
+    GPtrArray *labels; /* of a table (char *) */
+} Block;
+
+typedef struct {
+    char *title; /* NULL for what precedes the first heading */
+    bool is_folded;
+    GPtrArray *blocks; /* Block * */
+    GPtrArray *notes;  /* ResultNotice * */
+} DocumentSection;
+
+struct Document {
+    GPtrArray *sections; /* DocumentSection *; never empty */
+    GPtrArray *closing;  /* Block * */
+    GPtrArray *commands; /* Block * */
+};
+
+/* True if the section has nothing that this format shows. */
+bool document_section_is_empty(const DocumentSection *section, TableStyle style);
+
+/* Returns the number of consecutive fields from index `first` on: of all, or of those with the same label. */
+guint blocks_count_fields(const GPtrArray *blocks, guint first);
+guint blocks_count_same_label(const GPtrArray *blocks, guint first);
+
+/* Appends a text with its special characters escaped, between two pieces of markup. */
+void markup_append(GString *out, TableStyle style, const char *before, const char *text, const char *after);
+
+/* The same for each note (ResultNotice *), with its mark. */
+void markup_append_notes(GString *out, TableStyle style, const char *before, const GPtrArray *notes, const char *after);
+
+/* Returns the text of a field after its name, or the title of a table before its caption.  Free it. */
+char *block_whole_text(const Block *block);

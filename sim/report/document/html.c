@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes a document as HTML.  The page that contains it has the styles. */
+#include "report/document/document_private.h"
+
+typedef struct {
+    GString *out;
+    guint sections, tables, figures; /* so far */
+} Writer;
+
+static void put(Writer *writer, const char *before, const char *text, const char *after)
+{
+    markup_append(writer->out, TABLE_HTML, before, text, after);
+}
+
+static void write_notes(Writer *writer, const GPtrArray *notes)
+{
+    markup_append_notes(writer->out, TABLE_HTML, "<p class=\"note\">", notes, "</p>\n");
+}
+
+/* Writes the fields from index `first` on, and returns their number. */
+static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+{
+    guint end = first + blocks_count_fields(blocks, first);
+    g_string_append(writer->out, "<dl>\n");
+    for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
+        put(writer, "<dt>", ((const Block *)blocks->pdata[i])->label, "</dt>\n");
+
+        guint entries = blocks_count_same_label(blocks, i);
+        for (guint k = 0; k < entries; k++) {
+            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
+            put(writer, "<dd>", text, "</dd>\n");
+        }
+    }
+
+    g_string_append(writer->out, "</dl>\n");
+    return end - first;
+}
+
+static void write_code(Writer *writer, const Block *block)
+{
+    g_autofree char *code = g_strjoinv("\n", block->lines);
+    g_autofree char *safe = g_markup_escape_text(code, -1);
+    g_string_append_printf(writer->out, "<pre>%s\n</pre>\n", safe);
+}
+
+static void write_caption(Writer *writer, const char *kind, guint number, const Block *block)
+{
+    g_autofree char *text = block_whole_text(block);
+    g_string_append_printf(writer->out, "<figcaption><b>%s %u:</b> ", kind, number);
+    put(writer, "", text, "</figcaption>\n");
+}
+
+static void write_table(Writer *writer, const Block *block)
+{
+    g_string_append(writer->out, "<figure class=\"table\">\n");
+    if (*block->text)
+        write_caption(writer, "Table", ++writer->tables, block);
+
+    g_string_append(writer->out, "<div class=\"scroll\"><table>");
+    table_write_html(block->table, writer->out);
+    g_string_append(writer->out, "</table></div>\n");
+
+    write_notes(writer, table_notes(block->table));
+    g_string_append(writer->out, "</figure>\n");
+}
+
+static void write_figure(Writer *writer, const Block *block)
+{
+    g_string_append_printf(writer->out, "<figure data-name=\"%s\">\n%s", block->name, block->html);
+    write_caption(writer, "Figure", ++writer->figures, block);
+    g_string_append(writer->out, "</figure>\n");
+}
+
+static void write_blocks(Writer *writer, const DocumentSection *section)
+{
+    for (guint i = 0; i < section->blocks->len; i++) {
+        const Block *block = section->blocks->pdata[i];
+        switch (block->kind) {
+        case BLOCK_FIELD:
+            i += write_fields(writer, section->blocks, i) - 1;
+            break;
+        case BLOCK_TITLE:
+            put(writer, "<h3>", block->text, "</h3>\n");
+            break;
+        case BLOCK_PARAGRAPH:
+        case BLOCK_LINE:
+            put(writer, "<p>", block->text, "</p>\n");
+            break;
+        case BLOCK_CODE:
+            write_code(writer, block);
+            break;
+        case BLOCK_TABLE:
+            write_table(writer, block);
+            break;
+        case BLOCK_FIGURE:
+            write_figure(writer, block);
+            break;
+        case BLOCK_HTML:
+            g_string_append(writer->out, block->html);
+            break;
+        }
+    }
+    write_notes(writer, section->notes);
+}
+
+static void write_section(Writer *writer, const DocumentSection *section)
+{
+    if (!section->title) {
+        write_blocks(writer, section);
+        return;
+    }
+
+    g_string_append_printf(writer->out, "<section id=\"section-%u\">\n", ++writer->sections);
+    if (section->is_folded)
+        put(writer, "<details><summary><h2>", section->title, "</h2></summary>\n");
+    else
+        put(writer, "<h2>", section->title, "</h2>\n");
+
+    write_blocks(writer, section);
+    g_string_append(writer->out, section->is_folded ? "</details></section>\n" : "</section>\n");
+}
+
+char *document_html_body(const Document *document)
+{
+    Writer writer = { .out = g_string_new("") };
+    for (guint i = 0; i < document->sections->len; i++)
+        if (!document_section_is_empty(document->sections->pdata[i], TABLE_HTML))
+            write_section(&writer, document->sections->pdata[i]);
+    return g_string_free(writer.out, FALSE);
+}

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes a document as LaTeX. */
+#include "report/format/latex.h"
+
+#include "report/document/document_private.h"
+#include "report/document/latex_macros.h"
+
+enum {
+    COLUMN_WIDTH = 52,   /* a table with more characters in a line spans both columns of a paper */
+    HEADING_LINES = 6,   /* the height of the headings and rules of a table */
+    WAITING_FLOATS = 12, /* LaTeX can keep only a few floats until it has room for them */
+};
+
+typedef struct {
+    GString *out;
+    DocumentFrame frame;
+    guint tables, floats; /* so far */
+} Writer;
+
+static void put(Writer *writer, const char *before, const char *text, const char *after)
+{
+    markup_append(writer->out, TABLE_LATEX, before, text, after);
+}
+
+static void count_float(Writer *writer, const char *flush)
+{
+    if (++writer->floats % WAITING_FLOATS == 0)
+        g_string_append(writer->out, flush);
+    g_string_append_c(writer->out, '\n');
+}
+
+/* ---- tables ---- */
+
+/* The tabulars of one table that share a page. */
+typedef struct {
+    const Block *block;
+    GString *tabulars;
+    bool is_first, is_wide;
+} TablePage;
+
+static void write_label(Writer *writer, char *label)
+{
+    g_string_append_printf(writer->out, "%s\n", label);
+    g_free(label);
+}
+
+static void write_caption(Writer *writer, const TablePage *page)
+{
+    const Block *block = page->block;
+    const char *stem = writer->frame.stem;
+    g_autofree char *whole = block_whole_text(block);
+
+    g_string_append(writer->out, "\\caption");
+    if (page->is_first && block->caption)
+        put(writer, "[{", block->text, "}]");
+    put(writer, "{", page->is_first ? whole : block->text, page->is_first ? "}" : " (continued)}");
+
+    if (writer->frame.form == FORM_REPORT)
+        write_label(writer, latex_table_label(stem, ++writer->tables));
+    for (guint i = 0; page->is_first && i < block->labels->len; i++) {
+        const char *name = block->labels->pdata[i];
+        write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
+    }
+}
+
+static void write_cells_and_notes(Writer *writer, const TablePage *page)
+{
+    const GPtrArray *notes = table_notes(page->block->table);
+    g_string_append_printf(writer->out, "\\smallskip\n%s", page->tabulars->str);
+    if (!notes->len)
+        return;
+
+    g_string_append(writer->out, "{\\footnotesize\\raggedright\\parskip0pt\\relax\n");
+    markup_append_notes(writer->out, TABLE_LATEX, "", notes, "\\par\n");
+    g_string_append(writer->out, "}\n");
+}
+
+static void write_floating_table(Writer *writer, const TablePage *page)
+{
+    const char *environment = page->is_wide ? "table*" : "table";
+    const char *places = writer->frame.form == FORM_REPORT ? "" : "[htbp]";
+    g_string_append_printf(writer->out, "\\begin{%s}%s\\centering\n", environment, places);
+    if (*page->block->text)
+        write_caption(writer, page);
+
+    write_cells_and_notes(writer, page);
+    g_string_append_printf(writer->out, "\\end{%s}\n", environment);
+    count_float(writer, "\\clearpage\n");
+}
+
+static void write_table_in_text(Writer *writer, const TablePage *page)
+{
+    const Block *block = page->block;
+    g_string_append(writer->out, page->is_wide ? "{\\banyanwide\\raggedright\\medskip\n" : "{\\raggedright\\medskip\n");
+    if (*block->text)
+        put(writer, "\\textbf{", block->text, page->is_first ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
+    if (block->caption && page->is_first)
+        put(writer, "", block->caption, "\\par\\nobreak\n");
+
+    write_cells_and_notes(writer, page);
+    g_string_append(writer->out, page->is_wide ? "\\banyanendwide}\n" : "}\n");
+    count_float(writer, "\\banyanflush\n");
+}
+
+static void write_table(Writer *writer, const Block *block)
+{
+    g_autoptr(GArray) tabulars = table_tabulars(block->table);
+    for (guint next = 0; next < tabulars->len;) {
+        g_autoptr(GString) text = g_string_new("");
+        TablePage page = { .block = block, .tabulars = text, .is_first = next == 0 };
+
+        for (guint lines = 0; next < tabulars->len; next++) {
+            const Tabular *tabular = &g_array_index(tabulars, Tabular, next);
+            if (lines && lines + tabular->lines > TABLE_PAGE_LINES)
+                break;
+
+            lines += tabular->lines + HEADING_LINES;
+            page.is_wide |= tabular->width > COLUMN_WIDTH;
+            g_string_append_printf(text, "\\banyantable{%%\n%s}\n", tabular->latex);
+        }
+
+        if (writer->frame.form == FORM_TEXT)
+            write_table_in_text(writer, &page);
+        else
+            write_floating_table(writer, &page);
+    }
+}
+
+/* ---- other blocks ---- */
+
+/* Writes the fields from index `first` on as a list, and returns their number. */
+static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+{
+    g_string_append(writer->out, "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\itemindent0pt"
+                                 "\\itemsep0pt\\parsep0pt}\\raggedright\n");
+
+    guint end = first + blocks_count_fields(blocks, first);
+    for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
+        put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
+
+        guint entries = blocks_count_same_label(blocks, i);
+        for (guint k = 0; k < entries; k++) {
+            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
+            put(writer, "", text, "\\par\n");
+        }
+    }
+
+    g_string_append(writer->out, "\\end{list}\n\n");
+    return end - first;
+}
+
+/* The lines are escaped, because a text could end the environment verbatim. */
+static void write_code(Writer *writer, const Block *block)
+{
+    g_string_append(writer->out, "\\begin{flushleft}\\ttfamily\\small\n");
+    for (char **line = block->lines; *line; line++) {
+        g_string_append(writer->out, "\\mbox{}");
+        latex_append(writer->out, *line);
+        g_string_append(writer->out, "\\\\\n");
+    }
+    g_string_append(writer->out, "\\end{flushleft}\n\n");
+}
+
+static void write_figure(Writer *writer, const Block *block)
+{
+    g_string_append(writer->out, "\\begin{figure}\\centering\n");
+    g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
+    put(writer, "\\caption{", block->text, "}");
+    write_label(writer, latex_figure_labels(writer->frame.stem, block->name));
+    g_string_append(writer->out, "\\end{figure}\n");
+    count_float(writer, "\\clearpage\n");
+}
+
+static void write_section(Writer *writer, const DocumentSection *section)
+{
+    if (section->title)
+        put(writer, writer->frame.form == FORM_REPORT ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
+
+    for (guint i = 0; i < section->blocks->len; i++) {
+        const Block *block = section->blocks->pdata[i];
+        switch (block->kind) {
+        case BLOCK_FIELD:
+            i += write_fields(writer, section->blocks, i) - 1;
+            break;
+        case BLOCK_TITLE:
+            put(writer, "\\subsubsection*{", block->text, "}\n\n");
+            break;
+        case BLOCK_PARAGRAPH:
+        case BLOCK_LINE:
+            put(writer, "", block->text, "\n\n");
+            break;
+        case BLOCK_CODE:
+            write_code(writer, block);
+            break;
+        case BLOCK_TABLE:
+            write_table(writer, block);
+            break;
+        case BLOCK_FIGURE:
+            write_figure(writer, block);
+            break;
+        case BLOCK_HTML:
+            break;
+        }
+    }
+    markup_append_notes(writer->out, TABLE_LATEX, "", section->notes, "\n\n");
+}
+
+static void write_opening(Writer *writer)
+{
+    GString *out = writer->out;
+    switch (writer->frame.form) {
+    case FORM_FLOATS:
+        g_string_append_printf(out, "%% Include this file with \\input.\n%s", latex_table_macros);
+        break;
+    case FORM_TEXT:
+        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_text_macros);
+        put(writer, "\n\\section*{", writer->frame.title, "}\n\n");
+        break;
+    case FORM_REPORT:
+        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_figure_macros);
+        put(writer, LATEX_DEFINE_DIRECTORY "\n\\section{", writer->frame.title, "}\n\n");
+        break;
+    }
+}
+
+char *document_latex(const Document *document, DocumentFrame frame)
+{
+    Writer writer = { .out = g_string_new(""), .frame = frame };
+    write_opening(&writer);
+
+    for (guint i = 0; i < document->sections->len; i++)
+        if (!document_section_is_empty(document->sections->pdata[i], TABLE_LATEX))
+            write_section(&writer, document->sections->pdata[i]);
+
+    if (frame.form != FORM_FLOATS)
+        g_string_append(writer.out, "\\banyanend\n");
+    return g_string_free(writer.out, FALSE);
+}

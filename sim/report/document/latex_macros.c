@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/document/latex_macros.h"
+
+/* Within a document, LaTeX has already set \@nodocument to \relax. */
+const char latex_preamble[] =
+    "% Compile this file with pdflatex, or include it with \\input; then it needs \\usepackage{graphicx}.\n"
+    "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"
+    "\\documentclass[a4paper]{article}\\usepackage[utf8]{inputenc}\\usepackage{graphicx}\n"
+    "\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\n"
+    "\\IfFileExists{float.sty}{\\usepackage{float}\\floatplacement{figure}{H}\\floatplacement{table}{H}}{}\n"
+    "\\renewenvironment{table*}{\\table}{\\endtable}\n"
+    "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\n"
+    "\\setlength\\textheight{240mm}\\setlength\\topmargin{-12mm}\n"
+    "\\setlength\\parindent{0pt}\\setlength\\parskip{1.5ex}\n"
+    "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
+
+const char latex_table_macros[] =
+    "\\def\\banyanrule#1{\\noalign{\\kern.4ex\\hrule height#1\\kern.6ex}}%\n"
+    "\\def\\banyanspan#1{\\banyanspanof#1\\relax}%\n"
+    "\\def\\banyanspanof#1-#2\\relax{\\ifnum#1>1 \\banyanskip{\\numexpr#1-1\\relax}\\fi\\multispan{\\numexpr#2-#1+1\\relax}%\n"
+    "\\kern\\tabcolsep\\leaders\\hrule height.3pt\\hfill\\kern\\tabcolsep\\cr\\noalign{\\kern-.3pt}}%\n"
+    "\\def\\banyanskip#1\\fi{\\fi\\multispan{#1}&}%\n"
+    "\\def\\banyantable#1{\\sbox0{\\small#1}%\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep3pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"
+    "\\noindent\\usebox0\\par\\smallskip}%\n";
+
+const char latex_text_macros[] =
+    "\\par\\let\\banyanwide\\relax\\let\\banyanendwide\\relax\\let\\banyanflush\\relax\n"
+    "\\ifinner\\else\\ifdim\\textwidth>1.5\\columnwidth\n"
+    "\\def\\banyanwide{\\csname table*\\endcsname}\\def\\banyanendwide{\\csname endtable*\\endcsname}%\n"
+    "\\let\\banyanflush\\clearpage\\fi\\fi\n";
+
+const char latex_figure_macros[] =
+    "\\def\\banyanfit#1{\\sbox0{#1}\\ifdim\\wd0>\\linewidth\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\n"
+    "\\ifdim\\dimexpr\\ht0+\\dp0>.8\\textheight\\resizebox*{!}{.8\\textheight}{\\usebox0}\\else\\usebox0\\fi}%\n";

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The LaTeX code that precedes the content of a document.  It needs no package but graphicx. */
+#pragma once
+
+/* Begins a document, unless another one includes this text.  Then \banyanend does nothing. */
+extern const char latex_preamble[];
+
+/* \banyanrule{THICKNESS} and \banyanspan{FIRST-LAST} draw rules as booktabs does.  \banyantable{TABULAR} chooses the
+ * largest font in which a table fits. */
+extern const char latex_table_macros[];
+
+/* \banyanwide and \banyanendwide enclose a table that must float if the text has two columns.  \banyanflush places the
+ * waiting ones. */
+extern const char latex_text_macros[];
+
+/* \banyanfit{GRAPHICS} makes a figure smaller if it does not fit on the page. */
+extern const char latex_figure_macros[];

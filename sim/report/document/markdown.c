@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes a document as Markdown, for GitHub and for pandoc. */
+#include <string.h>
+
+#include "report/document/document_private.h"
+
+typedef struct {
+    GString *out;
+    DocumentForm form;
+    guint tables, figures; /* so far */
+} Writer;
+
+static void put(Writer *writer, const char *before, const char *text, const char *after)
+{
+    markup_append(writer->out, TABLE_MARKDOWN, before, text, after);
+}
+
+/* Writes the fields from index `first` on as a list, and returns their number. */
+static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
+{
+    guint end = first + blocks_count_fields(blocks, first);
+    for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
+        put(writer, "- **", ((const Block *)blocks->pdata[i])->label, ":**");
+
+        guint entries = blocks_count_same_label(blocks, i);
+        for (guint k = 0; k < entries; k++) {
+            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
+            put(writer, entries > 1 ? "\n    - " : " ", text, "");
+        }
+        g_string_append_c(writer->out, '\n');
+    }
+
+    g_string_append_c(writer->out, '\n');
+    return end - first;
+}
+
+/* The fence is longer than any that the code has. */
+static void write_code(Writer *writer, const Block *block)
+{
+    g_autofree char *code = g_strjoinv("\n", block->lines);
+    size_t longest = 2;
+    for (const char *ticks = strchr(code, '`'); ticks; ticks = strchr(ticks + strspn(ticks, "`"), '`'))
+        longest = MAX(longest, strspn(ticks, "`"));
+
+    g_autofree char *fence = g_strnfill(longest + 1, '`');
+    g_string_append_printf(writer->out, "%s\n%s\n%s\n\n", fence, code, fence);
+}
+
+static void write_table(Writer *writer, const Block *block)
+{
+    if (*block->text) {
+        g_string_append(writer->out, "**");
+        if (writer->form == FORM_REPORT)
+            g_string_append_printf(writer->out, "Table %u: ", ++writer->tables);
+        put(writer, "", block->text, "**\n\n");
+    }
+    if (block->caption)
+        put(writer, "", block->caption, "\n\n");
+
+    table_write_markdown(block->table, writer->out);
+    g_string_append_c(writer->out, '\n');
+    markup_append_notes(writer->out, TABLE_MARKDOWN, "", table_notes(block->table), "\n\n");
+}
+
+/* pandoc takes the caption from the text of the image. */
+static void write_figure(Writer *writer, const Block *block)
+{
+    g_string_append_printf(writer->out, "![Figure %u: ", ++writer->figures);
+    put(writer, "", block->text, "]");
+    g_string_append_printf(writer->out, "(plots/%s.svg)\n\n", block->name);
+}
+
+static void write_section(Writer *writer, const DocumentSection *section)
+{
+    if (section->title)
+        put(writer, "## ", section->title, "\n\n");
+
+    for (guint i = 0; i < section->blocks->len; i++) {
+        const Block *block = section->blocks->pdata[i];
+        switch (block->kind) {
+        case BLOCK_FIELD:
+            i += write_fields(writer, section->blocks, i) - 1;
+            break;
+        case BLOCK_TITLE:
+            put(writer, "### ", block->text, "\n\n");
+            break;
+        case BLOCK_PARAGRAPH:
+        case BLOCK_LINE:
+            put(writer, "", block->text, "\n\n");
+            break;
+        case BLOCK_CODE:
+            write_code(writer, block);
+            break;
+        case BLOCK_TABLE:
+            write_table(writer, block);
+            break;
+        case BLOCK_FIGURE:
+            write_figure(writer, block);
+            break;
+        case BLOCK_HTML:
+            break;
+        }
+    }
+    markup_append_notes(writer->out, TABLE_MARKDOWN, "", section->notes, "\n\n");
+}
+
+char *document_markdown(const Document *document, DocumentFrame frame)
+{
+    Writer writer = { .out = g_string_new(""), .form = frame.form };
+    if (frame.form != FORM_FLOATS)
+        put(&writer, frame.form == FORM_REPORT ? "# " : "## ", frame.title, "\n\n");
+
+    for (guint i = 0; i < document->sections->len; i++)
+        if (!document_section_is_empty(document->sections->pdata[i], TABLE_MARKDOWN))
+            write_section(&writer, document->sections->pdata[i]);
+
+    if (g_str_has_suffix(writer.out->str, "\n\n"))
+        g_string_truncate(writer.out, writer.out->len - 1);
+    return g_string_free(writer.out, FALSE);
+}

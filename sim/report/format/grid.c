@@ -1,0 +1,287 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/format/grid_private.h"
+
+#include <string.h>
+
+#include "report/format/layout.h"
+
+enum {
+    MIN_LABEL_WIDTH = 12, /* texts are not wrapped to fewer columns */
+    MIN_PROSE_WIDTH = 24,
+};
+
+static const GridSpacing ROOMY = { .gap = 3, .heading_width = 14, .group_width = 28 };
+static const GridSpacing SNUG = { .gap = 2, .heading_width = 9, .group_width = 20 };
+static const GridSpacing TIGHT = { .gap = 2, .heading_width = 0 };
+
+/* ---- measuring ---- */
+
+/* Returns the width of the decimal point and the digits after it: 3 for "7.25".  Returns -1 if the text does not end
+ * in a digit, like "10 %" or "none". */
+static int fraction_width(const char *text)
+{
+    const char *end = text + strlen(text);
+    const char *digits = end;
+    while (digits > text && g_ascii_isdigit(digits[-1]))
+        digits--;
+
+    if (digits == end)
+        return -1;
+    return digits > text && digits[-1] == '.' ? (int)(end - digits) + 1 : 0;
+}
+
+static guint wrapped_width(const char *text, guint width)
+{
+    g_autoptr(GPtrArray) lines = layout_wrap(text, width);
+    return layout_widest(lines);
+}
+
+static guint heading_width(const char *text, guint wanted, GridSpacing spacing)
+{
+    guint width = wrapped_width(text, wanted);
+    guint limit = MAX(wanted, spacing.word_width);
+    return spacing.word_width ? MIN(width, limit) : width;
+}
+
+guint grid_missing_decimals(const GridColumn *column, const char *number)
+{
+    int fraction = fraction_width(number);
+    return fraction < 0 ? 0 : column->fraction - (guint)fraction;
+}
+
+char *grid_cell_text(const Table *table, const GridColumn *column, guint row)
+{
+    const TableCell *cell = table_cell(table, row, column->index);
+    const char *extra = table_extra(table, row, column->index);
+    if (column->is_left)
+        return g_strconcat(cell->unbroken, *extra ? " " : "", extra, cell->mark, NULL);
+
+    guint missing = grid_missing_decimals(column, cell->text);
+    GString *text = g_string_new(cell->text);
+    g_autofree char *suffix = g_strdup_printf("%*s%s%s", *extra ? (int)missing + 1 : 0, "", extra, cell->mark);
+    layout_pad(text, suffix, missing + column->extra + column->overhang, true);
+    return g_string_free(text, FALSE);
+}
+
+static void measure_numbers(const Table *table, GridColumn *column)
+{
+    guint suffix = 0;
+    for (guint row = 1; row <= table_rows(table); row++) {
+        const TableCell *cell = table_cell(table, row, column->index);
+        guint extra = layout_width(table_extra(table, row, column->index));
+        column->fraction = MAX((int)column->fraction, fraction_width(cell->text));
+        column->overhang |= *cell->mark != '\0';
+        suffix = MAX(suffix, (extra ? extra + 1 : 0) + layout_width(cell->mark));
+    }
+    column->extra = suffix - column->overhang;
+}
+
+static bool shares_heading(const Table *table, guint index)
+{
+    const char *heading = table_cell(table, 0, index)->text;
+    if (!*heading || !*table_extra(table, 0, index))
+        return false;
+
+    if (index > 0 && g_str_equal(table_cell(table, 0, index - 1)->text, heading))
+        return true;
+    return index + 1 < table_columns(table) && g_str_equal(table_cell(table, 0, index + 1)->text, heading);
+}
+
+static GridColumn measure_column(const Table *table, guint index, GridSpacing spacing)
+{
+    const TableColumn *declared = table_column_at(table, index);
+    GridColumn column = { .index = index, .is_left = declared->align == 'l', .is_prose = declared->is_prose };
+    if (!column.is_left)
+        measure_numbers(table, &column);
+
+    for (guint row = 1; row <= table_rows(table); row++) {
+        g_autofree char *text = grid_cell_text(table, &column, row);
+        column.width = MAX(column.width, layout_width(text) - column.overhang);
+    }
+
+    const char *heading = table_cell(table, 0, index)->unbroken;
+    column.group = shares_heading(table, index) ? heading : NULL;
+    column.heading = g_strjoin(" ", column.group ? "" : heading, table_extra(table, 0, index), NULL);
+    guint needed = heading_width(column.heading, MAX(column.width, spacing.heading_width), spacing);
+    column.width = MAX(column.width, needed);
+    return column;
+}
+
+guint grid_group_end(const Grid *grid, guint first)
+{
+    const char *group = grid->columns[first].group;
+    guint end = first + 1;
+    while (group && end < grid->count && !g_strcmp0(grid->columns[end].group, group))
+        end++;
+    return end;
+}
+
+guint grid_span_width(const Grid *grid, guint first, guint end)
+{
+    guint width = 0;
+    for (guint c = first; c < end; c++)
+        width += grid->columns[c].width + (c > first ? grid->spacing.gap : 0);
+    return width;
+}
+
+/* Returns the width of a part with the row labels and these columns. */
+static guint part_width(const Grid *grid, guint first, guint end)
+{
+    guint labels = grid->labels ? grid_span_width(grid, 0, grid->labels) + grid->spacing.gap : 0;
+    return labels + grid_span_width(grid, first, end) + grid->columns[end - 1].overhang;
+}
+
+static guint grid_width(const Grid *grid)
+{
+    return part_width(grid, grid->labels, grid->count);
+}
+
+/* Shares the room that the heading of a group needs among its columns of numbers.  The first gets the rest. */
+static void widen_group(Grid *grid, guint first, guint spare)
+{
+    guint end = grid_group_end(grid, first);
+    guint share = spare / (end - first);
+    for (guint c = first + 1; c < end; c++) {
+        if (grid->columns[c].is_left)
+            continue;
+        grid->columns[c].width += share;
+        spare -= share;
+    }
+    grid->columns[first].width += spare;
+}
+
+static Grid grid_measure(const Table *table, GridSpacing spacing)
+{
+    guint count = table_columns(table);
+    Grid grid = { table, spacing, MIN(table->labels, count - 1), count, g_new0(GridColumn, count) };
+    for (guint c = 0; c < count; c++)
+        grid.columns[c] = measure_column(table, c, spacing);
+
+    for (guint c = 0; c < count; c = grid_group_end(&grid, c)) {
+        if (!grid.columns[c].group)
+            continue;
+        guint room = grid_span_width(&grid, c, grid_group_end(&grid, c));
+        guint needed = heading_width(grid.columns[c].group, MAX(room, spacing.group_width), spacing);
+        widen_group(&grid, c, MAX(needed, room) - room);
+    }
+    return grid;
+}
+
+static void grid_clear(Grid *grid)
+{
+    for (guint c = 0; c < grid->count; c++)
+        g_free(grid->columns[c].heading);
+    g_free(grid->columns);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Grid, grid_clear)
+
+/* ---- fitting ---- */
+
+/* Takes up to `excess` from the width of a column whose cells can be wrapped. */
+static void narrow(GridColumn *column, guint excess, guint minimum)
+{
+    if (column->is_left && column->width > minimum)
+        column->width -= MIN(excess, column->width - minimum);
+}
+
+/* Wraps the columns of prose as far as necessary.  Returns whether the table then fits in one part. */
+static bool fit_whole(Grid *grid, guint width)
+{
+    for (guint c = grid->count; c > 0 && grid_width(grid) > width; c--)
+        if (grid->columns[c - 1].is_prose)
+            narrow(&grid->columns[c - 1], grid_width(grid) - width, MIN_PROSE_WIDTH);
+    return grid_width(grid) <= width;
+}
+
+static guint longest_word(const Grid *grid, guint c)
+{
+    guint longest = 0;
+    for (guint row = 1; row <= table_rows(grid->table); row++) {
+        guint own = wrapped_width(table_cell(grid->table, row, c)->unbroken, 1);
+        longest = MAX(longest, own);
+    }
+    return longest;
+}
+
+/* Returns the width that the row labels need if no word in them is broken. */
+static guint unbroken_labels_width(const Grid *grid)
+{
+    guint width = grid_span_width(grid, 0, grid->labels);
+    for (guint c = 0; c < grid->labels; c++)
+        if (grid->columns[c].is_left)
+            width -= grid->columns[c].width - longest_word(grid, c);
+    return width;
+}
+
+/* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest.  The labels
+ * get up to two thirds if that keeps their names in one piece. */
+static void fit_parts(Grid *grid, guint width)
+{
+    guint unbroken = unbroken_labels_width(grid);
+    guint room = unbroken <= 2 * width / 3 ? MAX(unbroken, width / 2) : width / 2;
+    for (guint limit = room; limit >= MIN_LABEL_WIDTH && grid_span_width(grid, 0, grid->labels) > room; limit--)
+        for (guint c = 0; c < grid->labels; c++)
+            narrow(&grid->columns[c], G_MAXUINT, limit);
+
+    for (guint c = grid->labels; c < grid->count; c++)
+        if (part_width(grid, c, c + 1) > width)
+            narrow(&grid->columns[c], part_width(grid, c, c + 1) - width, MIN_LABEL_WIDTH);
+}
+
+/* Returns the column after the part that begins at `first`.  Only a group that is too wide by itself is divided. */
+static guint part_end(const Grid *grid, guint first, guint width)
+{
+    guint end = first;
+    while (end < grid->count && part_width(grid, first, grid_group_end(grid, end)) <= width)
+        end = grid_group_end(grid, end);
+    if (end > first)
+        return end;
+
+    end = first + 1;
+    while (end < grid->count && part_width(grid, first, end + 1) <= width)
+        end++;
+    return end;
+}
+
+/* ---- parts ---- */
+
+static void add_part(GArray *parts, const Grid *grid, guint first, guint end)
+{
+    Grid part = *grid;
+    part.count = grid->labels + end - first;
+    part.columns = g_new0(GridColumn, part.count);
+    for (guint c = 0; c < part.count; c++) {
+        part.columns[c] = grid->columns[c < grid->labels ? c : first + c - grid->labels];
+        part.columns[c].heading = g_strdup(part.columns[c].heading);
+    }
+    g_array_append_val(parts, part);
+}
+
+static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, guint width)
+{
+    g_auto(Grid) grid = grid_measure(table, spacing);
+    if (!fit_whole(&grid, width))
+        return false;
+
+    add_part(parts, &grid, grid.labels, grid.count);
+    return true;
+}
+
+GArray *grid_parts(const Table *table, guint width)
+{
+    g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
+    GArray *parts = g_array_new(FALSE, FALSE, sizeof(Grid));
+    g_array_set_clear_func(parts, (GDestroyNotify)grid_clear);
+    if (add_whole(parts, table, ROOMY, width) || add_whole(parts, table, SNUG, width) ||
+        add_whole(parts, table, TIGHT, width))
+        return parts;
+
+    GridSpacing spacing = ROOMY;
+    spacing.word_width = width / 4;
+    g_auto(Grid) grid = grid_measure(table, spacing);
+    fit_parts(&grid, width);
+    for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width))
+        add_part(parts, &grid, first, part_end(&grid, first, width));
+    return parts;
+}

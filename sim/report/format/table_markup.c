@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes a table as Markdown or HTML.  The program that displays it breaks the lines. */
+#include "report/format/grid_private.h"
+#include "report/format/layout.h"
+
+enum { UNLIMITED = G_MAXINT };
+
+static void write_text(GString *out, const char *text, TableStyle style)
+{
+    g_autofree char *trimmed = g_strstrip(g_strdup(text));
+    g_autofree char *safe = table_markup(trimmed, style);
+    g_string_append(out, safe);
+}
+
+/* ---- Markdown ---- */
+
+/* Markdown has no spanning headings, so each column repeats that of its group.  Free the text. */
+static char *whole_heading(const GridColumn *column)
+{
+    return column->group ? g_strconcat(column->group, ":", column->heading, NULL) : g_strdup(column->heading);
+}
+
+/* pandoc makes the columns of a wide table as wide as their dashes, in proportion. */
+static void write_dashes(GString *out, const GridColumn *column)
+{
+    enum { PADDING = 3, MAX_WIDTH = 40 };
+    g_autofree char *heading = whole_heading(column);
+    g_autoptr(GPtrArray) words = layout_wrap(heading, 1);
+    guint width = MAX(MIN(column->width, MAX_WIDTH), layout_widest(words));
+
+    g_autofree char *dashes = g_strnfill(width + PADDING, '-');
+    g_string_append_printf(out, "| %s%s ", dashes, column->is_left ? "" : ":");
+}
+
+static void write_markdown_row(GString *out, const Grid *grid, guint row)
+{
+    for (guint c = 0; c < grid->count; c++) {
+        const GridColumn *column = &grid->columns[c];
+        g_autofree char *text = row ? grid_cell_text(grid->table, column, row) : whole_heading(column);
+        g_string_append(out, c ? " | " : "| ");
+        write_text(out, text, TABLE_MARKDOWN);
+    }
+    g_string_append(out, " |\n");
+}
+
+void table_write_markdown(const Table *table, GString *out)
+{
+    g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
+    const Grid *grid = &g_array_index(parts, Grid, 0);
+
+    write_markdown_row(out, grid, 0);
+    for (guint c = 0; c < grid->count; c++)
+        write_dashes(out, &grid->columns[c]);
+    g_string_append(out, "|\n");
+
+    for (guint row = 1; row <= table_rows(table); row++)
+        write_markdown_row(out, grid, row);
+}
+
+/* ---- HTML ---- */
+
+static const char *alignment(const GridColumn *column)
+{
+    return column->is_left ? "" : " class=\"r\"";
+}
+
+static void write_html_heading(GString *out, const GridColumn *column, bool has_two_rows)
+{
+    g_string_append_printf(out, "<th%s%s>", alignment(column), has_two_rows ? " rowspan=\"2\"" : "");
+    write_text(out, column->heading, TABLE_HTML);
+    g_string_append(out, "</th>");
+}
+
+static void write_html_headings(GString *out, const Grid *grid)
+{
+    g_autoptr(GString) below = g_string_new("");
+    for (guint c = 0; c < grid->count; c++)
+        if (grid->columns[c].group)
+            write_html_heading(below, &grid->columns[c], false);
+
+    g_string_append(out, "<tr>");
+    for (guint c = 0; c < grid->count; c = grid_group_end(grid, c)) {
+        if (!grid->columns[c].group) {
+            write_html_heading(out, &grid->columns[c], below->len > 0);
+            continue;
+        }
+
+        g_string_append_printf(out, "<th class=\"span\" colspan=\"%u\">", grid_group_end(grid, c) - c);
+        write_text(out, grid->columns[c].group, TABLE_HTML);
+        g_string_append(out, "</th>");
+    }
+    g_string_append(out, "</tr>\n");
+
+    if (below->len)
+        g_string_append_printf(out, "<tr>%s</tr>\n", below->str);
+}
+
+static void write_html_cell(GString *out, const TableCell *cell, const GridColumn *column)
+{
+    g_string_append_printf(out, "<td%s>", alignment(column));
+    write_text(out, cell->unbroken, TABLE_HTML);
+    if (*cell->mark) {
+        g_string_append(out, "<span class=\"mark\">");
+        write_text(out, cell->mark, TABLE_HTML);
+        g_string_append(out, "</span>");
+    }
+    g_string_append(out, "</td>");
+}
+
+void table_write_html(const Table *table, GString *out)
+{
+    g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
+    const Grid *grid = &g_array_index(parts, Grid, 0);
+
+    g_string_append(out, "<thead>\n");
+    write_html_headings(out, grid);
+    g_string_append(out, "</thead><tbody>\n");
+
+    for (guint row = 1; row <= table_rows(table); row++) {
+        g_string_append(out, row == table->first_total ? "<tr class=\"total\">" : "<tr>");
+        for (guint c = 0; c < grid->count; c++)
+            write_html_cell(out, table_cell(table, row, c), &grid->columns[c]);
+        g_string_append(out, "</tr>\n");
+    }
+    g_string_append(out, "</tbody>");
+}
