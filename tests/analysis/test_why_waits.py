@@ -6,7 +6,7 @@ from lab import HERE, NETWORK, ask, check, end, text, write
 FANOUT = write("s.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind = complete\nnodes = 100\n"
                "[protocol]\nkind = gossip\nfanout = 2\n[workload w]\nkind = publish\n")
 said = text("why", FANOUT)
-check(0 < said.find("An example") < said.find("What helps"), "the remedies come last", said)
+check(0 < said.find("For example") < said.find("What helps"), "the remedies come last", said)
 
 # Hardly any message arrives, so only the dropped ones can end the wait before its limit of an hour.
 answer = ask("why", f"{HERE}/../bench/commands/bouncing-copies.ini")

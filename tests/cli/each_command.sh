@@ -50,7 +50,7 @@ works ',delivery_ratio,0.5,0.5,0,' compare results/cut --format csv --metric del
 works 'merged' merge results/cut -o merged
 works '\.svg$' plot results/cut
 works 'report.html' report results/cut
-works 'An example' why results/cut
+works 'For example' why results/cut
 works 'network.jitter' sensitivity line.ini
 works 'hop-limit = 3' tune tune.ini
 works 'physical limit' choose goal.ini

@@ -87,8 +87,15 @@ static char *story_text(const Why *why, const WhyRun *run)
     const Story *story = why->story;
     g_autofree char *name = why_node_name(why, story->node), *workload = table_clean(story->workload);
     GString *text = g_string_new("");
-    g_string_printf(text, "In run %u, node %s %s publication %u", run->replication, name, verbs[story->kind],
-                    story->publication);
+    g_autofree char *variant = why_variant_text(run->plan, run->variant, " of ");
+    if (story->copies)
+        g_string_printf(text, "In run %u", run->replication);
+    else if (why->mechanisms.due_during && !mechanisms_miss_during_failure(&why->mechanisms))
+        g_string_printf(text, "For example, before or after the failure in run %u%s", run->replication, variant);
+    else
+        g_string_printf(text, "For example, in run %u%s", run->replication, variant);
+
+    g_string_append_printf(text, ", node %s %s publication %u", name, verbs[story->kind], story->publication);
     if (why->several_workloads)
         g_string_append_printf(text, " of \"%s\"", workload);
 
@@ -154,14 +161,10 @@ void why_story_add(Document *document, const Why *why, const WhyRun *run)
     const Story *story = why->story;
     bool is_asked = story->copies != NULL;
     g_autofree char *node = why_node_name(why, story->node);
-    g_autofree char *variant = why_variant_text(run->plan, run->variant, is_asked ? " of " : " from ");
+    g_autofree char *variant = why_variant_text(run->plan, run->variant, " of ");
     const char *point = run->plan->points[run->point].label;
     if (is_asked)
         document_title(document, "What happened at node %s%s%s%s", node, variant, *point ? " with " : "", point);
-    else if (why->mechanisms.due_during && !mechanisms_miss_during_failure(&why->mechanisms))
-        document_title(document, "An example%s, sent before or after the failure", variant);
-    else
-        document_title(document, "An example%s", variant);
 
     g_autofree char *text = story_text(why, run);
     document_paragraph(document, "%s", text);
