@@ -36,7 +36,7 @@ static bool draw_images(const GlyphProbe *probe, const GArray *characters)
     int status;
     return plot_gnuplot_beside(probe->directory, "glyphs.gp", plot_script_text("glyphs.gp"), NULL) &&
            g_spawn_sync(probe->directory, command, probe->environment, quiet, NULL, NULL, NULL, NULL, &status, NULL) &&
-           g_spawn_check_wait_status(status, NULL);
+           g_spawn_check_exit_status(status, NULL);
 }
 
 /* If gnuplot fails here, it also fails for the figure, which reports the error. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/strv.h"
 #include "figure/plot_parts.h"
 
 #include <string.h>
@@ -81,7 +82,7 @@ static char **possible(const Samples *samples, char **names)
     for (guint i = 0; i < samples->keys->len; i++) g_strv_builder_add(all, sweep_key(samples, i)->key);
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) g_strv_builder_add(all, kinds[i].x);
     g_strv_builder_add(all, "cdf(latency)");
-    g_strv_builder_addv(all, (const char **)names);
+    strv_builder_add_all(all, names);
     return g_strv_builder_end(all);
 }
 

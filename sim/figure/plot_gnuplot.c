@@ -131,7 +131,7 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     g_autoptr(GError) why = NULL;
     int status = 0;
     if (!g_spawn_sync(directory, command, environment, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
-                      NULL, &output, &status, &why) || !g_spawn_check_wait_status(status, &why)) {
+                      NULL, &output, &status, &why) || !g_spawn_check_exit_status(status, &why)) {
         if (output && strstr(output, "unknown or ambiguous terminal type"))
             return error_set(error, SIM_ERROR_MACHINE, "the format %s needs a complete gnuplot; use --format svg, or "
                              "install one (" HOW_TO_INSTALL ")", strrchr(image, '.') + 1);

@@ -2,6 +2,7 @@
 /* The caption of a figure. */
 #include <string.h>
 
+#include "core/strv.h"
 #include "report/stored/comment.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
@@ -92,7 +93,7 @@ char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet 
     g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, sheet) : NULL;
     for (guint i = 0; paragraphs && paragraphs[i]; i++) {
         g_auto(GStrv) wrapped = font_wrap(paragraphs[i], room, size, false);
-        g_strv_builder_addv(lines, (const char **)wrapped);
+        strv_builder_add_all(lines, wrapped);
     }
     return g_strv_builder_end(lines);
 }

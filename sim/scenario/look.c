@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/spelling.h"
+#include "core/strv.h"
 
 enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
 enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
@@ -254,7 +255,7 @@ char **look_metrics(const char *text, bool *bars)
         g_autofree char *inner = NULL, *function = parse_call(*item, &inner);
         bool of_bars = g_strcmp0(function, "bars") == 0;
         g_auto(GStrv) listed = parse_list(of_bars ? inner : *item);
-        g_strv_builder_addv(names, (const char **)listed);
+        strv_builder_add_all(names, listed);
         *bars |= of_bars;
     }
     return g_strv_builder_end(names);

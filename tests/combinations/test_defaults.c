@@ -4,6 +4,7 @@
  * For each kind, the test draws scenarios, writes the keys that they lack, and compares all rows.  It goes on until
  * each key with a default was written.  `-p /defaults/protocol/flood` tests one kind. */
 #include "combinations/models.h"
+#include "fail.h"
 
 #define BALTIC "overlay.kind=file;overlay.path=topologies/baltic.csv"
 #define TRACE "tests/fuzz/inputs/trace/oversim"
@@ -250,7 +251,7 @@ static void assert_unchanged(Draft *draft, guint before, const char *plain)
     g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_free);
     if (g_strcmp0(plain, written) != 0) {
         print_difference(plain, written ? written : "");
-        g_test_fail_printf("the last %u settings change the result: %s", draft->sets->len - before, culprit);
+        test_fail_printf("the last %u settings change the result: %s", draft->sets->len - before, culprit);
         for (guint i = before; i < draft->sets->len; i++)
             g_ptr_array_add(added, g_strdup(draft->sets->pdata[i]));
     }

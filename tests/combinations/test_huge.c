@@ -4,6 +4,7 @@
  * A value that overflows gives a result unlike that of its neighbor just below the edge.  If a size is cut, a metric
  * that has grown with it up to the edge is the same for twice that size. */
 #include "combinations/subjects.h"
+#include "fail.h"
 
 #define EDGE_31 (UINT64_C(1) << 31)
 #define EDGE_32 (UINT64_C(1) << 32)
@@ -54,8 +55,8 @@ static void estimate_is_smooth(const Trial *trial, const Cost *cost, uint64_t va
     g_autoptr(Plan) plan = plan_at(trial, value - value / 1000, unit, NULL);
     Cost below = plan ? cost_of(plan) : *cost;
     if (!(fabs(cost->seconds / below.seconds - 1) < 0.02 && fabs(cost->bytes / below.bytes - 1) < 0.02))
-        g_test_fail_printf("the estimate jumps from %g s and %g B to %g s and %g B at %" G_GUINT64_FORMAT "%s%s",
-                           below.seconds, below.bytes, cost->seconds, cost->bytes, value, unit, culprit);
+        test_fail_printf("the estimate jumps from %g s and %g B to %g s and %g B at %" G_GUINT64_FORMAT "%s%s",
+                         below.seconds, below.bytes, cost->seconds, cost->bytes, value, unit, culprit);
 }
 
 /* A refusal, before the run or at its start, must name the key, its section or the value. */
@@ -65,7 +66,7 @@ static void refusal_names_its_cause(const Trial *trial, uint64_t value, const GE
     g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, value);
     const char *said = error->message;
     if (!strstr(said, strrchr(trial->key, '.') + 1) && !strstr(said, section) && !strstr(said, number))
-        g_test_fail_printf("the refusal does not name %s: %s%s", trial->key, said, culprit);
+        test_fail_printf("the refusal does not name %s: %s%s", trial->key, said, culprit);
 }
 
 /* Returns the metrics as a table from name to value.  NULL: the scenario is refused, or too expensive for a test; each
@@ -116,7 +117,7 @@ static void edge_is_smooth(Trial *trial, uint64_t edge, const char *unit)
     const char *name = below ? difference(below, above, 0.02) : NULL;
     g_autoptr(GHashTable) lower = name ? metrics_at(trial, edge - 5, unit) : NULL;
     if (lower && !difference(lower, below, 0.02))
-        g_test_fail_printf("%s jumps at %" G_GUINT64_FORMAT "%s%s", name, edge, unit, culprit);
+        test_fail_printf("%s jumps at %" G_GUINT64_FORMAT "%s%s", name, edge, unit, culprit);
 }
 
 static void size_is_not_cut(Trial *trial)
@@ -131,7 +132,7 @@ static void size_is_not_cut(Trial *trial)
     for (g_hash_table_iter_init(&all, edge); g_hash_table_iter_next(&all, &name, &value);) {
         const double *x = value, *less = g_hash_table_lookup(half, name), *more = g_hash_table_lookup(twice, name);
         if (less && more && *x > 1.5 * fabs(*less) && *more == *x)
-            g_test_fail_printf("%s is cut at 2^32%s", (const char *)name, culprit);
+            test_fail_printf("%s is cut at 2^32%s", (const char *)name, culprit);
     }
 }
 
@@ -146,7 +147,7 @@ static void years_do_not_overflow(Trial *trial)
         for (size_t i = 0; years && i < G_N_ELEMENTS(counts); i++) {
             const double *x = g_hash_table_lookup(days, counts[i]), *y = g_hash_table_lookup(years, counts[i]);
             if (x && y && fabs(*x - *y) > fmax(*x, *y) / 4)
-                g_test_fail_printf("%s: %g after days, but %g%s", counts[i], *x, *y, culprit);
+                test_fail_printf("%s: %g after days, but %g%s", counts[i], *x, *y, culprit);
         }
     }
 }
@@ -191,7 +192,7 @@ static void huge_values(gconstpointer data)
         g_test_message("%u runs, %u refusals, %u estimates", trial.compared, trial.refused, trial.expensive);
         return;
     }
-    g_test_fail_printf("no scenario has a section with this key");
+    test_fail_printf("no scenario has a section with this key");
 }
 
 static void is_refused(gconstpointer data)

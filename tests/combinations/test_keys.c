@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include "combinations/subjects.h"
+#include "fail.h"
 
 /* A key, and another key whose choices are not tried with it: with some of them, the drawn scenarios have too little
  * traffic to show an effect.  Runs on sockets are not repeatable. */
@@ -177,9 +178,9 @@ static void key_has_effect(gconstpointer data)
                 g_ptr_array_remove_index(open, i);
     }
     if (!found)
-        g_test_fail_printf("no effect in %d scenarios; if it needs a rare situation, add a hint", ATTEMPTS);
+        test_fail_printf("no effect in %d scenarios; if it needs a rare situation, add a hint", ATTEMPTS);
     for (guint i = 0; found && i < open->len; i++)
-        g_test_fail_printf("no effect and no warning with %s; add it to KEY_CONDITIONS", (char *)open->pdata[i]);
+        test_fail_printf("no effect and no warning with %s; add it to KEY_CONDITIONS", (char *)open->pdata[i]);
 }
 
 static void add_key(const char *name, const Subject *subject)

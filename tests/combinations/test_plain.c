@@ -7,6 +7,7 @@
 #include "combinations/subjects.h"
 #include "core/engine.h"
 #include "core/plain.h"
+#include "fail.h"
 #include "scenario/given.h"
 #include "world/setup/reuse.h"
 #include "world/threads.h"
@@ -100,8 +101,8 @@ static void assert_equal_rows(const char *plain, const char *fast, const char *p
     while (at && plain[at - 1] != '\n')
         at--;
     g_test_message("%s", culprit);
-    g_test_fail_printf("plain: %.*s; %s: %.*s", (int)strcspn(plain + at, "\n"), plain + at, path,
-                       (int)strcspn(fast + at, "\n"), fast + at);
+    test_fail_printf("plain: %.*s; %s: %.*s", (int)strcspn(plain + at, "\n"), plain + at, path,
+                     (int)strcspn(fast + at, "\n"), fast + at);
 }
 
 /* Returns false if the scenario is not valid with this value. */
@@ -196,7 +197,7 @@ static void key_keeps_results(gconstpointer data)
         compared += compare_paths(&draft, key, value);
     }
     if (!compared)
-        g_test_fail_printf("no valid scenario has this key; add a hint to subjects.h");
+        test_fail_printf("no valid scenario has this key; add a hint to subjects.h");
 }
 
 /* The keys of a latency model are the arguments of one value. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which scenarios get a warning or a remark of the run, and which neighbouring ones do not. */
+#include "fail.h"
 #include "run_text.h"
 #include "world/features/note_topics.h"
 
@@ -110,7 +111,7 @@ static const Case remarks[] = {
 static void expect(const Case *wanted, guint count, const char *first)
 {
     if (count != (wanted->said != NULL) || (count && !strstr(first, wanted->said)))
-        g_test_fail_printf("%s\nwanted '%s', got %u: '%s'", wanted->text, wanted->said, count, first);
+        test_fail_printf("%s\nwanted '%s', got %u: '%s'", wanted->text, wanted->said, count, first);
 }
 
 static void warning_is_right(gconstpointer data)

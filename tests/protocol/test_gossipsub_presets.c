@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rules in which the libraries of GossipSub differ; docs/details/gossipsub.md has their sources.  Each test builds
  * a network in which one rule decides the result, and runs all presets in it. */
+#include "fail.h"
 #include "run_text.h"
 
 #define PUBLISH "[workload w]\nkind = publish\nstart = 10 s\n"
@@ -33,7 +34,7 @@ static void expect(const Setting *setting, const char *metric, const double valu
         g_autoptr(RunResult) result = run(setting, preset);
         double value = metric_value(result, metric);
         if (value != values[preset])
-            g_test_fail_printf("%s: %s is %g, not %g", presets[preset], metric, value, values[preset]);
+            test_fail_printf("%s: %s is %g, not %g", presets[preset], metric, value, values[preset]);
     }
 }
 

@@ -2,6 +2,7 @@
 /* The built-in declarations of core/facts.h and core/condition.h are well formed, and none is missing. */
 #include <string.h>
 
+#include "fail.h"
 #include "scenario/effect/declarations.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
@@ -25,7 +26,7 @@ static void test_conditional_metrics_are_declared(void)
             continue;
         found++;
         if (!metric_cases(metric))
-            g_test_fail_printf("%s counts only some cases; add METRIC_CASES", metric->name);
+            test_fail_printf("%s counts only some cases; add METRIC_CASES", metric->name);
     }
     g_assert_cmpuint(found, >=, 10);
 }
@@ -39,7 +40,7 @@ static guint periods_check(const Variant *kind)
             continue;
         found++;
         if (!key_is(param, KEY_PERIOD))
-            g_test_fail_printf("%s of %s needs KEY_PERIOD", param->name, kind->name);
+            test_fail_printf("%s of %s needs KEY_PERIOD", param->name, kind->name);
     }
     return found;
 }

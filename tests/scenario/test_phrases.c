@@ -2,6 +2,7 @@
 /* Every pair of a built-in overlay and protocol that a scenario accepts has words for both. */
 #include <string.h>
 
+#include "fail.h"
 #include "scenario/effect/phrases.h"
 
 /* Gives each required key a value that all overlays accept. */
@@ -58,7 +59,7 @@ static void all_pairs_have_a_line(void)
             g_autoptr(GHashTable) variants = phrases_parse(json);
             const VariantPhrases *all = g_hash_table_lookup(variants, "default");
             if (!describes(all, "overlay") || !describes(all, "protocol"))
-                g_test_fail_printf("%s on %s has only %s", protocols[p]->variant.name, overlays[o]->variant.name, json);
+                test_fail_printf("%s on %s has only %s", protocols[p]->variant.name, overlays[o]->variant.name, json);
             g_hash_table_add(described, (gpointer)overlays[o]);
             g_hash_table_add(described, (gpointer)protocols[p]);
             pairs++;
@@ -68,10 +69,10 @@ static void all_pairs_have_a_line(void)
     g_test_message("%u valid pairs", pairs);
     for (guint o = 0; overlays[o]; o++)
         if (!g_hash_table_contains(described, overlays[o]))
-            g_test_fail_printf("no scenario of this test is valid for %s", overlays[o]->variant.name);
+            test_fail_printf("no scenario of this test is valid for %s", overlays[o]->variant.name);
     for (guint p = 0; protocols[p]; p++)
         if (!g_hash_table_contains(described, protocols[p]))
-            g_test_fail_printf("no scenario of this test is valid for %s", protocols[p]->variant.name);
+            test_fail_printf("no scenario of this test is valid for %s", protocols[p]->variant.name);
 }
 
 int main(int argc, char **argv)

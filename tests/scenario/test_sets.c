@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reading sections [nodes NAME]: errors, spellings, variants and sweeps. */
+#include "fail.h"
 #include "given.h"
 #include "scenario/sets/sets.h"
 
@@ -46,7 +47,7 @@ static void errors(void)
         g_autofree char *faults = NULL;
         g_autoptr(Plan) plan = given_plan(rows[i][0], NULL, &faults);
         if (plan || !g_str_has_prefix(faults, rows[i][1]) || strchr(g_strchomp(faults), '\n'))
-            g_test_fail_printf("expected only: %s\ngot: %s", rows[i][1], faults), g_printerr("%s\n", faults);
+            test_fail_printf("expected only: %s\ngot: %s", rows[i][1], faults), g_printerr("%s\n", faults);
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include "analysis/choose/families.h"
 #include "core/synonym.h"
+#include "fail.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
 #include "world/estimate/costs.h"
@@ -20,7 +21,7 @@ static const Variant *expect_kind(const char *section, const char *name)
     const Category *category = category_of(section);
     const Variant *kind = category ? category_find(category, name, NULL) : NULL;
     if (!kind)
-        g_test_fail_printf("[%s] has no kind '%s'", section, name);
+        test_fail_printf("[%s] has no kind '%s'", section, name);
     return kind;
 }
 
@@ -68,15 +69,15 @@ static void synonyms_lead_to_existing_names(void)
 
     for (const KeySynonyms *row = key_synonyms; row->words; row++)
         if (!key_exists(row))
-            g_test_fail_printf("'%s' lead to the unknown key '%s'", row->words, row->key);
+            test_fail_printf("'%s' lead to the unknown key '%s'", row->words, row->key);
 
     for (const ValueSynonyms *row = value_synonyms; row->words; row++)
         if (!some_key_accepts(row->key, row->value))
-            g_test_fail_printf("no key accepts '%s = %s'", row->key, row->value);
+            test_fail_printf("no key accepts '%s = %s'", row->key, row->value);
 
     for (const MetricSynonyms *row = metric_synonyms; row->words; row++)
         if (!metric_find(row->metric))
-            g_test_fail_printf("'%s' is not a metric", row->metric);
+            test_fail_printf("'%s' is not a metric", row->metric);
 }
 
 static void advice_belongs_to_existing_kinds(void)
@@ -102,7 +103,7 @@ static void families_name_existing_keys(void)
             g_auto(GStrv) path = g_strsplit(row->key, ".", 2);
             const Variant *kind = strcmp(path[0], "protocol") == 0 ? protocol : NULL;
             if (path[1] && !key_of(section_kind(path[0]), kind, path[1]))
-                g_test_fail_printf("the family %s has the unknown key %s", family->name, row->key);
+                test_fail_printf("the family %s has the unknown key %s", family->name, row->key);
         }
     }
 }
@@ -123,7 +124,7 @@ static void every_protocol_is_searched_or_left_out(void)
     for (guint i = 0; protocols[i]; i++) {
         const char *name = protocols[i]->variant.name;
         if (has_family(name) == g_strv_contains(without_family, name))
-            g_test_fail_printf("list %s either in analysis/choose/families.c or in without_family", name);
+            test_fail_printf("list %s either in analysis/choose/families.c or in without_family", name);
     }
 }
 
@@ -133,7 +134,7 @@ static void every_protocol_has_a_cost(void)
         const Variant *kind = &protocols[i]->variant;
         g_autofree void *config = g_malloc0(kind->config_size);
         if (message_cost(kind, config)->protocol != protocols[i])
-            g_test_fail_printf("%s needs a row in world/estimate/costs.c", kind->name);
+            test_fail_printf("%s needs a row in world/estimate/costs.c", kind->name);
     }
 }
 

@@ -3,6 +3,7 @@
 #include <gsl/gsl_sf_gamma.h>
 
 #include "core/plain.h"
+#include "fail.h"
 #include "run_text.h"
 
 #define NETWORK "[network]\nlatency = uniform(10 ms, 100 ms)\n"
@@ -215,7 +216,7 @@ static void the_first_nodes_are_a_small_world(void)
             double value = metric_value(result, row->name);
             bool agree = value == row->value || (isnan(value) && isnan(row->value));
             if (!agree && strcmp(row->name, "failure_f_down_share") != 0)
-                g_test_fail_printf("%s: %s is %g instead of %g", pairs[i], row->name, value, row->value);
+                test_fail_printf("%s: %s is %g instead of %g", pairs[i], row->name, value, row->value);
         }
     }
 }
@@ -243,7 +244,7 @@ static void any_nodes_are_a_small_world(void)
             double variance = squares[0][n] + squares[1][n] - pow(sums[0][n], 2) - pow(sums[1][n], 2);
             double allowed = 4 * sqrt(fmax(variance, 0) / (runs - 1)) + 0.02 * sums[0][n];
             if (!(fabs(sums[1][n] - sums[0][n]) <= allowed))
-                g_test_fail_printf("%s: %s is %g instead of %g", pairs[i], names[n], sums[1][n], sums[0][n]);
+                test_fail_printf("%s: %s is %g instead of %g", pairs[i], names[n], sums[1][n], sums[0][n]);
         }
     }
 }

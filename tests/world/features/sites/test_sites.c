@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How nodes get their sites, overlays by site, and the errors of these keys. */
+#include "fail.h"
 #include "run_text.h"
 
 #define MATRIX "network.latency=matrix(tests/world/features/sites/cases/offices.csv, ms, one-way, diagonal = use);"
@@ -189,7 +190,7 @@ static void mistakes_are_errors(void)
         g_autoptr(GError) error = NULL;
         g_autoptr(Plan) plan = plan_of(cases[i][0], &error);
         if (plan || !strstr(error->message, cases[i][1]))
-            g_test_fail_printf("%s: %s", cases[i][0], plan ? "accepted" : error->message);
+            test_fail_printf("%s: %s", cases[i][0], plan ? "accepted" : error->message);
     }
 }
 
