@@ -200,6 +200,33 @@ static void choices_are_checked(void)
     live_world_free(world);
 }
 
+/* The page has no field for a key.  A kind may still be refused, such as a hypercube of 121 nodes. */
+static void no_offered_kind_lacks_a_key(gconstpointer section)
+{
+    LiveWorld *first = live_world_open(NULL, NULL);
+    g_autoptr(GPtrArray) look = g_ptr_array_new_with_free_func(g_free);
+    live_world_look(first, look);
+    live_world_free(first);
+
+    g_autoptr(JsonNode) root = json_from_string(said(look, "world"), NULL);
+    JsonObject *choices = json_object_get_object_member(json_node_get_object(root), "choices");
+    JsonArray *kinds = json_object_get_array_member(choices, section);
+    g_assert_cmpuint(json_array_get_length(kinds), >, 5);
+
+    for (guint i = 0; i < json_array_get_length(kinds); i++) {
+        g_autofree char *message = g_strdup_printf(
+            "{\"do\":\"set\",\"variant\":\"tree\",\"section\":\"%s\",\"key\":\"kind\",\"value\":\"%s\"}",
+            (const char *)section, json_array_get_string_element(kinds, i));
+        LiveWorld *world = live_world_open(NULL, NULL);
+        g_autoptr(GPtrArray) answers = ask(world, message);
+        live_world_free(world);
+
+        const char *problem = said(answers, "problem");
+        g_test_message("%s: %s", json_array_get_string_element(kinds, i), problem ? problem : "accepted");
+        g_assert_false(problem && strstr(problem, "missing"));
+    }
+}
+
 static void a_scenario_without_variants_has_choices(void)
 {
     LiveWorld *world = live_world_open("scenarios/arity.ini", NULL);
@@ -376,6 +403,8 @@ int main(int argc, char **argv)
     g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
+    g_test_add_data_func("/live/no_offered_overlay_lacks_a_key", "overlay", no_offered_kind_lacks_a_key);
+    g_test_add_data_func("/live/no_offered_protocol_lacks_a_key", "protocol", no_offered_kind_lacks_a_key);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
     g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);
     g_test_add_func("/live/a_process_that_crashes_is_in_the_chart", a_process_that_crashes_is_in_the_chart);
