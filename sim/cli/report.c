@@ -18,7 +18,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &file,
       "file to write (default: report.html next to the results)", "FILE" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
-      "html, md or tex (default: from the extension of FILE, otherwise html)",
+      "html, md or markdown, tex or latex (default: from the extension of FILE, otherwise html)",
       "FORMAT" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
       "with a scenario: the directory of its results (default: results/<scenario>)", "DIR" },
@@ -26,7 +26,20 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-static const char *const endings[] = { [TABLE_HTML] = "html", [TABLE_MARKDOWN] = "md", [TABLE_LATEX] = "tex", NULL };
+static const char *const endings[] = { [TABLE_HTML] = "html", [TABLE_MARKDOWN] = "md", [TABLE_LATEX] = "tex" };
+
+/* Leaves *style unchanged if the word names no format. */
+static bool read_format(const char *word, TableStyle *style)
+{
+    static const char *const names[] = { [TABLE_HTML] = "html", [TABLE_MARKDOWN] = "markdown", [TABLE_LATEX] = "latex" };
+    for (guint i = 0; i < G_N_ELEMENTS(names); i++) {
+        if (g_str_equal(word, names[i]) || g_str_equal(word, endings[i])) {
+            *style = (TableStyle)i;
+            return true;
+        }
+    }
+    return false;
+}
 
 /* False for a device or a descriptor, whose directory belongs to the system. */
 static bool has_room_for_figures(const char *path)
@@ -41,12 +54,11 @@ static bool has_room_for_figures(const char *path)
 
 static bool run(char **arguments, GError **error)
 {
-    if (format && !g_strv_contains(endings, format))
-        return error_set(error, SIM_ERROR_UNKNOWN, "--format: unknown format '%s'; use html, md or tex", format);
     const char *dot = file ? strrchr(file, '.') : NULL, *ending = format ? format : dot ? dot + 1 : "";
     TableStyle chosen = TABLE_HTML;
-    for (guint i = 0; endings[i]; i++)
-        if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
+    bool is_known = read_format(ending, &chosen);
+    if (format && !is_known)
+        return error_set(error, SIM_ERROR_UNKNOWN, "--format: unknown format '%s'; use html, md or tex", format);
     if (file && chosen != TABLE_HTML && !has_room_for_figures(file))
         return error_set(error, SIM_ERROR_FILE, "%s is a device or descriptor, but the format %s needs its figures "
                          "next to it; name a regular file or a named pipe, or use --format html", file, endings[chosen]);
@@ -67,7 +79,7 @@ static bool run(char **arguments, GError **error)
                         : output_write(beside, name, OUTPUT_TEXT, text, -1, error);
     if (!written || file_is_stream(path)) return written;
 
-    if (!format && dot && !strchr(dot, '/') && !g_strv_contains(endings, ending))
+    if (!format && dot && !strchr(dot, '/') && !is_known)
         g_printerr("note: %s contains HTML; for a PDF, print it from a browser, or use --format tex\n", path);
     puts(path);
     return true;
