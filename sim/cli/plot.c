@@ -21,7 +21,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the figures (default: plots/ next to the results)", "DIR" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
-      "svg (default), pdf, png or tex; separate several with commas", "FORMAT" },
+      "svg (default), pdf, png or tex (also latex); separate several with commas", "FORMAT" },
     { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &metric_lists,
       "draw only this metric, as metric-NAME.svg, or `all`; may be repeated, or list several with commas", "NAME" },
     { "style", 0, 0, G_OPTION_ARG_FILENAME, &style, "gnuplot commands that replace the built-in style.gp", "FILE" },
@@ -67,6 +67,14 @@ static bool has_all_figures(GPtrArray *paths, const GArray *entries)
     return true;
 }
 
+static bool has_table(const GArray *entries)
+{
+    for (guint i = 0; i < entries->len; i++)
+        if (g_array_index(entries, PlotEntry, i).has_table)
+            return true;
+    return false;
+}
+
 static void add_next_commands(Document *document, const char *argument)
 {
     g_autofree char *word = layout_shell(argument), *stored = results ? layout_shell(results) : NULL;
@@ -94,6 +102,8 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const char *a
     list_figures(document, entries, false);
     list_figures(document, entries, true);
     document_closing(document, "Each has its caption in NAME.caption.md.");
+    if (has_table(entries))
+        document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
 
     if (is_for_reader) {
         add_next_commands(document, argument);

@@ -25,10 +25,13 @@ static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **er
     static const char *const films[] = { "gif", "svg", "png", NULL };
     const char *const *known = order->animate ? films : images;
     g_auto(GStrv) formats = parse_list(order->format ? order->format : ask->format ? ask->format : known[0]);
-    for (guint i = 0; formats[i]; i++)
+    for (guint i = 0; formats[i]; i++) {
+        if (known == images && g_str_equal(formats[i], "latex"))
+            g_strlcpy(formats[i], "tex", sizeof "tex");
         if (!g_strv_contains(known, formats[i]))
             return error_set(error, SIM_ERROR_UNKNOWN, "unknown format '%s'; use %s", formats[i],
                              order->animate ? "gif, svg or png" : "svg, pdf, png or tex"), NULL;
+    }
     return g_steal_pointer(&formats);
 }
 
@@ -117,9 +120,16 @@ static const char *topic_of(const PlotAsk *ask, const PlotSheet *sheet)
     return sheet->topic ? sheet->topic : ask->name;
 }
 
+static bool has_table(const PlotAsk *ask)
+{
+    return ask->make == plot_summary && !*ask->y;
+}
+
 static void add_entry(GArray *entries, const PlotAsk *ask, const PlotSheet *sheet, const char *path)
 {
-    PlotEntry entry = { g_intern_string(path), topic_of(ask, sheet), ask->unlisted };
+    PlotEntry entry = { .path = g_intern_string(path), .topic = topic_of(ask, sheet), .unlisted = ask->unlisted,
+                        .has_table = has_table(ask), .name = ask->name, .x = ask->x, .y = ask->y, .make = ask->make,
+                        .width = sheet->width };
     g_array_append_val(entries, entry);
 }
 
@@ -150,8 +160,8 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
         return false;
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
-    bool has_table = ask->make == plot_summary && !*ask->y && *formats && !order->for_page;
-    if (has_table && !write_summary_table(directory, samples, error)) return false;
+    bool writes_table = has_table(ask) && *formats && !order->for_page;
+    if (writes_table && !write_summary_table(directory, samples, error)) return false;
     return order->animate || !*formats || write_caption(directory, samples->stem, ask->name, caption, error);
 }
 
@@ -263,7 +273,10 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         bool is_interactive = ask->make == plot_overlay || (ask->make == plot_sequence && choice_of_models(samples));
         if (order->for_page && is_interactive) continue;
         if (order->captions && ask->unlisted) continue;
+        guint entry = order->entries ? order->entries->len : 0;
         bool done = draw(order, samples, ask, drawn, &why);
+        if (order->entries && entry < order->entries->len)
+            g_array_index(order->entries, PlotEntry, entry).is_default = i >= asked;
         if (done || (failures && strstr(failures->message, why->message))) continue;
         bool is_unwritten = why->code == SIM_ERROR_FILE || why->code == SIM_ERROR_DISK;
         bool is_default = i >= asked && ask->make != order->draw_why;

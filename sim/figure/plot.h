@@ -19,6 +19,11 @@ typedef struct {
     const char *path;           /* of its image in the first format */
     const char *topic;          /* a few words on what it shows */
     bool unlisted;
+    bool is_default;            /* neither the scenario nor the command has asked for it */
+    bool has_table;             /* summary.table.* were written with it */
+    const char *name, *x, *y;   /* as in its PlotAsk */
+    PlotMaker *make;
+    double width;               /* mm */
 } PlotEntry;
 
 typedef struct {
