@@ -194,6 +194,11 @@ typedef struct {
     double (*upload_per_child)(const void *config, double rate);
     Topology *(*build_by_upload)(const void *config, const OverlayScope *scope, const double *uploads,
                                  double per_child);
+
+    /* (optional) Replaces build() if the overlay has TRAIT_LINKS_BY_LATENCY.  latency(network, from, to) returns the
+     * one-way latency between two different nodes, in ns. */
+    Topology *(*build_by_latency)(const void *config, const OverlayScope *scope,
+                                  SimTime (*latency)(const void *network, NodeId from, NodeId to), const void *network);
 } Overlay;
 
 /* Builds a static overlay with its function build() or parent(). */
