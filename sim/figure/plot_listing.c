@@ -5,6 +5,7 @@
 #include "figure/plot_parts.h"
 #include "report/released_order.h"
 #include "report/stored/settings.h"
+#include "report/stored/work.h"
 
 enum {
     MAX_LISTED = 6, /* without publications, where no summary says most of it */
@@ -58,7 +59,10 @@ static bool was_in_summary(const Samples *samples, const char *metric)
     for (guint i = 0; i < panels->len; i++)
         if (g_str_equal(samples_metric(samples, g_array_index(panels, guint, i)), metric))
             return true;
-    return !panels->len && plot_summary_shows(samples, metric);
+
+    if (panels->len || g_str_equal(metric, WORK_TIME))
+        return false;
+    return plot_summary_shows(samples, g_str_equal(metric, WORK_TIME_FROM_DUE) ? WORK_TIME : metric);
 }
 
 /* True for a figure of a metric in `answer`, unless the summary shows all its values; and for a figure of the sweep

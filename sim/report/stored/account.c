@@ -122,19 +122,29 @@ GPtrArray *account_consumers(const Samples *samples, guint variant, guint point)
     return consumers;
 }
 
-const char *account_item(const Samples *samples, guint variant, guint point, const char *sender)
+static const char *item_in(const Ini *settings, const char *sender)
 {
     const char *found = NULL;
-    const GPtrArray *sections = settings_of(samples, variant, point)->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        const char *item = g_strcmp0(section->name, sender) == 0 ? item_of(section) : NULL;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        const char *item = !sender || g_strcmp0(section->name, sender) == 0 ? item_of(section) : NULL;
         if (item && found && !g_str_equal(item, found))
-            return "item";
+            return NULL;
         if (item)
             found = item;
     }
-    return found ? found : "item";
+    return found;
+}
+
+const char *account_item(const Samples *samples, guint variant, guint point, const char *sender)
+{
+    const char *item = item_in(settings_of(samples, variant, point), sender);
+    return item ? item : "item";
+}
+
+const char *account_common_item(const Samples *samples)
+{
+    return item_in(settings_shared(samples, NULL), NULL);
 }
 
 /* ---- copies ---- */

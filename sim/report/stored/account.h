@@ -31,6 +31,9 @@ const char *account_pooling(const Samples *samples);
 /* Returns what a sender plans, in the singular: "call", "message", or "item" if sections of both kinds have its name. */
 const char *account_item(const Samples *samples, guint variant, guint point, const char *sender);
 
+/* The same for all senders of all rows.  Returns NULL if they plan different things. */
+const char *account_common_item(const Samples *samples);
+
 /* Returns "metric[section]", or `metric` if `section` is NULL.  The text is interned. */
 const char *account_metric(const char *metric, const char *section);
 

@@ -3,10 +3,7 @@
 
 #include <string.h>
 
-#include "core/declared.h"
-#include "core/units.h"
 #include "registry.h"
-#include "report/stored/account.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
 #include "scenario/rare_counts.h"
@@ -73,41 +70,4 @@ bool model_is_unused(const Samples *samples, guint variant, guint point, const c
     const char *bracket = declares(model, base) ? strchr(metric, '[') : NULL;
     g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
     return !has_section(settings_of(samples, variant, point), model, section);
-}
-
-static bool is_sender(const Samples *samples, const Section *section)
-{
-    return section->type && section->type->model &&
-           samples_find(samples->metrics, account_metric(ACCOUNT_PLANNED, section->name)) >= 0;
-}
-
-static const char *value_or_default(const Section *section, const Param *param)
-{
-    const Entry *entry = section_entry(section, param->name);
-    return entry ? entry->value : param->fallback;
-}
-
-/* Distributions are compared as they are written. */
-static bool periods_differ(const char *first, const char *second)
-{
-    SimTime times[2];
-    if (first && second && parse_duration(first, &times[0], NULL) && parse_duration(second, &times[1], NULL))
-        return times[0] != times[1];
-    return g_strcmp0(first, second) != 0;
-}
-
-bool model_paces_differ(const Samples *samples, const Ini *first, const Ini *second, const char *sender)
-{
-    for (guint i = 0; i < first->sections->len; i++) {
-        const Section *own = first->sections->pdata[i];
-        const Section *other = settings_section(second, own->title);
-        if (!other || !is_sender(samples, own) || (sender && g_strcmp0(own->name, sender) != 0))
-            continue;
-
-        for (const Param *param = own->type->params; param && param->type; param++)
-            if (key_is(param, KEY_PERIOD) &&
-                periods_differ(value_or_default(own, param), value_or_default(other, param)))
-                return true;
-    }
-    return false;
 }

@@ -11,6 +11,3 @@ bool model_owns_metric(const char *metric);
 
 /* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
 bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
-
-/* True if both settings have the sender, with different times between its calls or messages.  NULL: any sender. */
-bool model_paces_differ(const Samples *samples, const Ini *first, const Ini *second, const char *sender);

@@ -5,7 +5,8 @@
 
 #define WORK_COMPLETED "completed_ratio"
 #define WORK_RECEIVED "received_ratio"
-#define WORK_TIME "due_to_done_mean_ms"
+#define WORK_TIME "completion_mean_ms"
+#define WORK_TIME_FROM_DUE "due_to_done_mean_ms" /* equal to WORK_TIME, unless a closed loop is held up */
 #define WORK_RATE "completed_per_s"
 #define WORK_ECHO_TIME "socket_round_trip_mean_ms"
 
@@ -15,7 +16,8 @@
 bool work_is_measured(const Samples *samples);
 
 /* Returns the ratio, the rate and the time, ended by NULL.  Results before 1.2.0 lack the rate.  Their ratio is
- * WORK_RECEIVED if a row has only that one; if another row has only WORK_COMPLETED, there are both. */
+ * WORK_RECEIVED if a row has only that one; if another row has only WORK_COMPLETED, there are both.  Their
+ * time is WORK_TIME_FROM_DUE if a row lacks WORK_TIME. */
 const char *const *work_metrics(const Samples *samples);
 
 /* True if `metric` is one of work_metrics(), and the row has neither ratio. */
@@ -30,9 +32,13 @@ double work_planned(const Samples *samples, guint variant, guint point, const ch
 /* True if `ratio` is one of the two ratios, of the run or of a sender, and rows differ in its denominator. */
 bool work_plans_differ(const Samples *samples, const char *ratio);
 
-/* True if `rate`, which is WORK_RATE of the run or of a sender, is higher in this row than in one that completes more of
- * a plan that is no larger, and has the same pace. */
-bool work_rate_misleads(const Samples *samples, guint variant, guint point, const char *rate);
-
 /* Returns the mean counts behind such a ratio, such as "14 of 15"; NULL if the row has none.  Free the text. */
 char *work_counts(const Samples *samples, guint variant, guint point, const char *ratio);
+
+/* Returns the seconds by which the mean number of completed items is divided to give the mean of WORK_RATE; NaN if none
+ * was completed.  `sender` is NULL for the whole run. */
+double work_active_time(const Samples *samples, guint variant, guint point, const char *sender);
+
+/* Returns a heading that names what the senders plan, such as "mean time per call"; NULL if the metric needs none, or
+ * they plan different things.  The text is interned. */
+const char *work_heading(const Samples *samples, const char *metric);

@@ -7,6 +7,7 @@
 #include "core/metric_text.h"
 #include "registry.h"
 #include "report/stored/headline.h"
+#include "report/stored/work.h"
 #include "scenario/rare_counts.h"
 
 /* ---- units ---- */
@@ -91,7 +92,9 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     const char *model = model_prefix(samples, total ? total : metric);
     g_autofree char *object = model ? g_strdup(model) : measure_object(metric);
     g_autofree char *label = measure_label(base);
-    const char *own_heading = metric_text(measure_find(metric), METRIC_HEADING);
+    const char *own_heading = work_heading(samples, metric);
+    if (!own_heading)
+        own_heading = metric_text(measure_find(metric), METRIC_HEADING);
 
     g_autoptr(GString) heading = g_string_new("");
     if (object)

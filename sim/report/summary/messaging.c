@@ -7,8 +7,7 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "model/role.h"
-#include "report/format/rounding.h"
-#include "report/judge/survivor_bias.h"
+#include "report/format/value.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -38,9 +37,11 @@ static Draft draft_new(const Summary *summary, const char *caption)
 }
 
 /* Gives each section its own row.  A row without any section remains. */
-static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *heading)
+static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *heading, bool shows_names)
 {
     SummaryTable *table = draft->table;
+    table->section_heading = shows_names ? heading : NULL;
+
     bool omits = false;
     table->rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
     for (guint i = 0; i < draft->view.rows->len; i++) {
@@ -50,8 +51,6 @@ static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *headi
         for (guint s = 0; s < CLAMP(sections->len, 1, MAX_SECTIONS); s++) {
             row.section = sections->len ? sections->pdata[s] : NULL;
             g_array_append_val(table->rows, row);
-            if (row.section != g_array_index(table->rows, SummaryRow, 0).section)
-                table->section_heading = heading;
         }
     }
 
@@ -109,18 +108,25 @@ static double count_in(const Samples *samples, const SummaryRow *row, const char
     return account_count(samples, row->variant, row->point, metric, row->section);
 }
 
-/* A sender that plans nothing has no row, so the others need their names even if there is only one. */
-static void divide_by_sender(Draft *draft)
+static bool has_several_senders(const Ini *settings)
 {
-    const GPtrArray *sections = settings_shared(draft->view.samples, NULL)->sections;
     guint senders = 0;
-    for (guint i = 0; i < sections->len; i++) {
-        const KindRole *role = section_role(((const Section *)sections->pdata[i])->kind);
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const KindRole *role = section_role(((const Section *)settings->sections->pdata[i])->kind);
         senders += role && role->role == ROLE_SENDER;
     }
+    return senders > 1;
+}
 
-    draft->table->section_heading = senders > 1 ? "sender" : NULL;
-    divide_rows(draft, account_senders, "sender");
+/* A sender that plans nothing has no row, so the others need their names even if only one remains. */
+static void divide_by_sender(Draft *draft)
+{
+    const Samples *samples = draft->view.samples;
+    bool needs_names = false;
+    for (guint v = 0; v < samples->variants->len; v++)
+        needs_names |= has_several_senders(settings_of_variant(samples, v));
+
+    divide_rows(draft, account_senders, "sender", needs_names);
 }
 
 static void add_plan(const Draft *draft)
@@ -162,31 +168,53 @@ static void add_own_time(const Draft *draft, const char *metric, const char *wor
         g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
 }
 
+static double active_time_in(const Draft *draft, guint index)
+{
+    const SummaryRow *row = summary_row(&draft->view, index);
+    return work_active_time(draft->view.samples, row->variant, row->point, row->section);
+}
+
+/* Lost work can raise the rate by shortening this time, so the two stand side by side. */
+static void add_active_time(const Draft *draft)
+{
+    const Scale seconds = { .factor = 1, .unit = "s" };
+    g_autoptr(SummaryColumn) column = column_with_heading(NULL, "over a period of (s)");
+    bool has_value = false;
+
+    for (guint i = 0; i < draft->view.rows->len; i++) {
+        double time = active_time_in(draft, i);
+        g_autofree char *text = value_text(time, seconds);
+        if (isnan(time))
+            column_add_empty_cell(column, "");
+        else
+            column_add_cell(column, text, 0, NULL);
+        has_value |= !isnan(time);
+    }
+
+    if (has_value)
+        g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
+}
+
 static void add_senders(Summary *summary)
 {
     const Samples *samples = summary->samples;
     Draft draft = draft_new(summary, "Completed work");
     draft.table->is_headline = !summary->overview;
     divide_by_sender(&draft);
-
     add_plan(&draft);
-    guint rate_marks = 0;
-    for (const char *const *metric = work_metrics(samples); *metric; metric++) {
-        guint options = COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0);
-        const SummaryColumn *column = add_metric(&draft, *metric, options);
-        if (g_str_equal(*metric, WORK_RATE))
-            rate_marks = column->marks & MARKS_PARTIAL;
+
+    const char *const *leading = work_metrics(samples);
+    for (const char *const *metric = leading; *metric; metric++)
+        if (!g_str_equal(*metric, WORK_RATE))
+            add_metric(&draft, *metric, COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0));
+    if (g_strv_contains(leading, WORK_RATE)) {
+        add_metric(&draft, WORK_RATE, COLUMN_DECIMALS);
+        add_active_time(&draft);
     }
-    if (messaging_has_closed_loop(samples))
-        add_own_time(&draft, "rpc_latency_mean_ms", "mean call duration");
     add_own_time(&draft, WORK_ECHO_TIME, "mean round trip");
 
-    messaging_define_headline(samples, draft.table->footnotes);
+    messaging_explain_headline(samples, draft.table->footnotes);
     draft_end(&draft, summary, metric_cases(metric_of_model(WORK_TIME))->caveat);
-    if (rate_marks) {
-        ResultNotice *note = notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", caveat_sentence(WORK_RATE));
-        note->mark = summary_symbols(rate_marks);
-    }
 }
 
 /* ---- final states ---- */
@@ -200,7 +228,7 @@ static void add_total(const Draft *draft)
     for (guint i = 0; i < draft->view.rows->len; i++) {
         const SummaryRow *row = summary_row(&draft->view, i);
         double total = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA);
-        g_autofree char *text = total == round(total) ? measure_count(total) : rounded_number(total);
+        g_autofree char *text = value_text(total, (Scale){ .factor = 1, .unit = "", .whole = true });
         column_add_cell(column, text, 0, NULL);
     }
 }
@@ -256,7 +284,7 @@ static void add_consumers(Summary *summary)
         return;
 
     Draft draft = draft_new(summary, "Messages of each consumer");
-    divide_rows(&draft, account_consumers, "consumer");
+    divide_rows(&draft, account_consumers, "consumer", true);
     add_count(&draft, ACCOUNT_ADDRESSED);
     SummaryColumn *processed = add_count(&draft, ACCOUNT_PROCESSED);
     if (receives_for_others(&draft.view)) {
@@ -265,13 +293,12 @@ static void add_consumers(Summary *summary)
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
                     "\"Received in all\" includes duplicates, and messages for other consumers, such as dead letters.");
     }
-    add_own_time(&draft, "consumer_latency_mean_ms", "mean latency");
+    add_own_time(&draft, "consumer_latency_mean_ms", "mean time from sending to receipt");
 
     if (consumers_compete(summary))
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
                     "Where consumers share the work, a message is addressed to each, but only one has to process it.");
-    notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "Latency lasts from sending a message to its first receipt.");
-    draft_end(&draft, summary, "The latency covers only the messages that were received.");
+    draft_end(&draft, summary, "The time covers only the messages that were received.");
 }
 
 bool messaging_add_account(Summary *summary)

@@ -23,13 +23,14 @@ SummaryColumn *messaging_counts_column(const Summary *summary, const char *ratio
 
 /* ---- messaging_notes.c: these append footnotes ---- */
 
-/* Defines "completed" and its time, and says how a closed loop affects them. */
+/* Defines "completed", its rate and its time, for a caption. */
 void messaging_define_headline(const Samples *samples, GPtrArray *footnotes);
+
+/* Says what is special about these metrics in this study, such as a closed loop that was held up. */
+void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes);
 
 /* Names a key that explains the unfinished calls, or the lost messages. */
 void messaging_advise(const Samples *samples, GPtrArray *footnotes);
-
-bool messaging_has_closed_loop(const Samples *samples);
 
 /* Returns a note on why a row has more drops than its subscribers have missed; NULL if it does not. */
 const char *messaging_surplus_drops(const Samples *samples, guint variant, guint point);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes of the tables of a messaging scenario. */
 #include "core/units.h"
+#include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -47,58 +48,45 @@ static bool has_section(const Samples *samples, const char *kind)
     return false;
 }
 
-static bool has_echoes(const Samples *samples)
-{
-    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (samples_has_value(samples, account_metric(WORK_ECHO_TIME, ((const Section *)sections->pdata[i])->name)))
-            return true;
-    return false;
-}
-
-bool messaging_has_closed_loop(const Samples *samples)
-{
-    return occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed");
-}
-
 static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
 {
     return notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text);
 }
 
-static void define_completed(const Samples *samples, GPtrArray *footnotes)
-{
-    if (has_section(samples, "rpc-client"))
-        add_note(footnotes, "A call is completed when its reply arrives.");
+/* ---- completed work ---- */
 
-    if (has_section(samples, "producer"))
-        add_note(footnotes, samples_has_value(samples, ACCOUNT_UNWANTED)
-                                ? "A message counts once for each receiver, and is completed when that receiver has "
-                                  "processed it."
-                                : "A message is completed when its final receiver has processed it.");
+static void explain_completed(const Samples *samples, GPtrArray *footnotes)
+{
+    if (g_strv_contains(work_metrics(samples), WORK_RECEIVED))
+        add_note(footnotes, "For \"received\", a message counts once for each subscriber, even for an absent one.");
+    else if (samples_has_value(samples, ACCOUNT_UNWANTED))
+        add_note(footnotes, "A message counts once for each receiver.");
+
     if (account_occurs(samples, "zmq_requests"))
         add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
-
-    if (has_section(samples, "socket-client") && account_is_recorded(samples))
-        add_note(footnotes, "A message on a socket is completed when the server has read it. If the server echoes "
-                            "messages, it is completed when the echo arrives.");
 }
 
-static void define_times(const Samples *samples, GPtrArray *footnotes)
+static bool is_held_up(const Samples *samples)
 {
-    const char *const *leading = work_metrics(samples);
-    if (g_strv_contains(leading, WORK_RATE))
-        add_note(footnotes, "\"Per second\" refers to the time from the first planned sending until the work ends.");
-    if (!g_strv_contains(leading, WORK_TIME))
-        return;
+    const double margin = 1.1;
+    if (!g_strv_contains(work_metrics(samples), WORK_TIME) || !measure_is_built_in(WORK_TIME_FROM_DUE))
+        return false;
 
-    const char *waiting = "";
-    if (messaging_has_closed_loop(samples))
-        waiting = " It includes the waiting behind earlier calls that were delayed.";
-    else if (has_echoes(samples))
-        waiting = " It includes the waiting for earlier echoes that were delayed.";
-    notices_add(footnotes, NOTICE_FOOTNOTE, "The time to complete counts from the planned moment of sending.%s",
-                waiting);
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (samples_value(samples, v, p, WORK_TIME_FROM_DUE) > margin * samples_value(samples, v, p, WORK_TIME))
+                return true;
+    return false;
+}
+
+static void explain_holdup(const Samples *samples, GPtrArray *footnotes)
+{
+    const char *common = account_common_item(samples);
+    const char *item = common ? common : "call or message";
+    notices_add(footnotes, NOTICE_FOOTNOTE,
+                "A sender waits for each %s to end, so a slow one postpones the next. This lowers the number per "
+                "second, but does not count in the time of the later ones.",
+                item);
 }
 
 static void explain_loop(const Samples *samples, GPtrArray *footnotes)
@@ -114,18 +102,15 @@ static void explain_loop(const Samples *samples, GPtrArray *footnotes)
     }
 }
 
-void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
+void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
 {
     if (!work_is_measured(samples))
         return;
 
-    if (g_strv_contains(work_metrics(samples), WORK_COMPLETED))
-        define_completed(samples, footnotes);
-    if (g_strv_contains(work_metrics(samples), WORK_RECEIVED))
-        add_note(footnotes, "For \"received\", a message counts once for each subscriber, even for an absent one.");
-
-    define_times(samples, footnotes);
-    if (messaging_has_closed_loop(samples))
+    explain_completed(samples, footnotes);
+    if (is_held_up(samples))
+        explain_holdup(samples, footnotes);
+    if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
         explain_loop(samples, footnotes);
 
     if (samples_find(samples->metrics, ACCOUNT_PLANNED) < 0) {
@@ -133,6 +118,26 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
         note->advice = g_strdup("The option --all lists their counts.");
     }
 }
+
+void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
+{
+    if (!work_is_measured(samples))
+        return;
+
+    bool has_completed = g_strv_contains(work_metrics(samples), WORK_COMPLETED);
+    if (has_completed && has_section(samples, "rpc-client"))
+        add_note(footnotes, "A call is completed when its reply arrives.");
+    if (has_completed && has_section(samples, "producer"))
+        add_note(footnotes, "A message is completed when its final receiver has processed it.");
+    if (has_section(samples, "socket-client") && account_is_recorded(samples))
+        add_note(footnotes, "A message on a socket is completed when the server has read it, or its echo has arrived.");
+
+    if (g_strv_contains(work_metrics(samples), WORK_RATE))
+        add_note(footnotes, "\"Per second\" refers to the time from the first planned sending until the work ends.");
+    messaging_explain_headline(samples, footnotes);
+}
+
+/* ---- lost work ---- */
 
 /* Returns the copies that the publishing sockets of ZeroMQ have dropped because their peer was gone. */
 static double drops_of_publishers(const Samples *samples, guint variant, guint point)
@@ -202,6 +207,27 @@ static bool times_out_without(const Samples *samples, const char *repetitions, C
     return false;
 }
 
+/* The end of a run also cuts off the last calls of a healthy client, which costs it little. */
+static bool hangs_without_timeout(const Samples *samples, guint variant, guint point, const Section *client)
+{
+    return g_str_equal(client->kind, "rpc-client") && has_default(client, "deadline", "off") &&
+           has_default(client, "attempt-timeout", "off") &&
+           account_count(samples, variant, point, "rpc_unfinished", client->name) > 0 &&
+           account_count(samples, variant, point, WORK_COMPLETED, client->name) < CAVEAT_FULL_COVERAGE;
+}
+
+static bool has_hanging_calls(const Samples *samples)
+{
+    for (guint i = 0; measure_is_built_in("rpc_unfinished") && i < row_count(samples); i++) {
+        guint variant = i % samples->variants->len, point = i / samples->variants->len;
+        const GPtrArray *sections = settings_of(samples, variant, point)->sections;
+        for (guint s = 0; s < sections->len; s++)
+            if (hangs_without_timeout(samples, variant, point, sections->pdata[s]))
+                return true;
+    }
+    return false;
+}
+
 void messaging_advise(const Samples *samples, GPtrArray *footnotes)
 {
     if (times_out_without(samples, "rpc_retransmissions", retransmits))
@@ -209,8 +235,8 @@ void messaging_advise(const Samples *samples, GPtrArray *footnotes)
                             "attempt that times out by then is never retransmitted.");
     if (times_out_without(samples, "rpc_retries", retries_only_errors))
         add_note(footnotes, "Without attempt-timeout, a call that gets no answer has no further attempt.");
-    if (occurs_by_default(samples, "rpc_unfinished", "rpc-client", "deadline", "off"))
-        add_note(footnotes, "A call without a deadline can wait for ever.");
+    if (has_hanging_calls(samples))
+        add_note(footnotes, "Some calls had no reply when the run ended. A caller without a deadline never gives up.");
 
     bool can_acknowledge = !account_occurs(samples, "zmq_delivered");
     if ((can_acknowledge && occurs_by_default(samples, "work_consumer_crashed", "consumer", "ack", "auto")) ||
