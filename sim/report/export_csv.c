@@ -79,11 +79,14 @@ char *export_findings_csv(const Samples *samples, const GArray *findings, const 
 {
     GString *out = g_string_new("variant,against,point,metric,mean,mean_against,difference,ci_low,ci_high,n,p,"
                                 "significant,pooled,pooled_against,pooled_difference,pooled_ci_low,pooled_ci_high,"
-                                "pooled_p,pooled_significant\n");
+                                "pooled_p,pooled_significant");
+    bool compares_points = samples->variants->len == 1;
+    g_string_append(out, compares_points ? ",point_against\n" : "\n");
+
     for (guint i = 0; i < findings->len; i++) {
         const Finding *finding = &g_array_index(findings, Finding, i);
         const Estimate *difference = &finding->paired.difference;
-        const char *texts[] = { finding->variant, finding->against, samples_point(samples, finding->point),
+        const char *texts[] = { finding->variant, finding->against, samples_point(samples, finding->rows.other.point),
                                 finding->metric };
         double values[] = { finding->other.value, finding->base.value, difference->value, difference->low,
                             difference->high, (double)difference->count, finding->p };
@@ -91,6 +94,8 @@ char *export_findings_csv(const Samples *samples, const GArray *findings, const 
         for (size_t k = 0; k < G_N_ELEMENTS(values); k++) add_value(out, values[k]);
         add_text(out, finding_significance(finding));
         add_pooled(out, &g_array_index(pooled, Finding, i));
+        if (compares_points)
+            add_text(out, samples_point(samples, finding->rows.base.point));
         g_string_append_c(out, '\n');
     }
     return g_string_free(out, FALSE);

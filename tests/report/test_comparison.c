@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/comparison.h"
+#include "report/judge/winner.h"
 
 #include "report/format/layout.h"
-#include "report/summary/differences.h"
 #include "results.h"
 
 /* Differences of mesh to tree: at the first point a[r], at the second b[r]. */
@@ -18,51 +17,53 @@ static void fill(RunResult *result, const RunKey *key)
     synthetic_metric(result, "shifted", tree ? 2 : 3, NAN, NAN);
 }
 
-static GArray *all_metrics(const Samples *samples)
+enum { LATENCY, EQUAL, SHIFTED };
+
+/* The finding of the variant that is not the baseline. */
+static Finding finding_at(const Samples *samples, guint against, guint metric, guint point)
 {
-    GArray *all = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint m = 0; m < samples->metrics->len; m++)
-        if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(all, m);
-    return all;
+    g_autofree Finding *findings = comparison_findings(samples, against, metric);
+    return findings[!against * samples->points->len + point];
 }
 
-/* Returns the screen of all metrics as one line, with single spaces and without rules. */
-static char *screen_of(const Samples *samples, guint against)
+static Winner winner_at(const Samples *samples, guint against, guint metric, guint point)
 {
-    g_autoptr(GArray) all = all_metrics(samples);
-    g_autoptr(Document) document = differences_screen(&(Comparison){ samples, against, all, .are_named = true });
-    g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
-    g_test_message("%s", text);
-
-    g_auto(GStrv) words = g_regex_split_simple("[\\s─]+", text, 0, 0);
-    return g_strjoinv(" ", words);
+    Finding finding = finding_at(samples, against, metric, point);
+    return finding_winner(&finding);
 }
 
-static void says_what_differs_in_plain_words(Results *results, gconstpointer unused)
+static GArray *crossovers_of(const Samples *samples, guint metric)
+{
+    g_autofree Finding *findings = comparison_findings(samples, 0, metric);
+    return crossover_find(samples, &findings[samples->points->len]);
+}
+
+static void names_the_better_variant(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *text = screen_of(samples, 0);
-    g_assert_nonnull(strstr(text, "tree mesh mesh − tree 95 % CI significant 150 154 +4.0 ±3.5 yes"));
-    g_assert_nonnull(strstr(text, " 5 5 0 all 3 runs no"));
-    g_assert_nonnull(strstr(text, " 2 3 +1 all 3 runs no"));        /* three equal signs: p = 1 / 4 */
-    g_assert_null(strstr(text, "Holm"));
+    Estimate difference = finding_at(samples, 0, LATENCY, 0).paired.difference;
+    g_assert_cmpfloat_with_epsilon(difference.value, 4, 1e-9);
+    g_assert_cmpfloat_with_epsilon(estimate_half_width(&difference), 4.303 * 1.4 / sqrt(3), 1e-3);
+    g_assert_cmpfloat_with_epsilon(finding_at(samples, 1, LATENCY, 0).paired.difference.value, -4, 1e-9);
 
-    g_autofree char *turned = screen_of(samples, 1);
-    g_assert_nonnull(strstr(turned, "mesh tree tree − mesh 95 % CI significant 154 150 −4.0 ±3.5 yes"));
+    g_assert_cmpint(winner_at(samples, 0, LATENCY, 0), ==, WINNER_BASE);
+    g_assert_cmpint(winner_at(samples, 1, LATENCY, 0), ==, WINNER_OTHER);
+    g_assert_cmpint(winner_at(samples, 0, EQUAL, 0), ==, WINNER_NEITHER);
+    g_assert_cmpint(winner_at(samples, 0, SHIFTED, 0), ==, WINNER_OTHER); /* without a direction, the higher one */
 }
 
+/* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
 static void many_comparisons_are_judged_together(Results *results, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *text = screen_of(samples, 0);
-    g_assert_nonnull(strstr(text, "corrected for the 2 tests"));
-    /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
-    g_assert_nonnull(strstr(text, "+4.0 ±3.5 no"));
-    g_assert_nonnull(strstr(text, "−2 ±2 no"));
-    g_assert_nonnull(strstr(text, "can exclude 0 by chance"));
-    g_assert_nonnull(strstr(text, "changes between nodes affected = 10 % and 20 %"));
+    for (guint point = 0; point < 2; point++) {
+        Finding finding = finding_at(samples, 0, LATENCY, point);
+        g_assert_cmpfloat_with_epsilon(finding.p, 0.0770, 1e-4);
+        g_assert_cmpint(finding_winner(&finding), ==, WINNER_UNCLEAR);
+        g_assert_cmpint(finding_may_be_chance(&finding), ==, point == 0);
+    }
 }
 
 static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
@@ -70,9 +71,7 @@ static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
     (void)unused;
     results->plan->replications = 1;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autofree char *text = screen_of(samples, 0);
-    g_assert_nonnull(strstr(text, "With one pair of runs, a difference may be chance"));
-    g_assert_null(strstr(text, "significant"));
+    g_assert_cmpint(winner_at(samples, 0, LATENCY, 0), ==, WINNER_UNCLEAR);
 }
 
 /* The differences are 4 and -2. */
@@ -80,7 +79,7 @@ static void a_crossover_names_its_neighbors(Results *results, gconstpointer unus
 {
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autoptr(GArray) found = crossover_find(samples, 1, 0, 0);
+    g_autoptr(GArray) found = crossovers_of(samples, LATENCY);
     g_assert_cmpuint(found->len, ==, 1);
     const Crossover *crossover = &g_array_index(found, Crossover, 0);
     g_assert_cmpuint(crossover->before, ==, 0);
@@ -89,7 +88,7 @@ static void a_crossover_names_its_neighbors(Results *results, gconstpointer unus
     g_autofree char *text = crossover_text(samples, crossover);
     g_assert_cmpstr(text, ==, "between nodes affected = 10" NO_BREAK "% and 20" NO_BREAK "%; the differences there "
                               "are not significant");
-    g_autoptr(GArray) none = crossover_find(samples, 1, 0, 1);
+    g_autoptr(GArray) none = crossovers_of(samples, EQUAL);
     g_assert_cmpuint(none->len, ==, 0);
 }
 
@@ -101,7 +100,7 @@ static void settings_are_sorted_by_value(Results *results, gconstpointer unused)
     results->plan->points[0].json = results->plan->points[1].json;
     results->plan->points[1].json = json;
     g_autoptr(Samples) samples = results_make(results, fill);
-    g_autoptr(GArray) found = crossover_find(samples, 1, 0, 0);
+    g_autoptr(GArray) found = crossovers_of(samples, LATENCY);
     g_assert_cmpuint(found->len, ==, 1);
     const Crossover *crossover = &g_array_index(found, Crossover, 0);
     g_assert_cmpstr(samples_point(samples, crossover->before), ==, "{\"failure.crashes.fraction\": 0.1}");
@@ -113,7 +112,7 @@ static void settings_are_sorted_by_value(Results *results, gconstpointer unused)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    CASE(says_what_differs_in_plain_words, NULL);
+    CASE(names_the_better_variant, NULL);
     CASE(many_comparisons_are_judged_together, "swept");
     CASE(few_pairs_prove_nothing, NULL);
     CASE(a_crossover_names_its_neighbors, "swept");

@@ -2,15 +2,15 @@
 /* Compares variants with a base variant: how much they differ, whether the difference is significant, and where one
  * variant overtakes another. */
 #pragma once
+#include "report/judge/baseline.h"
 #include "report/judge/cell.h"
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
-/* Returns, for each sweep point, the first one at which the two variants have the same runs.  Free the array. */
-guint *comparison_original_points(const Samples *samples, guint variant, guint against);
+enum { MIN_CONSTANT_PAIRS = 3 }; /* so many equal differences are significant */
 
-/* Returns a Finding for each metric in `chosen` (guint), other variant and sweep point.  Free the array. */
-GArray *comparison_list(DifferenceKind kind, const Samples *samples, guint against, const GArray *chosen);
+/* Returns a Finding for each metric in `chosen` (guint) and each row outside the baseline.  Free the array. */
+GArray *comparison_list(DifferenceKind kind, const Samples *samples, Baseline baseline, const GArray *chosen);
 
 /* ---- sentences about a difference (sentence.c) ----
  *
@@ -25,8 +25,7 @@ typedef struct {
     Estimate base;              /* the value of `against` */
     Estimate other;             /* the value of `variant` */
     double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
-    guint point;
-    guint original;             /* the first sweep point that compares the same runs; only that counts as a test */
+    RowPair rows;
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
     guint marks;                /* of its two values, those that follow a number */
     bool is_void;               /* the difference has no value, because cells_have_difference() is false */
@@ -51,9 +50,8 @@ void findings_correct(Finding *findings, guint count);
  * the array. */
 Finding *comparison_findings(const Samples *samples, guint against, guint metric);
 
-/* Returns the number of pairs of runs behind the results of comparison_findings() in `findings`, as in "2 pairs of runs"
- * or "2 to 6 pairs of runs"; NULL if no difference has more than one pair.  Free the text. */
-char *findings_pairs_text(const Samples *samples, guint against, const GPtrArray *findings);
+/* The same for any baseline. */
+Finding *baseline_findings(DifferenceKind kind, const Samples *samples, Baseline baseline, guint metric);
 
 /* Returns the difference times `factor`, without the whole digits beyond the second of its half-width. */
 Estimate finding_difference(const Finding *finding, double factor);
@@ -97,8 +95,8 @@ typedef struct {
 } Crossover;
 
 /* Finds all crossovers between points that only differ in the last key of the sweep, in the order of the sweep.
- * Returns a GArray of Crossover; free it with g_array_unref(). */
-GArray *crossover_find(const Samples *samples, guint variant, guint against, guint metric);
+ * `findings` are those of one variant.  Returns a GArray of Crossover; free it with g_array_unref(). */
+GArray *crossover_find(const Samples *samples, const Finding *findings);
 
 /* Says where the crossover is: "between nodes = 10 and 20", or "at nodes = 7".  Free the text. */
 char *crossover_text(const Samples *samples, const Crossover *crossover);

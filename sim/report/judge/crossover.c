@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/comparison.h"
+#include "report/judge/winner.h"
 
 #include <string.h>
-
-static bool excludes_zero(const Estimate *difference)
-{
-    return difference->low > 0 || difference->high < 0;
-}
 
 /* True if both points have the same values for all keys except the last one. */
 static bool same_line(const Samples *samples, guint p, guint q)
@@ -16,7 +11,7 @@ static bool same_line(const Samples *samples, guint p, guint q)
     return true;
 }
 
-GArray *crossover_find(const Samples *samples, guint variant, guint against, guint metric)
+GArray *crossover_find(const Samples *samples, const Finding *findings)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(Crossover));
     int earlier = -1; /* previous point at which the variants differ; -1: none */
@@ -28,8 +23,8 @@ GArray *crossover_find(const Samples *samples, guint variant, guint against, gui
         if (earlier >= 0 && !same_line(samples, (guint)earlier, p))
             earlier = -1;
 
-        Estimate here = samples_difference(samples, DIFFERENCE_REPORTED, variant, against, p, metric).paired.difference;
-        if (!here.count || !cells_have_difference(samples, variant, against, p, samples_metric(samples, metric)))
+        Estimate here = findings[p].paired.difference;
+        if (finding_obstacle(samples, &findings[p]) != OBSTACLE_NONE)
             continue;
         if (here.value == 0) {
             g_array_append_val(ties, p);
@@ -37,7 +32,9 @@ GArray *crossover_find(const Samples *samples, guint variant, guint against, gui
         }
 
         if (earlier >= 0 && (here.value > 0) != (at_earlier.value > 0)) {
-            Crossover crossover = { (guint)earlier, p, excludes_zero(&here) && excludes_zero(&at_earlier) };
+            bool certain = finding_winner(&findings[earlier]) != WINNER_UNCLEAR &&
+                           finding_winner(&findings[p]) != WINNER_UNCLEAR;
+            Crossover crossover = { (guint)earlier, p, certain };
             if (ties->len) {
                 crossover.before = g_array_index(ties, guint, 0);
                 crossover.after = g_array_index(ties, guint, ties->len - 1);

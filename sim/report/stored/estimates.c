@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "report/stored/estimator.h"
+#include "report/stored/row_pair.h"
 #include "report/stored/validity.h"
 
 typedef struct {
     guint variant, point, metric;
     guint against; /* the other variant of a difference; ALONE for a cell */
+    guint against_point;
     DifferenceKind kind;
 } EntryKey;
 
@@ -135,12 +137,12 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
 {
     const char *name = samples_metric(samples, key.metric);
     const CellEstimates *other = samples_cell(samples, key.variant, key.point, key.metric);
-    const CellEstimates *base = samples_cell(samples, key.against, key.point, key.metric);
+    const CellEstimates *base = samples_cell(samples, key.against, key.against_point, key.metric);
     bool pooled = key.kind == DIFFERENCE_REPORTED && other->mean.count && base->mean.count &&
                   (needs_pooling(name, other) || needs_pooling(name, base));
 
     g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
-    g_autoptr(GArray) partners = samples_runs(samples, key.against, key.point, key.metric);
+    g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
     Paired paired = runs_subtract(name, runs, partners, pooled, SAMPLES_CONFIDENCE);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
@@ -153,11 +155,16 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
                          paired };
 }
 
-Difference samples_difference(const Samples *samples, DifferenceKind kind, guint variant, guint against, guint point,
-                              guint metric)
+Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric)
 {
     bool is_cost = measure_is_pooled(samples_metric(samples, metric));
-    EntryKey key = { variant, point, metric, against, is_cost ? kind : DIFFERENCE_OF_MEANS };
+    EntryKey key = { .variant = rows.other.variant,
+                     .point = rows.other.point,
+                     .metric = metric,
+                     .against = rows.base.variant,
+                     .against_point = rows.base.point,
+                     .kind = is_cost ? kind : DIFFERENCE_OF_MEANS };
+
     DifferenceEntry *entry = g_hash_table_lookup(entries_of(samples), &key);
     if (!entry) {
         entry = g_new(DifferenceEntry, 1);
@@ -165,6 +172,12 @@ Difference samples_difference(const Samples *samples, DifferenceKind kind, guint
         g_hash_table_add(entries_of(samples), entry);
     }
     return entry->difference;
+}
+
+Difference samples_difference(const Samples *samples, DifferenceKind kind, guint variant, guint against, guint point,
+                              guint metric)
+{
+    return row_pair_difference(samples, kind, (RowPair){ { variant, point }, { against, point } }, metric);
 }
 
 /* ---- reading them ---- */

@@ -81,8 +81,8 @@ const char *work_heading(const Samples *samples, const char *metric)
     if (!item)
         return NULL;
 
-    g_autofree char *heading =
-        is_time ? g_strdup_printf("mean time per %s", item) : g_strdup_printf("%ss %s", item, measure_find(base)->label);
+    g_autofree char *heading = is_time ? g_strdup_printf("mean time per %s", item)
+                                       : g_strdup_printf("%ss %s", item, measure_find(base)->label);
     return g_intern_string(heading);
 }
 

@@ -1,19 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What `compare` shows to people: a table for each metric, with a row for each comparison of a variant with the
- * baseline. */
+/* What `compare` shows to people: the values of `run` in pairs, their difference, and which one is better. */
 #pragma once
 #include "report/document/document.h"
-#include "report/stored/samples.h"
+#include "report/judge/baseline.h"
 
 typedef struct {
     const Samples *samples;
-    guint against;         /* the baseline */
+    Baseline baseline;
     const GArray *metrics; /* indices (guint) in samples->metrics */
     bool are_named;        /* the user has chosen the metrics */
 } Comparison;
 
-/* The screen without its closing lines. */
-Document *differences_screen(const Comparison *comparison);
+/* The set-up and the tables, which have the labels "compare", "compare-2" and so on, and "compare-METRIC". */
+Document *differences_document(const Comparison *comparison);
 
-/* The same tables as Markdown or LaTeX.  Free the text. */
-char *differences_document(const Comparison *comparison, TableStyle style);
+enum { ALL_VARIANTS = -1 };
+
+/* Adds only the tables of the main metrics, for one variant or ALL_VARIANTS against the variant `against`.  Results
+ * with a single variant compare their sweep.  Adds nothing if there is nothing to compare. */
+void differences_add_tables(Document *document, const Samples *samples, guint against, int variant);

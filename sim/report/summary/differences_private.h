@@ -1,48 +1,56 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The tables of `compare` before they get a format. */
+/* The content of the tables of `compare`. */
 #pragma once
+#include "report/judge/winner.h"
 #include "report/summary/differences.h"
 
+/* A quantity that a table compares. */
 typedef struct {
-    char *title;
-    const char *metric;    /* NULL if the table has no differences */
-    Table *table;          /* whoever prints it takes it */
-    GPtrArray *crossovers; /* sentences (char *) */
-    guint marks;           /* of its values */
-    guint tests;           /* that Holm's correction counts */
-    bool has_partial_difference;
+    const char *metric;
+    char *heading;
+    Scale scale;
+    Finding *findings; /* from baseline_findings(); NULL if only the values are shown */
+    bool shows_counts; /* the values are the counts behind a ratio, such as "14 of 15" */
+    guint number;      /* its position among all quantities, from 1 */
+} Quantity;
+
+/* A table has a row for each quantity and pair. */
+typedef struct {
+    const Samples *samples;
+    Baseline baseline;
+    const GArray *pairs;         /* RowPair; not empty */
+    const GPtrArray *quantities; /* Quantity *; either all have findings, or none */
 } DifferenceTable;
 
-/* Each member says whether some row is like that. */
-typedef struct {
-    bool has_difference;
-    bool is_tested;
-    bool is_exact;         /* nothing in it is random */
-    bool is_single;        /* it is random, but has only one pair of runs */
-    size_t constant_pairs; /* it is random, but has the same difference in all of so many pairs; else 0 */
-    bool needs_more_pairs; /* that difference is not 0, and yet not significant */
-    bool may_be_chance;    /* its interval excludes 0, but it is not significant */
-    bool omits_values;     /* it leaves out values whose partner has none */
-    bool is_median;
-    bool is_delivery;
-    bool ignores_key; /* a swept key concerns neither of its variants */
-} DifferenceFacts;
+static inline RowPair differences_pair(const DifferenceTable *content, guint index)
+{
+    return g_array_index(content->pairs, RowPair, index);
+}
 
-typedef struct {
-    const Comparison *comparison;
-    bool on_screen;
-    GPtrArray *tables;  /* DifferenceTable * */
-    GPtrArray *reasons; /* the words (char *) that stand in place of values, each once */
-    DifferenceFacts some_row;
-} Differences;
+static inline const Finding *differences_finding(const DifferenceTable *content, const Quantity *quantity, guint pair)
+{
+    RowId row = differences_pair(content, pair).other;
+    return &quantity->findings[row.variant * content->samples->points->len + row.point];
+}
 
-Differences differences_build(const Comparison *comparison, bool on_screen);
-void differences_clear(Differences *differences);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Differences, differences_clear)
+/* ---- differences_table.c ---- */
 
-/* ---- differences_notes.c; both append ResultNotice * ---- */
+/* Makes the table without its notes. */
+Table *differences_make_table(const DifferenceTable *content);
 
-void differences_explain(const Differences *differences, GPtrArray *notes);
+/* The name of a row's variant, or its value of the compared key.  Free it. */
+char *differences_name(const DifferenceTable *content, RowId row);
 
-/* Explains the marks of the tables from `first` to before `end`. */
-void differences_explain_marks(const Differences *differences, guint first, guint end, GPtrArray *notes);
+/* False if the headings say only "baseline", so that the title has to name it. */
+bool differences_headings_have_names(const DifferenceTable *content);
+
+bool differences_key_concerns(const Samples *samples, RowPair rows, guint key);
+bool quantity_has_direction(const Quantity *quantity);
+
+/* ---- differences_notes.c ---- */
+
+/* Adds the notes on the marks, words and verdicts of a table. */
+void differences_explain(const DifferenceTable *content, Table *table);
+
+/* Adds the notes of `run` that concern all values. */
+void differences_explain_study(const Samples *samples, Table *table);

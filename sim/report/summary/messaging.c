@@ -386,17 +386,3 @@ GPtrArray *messaging_headline(const Samples *samples)
     g_ptr_array_add(names, NULL);
     return names;
 }
-
-SummaryColumn *messaging_counts_column(const Summary *summary, const char *ratio)
-{
-    SummaryColumn *column = column_with_heading(NULL, "completed of planned");
-    for (guint i = 0; i < summary->rows->len; i++) {
-        const SummaryRow *row = summary_row(summary, i);
-        g_autofree char *counts = work_counts(summary->samples, row->variant, row->point, ratio);
-        if (counts)
-            column_add_cell(column, counts, 0, NULL);
-        else
-            column_add_empty_cell(column, WORK_NO_RATIO);
-    }
-    return column;
-}

@@ -18,9 +18,6 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown);
 /* Returns the leading metrics (interned, ended by NULL), for each sender if all rows have the same few.  Free it. */
 GPtrArray *messaging_headline(const Samples *samples);
 
-/* Returns the column with the counts behind a ratio, such as "14 of 15". */
-SummaryColumn *messaging_counts_column(const Summary *summary, const char *ratio);
-
 /* ---- messaging_notes.c: these append footnotes ---- */
 
 /* Defines "completed", its rate and its time, for a caption. */

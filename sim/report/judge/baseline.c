@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/baseline.h"
+
+#include "core/error.h"
+#include "core/suggest.h"
+#include "report/format/table.h"
+#include "report/stored/sweep_scope.h"
+
+/* ---- finding the baseline ---- */
+
+static bool find_variant(const Samples *samples, const char *name, Baseline *baseline, GError **error)
+{
+    int variant = samples_find(samples->variants, name);
+    if (variant < 0) {
+        g_autofree char *hint = suggest_from(name, samples->variants);
+        return error_set(error, SIM_ERROR_UNKNOWN, "unknown variant '%s'%s", name, hint);
+    }
+
+    baseline->variant = (guint)variant;
+    return true;
+}
+
+static char *without_blanks(const char *text)
+{
+    g_autofree char *clean = table_clean(text);
+    GString *letters = g_string_new(clean);
+    g_string_replace(letters, " ", "", 0);
+    return g_string_free(letters, FALSE);
+}
+
+static bool find_value(const Samples *samples, const char *name, Baseline *baseline, GError **error)
+{
+    const SweepKey *key = sweep_key(samples, baseline->key);
+    g_autofree char *wanted = without_blanks(name);
+    g_autoptr(GPtrArray) known = g_ptr_array_new_with_free_func(g_free);
+
+    for (guint i = 0; i < key->count; i++) {
+        g_autofree char *shown = without_blanks(key->values[i].text);
+        g_autofree char *stored = without_blanks(key->values[i].raw);
+        if (g_str_equal(wanted, shown) || g_str_equal(wanted, stored)) {
+            baseline->point = key->values[i].first;
+            return true;
+        }
+        g_ptr_array_add(known, table_clean(key->values[i].text));
+    }
+
+    g_autofree char *hint = suggest_from(name, known);
+    return error_set(error, SIM_ERROR_UNKNOWN, "--against: unknown value '%s' of %s%s", name, key->key, hint);
+}
+
+bool baseline_find(const Samples *samples, const char *name, Baseline *baseline, GError **error)
+{
+    *baseline = (Baseline){ .is_swept = samples->variants->len == 1 };
+    if (!samples->variants->len)
+        return error_set(error, SIM_ERROR_RESULT, "nothing to compare: no runs");
+    if (!baseline->is_swept)
+        return !name || find_variant(samples, name, baseline, error);
+
+    while (baseline->key < samples->keys->len && sweep_key(samples, baseline->key)->count < 2)
+        baseline->key++;
+    if (baseline->key == samples->keys->len)
+        return error_set(error, SIM_ERROR_RESULT,
+                         "nothing to compare: only one variant; add [variant NAME] sections or a [sweep]");
+    return !name || find_value(samples, name, baseline, error);
+}
+
+/* ---- pairs ---- */
+
+/* Identifies the values of all keys but one.  Free the text. */
+static char *other_values(const Samples *samples, guint point, guint omitted_key)
+{
+    GString *places = g_string_new("");
+    for (guint key = 0; key < samples->keys->len; key++)
+        if (key != omitted_key)
+            g_string_append_printf(places, "%u ", sweep_key(samples, key)->places[point]);
+    return g_string_free(places, FALSE);
+}
+
+/* A partner differs only in the baseline's key.  Zipped keys leave no such point, so the baseline's own stands in. */
+static void pair_sweep_points(const Samples *samples, Baseline baseline, Pairing *pairings)
+{
+    const guint *places = sweep_key(samples, baseline.key)->places;
+    g_autoptr(GHashTable) partners = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint point = 0; point < samples->points->len; point++)
+        if (places[point] == places[baseline.point])
+            g_hash_table_insert(partners, other_values(samples, point, baseline.key), &pairings[point].rows.other);
+
+    for (guint point = 0; point < samples->points->len; point++) {
+        g_autofree char *values = other_values(samples, point, baseline.key);
+        const RowId *partner = g_hash_table_lookup(partners, values);
+        pairings[point].rows.base.point = partner ? partner->point : baseline.point;
+    }
+}
+
+/* `pairings` are those of one variant. */
+static void find_repetitions(const Samples *samples, Pairing *pairings)
+{
+    guint points = samples->points->len;
+    g_autoptr(GHashTable) first = g_hash_table_new(NULL, NULL);
+
+    for (guint point = 0; point < points; point++) {
+        Pairing *pairing = &pairings[point];
+        RowPair rows = pairing->rows;
+        pairing->original = point;
+        if (row_pair_is_one_row(rows))
+            continue;
+
+        gsize runs = (gsize)sweep_original(samples, rows.other.variant, point) * points +
+                     sweep_original(samples, rows.base.variant, rows.base.point);
+        const Pairing *earlier = g_hash_table_lookup(first, GSIZE_TO_POINTER(runs));
+        pairing->is_test = !earlier;
+        if (earlier)
+            pairing->original = earlier->original;
+        else
+            g_hash_table_insert(first, GSIZE_TO_POINTER(runs), pairing);
+    }
+}
+
+Pairing *baseline_pairings(const Samples *samples, Baseline baseline)
+{
+    guint points = samples->points->len;
+    Pairing *pairings = g_new0(Pairing, (gsize)samples->variants->len * points + 1);
+
+    for (guint variant = 0; variant < samples->variants->len; variant++) {
+        Pairing *of_variant = &pairings[(gsize)variant * points];
+        for (guint point = 0; point < points; point++)
+            of_variant[point].rows = (RowPair){ { variant, point }, { baseline.variant, point } };
+
+        if (baseline.is_swept)
+            pair_sweep_points(samples, baseline, of_variant);
+        find_repetitions(samples, of_variant);
+    }
+    return pairings;
+}

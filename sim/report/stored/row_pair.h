@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Two rows whose runs are subtracted replication by replication.  A row is a variant at a sweep point. */
+#pragma once
+#include "report/stored/samples.h"
+
+typedef struct {
+    guint variant, point;
+} RowId;
+
+typedef struct {
+    RowId other, base;
+} RowPair;
+
+/* Like samples_difference(), but the rows may be at different sweep points. */
+Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric);

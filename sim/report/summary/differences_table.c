@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The columns and cells of a table of `compare`. */
+#include "report/format/layout.h"
+#include "report/stored/sweep_scope.h"
+#include "report/stored/work.h"
+#include "report/summary/cell_text.h"
+#include "report/summary/differences_private.h"
+
+enum {
+    MAX_NAME_WIDTH = 16,    /* of a word in the heading of a variant */
+    MAX_FORMULA_WIDTH = 16, /* of a heading such as "mesh − tree" */
+};
+
+/* The optional columns. */
+typedef struct {
+    bool quantity;
+    bool rival; /* each row names what it compares with the baseline */
+    bool difference, interval, verdict;
+} Columns;
+
+bool differences_key_concerns(const Samples *samples, RowPair rows, guint key)
+{
+    return sweep_concerns_row(samples, rows.other.variant, rows.other.point, key) ||
+           sweep_concerns_row(samples, rows.base.variant, rows.base.point, key);
+}
+
+bool quantity_has_direction(const Quantity *quantity)
+{
+    const MetricName *declared = measure_find(quantity->metric);
+    return declared && declared->better != BETTER_NEITHER;
+}
+
+/* ---- names ---- */
+
+char *differences_name(const DifferenceTable *content, RowId row)
+{
+    if (content->baseline.is_swept)
+        return g_strdup(sweep_value(content->samples, row.point, content->baseline.key)->text);
+    return g_strdup(samples_label(content->samples, row.variant));
+}
+
+static char *colored_name(const DifferenceTable *content, RowId row)
+{
+    g_autofree char *name = differences_name(content, row);
+    return content->baseline.is_swept ? g_steal_pointer(&name) : layout_variant(name, row.variant);
+}
+
+static bool fits_heading(const DifferenceTable *content, RowId row)
+{
+    g_autofree char *name = differences_name(content, row);
+    g_autoptr(GPtrArray) lines = layout_wrap(name, MAX_NAME_WIDTH);
+    return layout_widest(lines) <= MAX_NAME_WIDTH;
+}
+
+bool differences_headings_have_names(const DifferenceTable *content)
+{
+    return fits_heading(content, differences_pair(content, 0).base);
+}
+
+/* ---- columns ---- */
+
+static Columns columns_of(const DifferenceTable *content)
+{
+    RowPair first = differences_pair(content, 0);
+    Columns has = { .quantity = content->quantities->len > 1 };
+    has.rival = content->baseline.is_swept || !fits_heading(content, first.other) || !fits_heading(content, first.base);
+    for (guint i = 0; i < content->pairs->len; i++)
+        has.rival |= differences_pair(content, i).other.variant != first.other.variant;
+
+    for (guint q = 0; q < content->quantities->len; q++) {
+        const Quantity *quantity = content->quantities->pdata[q];
+        for (guint i = 0; quantity->findings && i < content->pairs->len; i++) {
+            const Finding *finding = differences_finding(content, quantity, i);
+            bool is_shown = finding_obstacle(content->samples, finding) == OBSTACLE_NONE;
+            has.verdict = true;
+            has.difference |= is_shown;
+            has.interval |= is_shown && finding->paired.difference.count > 1 && !finding->exact;
+        }
+    }
+    return has;
+}
+
+static bool is_compared_key(const DifferenceTable *content, guint key)
+{
+    return content->baseline.is_swept && key == content->baseline.key;
+}
+
+static void add_key_column(Table *table, const SweepKey *key)
+{
+    table_column(table, key->numeric ? 'r' : 'l', key->heading, "");
+}
+
+static void add_label_columns(Table *table, const DifferenceTable *content, Columns has)
+{
+    const Samples *samples = content->samples;
+    bool has_variants = has.rival && !content->baseline.is_swept;
+    table_set_labels(table, has.quantity + samples->keys->len + has_variants);
+
+    if (has.quantity)
+        table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "metric");
+    for (guint key = 0; key < samples->keys->len; key++)
+        if (!is_compared_key(content, key))
+            add_key_column(table, sweep_key(samples, key));
+
+    if (content->baseline.is_swept)
+        add_key_column(table, sweep_key(samples, content->baseline.key));
+    if (has_variants)
+        table_column(table, 'l', "variant", "");
+}
+
+static void add_number_columns(Table *table, const DifferenceTable *content, Columns has)
+{
+    g_autofree char *base = differences_name(content, differences_pair(content, 0).base);
+    g_autofree char *other = differences_name(content, differences_pair(content, 0).other);
+    if (has.rival) {
+        g_autofree char *baseline = g_strdup_printf("baseline (%s)", base);
+        table_column(table, 'r', "value", "");
+        table_column(table, 'r', differences_headings_have_names(content) ? baseline : "baseline", "");
+    } else {
+        table_column(table, 'r', base, "");
+        table_column(table, 'r', other, "");
+    }
+
+    g_autofree char *formula = g_strconcat(other, " −" NO_BREAK, base, NULL);
+    if (has.difference)
+        table_column(table, 'r', !has.rival && layout_width(formula) <= MAX_FORMULA_WIDTH ? formula : "difference", "");
+    if (has.interval)
+        table_column(table, 'l', INTERVAL_HEADING, "");
+}
+
+static const char *verdict_heading(const DifferenceTable *content)
+{
+    const Quantity *first = content->quantities->pdata[0];
+    if (!quantity_has_direction(first))
+        return "higher";
+    return content->quantities->len == 1 && measure_is_pooled(first->metric) ? "cheaper" : "better";
+}
+
+/* ---- cells ---- */
+
+static void add_point(Table *table, const DifferenceTable *content, RowPair rows)
+{
+    const Samples *samples = content->samples;
+    for (guint key = 0; key < samples->keys->len; key++) {
+        const char *value = sweep_value(samples, rows.other.point, key)->text;
+        if (!is_compared_key(content, key))
+            table_add(table, differences_key_concerns(samples, rows, key) ? value : SWEEP_ANY_VALUE);
+    }
+}
+
+static void add_value(Table *table, const Samples *samples, const Quantity *quantity, RowId row)
+{
+    if (quantity->shows_counts) {
+        g_autofree char *counts = work_counts(samples, row.variant, row.point, quantity->metric);
+        table_add(table, counts ? counts : WORK_NO_RATIO);
+        return;
+    }
+
+    g_auto(CellText) cell = cell_text(samples, row.variant, row.point, quantity->metric, quantity->scale);
+    g_autofree char *marks =
+        g_strconcat(cell.mark, summary_symbols(marks_of_row(samples, row.variant, row.point)), NULL);
+    table_add_marked(table, cell.value, marks);
+}
+
+static double shown_value(const Samples *samples, RowId row, const char *metric)
+{
+    return cell_judge(samples, row.variant, row.point, metric).estimate.value;
+}
+
+static CellText difference_cell(const Samples *samples, const Finding *finding, Scale scale)
+{
+    if (finding_obstacle(samples, finding) != OBSTACLE_NONE)
+        return value_missing("");
+
+    double other = shown_value(samples, finding->rows.other, finding->metric);
+    double base = shown_value(samples, finding->rows.base, finding->metric);
+    CellText cell = value_difference(&finding->paired.difference, other, base, scale);
+    if (finding->exact) {
+        g_free(cell.interval);
+        cell.interval = g_strdup(INTERVAL_EXACT);
+    }
+    return cell;
+}
+
+/* A table of several quantities has no room for "not comparable", so it leaves that to its notes. */
+static char *verdict_text(const DifferenceTable *content, const Finding *finding, Columns has)
+{
+    if (finding_obstacle(content->samples, finding) != OBSTACLE_NONE)
+        return g_strdup(has.quantity && has.interval ? "" : "not comparable");
+
+    Winner winner = finding_winner(finding);
+    if (winner == WINNER_UNCLEAR)
+        return g_strdup("unclear");
+    if (winner == WINNER_NEITHER)
+        return g_strdup("neither");
+    return colored_name(content, winner == WINNER_BASE ? finding->rows.base : finding->rows.other);
+}
+
+static void add_row(Table *table, const DifferenceTable *content, Columns has, const Quantity *quantity, guint pair)
+{
+    RowPair rows = differences_pair(content, pair);
+    if (has.quantity)
+        table_add(table, quantity->heading);
+    add_point(table, content, rows);
+
+    /* A variant's own value stands next to its name. */
+    if (has.rival)
+        table_take(table, colored_name(content, rows.other));
+    add_value(table, content->samples, quantity, has.rival ? rows.other : rows.base);
+    add_value(table, content->samples, quantity, has.rival ? rows.base : rows.other);
+    if (!quantity->findings)
+        return;
+
+    const Finding *finding = differences_finding(content, quantity, pair);
+    g_auto(CellText) difference = difference_cell(content->samples, finding, quantity->scale);
+    if (has.difference)
+        table_add_value(table, &difference, has.interval);
+    table_take(table, verdict_text(content, finding, has));
+}
+
+Table *differences_make_table(const DifferenceTable *content)
+{
+    Columns has = columns_of(content);
+    Table *table = table_new("");
+    add_label_columns(table, content, has);
+    add_number_columns(table, content, has);
+    if (has.verdict)
+        table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, verdict_heading(content));
+
+    for (guint q = 0; q < content->quantities->len; q++)
+        for (guint pair = 0; pair < content->pairs->len; pair++)
+            add_row(table, content, has, content->quantities->pdata[q], pair);
+    return table;
+}
