@@ -14,7 +14,7 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 #include "report/format/layout.h"
-#include "report/listing.h"
+#include "report/summary/listing.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
@@ -235,35 +235,40 @@ void print_findings(const Samples *samples, const GArray *findings, const GArray
     fputs(text, stdout);
 }
 
-static char *complete_text(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    bool every = print_is_data(order) && (!order->metrics || order->all);
+    bool every = !order->metrics || order->all;
     g_autoptr(GArray) chosen = every ? NULL : print_metrics(samples, order, error);
-    if (!every && !chosen) return NULL;
+    if (!every && !chosen) return false;
+    if (is_format(order, "none")) return true;
 
-    if (is_format(order, "table")) {
-        g_autoptr(Document) document = listing_document(samples, chosen, verdicts, asks_for_all(samples, order));
-        return document_terminal(document, print_width(), print_colored());
-    }
-    return is_format(order, "none") ? g_strdup("") :
-           is_format(order, "json") ? export_json_of(samples, chosen, verdicts) :
-           is_format(order, "csv") ? export_csv_of(samples, chosen) :
-           listing_text(samples, chosen, verdicts, print_style(order));
+    g_autofree char *text =
+        is_format(order, "json") ? export_json_of(samples, chosen, verdicts) : export_csv_of(samples, chosen);
+    fputs(text, stdout);
+    return true;
+}
+
+static bool print_listing(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+{
+    g_autoptr(GArray) chosen = print_metrics(samples, order, error);
+    if (!chosen) return false;
+
+    g_autoptr(Document) document = listing_document(samples, chosen, verdicts, asks_for_all(samples, order));
+    print_document(document, order, samples, FORM_TEXT);
+    return true;
 }
 
 bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    if (is_format(order, "table") && !order->all && !order->metrics) {
+    if (!print_is_data(order) && !order->all && !order->metrics) {
         g_autoptr(Summary) summary = summary_new(samples);
         g_autoptr(Document) document = summary_document(summary, verdicts, order->results);
-        print_screen(document);
+        print_document(document, order, samples, FORM_TEXT);
         warnings_of_summary(summary);
         return true;
     }
 
-    g_autofree char *text = complete_text(samples, verdicts, order, error);
-    if (!text) return false;
-    fputs(text, stdout);
+    if (!(print_is_data(order) ? print_data : print_listing)(samples, verdicts, order, error)) return false;
     warnings_of_results(samples);
     return true;
 }

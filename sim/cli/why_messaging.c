@@ -61,7 +61,7 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
 
     g_autoptr(GPtrArray) advice = notices_new();
     messaging_advise(shortfall->samples, advice);
-    notices_add_to_document(document, advice);
+    document_add_notes(document, advice);
     print_screen(document);
 }
 

@@ -77,7 +77,9 @@ static bool write_caption(const char *directory, const char *stem, const char *n
 static bool write_summary_table(const char *directory, const Samples *samples, GError **error)
 {
     g_autoptr(Summary) summary = summary_new(samples);
-    g_autofree char *latex = summary_latex(summary), *markdown = summary_markdown(summary);
+    g_autoptr(Document) table = summary_main_table(summary);
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
+    g_autofree char *latex = document_latex(table, frame), *markdown = document_markdown(table, frame);
     return plot_gnuplot_beside(directory, "summary.table.tex", latex, error) &&
            plot_gnuplot_beside(directory, "summary.table.md", markdown, error);
 }

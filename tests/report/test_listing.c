@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/format/measure.h"
-#include "report/listing.h"
+#include "report/summary/listing.h"
 #include "results.h"
 
 static void digits_follow_the_interval(void)

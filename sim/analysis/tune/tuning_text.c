@@ -256,7 +256,7 @@ static Table *table_with_headings(const Tuning *tuning, Scale scale)
     if (has_several)
         table_column(table, 'l', goal, "name");
     table_column(table, 'r', goal, "mean");
-    table_column(table, 'l', goal, SUMMARY_INTERVAL_HEADING);
+    table_column(table, 'l', goal, INTERVAL_HEADING);
 
     table_column(table, 'r', "runs", "");
     return table;

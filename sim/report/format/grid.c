@@ -10,9 +10,14 @@ enum {
     MIN_PROSE_WIDTH = 24,
 };
 
-static const GridSpacing ROOMY = { .gap = 3, .heading_width = 14, .group_width = 28 };
-static const GridSpacing SNUG = { .gap = 2, .heading_width = 9, .group_width = 20 };
-static const GridSpacing TIGHT = { .gap = 2, .heading_width = 0 };
+/* A table gets the first with which it fits in one part. */
+static const GridSpacing spacings[] = {
+    { .gap = 3, .heading_width = 15, .group_width = 28 },
+    { .gap = 3, .heading_width = 11, .group_width = 24 },
+    { .gap = 2, .heading_width = 11, .group_width = 20 },
+    { .gap = 2, .heading_width = 9, .group_width = 20 },
+    { .gap = 2, .heading_width = 0 },
+};
 
 /* ---- measuring ---- */
 
@@ -273,11 +278,11 @@ GArray *grid_parts(const Table *table, guint width)
     g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
     GArray *parts = g_array_new(FALSE, FALSE, sizeof(Grid));
     g_array_set_clear_func(parts, (GDestroyNotify)grid_clear);
-    if (add_whole(parts, table, ROOMY, width) || add_whole(parts, table, SNUG, width) ||
-        add_whole(parts, table, TIGHT, width))
-        return parts;
+    for (size_t i = 0; i < G_N_ELEMENTS(spacings); i++)
+        if (add_whole(parts, table, spacings[i], width))
+            return parts;
 
-    GridSpacing spacing = ROOMY;
+    GridSpacing spacing = spacings[0];
     spacing.word_width = width / 4;
     g_auto(Grid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);

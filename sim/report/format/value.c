@@ -15,7 +15,7 @@
 
 enum {
     SIGNIFICANT_DIGITS = 3,
-    MAX_EXTRA_PLACES = 6, /* added to keep a number on its side of a limit */
+    MAX_EXTRA_PLACES = 6, /* added to tell a number from 0 */
 };
 
 typedef enum { ROUND_DOWN, ROUND_NEAREST, ROUND_UP } Direction;
@@ -63,9 +63,7 @@ static int places_of(double value, Scale scale)
 
     if (is_percentage(scale)) {
         int places = places_to_show(value, usual_percent_places(value), ROUND_NEAREST);
-        while (percent_target_crossed(value, places))
-            places++;
-        return places;
+        return percent_target_crossed(value, places) ? places + 1 : places;
     }
 
     if (value == 0 || (scale.whole && value == round(value) && fabs(value) < PLAIN_MAX))
@@ -73,6 +71,11 @@ static int places_of(double value, Scale scale)
 
     int places = SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
     return fabs(value) < PLAIN_MAX ? MAX(places, 0) : places;
+}
+
+static Direction direction_of(double value, Scale scale)
+{
+    return is_percentage(scale) && percent_target_crossed(value, places_of(value, scale)) ? ROUND_DOWN : ROUND_NEAREST;
 }
 
 /* ---- texts ---- */
@@ -95,7 +98,13 @@ static char *number_text(double value, int places, Direction direction, const ch
 char *value_text(double value, Scale scale)
 {
     value *= scale.factor;
-    return number_text(value, places_of(value, scale), ROUND_NEAREST, "");
+    return number_text(value, places_of(value, scale), direction_of(value, scale), "");
+}
+
+double value_as_printed(double value, Scale scale)
+{
+    value *= scale.factor;
+    return rounded(value, places_of(value, scale), direction_of(value, scale)) / scale.factor;
 }
 
 char *value_with_unit(const char *number, Scale scale)

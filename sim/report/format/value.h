@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The one way to write a result: a value, its confidence interval, or a difference.
  *
- * A percentage has one decimal, and two above 99.9.  It gets more where it would be rounded to 0, or up to a target such
- * as 99 or 100.  Other values have at least three significant digits.  The ends of an interval are rounded outwards, and
- * a lower bound down.  All arguments are in the unit of the metric, which `scale` converts. */
+ * A percentage has one decimal, and two above 99.9.  It gets more where it would be rounded to 0.  It gets one more where
+ * it would be rounded up to a target such as 99 or 100, and then stays below that.  Other values have at least three
+ * significant digits.  The ends of an interval are rounded outwards, and a lower bound down.
+ *
+ * All arguments are in the unit of the metric, which `scale` converts. */
 #pragma once
 #include "report/format/table.h"
 
@@ -23,6 +25,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(CellText, cell_text_clear)
 
 /* Returns a number without its unit; "–" for NaN.  Free it. */
 char *value_text(double value, Scale scale);
+
+/* Returns the value that this text stands for. */
+double value_as_printed(double value, Scale scale);
 
 /* Returns such a number with its unit, for a sentence: "98.5 %".  Free it. */
 char *value_with_unit(const char *number, Scale scale);

@@ -55,9 +55,6 @@ bool cell_has_equal_runs(const JudgedCell *cell);
 /* Returns "all 20 runs", which stands in place of the interval of equal runs.  The text is never freed. */
 const char *equal_runs_text(size_t runs);
 
-/* If all runs of a row have the same value of the metric, adds a footnote on what "all 20 runs" means. */
-void equal_runs_explain(const Samples *samples, const char *metric, GPtrArray *footnotes);
-
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
 bool cell_is_median(const Samples *samples, const char *metric);
 

@@ -5,13 +5,12 @@
 
 #include "experiment/database/database.h"
 #include "report/answer/answer.h"
-#include "report/judge/expectation.h"
 #include "report/format/layout.h"
-#include "report/stored/absence.h"
 #include "report/stored/account.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
+#include "report/summary/goals.h"
 #include "report/summary/setup.h"
 #include "report/summary/summary_private.h"
 #include "report/traffic.h"
@@ -32,21 +31,6 @@ void setup_add_to_document(Document *document, const Samples *samples)
     }
 }
 
-void notices_add_to_document(Document *document, const GPtrArray *footnotes)
-{
-    guint legends = 0;
-    for (guint i = 0; i < footnotes->len; i++) {
-        const ResultNotice *footnote = footnotes->pdata[i];
-        g_autofree char *text = notice_with_advice(footnote);
-        if (footnote->kind == NOTICE_LEGEND && legends++ == 0)
-            document_paragraph(document, "%s", text);
-        else if (footnote->kind == NOTICE_LEGEND)
-            document_line(document, "%s", text);
-        else if (footnote->kind != NOTICE_DEFINITION)
-            document_note(document, footnote->mark, "%s", text);
-    }
-}
-
 /* ---- tables ---- */
 
 static void add_headings(Table *table, const SummaryColumn *column)
@@ -57,7 +41,7 @@ static void add_headings(Table *table, const SummaryColumn *column)
         table_column(table, column->is_text ? 'l' : 'r', column->heading, column->has_intervals ? "mean" : "");
 
     if (column->has_intervals)
-        table_column(table, 'l', column->group ? column->group : column->heading, SUMMARY_INTERVAL_HEADING);
+        table_column(table, 'l', column->group ? column->group : column->heading, INTERVAL_HEADING);
 }
 
 /* The marks of a row follow its variant, or else its first number. */
@@ -115,47 +99,25 @@ Table *summary_make_table(const Summary *summary, const GPtrArray *columns)
     return table;
 }
 
-static void add_table(Document *document, const Summary *summary, const SummaryTable *table)
+void summary_add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title)
 {
     Summary view = summary_with_rows_of(summary, table);
-    document_table(document, summary->tables->len > 1 ? table->caption : NULL,
-                   summary_make_table(&view, table->columns));
-    notices_add_to_document(document, table->footnotes);
+    Table *cells = summary_make_table(&view, table->columns);
+    table_add_notes(cells, table->footnotes);
+
+    document_table(document, has_title ? table->caption : NULL, cells);
+    if (table->subject)
+        document_table_label(document, table->subject);
 }
 
-/* ---- the lines below the notes ---- */
-
-static bool omits_publications(const Samples *samples, const Verdict *verdict)
+void summary_add_tables(Document *document, const Summary *summary, bool have_titles)
 {
-    int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
-    int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
-    return variant >= 0 && point >= 0 &&
-           absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
+    for (guint i = 0; i < summary->tables->len; i++)
+        summary_add_table(document, summary, summary->tables->pdata[i], have_titles);
+    document_add_notes(document, summary->footnotes);
 }
 
-static void add_expectations(Document *document, const Samples *samples, const GArray *verdicts)
-{
-    g_autoptr(GString) failed = g_string_new("");
-    g_autoptr(GString) caveats = g_string_new("");
-    guint met = 0;
-    bool has_mean_cost = false;
-    for (guint i = 0; i < verdicts->len; i++) {
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
-        if (verdict->holds && omits_publications(samples, verdict))
-            g_string_append_printf(
-                caveats,
-                " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
-                verdict->expect->name);
-        if (verdict->holds)
-            met++;
-        else
-            g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
-    }
-
-    document_closing(document, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str,
-                     has_mean_cost ? " They use mean costs, not pooled ones." : "", caveats->str);
-}
+/* ---- next commands ---- */
 
 /* `why` repeats runs in the simulator. */
 static bool can_explain(const Samples *samples)
@@ -192,14 +154,15 @@ static void add_next_commands(Document *document, const Samples *samples, const 
     document_closing(document, "The results are in %s.", directory);
     document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
     if (samples->variants->len > 1)
-        document_command(document, "test for significant differences", "banyan compare %s%s", source, plugins);
+        document_command(document, "test the differences", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
         document_command(document, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
-    if (choice_of_models(samples) && is_scenario && !(overrides && *overrides))
-        document_command(document, "list all metrics of each section", "banyan run %s%s --all", source, plugins);
+    if (is_scenario && !(overrides && *overrides))
+        document_command(document, "show all metrics", "banyan run %s%s --all", source, plugins);
+    document_command(document, "define the columns", "banyan explain summary");
 }
 
 Document *summary_document(const Summary *summary, const GArray *verdicts, const char *results)
@@ -210,18 +173,9 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
     if (!samples->metrics->len)
         return document;
 
-    g_autoptr(GPtrArray) definitions = notices_new();
-    if (summary->overview)
-        notes_define_headline(samples, definitions);
-    notices_add_to_document(document, definitions);
-
-    for (guint i = 0; i < summary->tables->len; i++)
-        add_table(document, summary, summary->tables->pdata[i]);
-    notices_add_to_document(document, summary->footnotes);
+    summary_add_tables(document, summary, summary->tables->len > 1);
     traffic_add_to_document(document, samples);
-
-    if (verdicts && verdicts->len)
-        add_expectations(document, samples, verdicts);
+    goals_add_sentence(document, samples, verdicts);
     add_next_commands(document, samples, results);
     return document;
 }

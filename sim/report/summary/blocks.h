@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The screen of `run`, and the parts of it that other screens share. */
+/* The document of `run`, and its blocks, which other documents share. */
 #pragma once
 #include "report/document/document.h"
 #include "report/summary/summary.h"
@@ -13,8 +13,9 @@ Table *table_with_row_labels(const Samples *samples);
 /* Makes a table with the labels of the summary's rows, and these columns (SummaryColumn *). */
 Table *summary_make_table(const Summary *summary, const GPtrArray *columns);
 
-/* Adds the footnotes (ResultNotice *) as notes, without those of the kind NOTICE_DEFINITION. */
-void notices_add_to_document(Document *document, const GPtrArray *footnotes);
+/* Add one table of the summary with its notes, or all of them. */
+void summary_add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title);
+void summary_add_tables(Document *document, const Summary *summary, bool have_titles);
 
 /* Describes all of the summary but its notices.  `verdicts` may be NULL.  `results` is the directory, or the scenario
  * file if source_is_default(). */

@@ -59,7 +59,7 @@ Scale cell_scale(const Samples *samples, const char *metric)
     if (*scale.unit)
         return measure_scale(metric, measure_typical(leader, extent.least, extent.most));
 
-    scale.whole &= !extent.has_fraction && !measure_is_pooled(metric);
+    scale.whole = !extent.has_fraction && !measure_is_pooled(metric);
     return scale;
 }
 

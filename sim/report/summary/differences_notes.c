@@ -192,7 +192,7 @@ void differences_explain_study(const Samples *samples, Table *table)
 {
     g_autoptr(GPtrArray) notes = notices_new();
     if (samples_find(samples->metrics, "delivery_ratio") >= 0)
-        notes_on_headline(samples, notes);
+        notes_on_deliveries(samples, notes);
     else
         messaging_explain_headline(samples, notes);
     table_add_notes(table, notes);

@@ -2,10 +2,7 @@
 /* The tables of the summary for documents. */
 #pragma once
 #include "report/summary/summary.h"
-#include "report/format/table.h"
-
-/* Makes a table of the columns (SummaryColumn *) from `first` to `end` - 1. */
-Table *summary_document_table(const Summary *summary, const SummaryTable *table, guint first, guint end);
+#include "report/document/document.h"
 
 #define DOCUMENT_LATEX_HEAD "% Include this file with \\input.  With graphicx, a wide table shrinks to fit.\n"
 
@@ -20,6 +17,5 @@ void document_write_float(GString *out, Table *table, const FloatTexts *texts);
 /* Appends a paragraph for each footnote (ResultNotice *). */
 void document_write_footnotes(GString *out, const GPtrArray *footnotes, TableStyle style);
 
-/* Return the first table alone, with its caption and footnotes, for the user's own document.  Free the text. */
-char *summary_latex(const Summary *summary);
-char *summary_markdown(const Summary *summary);
+/* Returns the main table alone, with the set-up in its caption, for the user's own paper. */
+Document *summary_main_table(const Summary *summary);

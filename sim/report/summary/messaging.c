@@ -199,7 +199,7 @@ static void add_senders(Summary *summary)
 {
     const Samples *samples = summary->samples;
     Draft draft = draft_new(summary, "Completed work");
-    draft.table->is_headline = !summary->overview;
+    draft.table->is_headline = true;
     divide_by_sender(&draft);
     add_plan(&draft);
 

@@ -164,16 +164,11 @@ static void append_datagram_rows(GString *text, const Description *setup)
 
 static void explain_transport(const Description *setup, GPtrArray *footnotes)
 {
-    if (setup->transports <= BY_DATAGRAMS)
+    if (setup->transports <= BY_DATAGRAMS || !transports_differ(setup))
         return;
 
     g_autoptr(GString) text =
         g_string_new("Connections resend lost messages, report crashes, and add 80 B per segment.");
-    if (!transports_differ(setup)) {
-        notices_add(footnotes, NOTICE_DEFINITION, "%s", text->str);
-        return;
-    }
-
     append_datagram_rows(text, setup);
     ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
     footnote->advice =

@@ -40,7 +40,7 @@ void page_goals_free(PageGoals *goals)
 }
 
 /* A difference of shares is in points. */
-static char *value_text(const Expect *expect, double value)
+static char *shown_text(const Expect *expect, double value)
 {
     Scale scale = measure_scale(expect->metric, 0);
     const char *unit = expect->against && measure_is_share(expect->metric) ? "points" : scale.unit;
@@ -51,8 +51,8 @@ static char *value_text(const Expect *expect, double value)
 /* Returns, for example, "≥ 99.9 %". */
 static char *expected_text(const Expect *expect)
 {
-    g_autofree char *low = value_text(expect, expect->value);
-    g_autofree char *high = expect->op == EXPECT_WITHIN ? value_text(expect, expect->high) : NULL;
+    g_autofree char *low = shown_text(expect, expect->value);
+    g_autofree char *high = expect->op == EXPECT_WITHIN ? shown_text(expect, expect->high) : NULL;
     return g_strconcat(expectation_sign(expect), low, high ? " to " : NULL, high, NULL);
 }
 
@@ -76,7 +76,7 @@ static void add_verdict(Table *table, const Samples *samples, const Verdict *ver
     table_take(table, measure_noun(metric));
     table_take(table, where_of(samples, verdict));
     table_take(table, expected_text(verdict->expect));
-    table_take(table, isnan(observed) ? g_strdup("no data") : value_text(verdict->expect, observed));
+    table_take(table, isnan(observed) ? g_strdup("no data") : shown_text(verdict->expect, observed));
     table_add(table, verdict->holds ? "✓ holds" : "✗ fails");
 }
 

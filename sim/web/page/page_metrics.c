@@ -102,7 +102,7 @@ static char **compared_texts(const Samples *samples, guint point, guint metric, 
 
 /* The mean with its unit: `text`, unless it is a share on an axis near 100 %.  Such shares have the digits that tell
  * them apart.  Free the result. */
-static char *value_text(const char *text, const PlotAxis *axis, double value)
+static char *shown_text(const char *text, const PlotAxis *axis, double value)
 {
     g_autofree char *interval = NULL, *number = NULL;
     if (axis->missed)
@@ -133,7 +133,7 @@ static void add_cell(JsonBuilder *json, const JudgedCell *cell, const char *symb
     if (mean.value >= 0 && !(mean.least < 0))
         low = fmax(low, 0);
 
-    g_autofree char *number = value_text(compared, axis, mean.value);
+    g_autofree char *number = shown_text(compared, axis, mean.value);
     g_autofree char *text = g_strconcat(mean.cut && *number != '>' ? ">" : "", number, symbols, NULL);
     g_autofree char *verdict = finding ? finding_verdict(finding) : NULL;
     json_add(json, verdict ? "[%f, %f, %f, %s, %s]" : "[%f, %f, %f, %s]", mean.value * f, low * f, high * f, text,

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/builder_private.h"
+
+#include "core/metric_text.h"
+#include "core/units.h"
+#include "report/answer/answer.h"
+#include "report/format/layout.h"
+#include "report/stored/settings.h"
+
+TableBuilder builder_begin(Summary *summary)
+{
+    return (TableBuilder){ .summary = summary,
+                           .samples = summary->samples,
+                           .shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                           .columns = g_ptr_array_new_with_free_func(column_free),
+                           .zeros = g_ptr_array_new_with_free_func(g_free) };
+}
+
+/* ---- columns ---- */
+
+bool builder_is_asked(const TableBuilder *builder, const char *metric)
+{
+    const char *answer = settings_of_experiment(builder->samples, "answer");
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    g_autoptr(GArray) asked = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (char **name = names; *name; name++)
+        (void)choice_add_named(builder->samples, *name, asked);
+
+    for (guint i = 0; i < asked->len; i++)
+        if (g_str_equal(samples_metric(builder->samples, g_array_index(asked, guint, i)), metric))
+            return true;
+    return false;
+}
+
+SummaryColumn *builder_add(TableBuilder *builder, const char *metric, guint options)
+{
+    if (!g_hash_table_add(builder->shown, g_strdup(metric)))
+        return NULL;
+
+    if (builder_is_asked(builder, metric))
+        options |= COLUMN_INTERVALS;
+    SummaryColumn *column = column_of_metric(builder->summary, metric, options);
+    g_ptr_array_add(builder->columns, column);
+    return column;
+}
+
+void builder_add_named(TableBuilder *builder, const char *metric, const char *group, const char *heading)
+{
+    SummaryColumn *column = builder_add(builder, metric, 0);
+    if (column)
+        column_rename(column, group, heading);
+}
+
+void builder_add_unless_zero(TableBuilder *builder, const char *metric)
+{
+    double min, max;
+    (void)samples_extremes(builder->samples, (guint)samples_find(builder->samples->metrics, metric), &min, &max);
+    if (min != 0 || max != 0) {
+        builder_add(builder, metric, 0);
+        return;
+    }
+
+    g_autofree char *heading = column_heading(builder->samples, metric);
+    if (g_hash_table_add(builder->shown, g_strdup(metric)) &&
+        !g_ptr_array_find_with_equal_func(builder->zeros, heading, g_str_equal, NULL))
+        g_ptr_array_add(builder->zeros, g_steal_pointer(&heading));
+}
+
+void builder_add_answers(TableBuilder *builder)
+{
+    const char *answer = settings_of_experiment(builder->samples, "answer");
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++) {
+        g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
+        if (!choice_add_named(builder->samples, *name, found))
+            builder_add(builder, *name, 0);
+        for (guint i = 0; i < found->len; i++)
+            builder_add(builder, samples_metric(builder->samples, g_array_index(found, guint, i)), COLUMN_INTERVALS);
+    }
+}
+
+void builder_add_group(TableBuilder *builder, const char *group)
+{
+    const Samples *samples = builder->samples;
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        const char *name = samples_metric(samples, m);
+        if (g_strcmp0(metric_text(measure_find(name), METRIC_SUMMARY), group) != 0)
+            continue;
+
+        g_autofree char *total = measure_base(name);
+        if (samples_has_value(samples, total))
+            builder_add_unless_zero(builder, total);
+        else if (samples_has_value(samples, name) && builder->sections++ < MAX_PARTS)
+            builder_add_unless_zero(builder, name);
+    }
+}
+
+/* ---- tables ---- */
+
+static void explain_zeros(TableBuilder *builder, GPtrArray *footnotes)
+{
+    if (!builder->zeros->len)
+        return;
+
+    g_autofree char *list = layout_list(builder->zeros);
+    notices_add(footnotes, NOTICE_FOOTNOTE, "These are zero in all runs: %s.", list);
+    g_ptr_array_set_size(builder->zeros, 0);
+}
+
+SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption)
+{
+    GPtrArray *tables = builder->summary->tables;
+    if (!builder->columns->len && tables->len)
+        explain_zeros(builder, ((SummaryTable *)tables->pdata[tables->len - 1])->footnotes);
+    if (!builder->columns->len)
+        return NULL;
+
+    SummaryTable *table = g_new(SummaryTable, 1);
+    *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
+    builder->columns = g_ptr_array_new_with_free_func(column_free);
+    columns_omit_repeated_reasons(table->columns);
+
+    table->footnotes = notices_new();
+    columns_explain(builder->summary, table->columns, &builder->marks, table->footnotes);
+    explain_zeros(builder, table->footnotes);
+
+    g_ptr_array_add(tables, table);
+    return table;
+}
+
+void builder_end(TableBuilder *builder)
+{
+    explain_zeros(builder, builder->summary->footnotes);
+
+    g_hash_table_unref(builder->shown);
+    g_ptr_array_unref(builder->columns);
+    g_ptr_array_unref(builder->zeros);
+}

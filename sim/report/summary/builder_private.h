@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Builds the tables of the summary column by column, so that no metric appears twice. */
+#pragma once
+#include "report/summary/summary_private.h"
+
+enum { MAX_PARTS = 12 }; /* node sets, workloads or sections with columns of their own */
+
+typedef struct {
+    Summary *summary;
+    const Samples *samples;
+    GHashTable *shown;  /* the metrics that have a column */
+    GPtrArray *columns; /* of the table under construction */
+    guint marks;        /* of the finished tables */
+    guint sections;     /* the number of wanted columns that are about one section each */
+    GPtrArray *zeros;   /* the headings (char *) of the columns that this table omits, because they are always 0 */
+} TableBuilder;
+
+TableBuilder builder_begin(Summary *summary);
+void builder_end(TableBuilder *builder);
+
+/* True if `[scenario] answer` names the metric. */
+bool builder_is_asked(const TableBuilder *builder, const char *metric);
+
+/* Returns the new column, or NULL if the metric has one already.  A metric that is asked for gets its intervals. */
+SummaryColumn *builder_add(TableBuilder *builder, const char *metric, guint options);
+
+/* The same with a heading below that of a group, which may be NULL. */
+void builder_add_named(TableBuilder *builder, const char *metric, const char *group, const char *heading);
+
+/* A metric that is 0 in all runs is only named in a footnote. */
+void builder_add_unless_zero(TableBuilder *builder, const char *metric);
+
+void builder_add_answers(TableBuilder *builder);
+
+/* Adds the metrics that declare this group (METRIC_SUMMARY).  One that has no total gets a column per section. */
+void builder_add_group(TableBuilder *builder, const char *group);
+
+/* Makes a table of the columns that were added since the last one.  Returns NULL if there are none. */
+SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption);
+
+/* ---- multicast.c ---- */
+
+void multicast_add_tables(TableBuilder *builder);
+
+/* ---- failure_columns.c; `legend` gets the footnotes that explain the columns ---- */
+
+/* Adds the ratios before, during and after the failure, and at the end. */
+void failure_add_phases(TableBuilder *builder, GPtrArray *legend);
+
+/* Adds the overall ratio, that before the failure, and that after it or else at the end. */
+void failure_add_other_phases(TableBuilder *builder, GPtrArray *legend);
+
+void failure_add_dip(TableBuilder *builder, GPtrArray *legend);
+
+/* The title of the table on the publications sent during the failure.  The text is interned. */
+const char *failure_table_title(const Summary *summary);
+
+/* Appends a footnote if some rows of that table have no failure. */
+void failure_table_explain(const Summary *summary, GPtrArray *legend);

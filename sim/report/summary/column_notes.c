@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The footnotes on the marks and words in the cells of a table. */
+#include "report/judge/survivor_bias.h"
+#include "report/stored/row_facts.h"
+#include "report/summary/summary_private.h"
+
+guint marks_of_table(const Summary *summary, const GPtrArray *columns)
+{
+    guint marks = 0;
+    for (guint i = 0; i < summary->rows->len; i++)
+        marks |= summary_row(summary, i)->marks;
+    for (guint i = 0; i < columns->len; i++)
+        marks |= ((const SummaryColumn *)columns->pdata[i])->marks;
+    return marks;
+}
+
+void columns_explain_words(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
+{
+    for (guint c = 0; c < columns->len; c++) {
+        const SummaryColumn *column = columns->pdata[c];
+        for (guint row = 0; row < summary->rows->len; row++) {
+            const SummaryCell *cell = summary_cell(column, row);
+            if (cell->is_empty)
+                glossary_explain(cell->value, footnotes);
+            else if (column->has_intervals && cell->interval)
+                glossary_explain(cell->interval, footnotes);
+        }
+    }
+}
+
+/* Each metric declares which cases it covers. */
+static void explain_partial(const GPtrArray *columns, GPtrArray *footnotes)
+{
+    for (guint c = 0; c < columns->len; c++) {
+        const SummaryColumn *column = columns->pdata[c];
+        if (column->marks & 1U << MARK_PARTIAL)
+            notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), caveat_sentence(column->metric));
+    }
+}
+
+/* Names the value that covers the smallest share of the runs, because the others have delivered nothing. */
+static void explain_missing_runs(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
+{
+    const Samples *samples = summary->samples;
+    const SummaryRow *worst = NULL;
+    size_t fewest = 1;
+    size_t of = 1;
+    for (guint c = 0; c < columns->len; c++) {
+        const SummaryColumn *column = columns->pdata[c];
+        for (guint i = 0; column->marks & 1U << MARK_DELIVERED_ONLY && i < summary->rows->len; i++) {
+            const SummaryRow *row = summary_row(summary, i);
+            JudgedCell cell = cell_judge(samples, row->variant, row->point, column->metric);
+            size_t runs = row_facts(samples, row->variant, row->point)->runs;
+            if (!(cell.marks & 1U << MARK_DELIVERED_ONLY) || cell.estimate.count * of >= fewest * runs)
+                continue;
+
+            worst = row;
+            fewest = cell.estimate.count;
+            of = runs;
+        }
+    }
+    if (!worst)
+        return;
+
+    g_autofree char *where = caveat_setting(samples, worst->variant, worst->point, "of");
+    notices_add(footnotes, NOTICE_FOOTNOTE,
+                "Only %zu of %zu runs%s delivered anything. The others have no latency, so its mean leaves them out.",
+                fewest, of, where);
+}
+
+void columns_explain(const Summary *summary, const GPtrArray *columns, guint *earlier, GPtrArray *footnotes)
+{
+    guint marks = marks_of_table(summary, columns);
+    for (guint mark = 0; mark < MARK_COUNT; mark++)
+        if (*earlier & 1U << mark && !*summary_symbols(1U << mark))
+            marks &= ~(1U << mark);
+    *earlier |= marks;
+
+    marks_explain(summary->samples, marks & ~(1U << MARK_PARTIAL), footnotes);
+    explain_partial(columns, footnotes);
+    explain_missing_runs(summary, columns, footnotes);
+    columns_explain_words(summary, columns, footnotes);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/summary/goals.h"
+
+#include <math.h>
+
+#include "report/format/rounding.h"
+#include "report/judge/expectation.h"
+#include "report/stored/absence.h"
+#include "report/stored/sweep.h"
+#include "report/summary/cell_text.h"
+
+#define MEAN_COSTS "A goal on a cost uses the mean of the runs, whereas the tables divide the totals of all runs."
+
+static bool omits_publications(const Samples *samples, const Verdict *verdict)
+{
+    int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
+    int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
+    return variant >= 0 && point >= 0 &&
+           absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
+}
+
+void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts)
+{
+    if (!verdicts || !verdicts->len)
+        return;
+
+    g_autoptr(GString) failed = g_string_new("");
+    g_autoptr(GString) caveats = g_string_new("");
+    guint met = 0;
+    bool has_mean_cost = false;
+    for (guint i = 0; i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
+        if (verdict->holds && omits_publications(samples, verdict))
+            g_string_append_printf(
+                caveats,
+                " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
+                verdict->expect->name);
+        if (verdict->holds)
+            met++;
+        else
+            g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
+    }
+
+    document_paragraph(document, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str, caveats->str,
+                       has_mean_cost ? " " MEAN_COSTS : "");
+}
+
+/* ---- the table; free all texts ---- */
+
+static char *all_digits(double value, Scale scale)
+{
+    g_autofree char *digits = digits_format("%.12g", fabs(value) * scale.factor);
+    g_autofree char *grouped = rounded_with_commas(digits);
+    return g_strconcat(value < 0 ? "−" : "", grouped, NULL);
+}
+
+/* Such as "≥ 99.9". */
+static char *limit_text(const Expect *expect, Scale scale)
+{
+    g_autofree char *low = all_digits(expect->value, scale);
+    g_autofree char *high = expect->op == EXPECT_WITHIN ? all_digits(expect->high, scale) : NULL;
+    return g_strconcat(expectation_sign(expect), low, high ? " to " : NULL, high, NULL);
+}
+
+/* The value has more digits than usual if those would contradict the verdict. */
+static char *observed_text(const Verdict *verdict, Scale scale)
+{
+    enum { MORE_DIGITS = 4 };
+    const Expect *expect = verdict->expect;
+    double value = verdict->observed;
+    if (isnan(value))
+        return g_strdup("no value");
+
+    if (expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value))
+        return value_text(value, scale);
+    return all_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
+}
+
+/* Such as "tree, with 20 % of the nodes crashed". */
+static char *row_text(const Samples *samples, const Verdict *verdict)
+{
+    GString *text = g_string_new(samples->variants->len > 1 ? verdict->variant : "");
+    if (verdict->expect->against)
+        g_string_append_printf(text, " minus %s", verdict->expect->against);
+
+    int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
+    g_autofree char *phrase = point < 0 ? NULL : sweep_phrase(samples, (guint)point);
+    if (phrase && *phrase)
+        g_string_append_printf(text, "%swith %s", text->len ? ", " : "", phrase);
+    return g_string_free(text, FALSE);
+}
+
+static void add_verdict(Table *table, const Samples *samples, const Verdict *verdict)
+{
+    const Expect *expect = verdict->expect;
+    Scale scale = cell_scale(samples, expect->metric);
+    Scale named = scale;
+    if (expect->against && measure_is_share(expect->metric))
+        named.unit = "percentage points";
+
+    g_autofree char *heading = measure_heading(expect->metric, named);
+    g_autofree char *row = row_text(samples, verdict);
+    table_add(table, expect->name);
+    table_take(table, g_strconcat(heading, *row ? ": " : "", row, NULL));
+    table_take(table, observed_text(verdict, scale));
+    table_take(table, limit_text(expect, scale));
+    table_add(table, verdict->holds ? "holds" : "fails");
+
+    if (expectation_has_mean_cost(expect, samples))
+        table_note(table, "", MEAN_COSTS);
+}
+
+void goals_add_table(Document *document, const Samples *samples, const GArray *verdicts)
+{
+    if (!verdicts || !verdicts->len)
+        return;
+
+    Table *table = table_new("");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "expectation");
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "metric");
+    table_column(table, 'r', "value", "");
+    table_column(table, 'l', "expected", "");
+    table_column(table, 'l', "result", "");
+    for (guint i = 0; i < verdicts->len; i++)
+        add_verdict(table, samples, &g_array_index(verdicts, Verdict, i));
+
+    document_table(document, "Expectations", table);
+    document_table_label(document, "expectations");
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a document says about the [expect] sections.  `verdicts` is an array of Verdict, or NULL. */
+#pragma once
+#include "report/document/document.h"
+#include "report/stored/samples.h"
+
+/* Says how many are met, and names the others. */
+void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts);
+
+/* Lists each with its limit, and the value that decides it. */
+void goals_add_table(Document *document, const Samples *samples, const GArray *verdicts);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Selects the rows of the tables. */
+#include "report/stored/sweep_scope.h"
+#include "report/summary/summary_private.h"
+
+/* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends. */
+static bool is_on_grid(const Samples *samples, guint point, guint kept)
+{
+    for (guint k = 0; k < samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(samples, k);
+        if (key->count <= kept)
+            continue;
+
+        guint last = key->count - 1;
+        guint nearest = (key->places[point] * (kept - 1) + last - 1) / last;
+        if (nearest * last / (kept - 1) != key->places[point])
+            return false;
+        if (key->count == samples->points->len)
+            break; /* the other parameters are zipped with this one */
+    }
+    return true;
+}
+
+guint summary_distinct_rows(const Samples *samples)
+{
+    guint count = 0;
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            count += sweep_original(samples, v, p) == p;
+    return count;
+}
+
+/* Brings together the rows that the same keys concern.  The sort is stable. */
+static int by_concerning_keys(gconstpointer a, gconstpointer b, gpointer data)
+{
+    const Samples *samples = data;
+    const SummaryRow *x = a, *y = b;
+    for (guint k = 0; k < samples->keys->len; k++) {
+        int order =
+            sweep_concerns_row(samples, y->variant, y->point, k) - sweep_concerns_row(samples, x->variant, x->point, k);
+        if (order)
+            return order;
+    }
+    return 0;
+}
+
+GArray *summary_select_rows(const Samples *samples, guint limit)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    for (guint kept = limit; kept >= 2 && (!rows->len || rows->len > limit); kept--) {
+        g_array_set_size(rows, 0);
+        for (guint i = 0; i < row_count(samples); i++) {
+            SummaryRow row = { .variant = i % samples->variants->len, .point = i / samples->variants->len };
+            bool is_wanted = row.point == samples->order[0] || is_on_grid(samples, row.point, kept);
+            if (is_wanted && sweep_original(samples, row.variant, row.point) == row.point)
+                g_array_append_val(rows, row);
+        }
+    }
+
+    if (summary_distinct_rows(samples) < row_count(samples))
+        g_array_sort_with_data(rows, by_concerning_keys, (gpointer)samples);
+
+    for (guint i = 0; i < rows->len; i++) {
+        SummaryRow *row = &g_array_index(rows, SummaryRow, i);
+        row->marks = marks_of_row(samples, row->variant, row->point);
+    }
+    return rows;
+}
+
+const char *summary_key_text(const Summary *summary, guint row, guint key)
+{
+    const SummaryRow *of = summary_row(summary, row);
+    bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->variant, of->point, key);
+    return is_ignored ? SWEEP_ANY_VALUE : sweep_value(summary->samples, of->point, key)->text;
+}
