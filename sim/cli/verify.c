@@ -13,7 +13,7 @@
 #include "report/format/layout.h"
 #include "report/format/measure.h"
 #include "report/format/table.h"
-#include "report/judge/comparison.h"
+#include "report/verification.h"
 #include "scenario/ini.h"
 #include "world/real/remote.h"
 #include "world/world.h"
@@ -195,9 +195,8 @@ static bool run(char **arguments, GError **error)
         print_findings(samples, findings, pooled, &order);
         return true;
     }
-    g_autofree char *text = verification_text(samples, pairs, chosen, print_style(&order), print_width());
-    g_autofree char *shown = layout_print(text, print_colored());
-    fputs(shown, stdout);
+    g_autoptr(Document) document = verification_document(samples, pairs, chosen);
+    print_document(document, &order, samples, FORM_TEXT);
     return true;
 }
 

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/duration.h"
-#include "report/judge/comparison.h"
+#include "report/verification.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "report/format/prose.h"
 #include "report/judge/survivor_bias.h"
 #include "report/export.h"
 #include "report/format/layout.h"
-#include "report/format/table.h"
+#include "report/summary/cell_text.h"
 
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 
@@ -26,7 +25,6 @@ typedef struct {
     bool reliable;
     const Finding *findings;    /* one for each metric */
     guint metrics;
-    TableStyle style;
 } Block;
 
 static double mean_of(const Samples *samples, guint variant, guint point, const char *metric)
@@ -73,14 +71,6 @@ GArray *verification_list(DifferenceKind kind, const Samples *samples, const GAr
     return list;
 }
 
-static void write_paragraph(const char *text, TableStyle style, guint width, GString *out)
-{
-    if (style == TABLE_PLAIN) {
-        layout_paragraph(out, text, width);
-        g_string_append_c(out, '\n');
-    } else prose_paragraph(text, style, out);
-}
-
 typedef enum { OUTCOME_DIFFERS, OUTCOME_AGREES, OUTCOME_INCONCLUSIVE, OUTCOME_VOID } MetricOutcome;
 
 /* An equivalence test: agreement needs the whole confidence interval of the difference within the tolerance. */
@@ -99,14 +89,16 @@ static MetricOutcome outcome_of(const Finding *finding)
     return kind == FINDING_EQUAL || within ? OUTCOME_AGREES : OUTCOME_INCONCLUSIVE;
 }
 
-/* Lists the metrics with this outcome; significant differences come with their values. */
+/* Lists the metrics with this outcome; significant differences come with their direction. */
 static char *labels(const Block *block, MetricOutcome outcome)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->other.count || outcome_of(finding) != outcome) continue;
-        g_ptr_array_add(list, outcome == OUTCOME_DIFFERS ? finding_clause(finding) : measure_label(finding->metric));
+        g_autofree char *label = measure_noun(finding->metric);
+        const char *direction = finding->paired.difference.value > 0 ? " (higher)" : " (lower)";
+        g_ptr_array_add(list, g_strconcat(label, outcome == OUTCOME_DIFFERS ? direction : "", NULL));
     }
     return layout_list(list);
 }
@@ -121,7 +113,7 @@ static void write_outcomes(const Block *block, GString *text)
     if (*bounds)
         g_string_append_printf(text, "The runs ended too early to compare %s; use a longer run.  ", bounds);
     if (*differ)
-        g_string_append_printf(text, "On sockets, %s.  ", differ);
+        g_string_append_printf(text, "On sockets, these differ significantly: %s.  ", differ);
     if (*unclear)
         g_string_append_printf(text, "The comparison is inconclusive for %s: a difference of over %.0f" NO_BREAK
                                "%% is neither shown nor excluded; add replications.  ", unclear, 100 * TOLERANCE);
@@ -130,7 +122,7 @@ static void write_outcomes(const Block *block, GString *text)
                                text->len ? "There" : "Simulation and measurement agree: there", agree);
 }
 
-static void write_sentence(const Block *block, guint width, GString *out)
+static void write_sentence(const Block *block, Document *document)
 {
     g_autoptr(GString) text = g_string_new("");
     if (!block->reliable)
@@ -140,40 +132,39 @@ static void write_sentence(const Block *block, guint width, GString *out)
         g_string_assign(text, "One pair of runs does not show whether the difference is due to chance; "
                               "add replications.");
     else write_outcomes(block, text);
-    write_paragraph(g_strchomp(text->str), block->style, width, out);
+    document_paragraph(document, "%s", g_strchomp(text->str));
 }
 
-/* Adds a table cell with the difference in one metric, or with "unreliable" if the measurement is unreliable. */
-static void write_difference(const Block *block, guint metric, double factor, Table *table)
+static CellText difference_of(const Block *block, const Finding *finding, Scale scale)
 {
-    Estimate difference = digits_scaled(block->findings[metric].paired.difference, factor);
-    if (block->findings[metric].is_void) table_add(table, CELL_UNFINISHED);
-    else if (block->reliable) table_printed(table, digits_signed(&difference, -1), "");
-    else table_add(table, "unreliable");
+    if (finding->is_void)
+        return value_missing(CELL_UNFINISHED);
+    if (!block->reliable)
+        return value_missing("unreliable");
+    return value_difference(&finding->paired.difference, finding->other.value, finding->base.value, scale);
 }
 
-static void write_table(const Block *block, guint width, GString *out)
+static void write_table(const Samples *samples, const Block *block, Document *document)
 {
-    g_autoptr(Table) table = table_new("lrrr");
-    table_row(table, "", "simulated", "measured", "difference", NULL);
+    bool has_intervals = block->reliable && samples->replications > 1;
+    Table *table = table_new(has_intervals ? "lrrrl" : "lrrr");
+    table_row(table, "", "simulated", "measured", "difference", has_intervals ? INTERVAL_HEADING : NULL, NULL);
+
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->paired.difference.count && !finding->is_void) continue;
-        Scale scale = measure_scale(finding->metric, fmax(finding->base.value, finding->other.value));
-        table_take(table, measure_heading(finding->metric, scale));
-        table_take(table, measure_number(finding->base.value, scale));
-        table_take(table, measure_number(finding->other.value, scale));
-        write_difference(block, m, scale.factor, table);
-    }
 
-    if (block->style == TABLE_PLAIN)
-        table_write_screen(table, width, out);
-    else
-        table_end(g_steal_pointer(&table), block->style, out);
-    g_string_append_c(out, '\n');
+        Scale scale = cell_scale(samples, finding->metric);
+        g_auto(CellText) difference = difference_of(block, finding, scale);
+        table_take(table, cell_heading(samples, finding->metric, scale));
+        table_take(table, value_text(finding->base.value, scale));
+        table_take(table, value_text(finding->other.value, scale));
+        table_add_value(table, &difference, has_intervals);
+    }
+    document_table(document, NULL, table);
 }
 
-static void write_delays(const Samples *samples, const Block *block, guint width, GString *out)
+static void write_delays(const Samples *samples, const Block *block, Document *document)
 {
     guint variant = block->pair.measured, point = block->point;
     double lost = mean_of(samples, variant, point, "datagrams_lost");
@@ -181,7 +172,7 @@ static void write_delays(const Samples *samples, const Block *block, guint width
     double clocks = mean_of(samples, variant, point, "clock_error_ms");
     g_autofree char *mean = duration_text(mean_of(samples, variant, point, "hop_delay_ms") / 1e3);
     g_autofree char *most = duration_text(mean_of(samples, variant, point, "hop_delay_p99_ms") / 1e3);
-    g_autofree char *number = measure_number(lost, (Scale){ 1, "", false }), *error = duration_text(clocks / 1e3);
+    g_autofree char *number = value_text(lost, (Scale){ 1, "", false }), *error = duration_text(clocks / 1e3);
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "The machine delayed a message by %s on average.  99" NO_BREAK "%% of the delays were at "
                     "most %s.", mean, most);
@@ -190,47 +181,40 @@ static void write_delays(const Samples *samples, const Block *block, guint width
         g_string_append_printf(text, "  For %.0f" NO_BREAK "%% of the time, the nodes waited for a processor.",
                                100 * waits);
     if (clocks >= CLOCK_SHOWN_MS) g_string_append_printf(text, "  The machines' clocks differ by at most %s.", error);
-    write_paragraph(text->str, block->style, width, out);
+    document_paragraph(document, "%s", text->str);
 }
 
 /* Writes a heading with the name of the variant and the sweep point. */
-static void write_heading(const Samples *samples, const Block *block, guint width, GString *out)
+static void write_heading(const Samples *samples, const Block *block, Document *document)
 {
-    g_autofree char *phrase = sweep_phrase(samples, block->point), *clean = table_clean(phrase);
-    const char *name = samples_label(samples, block->pair.simulated);
-    g_autofree char *text = g_strdup_printf("%s%s%s", name, *clean ? ", with " : "", clean), *bold = layout_bold(text);
-    if (block->style == TABLE_PLAIN) layout_paragraph(out, bold, width);
-    else prose_paragraph(text, block->style, out);
+    g_autofree char *phrase = sweep_phrase(samples, block->point);
+    document_title(document, "%s%s%s", samples_label(samples, block->pair.simulated), *phrase ? ", with " : "", phrase);
 }
 
-char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
-                        guint width)
+Document *verification_document(const Samples *samples, const GArray *pairs, const GArray *chosen)
 {
     guint points = samples->points->len, count = pairs->len * points;
     g_autoptr(GArray) shown = metrics_of(samples, chosen);
     g_autoptr(GArray) findings = verification_list(DIFFERENCE_REPORTED, samples, pairs, shown);
-    GString *out = g_string_new("");
-    g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
-    if (style == TABLE_PLAIN) write_paragraph(bold, style, width, out);
-    else prose_begin(title, style, out);
+    Document *document = document_new();
+    document_field(document, "Scenario", "%s", samples->title);
+
     for (guint b = 0; b < count; b++) {
         VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
         Block block = { pair, b % points, is_reliable(samples, pair, b % points),
-                        shown->len ? &g_array_index(findings, Finding, (size_t)b * shown->len) : NULL, shown->len,
-                        style };
-        if (count > 1) write_heading(samples, &block, width, out);
-        write_sentence(&block, width, out);
-        write_table(&block, width, out);
-        write_delays(samples, &block, width, out);
+                        shown->len ? &g_array_index(findings, Finding, (size_t)b * shown->len) : NULL, shown->len };
+        if (count > 1) write_heading(samples, &block, document);
+        write_sentence(&block, document);
+        write_table(samples, &block, document);
+        write_delays(samples, &block, document);
     }
+
     g_auto(GStrv) caveats = caveat_list(samples, shown);
-    for (char **caveat = caveats; *caveat; caveat++) write_paragraph(*caveat, style, width, out);
-    g_autofree char *foot = samples->replications > 1 ?
-        g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
-                        "with its 95" NO_BREAK "%% confidence interval.", samples->replications) :
-        g_strdup("One run each, so there is no confidence interval.");
-    if (style == TABLE_PLAIN) layout_paragraph(out, foot, width);
-    else prose_paragraph(foot, style, out);
-    prose_end(style, out);
-    return g_string_free(out, FALSE);
+    for (char **caveat = caveats; *caveat; caveat++) document_note(document, "", "%s", *caveat);
+    if (samples->replications > 1)
+        document_note(document, "", "Mean of %u runs each.  The difference compares runs with the same seed.",
+                      samples->replications);
+    else
+        document_note(document, "", "One run each, so there is no confidence interval.");
+    return document;
 }

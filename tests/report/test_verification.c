@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/comparison.h"
+#include "report/verification.h"
 
 #include "results.h"
 
@@ -27,7 +27,8 @@ static char *text_with(Results *results, double delay, double losses, double dif
     delay_ms = delay, lost = losses, shift = difference;
     g_autoptr(Samples) samples = results_make(results, fill);
     g_array_append_vals(pairs, &(VerificationPair){ 0, 1 }, 1);
-    char *text = verification_text(samples, pairs, NULL, TABLE_PLAIN, 80);
+    g_autoptr(Document) document = verification_document(samples, pairs, NULL);
+    char *text = document_terminal(document, 80, false);
     g_test_message("%s", text);
     return text;
 }

@@ -100,18 +100,3 @@ GArray *crossover_find(const Samples *samples, const Finding *findings);
 
 /* Says where the crossover is: "between nodes = 10 and 20", or "at nodes = 7".  Free the text. */
 char *crossover_text(const Samples *samples, const Crossover *crossover);
-
-/* ---- `banyan verify`: compares a simulation with a measurement on real sockets (verification.c) ---- */
-
-/* The indices of two variants with the same settings: one was simulated, the other one ran on real sockets. */
-typedef struct { guint simulated, measured; } VerificationPair;
-
-/* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair), sweep point and metric
- * in `chosen`; NULL: nodes reached, messages and latency.  Returns a GArray of Finding.  If the machine was overloaded,
- * their p-values are NaN. */
-GArray *verification_list(DifferenceKind kind, const Samples *samples, const GArray *pairs, const GArray *chosen);
-
-/* The same as text.  It calls the measurement of an overloaded machine unreliable, and gives no differences for it.
- * Free the text. */
-char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
-                        guint width);
