@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "report/format/value.h"
 #include "report/outside_window.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"
@@ -89,18 +90,12 @@ static double mean_segment_bytes(const Samples *samples, guint variant, guint po
 
 static void add_mean(Table *table, double mean)
 {
-    table_take(table, measure_count(mean));
+    table_take(table, value_text(mean, (Scale){ .factor = 1, .unit = "", .whole = true }));
 }
 
 static void add_share(Table *table, double part, double whole)
 {
-    double percent = whole > 0 ? 100 * part / whole : 0;
-    if (percent > 0 && percent < 0.05)
-        table_add(table, "<0.1");
-    else if (percent < 100 && percent >= 99.95)
-        table_add(table, ">99.9");
-    else
-        table_take(table, digits_fixed(percent, 1));
+    table_take(table, value_text(whole > 0 ? part / whole : 0, (Scale){ .factor = 100, .unit = "%" }));
 }
 
 static void add_amounts(Table *table, const KindTotal *part, const KindTotal *all, double runs)

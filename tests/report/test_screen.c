@@ -30,12 +30,50 @@ static void parts_have_their_order(void)
                   "Variants   tree     no repair\n"
                   "           hybrid   a?b\n"
                   "\n"
-                  "Notes\n"
-                  "  - Plain.\n"
-                  "  * Marked.\n"
+                  "* Marked.\n"
+                  "Plain.\n"
                   "\n"
                   "Done. Next:\n"
                   "  banyan plot a   draw\n");
+}
+
+static void add_noted_table(Document *document, const char *note)
+{
+    Table *table = table_new("r");
+    table_row(table, "n", "1", NULL);
+    table_note(table, "*", "%s", note)->advice = g_strdup("Act.");
+    document_table(document, NULL, table);
+}
+
+static void next_note_explains_a_mark(void)
+{
+    g_autoptr(Document) document = document_new();
+    add_noted_table(document, "A.");
+    add_noted_table(document, "A.");
+    add_noted_table(document, "B.");
+    add_noted_table(document, "A.");
+
+    assert_prints(document, 40,
+                  "n\n─\n1\n\n"
+                  "n\n─\n1\n\n* A. Act.\n\n"
+                  "n\n─\n1\n\n* B. Act.\n\n"
+                  "n\n─\n1\n\n* A. Act.\n");
+}
+
+static void advice_stays_on_the_terminal(void)
+{
+    g_autoptr(Document) document = document_new();
+    add_noted_table(document, "Caveat.");
+    document_command(document, "Act", "banyan plot a");
+
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = "a" };
+    char *texts[] = { document_markdown(document, frame), document_latex(document, frame),
+                      document_html_body(document) };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        g_assert_nonnull(strstr(texts[i], "* Caveat."));
+        g_assert_null(strstr(texts[i], "Act"));
+        g_free(texts[i]);
+    }
 }
 
 static void numbers_align_beside_marks(void)
@@ -164,6 +202,8 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/screen/parts-have-their-order", parts_have_their_order);
+    g_test_add_func("/screen/next-note-explains-a-mark", next_note_explains_a_mark);
+    g_test_add_func("/screen/advice-stays-on-the-terminal", advice_stays_on_the_terminal);
     g_test_add_func("/screen/numbers-align-beside-marks", numbers_align_beside_marks);
     g_test_add_func("/screen/wide-table-continues-below", wide_table_continues_below);
     g_test_add_func("/screen/every-width-keeps-every-number", every_width_keeps_every_number);
