@@ -156,12 +156,11 @@ static void long_heading_breaks_after_hyphens(void)
     g_autoptr(Document) document = document_new();
     document_table(document, NULL, table);
     assert_prints(document, 40,
-                  "          binary-tree-\n"
-                  "              without-\n"
-                  "            repair-or-\n"
-                  "cause         recovery\n"
-                  "──────────────────────\n"
-                  "loss                 1\n");
+                  "           binary-tree-\n"
+                  "        without-repair-\n"
+                  "cause       or-recovery\n"
+                  "───────────────────────\n"
+                  "loss                  1\n");
 }
 
 static void color_stays_in_its_cell(void)

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the tables and texts of a document in each of its formats.  It finds a cell by its position, so a test that
+uses it does not depend on our headings."""
+import collections
+import html
+import re
+
+from screen_reader import rows_of
+
+Table = collections.namedtuple("Table", "headings rows")
+
+NUMBER = r"[+−]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?"
+VALUE = re.compile(rf"(?P<bound>>?)(?P<number>{NUMBER})(?P<marks>[*#!]*)")
+INTERVAL = re.compile(rf"({NUMBER}) to ({NUMBER})")
+LATEX_SYMBOLS = {r"\textgreater": ">", r"\textless": "<", r"\ensuremath{-}": "−", r"\ensuremath{\geq}": "≥",
+                 r"\ensuremath{\leq}": "≤", "``": '"', "''": '"', "~": " ", "\\\\": " ", "\\ ": " "}
+
+
+def one_line(text):
+    return " ".join(text.split())
+
+
+def number(text):
+    """Returns the value of a printed number, and the size of its last digit."""
+    digits, _, exponent = text.replace(",", "").replace("−", "-").partition("e")
+    power = 10.0 ** int(exponent or 0)
+    return float(digits) * power, power * 10.0 ** -len(digits.partition(".")[2])
+
+
+def is_numeric(cell):
+    return bool(VALUE.fullmatch(cell) or INTERVAL.fullmatch(cell))
+
+
+def markdown_text(markup):
+    return one_line(html.unescape(re.sub(r"\\(.)|\*\*", r"\1", markup)))
+
+
+def markdown_tables(document):
+    tables = []
+    for block in re.findall(r"^(?:\|.*\n)+", document, re.M):
+        headings, _, *rows = [[markdown_text(cell) for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
+                              for line in block.splitlines()]
+        tables.append(Table(headings, rows))
+    return tables
+
+
+def markdown_paragraphs(document):
+    """Returns the entries of the set-up without their labels, the titles of tables, and the notes."""
+    lines = [re.sub(r"^ *- (\*\*.*?:\*\*)?", "", line) for line in document.splitlines() if line[:1] not in "|#"]
+    return [text for text in map(markdown_text, lines) if text]
+
+
+def latex_text(markup):
+    markup = re.sub(r"\\begin{tabular}\[.\]{@{}.@{}}|\\end{tabular}", "", markup)
+    for command, symbol in LATEX_SYMBOLS.items():
+        markup = markup.replace(command, symbol)
+    return one_line(re.sub(r"\\([%#_&$])|\\[a-z]+|[{}]", r"\1", markup))
+
+
+def latex_rows(document):
+    """Returns the rows of all tables, without their headings."""
+    bodies = re.findall(r"^\\banyanrule{\.05em}\n((?:.* \\\\\n)+)", document, re.M)
+    return [[latex_text(cell) for cell in line.split(" & ")] for body in bodies for line in body.splitlines()]
+
+
+def html_text(markup):
+    return one_line(html.unescape(re.sub(r"<[^<>]*>", "", markup)))
+
+
+def html_rows(document):
+    rows = [re.findall(r"<td\b[^>]*>(.*?)</td>", row) for row in re.findall(r"<tr\b.*?</tr>", document, re.S)]
+    return [list(map(html_text, row)) for row in rows if row]
+
+
+def terminal_rows(screen):
+    return [list(row.values()) for block in screen.split("\n\n") for row in rows_of(block)]
+
+
+def figures(screen):
+    """Returns the cells of all tables on a screen as one line, with " | " between the rows."""
+    return " | ".join(one_line(" ".join(row)) for row in terminal_rows(screen))
+
+
+def explained_marks(screen):
+    return set(re.findall(r"^([*#!>]) ", screen, re.M))
