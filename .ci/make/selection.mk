@@ -26,12 +26,12 @@ suitable.coverage = $(filter-out $(REAL_TIME) $(STATISTICS),$(TEST_SOURCES))
 suitable.validate = $(TEST_SOURCES)
 SUITABLE         := $(or $(suitable.$(VARIANT)),$(filter-out $(REAL_TIME),$(TEST_SOURCES)))
 
-# ---- WHICH chooses among them: all, quick, rest, or a tier ----
+# ---- WHICH chooses among them: all, quick, medium, rest, or a tier ----
 
 WHICH := all
 
 # `make asan` runs a test in full unless its source asks whether the sanitizers are on.  The rest of the slow tests is
-# what .ci/run still has to run after that.
+# what `.ci/run --all` still has to run after that.
 sanitized_in_full = $(shell grep -LE 'SANITIZE|san_init|lighter.[A-Za-z0-9]' $(suitable.asan))
 
 ifeq ($(WHICH),all)
@@ -39,12 +39,14 @@ CHOSEN   := $(SUITABLE)
 else ifeq ($(WHICH),quick)
 CHOSEN   := $(filter-out $(LEFT_BY_QUICK),$(SUITABLE))
 LEFT_OUT := $(words $(filter-out $(CHOSEN),$(SUITABLE)))
+else ifeq ($(WHICH),medium)
+CHOSEN   := $(filter-out $(call tier,long),$(SLOW))
 else ifeq ($(WHICH),rest)
 CHOSEN   := $(filter-out $(sanitized_in_full) $(REAL_TIME),$(LEFT_BY_QUICK))
 else ifneq ($(wildcard tests/tiers/$(WHICH)),)
 CHOSEN   := $(call tier,$(WHICH))
 else
-$(error WHICH=$(WHICH): there is no such tier; use all, quick, or one of: $(notdir $(wildcard tests/tiers/*)))
+$(error WHICH=$(WHICH): there is no such tier; use all, quick, medium, or one of: $(notdir $(wildcard tests/tiers/*)))
 endif
 
 # ---- T overrides both, with regular expressions for the names of the files: T="metric/ test_tree" ----

@@ -18,6 +18,6 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates make
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0   # .ci/lint compares its list of exempt files with an old commit
+          fetch-depth: 0   # the linters compare the files with earlier commits
       - run: git config --global --add safe.directory "$PWD"   # the checkout belongs to another user than the container's
       - run: .ci/run

@@ -7,6 +7,23 @@ on:
 permissions:
   contents: read
 jobs:
+  all:
+    runs-on: ubuntu-24.04
+    container:
+      image: ${{ matrix.image }}
+      options: --init   # collects the processes that the tests kill
+    timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        image: ["debian:12", "debian:13"]
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates make
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$PWD"   # the checkout belongs to another user than the container's
+      - run: .ci/run --all
   long:
     runs-on: ubuntu-24.04
     container:

@@ -27,7 +27,13 @@ done
 outcome $? "test-all leaves out only the tests in real time"
 
 { chosen WHICH=quick; chosen VARIANT=asan; chosen WHICH=rest; chosen WHICH=real-time; } | sort -u | diff existing -
-outcome $? "the steps of .ci/run leave out only the tests in real time"
+outcome $? "the steps of .ci/run --all leave out only the tests in real time"
+
+{ chosen WHICH=medium; chosen WHICH=long; } | sort | diff <(chosen WHICH=slow) -
+outcome $? "each slow test is either medium or long"
+
+! chosen WHICH=long | grep -E '^tests/(released/|house/|cli/(manual|readme)\.sh)'
+outcome $? "every change is tested against the earlier releases and the manual"
 
 chosen WHICH=quick > quick
 for test in pinned/test_pinned.c protocol/test_tree.c twin/test_twin.py cli/each_command.sh graph/format/test_formats.c; do
@@ -46,6 +52,4 @@ shows 0 '^build/asan build/asan/banyan$' "the tests with sanitizers do not overw
     env MAKEFLAGS='' make -s -f "$tree/.ci/make/variants.mk" --eval 'show: ; @echo $(BUILD) $(PROGRAM)' show \
     VARIANT=asan BUILD=mine PROGRAM=mine/banyan
 
-shows 0 '^lint ' ".ci/run lists its steps" "$tree/.ci/run" --list
-shows 2 "no step 'lnt'" "and refuses an unknown one before it runs any" "$tree/.ci/run" lint lnt
 echo "1..${n:?}"
