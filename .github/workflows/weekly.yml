@@ -43,7 +43,7 @@ jobs:
       - run: .ci/run packages
       - run: make ${{ matrix.target }}
       - if: failure() && matrix.target == 'fuzz'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: fuzz-findings
           path: |
