@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/random.h"
+#include "core/ties.h"
 #include "graph/paths.h"
 
 /* A graph with these links; a weight applies to both directions. */
@@ -157,6 +158,49 @@ static void several_threads_can_read_paths_at_once(void)
     }
 }
 
+/* Few different latencies give many equally long paths.  Some links are as long as the limit, as broken ones are. */
+static void compare_next_hops(uint64_t seed)
+{
+    enum { NODES = 50, LINKS = 90, ORIGINS = 2, LIMIT = 1000 };
+    Random random = random_stream(seed, "test/paths", 0);
+    NodeId a[LINKS], b[LINKS];
+    for (uint32_t i = 0; i < LINKS; i++) {
+        a[i] = (NodeId)random_below(&random, NODES);
+        b[i] = (NodeId)random_below(&random, NODES);
+    }
+    g_autoptr(Graph) graph = graph_new(NODES, a, b, LINKS);
+    graph->ties = seed % 2 ? seed : TIES_BY_NUMBER;
+
+    bool symmetric = seed % 5 != 0, positive = seed % 7 != 0;
+    double ns[2 * LINKS];
+    for (NodeId v = 0; v < NODES; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            uint32_t back = graph_reverse(graph, v, i);
+            double own = random_below(&random, 8) ? positive + (double)random_below(&random, 2) : LIMIT;
+            ns[i] = symmetric && back < i ? ns[back] : own;
+        }
+
+    Paths *paths = paths_new(graph, ns, seed % 3 ? 1 << 20 : 0), *plain = paths_new(graph, ns, 1 << 20);
+    for (uint32_t packet = 0; packet < 2 * NODES; packet++) {
+        NodeId origin = packet % ORIGINS, to = (NodeId)random_below(&random, NODES);
+
+        /* After the routes have changed, a packet can be anywhere. */
+        NodeId node = packet % 5 ? origin : (NodeId)random_below(&random, NODES);
+        for (; node != to && paths_between(plain, to, node) < LIMIT; node = paths_before(plain, to, node))
+            g_assert_cmpuint(paths_next(paths, origin, node, to, LIMIT), ==, paths_before(plain, to, node));
+        if (node != to)
+            g_assert_cmpuint(paths_next(paths, origin, node, to, LIMIT), ==, node);
+    }
+    paths_free(paths);
+    paths_free(plain);
+}
+
+static void next_hops_are_those_of_a_search_from_the_destination(void)
+{
+    for (uint64_t seed = 0; seed < 210; seed++)
+        compare_next_hops(seed);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -169,5 +213,6 @@ int main(int argc, char **argv)
     CASE(links_without_latency_are_allowed);
     CASE(the_longest_narrow_path_is_exact);
     CASE(several_threads_can_read_paths_at_once);
+    CASE(next_hops_are_those_of_a_search_from_the_destination);
     return g_test_run();
 }
