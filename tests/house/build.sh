@@ -29,6 +29,9 @@ does_nothing program
 outcome $? "a second make does nothing"
 shows 0 '' "make reference finds the program" program reference
 
+shows 0 "^true -j$(nproc) " "all cores are used, also if a variable contains -j" build -n all MAKE=true PREFIX=/opt/batch-jobs
+shows 0 '^true +banyan' "unless make has the option -j" build -n -j3 all MAKE=true
+
 echo '__attribute__((used)) const char spare[] = "an old source";' > sim/spare.c
 echo 'an old script' > plots/spare.gp
 touch -d 2001-01-01 sim/spare.c plots/spare.gp
