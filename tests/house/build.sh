@@ -56,6 +56,15 @@ else
     outcome 0 "# SKIP the development files of Python are not installed"
 fi
 
+if pkg-config --exists libsoup-3.0; then
+    mkdir -p sim/web/live
+    printf '#ifdef HAVE_SOUP\n__attribute__((used)) const char live[] = "a live page";\n#endif\n' > sim/web/live/live_server.c
+    build objects > log && program SOUP=libsoup-3.0 > log && grep -q 'a live page' banyan && [ "$(grep -c ' CC ' log)" = 1 ]
+    outcome $? "after libsoup was installed, only the live server is compiled again"
+else
+    outcome 0 "# SKIP libsoup is not installed"
+fi
+
 build PYTHON= CFLAGS=-O0 BUILD=plain plain/tests/core/test_nothing > log && [ -f plain/tests/core/test_nothing.o ]
 outcome $? "the objects of tests are kept"
 

@@ -36,6 +36,22 @@ outcome $? "make deb asks for debhelper"
 MAKEFLAGS= make -n test ONLY_BUILD=1 MAKE=true | grep -q 'TOOLS="sqlite3 prove:perl"'
 outcome $? "make test asks for sqlite3 and prove"
 
+# This apt-get provides a tool.  It finishes libsoup only while the other command runs.
+stand_in apt-get "cd $scratch"'
+case $* in
+*libsoup*) timeout 60 cat meeting && touch soup ;;
+install*) ln -s /bin/true new-tool ;;
+esac'
+mkfifo "$scratch/meeting"
+TOOLS=new-tool MEANWHILE="new-tool && timeout 60 cp /dev/null $scratch/meeting" PATH=$scratch:$PATH .ci/deps glib-2.0 > /dev/null &&
+    [ -e "$scratch/soup" ]
+outcome $? "a command can run after the other packages, while libsoup is installed"
+rm -f "$scratch"/{new-tool,meeting}
+TOOLS=new-tool MEANWHILE=true PATH=$scratch:$PATH .ci/deps glib-2.0 2>&1 | grep -q 'libsoup.*banyan live'
+outcome $? "if only libsoup fails, the consequence is named"
+MAKEFLAGS= make -n demo MAKE=true | grep -q 'MEANWHILE="true -j[0-9]* SOUP= objects"'
+outcome $? "make demo compiles meanwhile"
+
 stand_in apt-get 'echo chatter of apt'
 ! PATH=$scratch:$PATH .ci/deps no-such-library 2>&1 | grep -q chatter
 outcome $? "the output of apt is hidden"
