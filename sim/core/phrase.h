@@ -1,16 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The words with which tables and captions describe a variant, such as "4-ary tree, grandparent repair, timeout 3.5 s".
- * They stand below the kind or the table of keys that they describe:
+/* The plain words with which the set-up describes a kind and its keys, for a reader who has not seen the manual.  They
+ * stand below the kind or the table of keys that they describe:
  *
- *     KIND_PHRASE(overlay_kary_tree, "{arity}-ary tree")
+ *     KIND_PHRASE(overlay_kary_tree, "a tree with up to {arity} children per node|a balanced tree")
  *     KEY_PHRASES(params,
  *         { "repair", "no repair", "repair = none" },
- *         { "repair", "{repair} repair", NULL },
- *         { "timeout", "timeout {timeout}", NULL })
+ *         { "timeout", "a neighbor that is silent for {timeout} counts as failed", NULL })
  *
- * {KEY} stands for the effective value of a key.  Each built-in overlay and protocol needs a KIND_PHRASE; "" says that
- * the phrases of its keys are enough.  A key gets the first of its phrases whose condition holds, and none if it has no
- * effect (core/condition.h).  A phrase has no comma, and those of a section are in the order of its table.
+ * {KEY} stands for the effective value of a key.  Of the alternatives between "|", the first is printed that is the
+ * same at all sweep points.  Each built-in kind needs a KIND_PHRASE; "" says that the phrases of its keys are enough.
+ * That of a network continues the word "latency".  A key gets the first of its phrases whose condition holds, and none
+ * if it has no effect (core/condition.h).  A phrase has no semicolon, and those of a section are in the order of its
+ * table.  A written key without a phrase is described by the start of its help.
  *
  * scenario/effect/phrases.h evaluates them.  They are not part of the contract for plug-ins. */
 #pragma once

@@ -1,42 +1,41 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The KIND_PHRASE of a failure.  It describes all rows of a table at once, so report/summary/setup_failures.c fills it
- * in from the stored settings.  Not part of the contract for plug-ins.
+/* The words for a failure: a name for figures ("" for that of the kind), and a sentence for the set-up.  They describe
+ * all rows of a table at once, so report/summary/setup_failures.c fills them in from the stored settings.  Not part of
+ * the contract for plug-ins.
  *
- *     KIND_PHRASE(failure_flap, "flap[ of {fraction} of the links][ from {at} to {until}| from {at}]")
+ *     FAILURE_PHRASE(failure_flap, "flapping links", "{fraction} of the links|links[ flap][ from {at}]")
  *
- * The phrase consists of a name (by default that of the kind), and clauses in brackets.  Each prints the first of its
- * alternatives in which all placeholders have a value:
+ * The sentence consists of a subject, and clauses in brackets.  Each prints the first of its alternatives in which all
+ * placeholders have a value:
  *
- *     {KEY}         the value that all rows have; the range of a share; a short list of nodes; "" for a switch that is on
+ *     {KEY}         the value of all rows, or the swept values; a short list of nodes; "" for a switch that is on
  *     {KEY?}        any value but the default, even if it is long, a selector, or differs between the rows
+ *     {KEY=WORD}    "" if the key has this value
  *     {#nodes}      the number of nodes that the runs took down, or else the KEY_AMOUNT that counts them
- *     {#periods}    all keys with KEY_PERIOD
+ *     {#drawn}      ", chosen at random," if the section names no nodes, and has another kind in other rows; else ""
  *     {#permanent}  "" if no other section can restart nodes
  *     {#s}, {#es}   the ending of a verb, if its subject is a single node
  *
- * Captions have this terse form.  After ON_SCREEN, a whole sentence can follow for the set-up of screens and reports.
- *
- * Written keys that the phrase has not printed are quoted after it. */
+ * Written keys that the sentence has not printed follow it, in the words of their help. */
 #pragma once
 #include "core/phrase.h"
 
-#define ON_SCREEN "\n"
+#define FAILURE_PHRASE(kind, name, sentence) KIND_PHRASE(kind, name "\n" sentence)
 
 /* The keys of FAILURE_SELECTION as the subject of a sentence. */
 #define SUBJECT_SELECTION "{fraction} of the nodes|{nodes}|{#nodes}|{nodes?}|nodes"
 
-/* The keys of FAILURE_SELECTION.  `word` is "of" or "on". */
+/* The same after a preposition. */
 #define CLAUSE_SELECTION(word) \
     "[ " word " {fraction} of the nodes| " word " {nodes}| " word " {#nodes}| " word " {nodes?}]"
 
 /* The keys of FAILURE_SPAN.  `word` precedes a time without an end: "at" for an event, "from" for a condition. */
-#define CLAUSE_SPAN(word) "[ from {at} to {until}| from {at}, end {until?}| " word " {at}| at varying times]"
+#define CLAUSE_SPAN(word) "[ from {at} to {until}| from {at} to {until?}| " word " {at}| at varying times]"
 
 /* The same with `recover-after` (span.h). */
-#define CLAUSE_LASTING(word) CLAUSE_SPAN(word) "[ for {recover-after}|, duration {recover-after?}]"
+#define CLAUSE_LASTING(word) CLAUSE_SPAN(word) "[ for {recover-after?}]"
 
 #define CLAUSE_TIME "[ at {at}| at varying times]"
-#define CLAUSE_RESTART "[, downtime {recover-after?}|, no restart{#permanent}]"
 #define CLAUSE_AND_RESTART \
-    "[ and restart{#s} {recover-after} later|, downtime {recover-after?}| and stay{#s} down{#permanent}]"
-#define CLAUSE_KEEP_STATE "[, state kept{keep-state}|, keep-state {keep-state?}]"
+    "[ and restart{#s} {recover-after} later| and stay{#s} down for {recover-after?}| and stay{#s} down{#permanent}]"
+#define CLAUSE_KEEP_STATE "[; a restarted node keeps its state{keep-state}]"

@@ -69,13 +69,13 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
     failure_control(scope, repair, config->target, until, config->until);
 }
 
-#define CLAUSE_OF_span_params CLAUSE_LASTING("at")
+#define CLAUSE_OF_span_params CLAUSE_TIME "[ and is back at {until?}| and is away for {recover-after?}]"
 #define CLAUSE_OF_command_params CLAUSE_TIME
 #define CLAUSE_OF_value_params CLAUSE_TIME "[: {value}]"
 
 /* Defines one failure.  `repair` is the command that ends the failure (NULL: none), and `section` is the kind of
- * section that the key `target` names. */
-#define CONTROL(name_, kind, keys, repair, section, text) \
+ * section that the key `target` names.  The set-up says that the `noun` does the `deed`. */
+#define CONTROL(name_, kind, keys, repair, section, text, noun, deed) \
     static void plan_##name_(const void *data, FailureScope *scope) { plan_kind(data, scope, kind, keys, repair); } \
     const Failure failure_##name_ = { \
         .variant = { \
@@ -85,19 +85,30 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
         }, \
         .target = section, .plan = plan_##name_, \
     }; \
-    KIND_PHRASE(failure_##name_, "[ of {target}]" CLAUSE_OF_##keys)
+    FAILURE_PHRASE(failure_##name_, "", "the " noun "[ \"{target}\"][ " deed "]" CLAUSE_OF_##keys)
 
 CONTROL(process_crash, "process-crash", span_params, "process-restart", "process",
-        "a process crashes; its host stays up and closes its connections")
-CONTROL(process_restart, "process-restart", command_params, NULL, "process", "a process restarts with empty state")
-CONTROL(broker_stop, "broker-stop", span_params, "broker-start", "broker", "a broker shuts down cleanly")
+        "a process crashes; its host stays up and closes its connections",
+        "process", "crashes")
+CONTROL(process_restart, "process-restart", command_params, NULL, "process", "a process restarts with empty state",
+        "process", "restarts")
+CONTROL(broker_stop, "broker-stop", span_params, "broker-start", "broker", "a broker shuts down cleanly",
+        "broker", "shuts down cleanly")
 CONTROL(broker_kill, "broker-kill", span_params, "broker-start", "broker",
-        "a broker crashes; data not yet on disk is lost")
-CONTROL(broker_start, "broker-start", command_params, NULL, "broker", "a broker starts with its stored data")
-CONTROL(qmgr_stop, "qmgr-stop", span_params, "qmgr-start", "qmgr", "a queue manager stops")
-CONTROL(qmgr_start, "qmgr-start", command_params, NULL, "qmgr", "a queue manager starts with its stored data")
-CONTROL(channel_stop, "channel-stop", span_params, "channel-start", "channel", "a message channel stops")
-CONTROL(channel_start, "channel-start", command_params, NULL, "channel", "a message channel starts")
+        "a broker crashes; data not yet on disk is lost",
+        "broker", "crashes")
+CONTROL(broker_start, "broker-start", command_params, NULL, "broker", "a broker starts with its stored data",
+        "broker", "starts")
+CONTROL(qmgr_stop, "qmgr-stop", span_params, "qmgr-start", "qmgr", "a queue manager stops",
+        "queue manager", "stops")
+CONTROL(qmgr_start, "qmgr-start", command_params, NULL, "qmgr", "a queue manager starts with its stored data",
+        "queue manager", "starts")
+CONTROL(channel_stop, "channel-stop", span_params, "channel-start", "channel", "a message channel stops",
+        "channel", "stops")
+CONTROL(channel_start, "channel-start", command_params, NULL, "channel", "a message channel starts",
+        "channel", "starts")
 CONTROL(channel_resolve, "channel-resolve", value_params, NULL, "channel",
-        "an operator commits or backs out the unconfirmed messages of a channel")
-CONTROL(channel_reset, "channel-reset", value_params, NULL, "channel", "an operator resets a channel's sequence number")
+        "an operator commits or backs out the unconfirmed messages of a channel",
+        "channel", "has its unconfirmed messages resolved")
+CONTROL(channel_reset, "channel-reset", value_params, NULL, "channel", "an operator resets a channel's sequence number",
+        "channel", "gets a new sequence number")

@@ -135,4 +135,7 @@ const Failure failure_correlated = {
 KIND_TRAITS(failure_correlated, { TRAIT_RESTARTS_NODES, NULL })
 
 KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })
-KIND_PHRASE(failure_correlated, "correlated crashes" CLAUSE_SPAN("from") "[{#periods}]")
+FAILURE_PHRASE(failure_correlated, "correlated crashes",
+    "nodes crash repeatedly" CLAUSE_SPAN("from")
+    "[, each every {interval} on average][, and restart {downtime} later]"
+    "[; {common} of the crashes have a common cause, which hits many nodes at once]")

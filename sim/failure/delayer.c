@@ -50,5 +50,5 @@ const Failure failure_delayer = {
 };
 
 KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })
-KIND_PHRASE(failure_delayer, "delayer" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
-    ON_SCREEN SUBJECT_SELECTION "[ forward{#s} publications late]" CLAUSE_LASTING("from"))
+FAILURE_PHRASE(failure_delayer, "delayed forwarding",
+    SUBJECT_SELECTION "[ forward{#s} publications][ {delay}][ late]" CLAUSE_LASTING("from"))

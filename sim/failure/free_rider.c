@@ -46,5 +46,6 @@ const Failure failure_free_rider = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_free_rider, "free rider" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
-    ON_SCREEN SUBJECT_SELECTION "[ withhold{#s} publications]" CLAUSE_LASTING("from"))
+FAILURE_PHRASE(failure_free_rider, "free riders",
+    SUBJECT_SELECTION "[ forward{#s} only {forwards?} of the messages| forward{#s} no publications]"
+    CLAUSE_LASTING("from"))

@@ -124,7 +124,8 @@ const Failure failure_host_crash = {
 };
 
 KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set or recover-after is set" })
-KIND_PHRASE(failure_host_crash, "host crash[ of {target}| of {#nodes}]" CLAUSE_LASTING("at"))
+FAILURE_PHRASE(failure_host_crash, "host crash",
+    "the host \"{target}\"|a host[ crashes without closing its connections]" CLAUSE_LASTING("at"))
 
 const Failure failure_host_restart = {
     .variant = {
@@ -135,7 +136,8 @@ const Failure failure_host_restart = {
 };
 
 KIND_TRAITS(failure_host_restart, { TRAIT_RESTARTS_NODES, NULL })
-KIND_PHRASE(failure_host_restart, "host restart[ of {target}]" CLAUSE_TIME)
+FAILURE_PHRASE(failure_host_restart, "host restart",
+    "the host \"{target}\"|a host[ restarts]" CLAUSE_TIME)
 
 const Failure failure_link_broken = {
     .variant = {
@@ -145,7 +147,8 @@ const Failure failure_link_broken = {
     .target = FAILURE_LINK, .plan = plan_cut,
 };
 
-KIND_PHRASE(failure_link_broken, "link down[ on {target}]" CLAUSE_LASTING("at"))
+FAILURE_PHRASE(failure_link_broken, "link down",
+    "the link {target}|a link[ loses all packets]" CLAUSE_LASTING("from"))
 
 const Failure failure_link_loss = {
     .variant = {
@@ -155,4 +158,5 @@ const Failure failure_link_loss = {
     .target = FAILURE_LINK, .plan = plan_loss,
 };
 
-KIND_PHRASE(failure_link_loss, "link loss[ on {target}]" CLAUSE_LASTING("from"))
+FAILURE_PHRASE(failure_link_loss, "link loss",
+    "the link {target}|a link[ has a packet loss of {value}| loses packets]" CLAUSE_LASTING("from"))

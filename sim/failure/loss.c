@@ -54,4 +54,5 @@ const Failure failure_loss = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_loss, "{loss} loss|loss" CLAUSE_SELECTION("on") CLAUSE_LASTING("from"))
+FAILURE_PHRASE(failure_loss, "{loss} loss|loss",
+    "a message loss of {loss}|message loss" CLAUSE_SELECTION("at") CLAUSE_LASTING("from"))

@@ -50,5 +50,6 @@ const Failure failure_mute = {
     .plan = plan,
 };
 
-KIND_PHRASE(failure_mute, "mute" CLAUSE_SELECTION("on") CLAUSE_LASTING("from")
-    ON_SCREEN SUBJECT_SELECTION "[ receive{#s} publications but do{#es} not forward them]" CLAUSE_LASTING("from"))
+FAILURE_PHRASE(failure_mute, "mute nodes",
+    SUBJECT_SELECTION "[ send{#s} no messages at all{keeps=all}| receive{#s} publications but do{#es} not forward them]"
+    CLAUSE_LASTING("from"))

@@ -170,5 +170,6 @@ const Failure failure_partition = {
 };
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" }, { TRAIT_NOT_RANDOM, "by != random" })
-KIND_PHRASE(failure_partition, "partition" CLAUSE_SELECTION("of") CLAUSE_LASTING("at")
-    ON_SCREEN "a partition[ cuts off {fraction} of the nodes| cuts off {nodes?}| splits the network]" CLAUSE_LASTING("at"))
+FAILURE_PHRASE(failure_partition, "partition",
+    "a partition[ cuts off {fraction} of the nodes| cuts off {nodes?}| splits the network as in {trace}"
+    "| splits the network into {groups} parts| splits the network]" CLAUSE_LASTING("at"))

@@ -73,7 +73,11 @@ static const Param exchange_params[] = {
 };
 
 KEY_PHRASES(exchange_params,
-    { "durable", "not durable", "durable = no" },
+    { "type", "an exchange that routes by the exact routing key|an exchange", "type = direct" },
+    { "type", "an exchange that copies each message to all its queues|an exchange", "type = fanout" },
+    { "type", "an exchange that routes by patterns of the routing key|an exchange", "type = topic" },
+    { "type", "an exchange that routes by the headers of a message|an exchange", "type = headers" },
+    { "durable", "lost if the broker restarts", "durable = no" },
     { "alternate", "unmatched messages go to \"{alternate}\"", NULL })
 
 KEY_FACTS(exchange_params, { "type", KEY_NEVER_VARIED, NULL })
@@ -116,23 +120,23 @@ static const Param queue_params[] = {
 };
 
 KEY_PHRASES(queue_params,
-    { "exclusive", "exclusive", "exclusive = yes" },
+    { "exclusive", "private to one connection", "exclusive = yes" },
     { "auto-delete", "deleted when its last consumer leaves", "auto-delete = yes" },
-    { "message-ttl", "time to live {message-ttl}", NULL },
+    { "message-ttl", "a message expires after {message-ttl}", NULL },
     { "expires", "deleted if unused for {expires}", NULL },
     { "max-length", "length limit {max-length}", NULL },
     { "max-length-bytes", "size limit {max-length-bytes}", NULL },
-    { "dead-letter-exchange", "dead letters go to \"{dead-letter-exchange}\"", NULL },
+    { "dead-letter-exchange", "discarded messages go to \"{dead-letter-exchange}\"", NULL },
     { "dead-letter-routing-key", "with routing key {dead-letter-routing-key}", NULL },
     { "max-priority", "priorities up to {max-priority}", "max-priority is set" },
     { "single-active-consumer", "one active consumer", "single-active-consumer = yes" })
 
 KEY_CONTRASTS(queue_params,
-    { "durable", "durable", "durable = yes" },
-    { "durable", "not durable", NULL },
+    { "durable", "survives a restart of the broker", "durable = yes" },
+    { "durable", "lost if the broker restarts", NULL },
     { "overflow", "drops the oldest message if full", "overflow = drop-head" },
     { "overflow", "rejects new messages if full", "overflow = reject-publish" },
-    { "overflow", "dead-letters new messages if full", NULL })
+    { "overflow", "rejects and discards new messages if full", NULL })
 
 KEY_FACTS(queue_params,
     { "max-length", KEY_HEADING, "queue length limit" },
@@ -410,7 +414,7 @@ static const ModelKind broker = {
     .check = check_broker, .build = build_broker, .report = report_exchange,
 };
 
-KIND_ROLE(broker, { ROLE_VIA, NULL })
+KIND_ROLE(broker, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(broker, "AMQP broker on node {node}")
 
 static const ModelKind exchange = {
@@ -419,8 +423,8 @@ static const ModelKind exchange = {
     .check = check_exchange, .build = build_exchange, .report = report_exchange,
 };
 
-KIND_ROLE(exchange, { ROLE_VIA, NULL })
-KIND_PHRASE(exchange, "{type} exchange")
+KIND_ROLE(exchange, { ROLE_VIA, NULL, NULL })
+KIND_PHRASE(exchange, "")
 
 static const ModelKind queue = {
     .variant = { .name = "amqp-queue", .summary = "a queue on a broker",
@@ -428,7 +432,7 @@ static const ModelKind queue = {
     .check = check_queue, .build = build_queue, .report = report_queue,
 };
 
-KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_ROLE(queue, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(queue, "queue")
 
 static const ModelKind binding = {
@@ -438,7 +442,7 @@ static const ModelKind binding = {
     .check = check_binding, .build = build_binding,
 };
 
-KIND_ROLE(binding, { ROLE_VIA, NULL })
+KIND_ROLE(binding, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(binding, "routes from \"{source}\" to \"{destination}\"")
 
 static const Variant *const sections[] = {

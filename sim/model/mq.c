@@ -30,7 +30,7 @@ static const Param manager_params[] = {
     PARAM_END
 };
 
-KEY_PHRASES(manager_params, { "dead-letter-queue", "dead letters go to \"{dead-letter-queue}\"", NULL })
+KEY_PHRASES(manager_params, { "dead-letter-queue", "undeliverable messages go to \"{dead-letter-queue}\"", NULL })
 
 KEY_CONTRASTS(manager_params, { "store-latency", "{store-latency} per disk write", NULL })
 
@@ -69,12 +69,13 @@ static const Param queue_params[] = {
 };
 
 KEY_PHRASES(queue_params,
-    { "usage", "transmission queue", "usage = xmit" },
+    { "usage", "queue of the messages that wait for a channel", "usage = xmit" },
     { "usage", "queue", "remote is not set and alias is not set" },
     { "remote", "stands for \"{remote}\"", NULL },
     { "alias", "stands for \"{alias}\"", NULL },
-    { "backout-threshold", "backout limit {backout-threshold}", "backout-threshold is set" },
-    { "backout-queue", "backout queue \"{backout-queue}\"", NULL })
+    { "backout-threshold", "sets a message aside after failed attempt {backout-threshold}",
+      "backout-threshold is set" },
+    { "backout-queue", "such messages go to \"{backout-queue}\"", NULL })
 
 KEY_CONTRASTS(queue_params,
     { "maxdepth", "no length limit", "maxdepth = 0" },
@@ -396,7 +397,7 @@ static const ModelKind manager = {
     .check = check_manager, .build = build_manager,
 };
 
-KIND_ROLE(manager, { ROLE_VIA, NULL })
+KIND_ROLE(manager, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(manager, "queue manager on node {node}")
 
 static const ModelKind queue = {
@@ -405,7 +406,7 @@ static const ModelKind queue = {
     .check = check_queue, .build = build_queue, .report = report_queue,
 };
 
-KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_ROLE(queue, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(queue, "")
 
 static const ModelKind channel = {
@@ -414,8 +415,8 @@ static const ModelKind channel = {
     .check = check_channel, .build = build_channel, .report = report_channel,
 };
 
-KIND_ROLE(channel, { ROLE_VIA, NULL })
-KIND_PHRASE(channel, "channel from {from} to {to}")
+KIND_ROLE(channel, { ROLE_VIA, NULL, NULL })
+KIND_PHRASE(channel, "channel from \"{from}\" to \"{to}\"")
 
 static const Variant *const sections[] = { &manager.variant, &queue.variant, &channel.variant, NULL };
 

@@ -179,7 +179,7 @@ static const ModelKind process = {
     .check = check, .refer = refer, .build = build,
 };
 
-KIND_ROLE(process, { ROLE_PROCESS, NULL })
+KIND_ROLE(process, { ROLE_PROCESS, NULL, NULL })
 
 static const Variant *const sections[] = { &process.variant, NULL };
 static const MetricName metrics[] = { METRIC_END };

@@ -37,8 +37,9 @@ static const Param params[] = {
 
 KEY_PHRASES(params,
     { "persistent-default", "makes all messages persistent", "persistent-default = yes" },
-    { "backout-threshold", "backout limit {backout-threshold}", "backout-threshold is set" },
-    { "backout-queue", "backout queue \"{backout-queue}\"", NULL })
+    { "backout-threshold", "sets a message aside after failed attempt {backout-threshold}",
+      "backout-threshold is set" },
+    { "backout-queue", "such messages go to \"{backout-queue}\"", NULL })
 
 KEY_CONTRASTS(params,
     { "maxdepth", "no length limit", "maxdepth = 0" },
@@ -146,7 +147,7 @@ static const ModelKind queue = {
     .check = check, .build = build, .report = report,
 };
 
-KIND_ROLE(queue, { ROLE_VIA, NULL })
+KIND_ROLE(queue, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(queue, "queue on node {node}")
 
 static const Variant *const sections[] = { &queue.variant, NULL };

@@ -43,25 +43,32 @@ static const Param server_params[] = {
     PARAM_END
 };
 
-KEY_PHRASES(server_params, { "order", "replies before it does the work", "order = reply-then-perform" })
+KEY_PHRASES(server_params,
+    { "transport", "uses connections (TCP), which resend lost packets", "transport = stream" },
+    { "transport", "uses datagrams (UDP)", "transport = datagram" },
+    { "semantics", "a lost request or reply is not sent again", "semantics = maybe" },
+    { "semantics", "a request that is sent again is executed again (at least once)", "semantics = at-least-once" },
+    { "semantics", "a request that is sent again is recognized as a duplicate (at most once)",
+      "semantics = at-most-once" },
+    { "order", "replies before it does the work", "order = reply-then-perform" })
 
 KEY_CONTRASTS(server_params,
-    { "transport", "over connections", "transport = stream" },
-    { "transport", "over datagrams", NULL },
-    { "semantics", "{semantics} semantics", NULL },
-    { "cache", "reply cache of {cache}", NULL },
-    { "threads", "unlimited threads", "threads = 0" },
-    { "threads", "1 thread", "threads = 1" },
-    { "threads", "{threads} threads", NULL },
-    { "capacity", "unlimited capacity", "capacity = 0" },
+    { "cache", "remembers its last {cache} replies", NULL },
+    { "threads", "executes any number of calls at a time", "threads = 0" },
+    { "threads", "executes one call at a time", "threads = 1" },
+    { "threads", "executes {threads} calls at a time", NULL },
+    { "capacity", "any number of calls can wait", "capacity = 0" },
     { "capacity", "refuses calls beyond {capacity} at a time", NULL },
-    { "discipline", "{discipline} scheduling", NULL },
-    { "service-time", "{service-time} per call", NULL },
-    { "idempotent", "idempotent (clients resend calls if the connection breaks)",
+    { "discipline", "oldest call first", "discipline = fifo" },
+    { "discipline", "highest priority first", "discipline = priority" },
+    { "discipline", "a call of higher priority interrupts the running one", "discipline = preemptive" },
+    { "service-time", "needs {service-time} per call", NULL },
+    { "idempotent", "calls are safe to repeat, so clients resend them if the connection breaks",
       "idempotent = yes and transport = stream" },
-    { "idempotent", "idempotent", "idempotent = yes" },
-    { "idempotent", "not idempotent", NULL },
-    { "orphans", "handles orphans by {orphans}", "orphans != ignore" })
+    { "idempotent", "calls are safe to repeat", "idempotent = yes" },
+    { "idempotent", "calls are not safe to repeat", "idempotent = no" },
+    { "orphans", "finishes the calls of a crashed client", "orphans = ignore" },
+    { "orphans", "ends the calls of a crashed client (method: {orphans})", NULL })
 
 KEY_FACTS(server_params,
     { "threads", KEY_HEADING, "server threads" },
@@ -170,8 +177,8 @@ static const ModelKind server = {
     .check = check, .build = build, .report = report,
 };
 
-KIND_ROLE(server, { ROLE_RECEIVER, NULL })
-KIND_PHRASE(server, "{server} answers calls")
+KIND_ROLE(server, { ROLE_RECEIVER, NULL, "server" })
+KIND_PHRASE(server, "\"{server}\" answers calls")
 
 static const Variant *const sections[] = { &server.variant, &model_rpc_client.variant, NULL };
 

@@ -29,7 +29,8 @@ typedef struct {
     MODEL_ROUTE(Config, keys.route)
 
 #define SOCKET_CONTRASTS(params) \
-    KEY_CONTRASTS(params, { "type", "stream socket", "type = stream" }, { "type", "datagram socket", NULL }, \
+    KEY_CONTRASTS(params, { "type", "over a connection (TCP)", "type = stream" }, \
+                  { "type", "over datagrams (UDP)", NULL }, \
                   { "sndbuf", "send buffer {sndbuf}", NULL }, { "rcvbuf", "receive buffer {rcvbuf}", NULL })
 
 #define SOCKET_HEADINGS(params) \

@@ -30,10 +30,10 @@
 #define TCP_CONTRASTS(params) \
     KEY_CONTRASTS(params, { "congestion", "no congestion control", "congestion = none" }, \
                   { "congestion", "congestion control {congestion}", NULL }, \
-                  { "user-timeout", "no user timeout", "user-timeout is not set" }, \
-                  { "user-timeout", "user timeout {user-timeout}", NULL }, \
-                  { "keepalive", "no keepalive", "keepalive is not set" }, \
-                  { "keepalive", "keepalive (idle/interval/probes) {keepalive}", NULL })
+                  { "user-timeout", "gives up after 15 retransmissions", "user-timeout is not set" }, \
+                  { "user-timeout", "gives up after {user-timeout} without an acknowledgement", NULL }, \
+                  { "keepalive", "does not probe an idle connection", "keepalive is not set" }, \
+                  { "keepalive", "probes an idle connection (idle time/interval/probes: {keepalive})", NULL })
 
 /* Reads the text of `keepalive`, which may be NULL. */
 void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys);

@@ -434,8 +434,8 @@ static const ModelKind zmq = {
     .check = zmq_check, .build = build_sockets, .report = report,
 };
 
-KIND_ROLE(zmq, { ROLE_VIA, NULL })
-KIND_PHRASE(zmq, "{type} socket of {processes}")
+KIND_ROLE(zmq, { ROLE_VIA, NULL, NULL })
+KIND_PHRASE(zmq, "ZeroMQ {type} socket of \"{processes}\"|ZeroMQ socket")
 
 static const ModelKind proxy = {
     .variant = { .name = "proxy", .summary = "a ZeroMQ proxy: forwards messages between two sockets in both directions",
@@ -445,8 +445,8 @@ static const ModelKind proxy = {
     .check = zmq_check_proxy, .build = build_proxy,
 };
 
-KIND_ROLE(proxy, { ROLE_VIA, NULL })
-KIND_PHRASE(proxy, "{process} forwards between \"{front}\" and \"{back}\"")
+KIND_ROLE(proxy, { ROLE_VIA, NULL, NULL })
+KIND_PHRASE(proxy, "\"{process}\" forwards between \"{front}\" and \"{back}\"")
 
 static const Variant *const sections[] = { &zmq.variant, &proxy.variant, NULL };
 

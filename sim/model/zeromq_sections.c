@@ -73,8 +73,16 @@ const Param zmq_params[] = {
 };
 
 KEY_PHRASES(zmq_params,
+    { "type", "talks to one peer", "type = PAIR" },
+    { "type", "sends to all subscribers", "type = PUB|XPUB" },
+    { "type", "receives as a subscriber", "type = SUB|XSUB" },
+    { "type", "sends requests", "type = REQ" },
+    { "type", "answers requests", "type = REP" },
+    { "type", "sends to its peers in turn", "type = PUSH|DEALER" },
+    { "type", "addresses each peer separately", "type = ROUTER" },
+    { "type", "receives from its peers in turn", "type = PULL" },
     { "process", "", NULL },
-    { "bind", "binds {bind}", NULL },
+    { "bind", "listens at {bind}", NULL },
     { "connect", "connects to {connect}", NULL },
     { "at", "opens after {at}", "at is set" },
     { "immediate", "queues only for connected peers", "immediate = yes" },

@@ -2,6 +2,7 @@
 /* Hosts on a network of routers that grows by preferential attachment: new routers prefer
  * routers with many links, so a few hubs are part of most paths, as in the internet. */
 #include "core/node.h"
+#include "core/phrase.h"
 #include "graph/routers.h"
 #include "network/network.h"
 
@@ -65,3 +66,5 @@ const Network network_barabasi_albert = {
     .build = build, .free = routers_free, .latency = routers_latency, .places = places,
     .path = routers_path, .links = routers_links, .degree = degree,
 };
+
+KIND_PHRASE(network_barabasi_albert, "along the paths through a scale-free graph of {routers} routers")

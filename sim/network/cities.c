@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "core/phrase.h"
 #include "core/table/source.h"
 #include "dataset/cities.h"
 #include "graph/format/load.h"
@@ -117,3 +118,5 @@ const Network network_cities = {
     .places = places, .draw = draw, .latency = latency, .least = least, .position = position, .notes = notes,
     .place_name = place_name,
 };
+
+KIND_PHRASE(network_cities, "by the distance between the cities in {file}")

@@ -3,6 +3,7 @@
  * between two nodes is the distance between their points. */
 #include <math.h>
 
+#include "core/phrase.h"
 #include "core/table/source.h"
 #include "dataset/coordinates.h"
 #include "network/network.h"
@@ -99,3 +100,5 @@ const Network network_coordinates = {
     },
     .places = places, .latency = latency, .position = position, .notes = notes, .place_name = place_name,
 };
+
+KIND_PHRASE(network_coordinates, "by the distance between the points in {file}")

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/cache.h"
+#include "core/phrase.h"
 #include "network/network.h"
 
 typedef struct { SimTime width; } Config;
@@ -78,3 +79,5 @@ const Network network_euclidean = {
     },
     .build = build, .free = g_free, .latency = latency, .nearest = nearest, .fetch = fetch, .position = position,
 };
+
+KIND_PHRASE(network_euclidean, "by the distance between random points in a square of side {width}")

@@ -3,6 +3,7 @@
  * their routers.  The paths are the same in all runs, so each is computed once and used by all replications. */
 #include <string.h>
 
+#include "core/phrase.h"
 #include "core/table/source.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
@@ -117,3 +118,5 @@ const Network network_graph = {
     .places = places, .latency = routers_latency, .position = routers_position, .path = routers_path,
     .links = routers_links, .degree = degree, .notes = notes, .place_name = place_name,
 };
+
+KIND_PHRASE(network_graph, "along the paths through the routers in {file}")

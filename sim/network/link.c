@@ -2,6 +2,7 @@
 /* The latency of a link comes from the overlay's file.  The latency between nodes that are not
  * neighbors is that of the shortest path over these links. */
 #include "core/error.h"
+#include "core/phrase.h"
 #include "graph/format/load.h"
 #include "graph/paths.h"
 #include "graph/places.h"
@@ -62,3 +63,5 @@ const Network network_link = {
     },
     .after_overlay = true, .build = build, .free = unbuild, .latency = latency, .least = least,
 };
+
+KIND_PHRASE(network_link, "from \"{attribute}\" in the overlay's file")

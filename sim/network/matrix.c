@@ -4,6 +4,7 @@
 
 #include "core/file.h"
 #include "core/memory.h"
+#include "core/phrase.h"
 #include "core/spelling.h"
 #include "core/warning.h"
 #include "dataset/weights.h"
@@ -241,3 +242,5 @@ const Network network_matrix = {
     .places = places, .latency = latency, .least = least, .notes = notes, .place_name = place_name, .draw = draw,
     .weighted = weighted,
 };
+
+KIND_PHRASE(network_matrix, "between the places in the matrix {file}")

@@ -5,6 +5,7 @@
  * Each domain is a random graph in which each possible link exists with the same probability.  It is drawn again until
  * it is connected.  Unlike in the generator GT-ITM, latencies come from distributions, and domains have equal sizes. */
 #include "core/error.h"
+#include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/edges.h"
 #include "graph/routers.h"
@@ -245,3 +246,6 @@ const Network network_transit_stub = {
     .build = build, .free = unbuild, .latency = latency, .places = places,
     .path = path, .links = links, .degree = degree, .paths_on_request = true,
 };
+
+KIND_PHRASE(network_transit_stub,
+    "along the paths through an Internet-like graph of routers (transit-stub, {domains} core domains)")

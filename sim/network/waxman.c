@@ -4,6 +4,7 @@
  * component gets the shortest possible link to the largest component. */
 #include <math.h>
 
+#include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/routers.h"
 #include "network/network.h"
@@ -102,3 +103,5 @@ const Network network_waxman = {
     .build = build, .free = routers_free, .latency = routers_latency, .position = routers_position,
     .places = places, .path = routers_path, .links = routers_links, .degree = degree,
 };
+
+KIND_PHRASE(network_waxman, "along the paths through {routers} random routers in a square of side {width}")

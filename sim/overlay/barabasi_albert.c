@@ -96,6 +96,8 @@ const Overlay overlay_barabasi_albert = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_barabasi_albert, "preferential attachment with {edges} links per new node")
+KIND_PHRASE(overlay_barabasi_albert,
+    "a scale-free graph, in which a few hubs have many neighbors (links per new node: {edges})"
+    "|a scale-free graph, in which a few hubs have many neighbors")
 
 KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_GROWS_BY_NUMBER, NULL })

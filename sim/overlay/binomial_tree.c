@@ -33,7 +33,9 @@ const Overlay overlay_binomial_tree = {
     .nodes = nodes, .depth = depth, .parent = parent,
 };
 
-KIND_PHRASE(overlay_binomial_tree, "binomial tree of order {order}")
+KIND_PHRASE(overlay_binomial_tree,
+    "a binomial tree of depth {order}: nodes near the root have the most children"
+    "|a binomial tree: nodes near the root have the most children")
 
 KIND_TRAITS(overlay_binomial_tree,
     { TRAIT_NOT_RANDOM, NULL },

@@ -134,4 +134,6 @@ const Overlay overlay_degree_bounded_tree = {
     .from_mesh = true, .build = build,
 };
 
-KIND_PHRASE(overlay_degree_bounded_tree, "nearest-parent tree of degree {degree}")
+KIND_PHRASE(overlay_degree_bounded_tree,
+    "a tree in which each node attaches to the nearest node with fewer than {degree} links"
+    "|a tree in which each node attaches to the nearest node with a free link")

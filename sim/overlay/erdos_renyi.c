@@ -67,4 +67,6 @@ const Overlay overlay_erdos_renyi = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_erdos_renyi, "random graph of mean degree {degree}")
+KIND_PHRASE(overlay_erdos_renyi,
+    "a random graph with {degree} neighbors per node on average"
+    "|a random graph in which all links are equally likely")

@@ -203,9 +203,9 @@ const Overlay overlay_file = {
     .from_file = true, .nodes = nodes, .names = names, .degree = degree, .build = build, .notes = notes,
 };
 
-KIND_PHRASE(overlay_file, "graph {path}")
+KIND_PHRASE(overlay_file, "the graph in the file {path}|a graph from a file")
 
-KEY_PHRASES(params, { "directed", "directed links", "directed = yes" })
+KEY_PHRASES(params, { "directed", "publications cross a link in one direction only", "directed = yes" })
 
 KIND_TRAITS(overlay_file, { TRAIT_NOT_RANDOM, NULL })
 

@@ -141,6 +141,8 @@ const Overlay overlay_geometric = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_geometric, "geometric graph of mean degree {degree}")
+KIND_PHRASE(overlay_geometric,
+    "nodes at random positions are linked to those nearby, {degree} on average"
+    "|nodes at random positions are linked to those nearby")
 
 KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })

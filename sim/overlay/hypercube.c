@@ -37,6 +37,8 @@ const Overlay overlay_hypercube = {
     .nodes = nodes, .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_hypercube, "hypercube of dimension {dimension}")
+KIND_PHRASE(overlay_hypercube,
+    "a hypercube: each node has {dimension} neighbors, whose numbers differ from its own in one bit"
+    "|a hypercube: nodes are neighbors if their numbers differ in one bit")
 
 KIND_TRAITS(overlay_hypercube, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL })

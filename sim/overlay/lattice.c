@@ -65,7 +65,7 @@ const Overlay overlay_grid = {
     .nodes = nodes, .degree = degree, .build = grid,
 };
 
-KIND_PHRASE(overlay_grid, "{width} x {height} grid")
+KIND_PHRASE(overlay_grid, "a grid of {width} by {height} nodes|a grid")
 
 const Overlay overlay_torus = {
     .variant = {
@@ -77,7 +77,9 @@ const Overlay overlay_torus = {
     .nodes = nodes, .degree = degree, .build = torus,
 };
 
-KIND_PHRASE(overlay_torus, "{width} x {height} torus")
+KIND_PHRASE(overlay_torus,
+    "a grid of {width} by {height} nodes whose rows and columns wrap around"
+    "|a grid whose rows and columns wrap around")
 
 KIND_TRAITS(overlay_grid, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
 KIND_TRAITS(overlay_torus, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

@@ -20,4 +20,4 @@ const Overlay overlay_minimum_spanning_tree = {
     .from_mesh = true, .build = build,
 };
 
-KIND_PHRASE(overlay_minimum_spanning_tree, "minimum spanning tree")
+KIND_PHRASE(overlay_minimum_spanning_tree, "the spanning tree with the lowest total latency")

@@ -82,7 +82,9 @@ const Overlay overlay_multi_tree = {
     .fits = fits, .degree = degree, .depth = depth, .build = build,
 };
 
-KIND_PHRASE(overlay_multi_tree, "{trees} trees of arity {arity}")
+KIND_PHRASE(overlay_multi_tree,
+    "{trees} trees with up to {arity} children per node, and only the root has children in more than one"
+    "|trees in which only the root has children in more than one")
 
 KIND_TRAITS(overlay_multi_tree,
     { TRAIT_ONE_COMPONENT, NULL },

@@ -19,4 +19,4 @@ const Overlay overlay_shortest_path_tree = {
     .from_mesh = true, .build = build,
 };
 
-KIND_PHRASE(overlay_shortest_path_tree, "shortest-path tree")
+KIND_PHRASE(overlay_shortest_path_tree, "the tree of the fastest paths from its root")

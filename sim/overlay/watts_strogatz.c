@@ -85,6 +85,8 @@ const Overlay overlay_watts_strogatz = {
     .fits = fits, .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_watts_strogatz, "small world of degree {degree}")
+KIND_PHRASE(overlay_watts_strogatz,
+    "a small-world graph: a ring with {degree} neighbors per node"
+    "|a small-world graph: a ring with random shortcuts")
 
-KEY_PHRASES(params, { "rewiring", "rewiring {rewiring}", NULL })
+KEY_PHRASES(params, { "rewiring", "{rewiring} of the links lead to a random node instead", NULL })

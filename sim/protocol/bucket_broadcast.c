@@ -99,8 +99,9 @@ const Protocol protocol_bucket_broadcast = {
     .publish = publish, .receive = receive,
 };
 
-KIND_PHRASE(protocol_bucket_broadcast, "bucket broadcast")
+KIND_PHRASE(protocol_bucket_broadcast,
+    "a node forwards into each bucket, and the receiver covers that range of identifiers")
 
-KEY_PHRASES(params, { "redundancy", "{redundancy} per bucket", NULL })
+KEY_PHRASES(params, { "redundancy", "copies per bucket: {redundancy}", NULL })
 
 MESSAGE_KINDS(protocol_bucket_broadcast, { 0, "publication" })

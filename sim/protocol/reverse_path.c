@@ -57,7 +57,7 @@ const Protocol protocol_reverse_path = {
     .publish = publish, .receive = receive,
 };
 
-KIND_PHRASE(protocol_reverse_path, "reverse-path forwarding")
+KIND_PHRASE(protocol_reverse_path, "publications follow the shortest routes to the source in reverse")
 
 MESSAGE_KINDS(protocol_reverse_path, { 0, "publication" })
 

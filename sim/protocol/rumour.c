@@ -47,7 +47,7 @@ static const Param params[] = {
       "probability 1/k after each unnecessary copy, as defined by `interest`",
       "coin|counter" },
     { "k", PARAM_COUNT, FIELD(k), "3", 1, 1e6,
-      "parameter of `stop`; with a larger k, a node sends a publication for longer", NULL },
+      "number of unnecessary copies after which a node stops sending a publication; see `stop`", NULL },
     { "interval", PARAM_DURATION, FIELD(interval), "1 s", 1, 1e18, "time between two rounds of a node", NULL },
     { "synchronous", PARAM_BOOL, FIELD(synchronous), "no", 0, 0,
       "yes: all nodes start their rounds simultaneously; no: each node has a random phase", NULL },
@@ -307,9 +307,20 @@ const Protocol protocol_rumour = {
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
 
-KIND_PHRASE(protocol_rumour, "{mode} rumours every {interval}")
+KIND_PHRASE(protocol_rumour, "")
 
-KEY_PHRASES(params, { "k", "k = {k}", NULL })
+KEY_PHRASES(params,
+    { "mode", "rumour spreading: in each round, a node sends its news to a random neighbor|rumour spreading",
+      "mode = push" },
+    { "mode", "rumour spreading: in each round, a node asks a random neighbor for news|rumour spreading",
+      "mode = pull" },
+    { "interest", "every copy counts as needless", "interest = blind" },
+    { "interest", "a copy is needless if its receiver has the publication", "interest = feedback" },
+    { "stop", "a node stops after {k} needless copies in a row|a node stops after some needless copies in a row",
+      "stop = counter" },
+    { "stop", "after a needless copy, a node stops with probability 1/{k}|after a needless copy, a node may stop",
+      "stop = coin" },
+    { "interval", "one round every {interval}", NULL })
 
 MESSAGE_KINDS(protocol_rumour,
     { RUMOUR, "rumour" },

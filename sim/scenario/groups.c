@@ -88,7 +88,7 @@ static bool mixes_topics(const Scenario *scenario, const Part *protocol)
            !part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS);
 }
 
-#define TOPICS_TOGETHER " for all topics together (per topic: tree with prune = yes)"
+#define TOPICS_TOGETHER " for all topics together"
 
 const char *relays_phrase(const Scenario *scenario, const Part *protocol)
 {
@@ -114,8 +114,8 @@ const char *relays_phrase(const Scenario *scenario, const Part *protocol)
 
     bool follows_members = part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS);
     if (overlay == GROUP_PRUNED && !follows_members && group_changes(scenario->groups->pdata[0]))
-        return "relays on paths to all members, subscribed or not";
+        return "nodes relay on the paths to all members, subscribed or not";
     if (overlay == GROUP_PRUNED || follows_members)
-        return "relays only on paths to members";
-    return kind_phrase(protocol->variant) ? "all nodes relay" : NULL;
+        return "only nodes on the paths to members relay";
+    return kind_phrase(protocol->variant) ? "all nodes relay, also those outside the group" : NULL;
 }

@@ -369,7 +369,7 @@ const Overlay overlay_chord = {
     .live = &live, .degree = degree, .fits = fits,
 };
 
-KIND_PHRASE(overlay_chord, "Chord")
+KIND_PHRASE(overlay_chord, "Chord: the nodes form a ring, with shortcuts across it")
 
 MESSAGE_KINDS(overlay_chord,
     { FIND, "find-successor" },

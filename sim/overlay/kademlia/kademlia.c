@@ -302,6 +302,8 @@ const Overlay overlay_kademlia = {
     .live = &live, .degree = degree,
 };
 
-KIND_PHRASE(overlay_kademlia, "Kademlia with buckets of {k}")
+KIND_PHRASE(overlay_kademlia,
+    "Kademlia: each node knows up to {k} nodes in each range of identifiers (bucket)"
+    "|Kademlia: each node knows some nodes in each range of identifiers (bucket)")
 
 MESSAGE_KINDS(overlay_kademlia, { FIND, "FIND_NODE" }, { NODES, "NODES" })

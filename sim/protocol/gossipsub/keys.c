@@ -5,6 +5,7 @@
 #include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/phrase.h"
 #include "core/preset.h"
 #include "core/warning.h"
 #include "protocol/gossipsub/config.h"
@@ -219,6 +220,11 @@ KEY_CONDITIONS(gossipsub_params,
     { "same-address p6-threshold", "p6-weight is set" },
     { "p7-decay p7-threshold", "p7-weight is set" })
 
+KEY_FACTS(gossipsub_params,
+    { "d", KEY_HEADING, "target mesh size" },
+    { "d-low", KEY_HEADING, "minimum mesh size" },
+    { "d-high", KEY_HEADING, "maximum mesh size" })
+
 KEY_FACTS(gossipsub_params, { "heartbeat", KEY_WAIT, NULL })
 
 KEY_FACTS(gossipsub_params,
@@ -374,3 +380,12 @@ void gossipsub_check(void *data, const Keys *keys)
     check_listed(keys, "invalid-sources", &config->invalid_sources);
     check_listed(keys, "same-address", &config->same_address);
 }
+
+KEY_PHRASES(gossipsub_params,
+    { "preset", "with the settings of the specification", "preset = spec" },
+    { "preset", "with the settings of Ethereum", "preset = ethereum" },
+    { "preset", "with the settings of the library {preset}-libp2p", "preset = go|rust|js" })
+
+KEY_CONTRASTS(gossipsub_params,
+    { "idontwant", "a node tells its mesh not to send what it has received (IDONTWANT)", "idontwant = yes" },
+    { "idontwant", "without IDONTWANT messages", "idontwant = no" })

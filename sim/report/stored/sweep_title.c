@@ -25,11 +25,16 @@ static const Term whole_titles[] = {
     { "network", NULL, "loss", "messages lost in the network" },
     { "network", NULL, "upload", "upload bandwidth per node" },
     { "network", NULL, "download", "download bandwidth per node" },
+    { "network", NULL, "connection-timeout", "timeout of a connection" },
     { "network", NULL, "queue", "queue size of an access link" },
     { "network", NULL, "processing", "processing time per received message" },
     { "overlay", NULL, "nodes", "nodes in the overlay" },
     { "overlay", "random-regular", "degree", "neighbors per node" },
     { "overlay", "kary-tree", "arity", "children per node" },
+    { "overlay", NULL, "node-table", "node table" },
+    { "overlay", NULL, "kind", "overlay" },
+    { "protocol", NULL, "kind", "protocol" },
+    { "protocol", NULL, "over", "transport of the protocol" },
     { "workload", "publish", "size", "publication size" },
     { "workload", "publish", "interval", "time between publications" },
     { "workload", "publish", "rate", "bit rate of the stream" },
@@ -82,16 +87,21 @@ static char *owner_of(const KeyPath *path, bool names_section)
 
     if (section_borrows(section))
         return g_strconcat("set ", path->name, NULL);
-    if (path->name)
+    if (path->name && (names_section || !section || !section->kind))
         return g_strconcat(path->section, " ", path->name, NULL);
     return g_str_equal(path->section, "scenario") ? g_strdup("a run") : g_strconcat("the ", path->section, NULL);
 }
 
+const char *key_term(const char *section, const char *kind, const char *key)
+{
+    KeyPath path = { section, NULL, kind, key };
+    const char *term = words_in(whole_titles, &path);
+    return term ? term : key_fact_value(param_of_kind(&path), KEY_HEADING);
+}
+
 static char *title_of(const KeyPath *path, bool names_section)
 {
-    const char *whole = words_in(whole_titles, path);
-    if (!whole)
-        whole = key_fact_value(param_of_kind(path), KEY_HEADING);
+    const char *whole = key_term(path->section, path->kind, path->key);
     if (whole)
         return g_strconcat(whole, names_section ? " in " : NULL, path->name, NULL);
 

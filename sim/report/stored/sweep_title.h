@@ -8,6 +8,9 @@
  * case.  Free the text. */
 char *sweep_title(const char *path, const char *kind, bool names_section);
 
+/* Returns the words of a key that need no owner, such as "publication size"; NULL if it has none.  `kind` may be NULL. */
+const char *key_term(const char *section, const char *kind, const char *key);
+
 /* Returns the KEY_HEADING of a key of a communication model, in which {name} stands for the name of the section: "worker
  * processes" for "process.worker.count".  NULL if it has none.  The text is interned. */
 const char *sweep_model_heading(const char *path);

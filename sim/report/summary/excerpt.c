@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Quotes a setting in the line of a variant. */
+/* Quotes a value in the line of a variant. */
 #include <string.h>
 
 #include "report/summary/setup_private.h"
 
 enum { MAX_VALUE_LENGTH = 48 }; /* in characters; a longer value, such as a list of nodes, is cut */
+enum { MAX_CALL_LENGTH = 160 };
 
 /* The number of characters that `value` shares with the most similar other value. */
 static glong shared_start(const char *value, const GPtrArray *others)
@@ -34,14 +35,29 @@ static glong excerpt_start(const char *value, glong shared)
     return first + skipped < shared ? first + skipped : first;
 }
 
-char *setting_excerpt(const Section *section, const char *key, const char *value, const GPtrArray *others)
+/* Words leave out details, such as the directory of a file. */
+static bool are_ambiguous(const char *words, const char *value, const GPtrArray *others)
 {
+    for (guint i = 0; i < others->len; i++) {
+        g_autofree char *other = value_words(others->pdata[i]);
+        if (g_strcmp0(other, words) == 0 && !g_str_equal(others->pdata[i], value))
+            return true;
+    }
+    return false;
+}
+
+char *value_excerpt(const char *value, const GPtrArray *others)
+{
+    bool is_short_call = strchr(value, '(') && strlen(value) <= MAX_CALL_LENGTH;
+    g_autofree char *words = is_short_call ? value_words(value) : NULL;
+    if (words && !are_ambiguous(words, value, others))
+        return g_steal_pointer(&words);
+
     g_autofree char *valid = g_utf8_make_valid(value, -1);
     glong length = g_utf8_strlen(valid, -1);
     glong first = length > MAX_VALUE_LENGTH ? excerpt_start(valid, shared_start(valid, others)) : 0;
     glong end = MIN(length, first + MAX_VALUE_LENGTH);
 
-    g_autofree char *prefix = g_strdelimit(g_strdup(section->title), " ", '.');
     g_autofree char *excerpt = g_utf8_substring(valid, first, end);
-    return g_strconcat(prefix, ".", key, " = ", first ? "…" : "", excerpt, end < length ? "…" : "", NULL);
+    return g_strconcat(first ? "…" : "", excerpt, end < length ? "…" : "", NULL);
 }

@@ -62,9 +62,9 @@ static char *swept_transport_text(const Description *setup, guint place)
     for (guint k = 0; k < setup->samples->keys->len; k++) {
         g_autofree char *values = values_with_connections(setup, place, k);
         if (values)
-            return g_strdup_printf("connections only with %s = %s", sweep_key(setup->samples, k)->key, values);
+            return g_strdup_printf("over connections only with %s %s", sweep_key(setup->samples, k)->heading, values);
     }
-    return g_strdup("connections at some sweep points");
+    return g_strdup("over connections at some sweep points");
 }
 
 char *transport_text(const Description *setup, guint place)
@@ -79,14 +79,14 @@ char *transport_text(const Description *setup, guint place)
         const Entry *over = settings_entry(settings, "protocol", "over");
         bool is_own_key = over && over->layer == LAYER_VARIANT;
         bool is_only_transport = setup->transports == BY_DATAGRAMS;
-        bool is_needless = !setup->is_caption && !description_values(setup, "protocol", "over").text;
-        return (is_only_transport && !is_needless) || is_own_key ? g_strdup("datagrams") : NULL;
+        bool is_needless = !description_values(setup, "protocol", "over").text;
+        return (is_only_transport && !is_needless) || is_own_key ? g_strdup("over datagrams") : NULL;
     }
 
     if (own & BY_DATAGRAMS)
         return swept_transport_text(setup, place);
     if (own == BY_CONNECTIONS)
-        return g_strdup(setup->is_caption ? "connections" : "over connections");
+        return g_strdup("over connections, which resend lost messages");
     return own ? g_strdup("partly over connections") : NULL;
 }
 
@@ -122,11 +122,6 @@ static guint count_rows(const Description *setup, RowTest *test)
     for (guint i = 0; i < setup->rows->len; i++)
         count += test(setup, i);
     return count;
-}
-
-bool all_send_datagrams(const Description *setup)
-{
-    return count_rows(setup, sends_datagrams) == setup->rows->len;
 }
 
 /* Names the rows that pass a test, such as `"tree" and some rows of "mesh"`.  Free the text. */
@@ -254,7 +249,7 @@ static void explain_catch_up(const Description *setup, GPtrArray *footnotes)
     g_autofree char *fetching = rows_text(setup, catches_up);
     ResultNotice *footnote =
         notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "In %s, a restarted node fetches what it has missed. With \"no catch-up\", it does not.", fetching);
+                    "In %s, a restarted node fetches what it has missed. Not all variants do.", fetching);
     if (!line)
         return;
 

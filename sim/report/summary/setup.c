@@ -65,24 +65,23 @@ static void add_publications(Description *setup, const Extents *all)
         return;
 
     g_string_append(setup->text, "; ");
-    if (!setup->is_caption && setup_only_source(setup)) {
+    if (setup_only_source(setup)) {
         phrase_value(setup, "node ", setup_only_source(setup));
         g_string_append(setup->text, " sends ");
     }
     phrase_count(setup, due_count_varies(setup) ? "on average " : "", count, "publication");
     setup_add_payload(setup);
 
-    const char *from = setup->is_caption ? ", due from " : " from ";
     Range first = all->first_publication, last = all->last_publication;
     if (first.max == 0 && setup_has_constant_interval(setup)) {
         /* The times follow from the number of publications and their pace. */
     } else if (first.min == last.min && first.max == last.max) {
-        phrase_range(setup, setup->is_caption ? ", due at " : " at ", first, "s");
+        phrase_range(setup, " at ", first, "s");
     } else if (last.min <= first.max && last.min < last.max) { /* some row can have all publications at once */
-        phrase_range(setup, from, first, "s");
+        phrase_range(setup, " from ", first, "s");
         phrase_range(setup, " to at most ", (Range){ last.max, last.max }, "s");
     } else {
-        phrase_range(setup, from, first, "s");
+        phrase_range(setup, " from ", first, "s");
         phrase_range(setup, all->is_estimate ? " to about " : " to ", last, "s");
     }
     setup_add_pace(setup);
@@ -120,38 +119,12 @@ static void add_workload(Description *setup, const Extents *all)
 {
     add_publications(setup, all);
     phrase_new_line(setup);
-    phrase_key(setup, "; warm-up ", "scenario", "warmup");
+    if (g_strcmp0(description_shared(setup, "scenario", "warmup"), "auto") == 0)
+        g_string_append(setup->text, "; the results leave out a warm-up");
+    else
+        phrase_amount(setup, "; the results leave out a warm-up of ", "scenario", "warmup");
     phrase_range(setup, ", on average ", description_means(setup, "warmup_s"), "s");
-    phrase_key(setup, "; deadline ", "scenario", "deadline");
-}
-
-/* Writes the set-up of a caption.  `shared` has the phrases that the lines of all variants have in common. */
-static void add_timeline(Description *setup, const char *shared)
-{
-    Extents all = extents_of(setup, cached_timelines(setup->samples));
-    phrase_count(setup, "; ", all.nodes, "node");
-    if (all.settle.max > 0)
-        phrase_range(setup, ", started ", all.settle, "s before time 0");
-    g_string_append(setup->text, shared);
-    setup_tell_stored_phrases(setup);
-    setup_add_multicast(setup);
-    setup_add_network(setup);
-
-    g_auto(SectionEntries) sections = section_entries_new(setup);
-    for (MessagingRole role = 0; role < ROLE_COUNT; role++)
-        setup_add_role(setup, &sections, role);
-
-    add_workload(setup, &all);
-    if (!length_is_automatic(setup))
-        phrase_range(setup, "; run" NO_BREAK "length" NO_BREAK, all.duration, "s");
-
-    setup_add_failures(setup);
-}
-
-/* The phrases without the separator of the first. */
-static const char *phrases_of(const Description *setup)
-{
-    return setup->text->str + MIN(setup->text->len, strlen("; "));
+    phrase_amount(setup, "; a delivery counts only within a deadline of ", "scenario", "deadline");
 }
 
 GPtrArray *setup_variant_lines(const Samples *samples)
@@ -187,6 +160,13 @@ static void end_field(Description *setup, const char *label, GPtrArray *fields)
     g_string_truncate(setup->text, 0);
 }
 
+static void add_nodes(Description *setup, const char *words, const Extents *all)
+{
+    phrase_count(setup, words, all->nodes, "node");
+    if (all->settle.max > 0 && writes_settle(setup))
+        phrase_range(setup, ", started ", all->settle, "s before time 0");
+}
+
 static void add_scenario(Description *setup, const Extents *all)
 {
     phrase_value(setup, "; ", setup->samples->title);
@@ -196,13 +176,51 @@ static void add_scenario(Description *setup, const Extents *all)
     }
 
     bool has_means = all->runs.max > 1;
-    phrase_count(setup, ": ", all->nodes, "node");
-    if (all->settle.max > 0 && writes_settle(setup))
-        phrase_range(setup, ", started ", all->settle, "s before time 0");
+    add_nodes(setup, ": ", all);
     phrase_count(setup, has_means ? "; means of " : "; ", all->runs, "run");
     if (!has_means && setup->rows->len > 1)
         g_string_append(setup->text, " per row");
-    phrase_range(setup, has_means ? ", each simulating " : ", simulating ", all->duration, "s");
+    if (!length_is_automatic(setup))
+        phrase_range(setup, has_means ? ", each simulating " : ", simulating ", all->duration, "s");
+}
+
+/* Adds the fields from Network to Failures, which say what the variants share. */
+static void add_shared_fields(Description *setup, const VariantLines *lines, const Extents *all, GPtrArray *fields)
+{
+    setup_tell_stored_phrases(setup);
+    setup_add_network(setup, lines->shared[TOPIC_NETWORK]);
+    end_field(setup, "Network", fields);
+
+    g_string_append(setup->text, lines->shared[TOPIC_OVERLAY]);
+    description_tell(setup, "overlay", "kind nodes");
+    phrase_sections(setup, "overlay", "overlays", phrase_other_keys);
+    end_field(setup, "Overlay", fields);
+
+    g_string_append(setup->text, lines->shared[TOPIC_PROTOCOL]);
+    description_tell(setup, "protocol", "kind over");
+    phrase_sections(setup, "protocol", "protocols", phrase_other_keys);
+    end_field(setup, "Protocol", fields);
+
+    g_auto(SectionEntries) sections = section_entries_new(setup);
+    for (MessagingRole role = 0; role < ROLE_COUNT; role++) {
+        setup_add_role(setup, &sections, role);
+        phrase_new_line(setup);
+        if (role == ROLE_SENDER)
+            add_workload(setup, all);
+        end_field(setup, role_label(role), fields);
+    }
+
+    setup_add_failures(setup);
+    end_field(setup, "Failures", fields);
+}
+
+static void add_variant_fields(const VariantLines *lines, GPtrArray *fields)
+{
+    for (guint v = 0; v < lines->own->len; v++) {
+        g_auto(GStrv) entries = g_strsplit(lines->own->pdata[v], "\n", -1);
+        for (char **entry = entries; *entry; entry++)
+            add_field(fields, "Variants", (int)v, *entry);
+    }
 }
 
 GPtrArray *setup_fields(const Samples *samples)
@@ -217,33 +235,10 @@ GPtrArray *setup_fields(const Samples *samples)
     if (!samples->metrics->len)
         return fields;
 
-    setup_tell_stored_phrases(&setup);
-    setup_add_network(&setup);
-    end_field(&setup, "Network", fields);
-
-    g_string_append(setup.text, lines.shared);
-    setup_add_multicast(&setup);
-    if (*lines.shared && lines.own->len)
-        g_string_insert(setup.text, strlen("; "), "all variants: ");
-    end_field(&setup, description_publications(&setup).max > 0 ? "Multicast" : "Overlay", fields);
-
-    add_workload(&setup, &all);
-    end_field(&setup, "Workload", fields);
-
-    g_auto(SectionEntries) sections = section_entries_new(&setup);
-    for (MessagingRole role = 0; role < ROLE_COUNT; role++) {
-        setup_add_role(&setup, &sections, role);
-        end_field(&setup, role_label(role), fields);
-    }
-
-    setup_add_failures(&setup);
-    end_field(&setup, "Failures", fields);
-
-    for (guint v = 0; v < lines.own->len; v++) {
-        g_auto(GStrv) entries = g_strsplit(lines.own->pdata[v], "\n", -1);
-        for (char **entry = entries; *entry; entry++)
-            add_field(fields, "Variants", (int)v, *entry);
-    }
+    add_shared_fields(&setup, &lines, &all, fields);
+    setup_add_sweep(&setup);
+    end_field(&setup, "Sweep", fields);
+    add_variant_fields(&lines, fields);
     return fields;
 }
 
@@ -272,6 +267,21 @@ static void append_warnings(GString *out, const Description *setup, guint place)
     }
 }
 
+/* Appends one sentence for each label. */
+static void append_fields(GString *out, const GPtrArray *fields)
+{
+    const char *label = "";
+    for (guint i = 0; i < fields->len; i++) {
+        const SetupField *field = fields->pdata[i];
+        if (g_str_equal(field->label, label))
+            g_string_append_printf(out, "; %s", field->text);
+        else
+            g_string_append_printf(out, "%s%s: %s", i ? ". " : "", field->label, field->text);
+        label = field->label;
+    }
+    g_string_append_c(out, '.');
+}
+
 /* The phrases of a single variant are in the set-up, so it may have only a comment. */
 static void append_variants(GString *out, const Description *setup, const GPtrArray *lines, const GPtrArray *comments)
 {
@@ -280,30 +290,37 @@ static void append_variants(GString *out, const Description *setup, const GPtrAr
         const char *comment = comments ? comments->pdata[variant] : NULL;
         g_autofree char *label = table_clean(samples_label(setup->samples, variant));
         if (lines->len || comment)
-            g_string_append_printf(out, "%s: ", label);
+            g_string_append_printf(out, " Variant \"%s\":", label);
         if (lines->len)
-            g_string_append_printf(out, "%s. ", (char *)lines->pdata[i]);
+            g_string_append_printf(out, " %s.", (char *)lines->pdata[i]);
         if (comment)
-            g_string_append_printf(out, "%s ", comment);
+            g_string_append_printf(out, " %s", comment);
     }
+    g_string_replace(out, "\n", "; ", 0);
 
     if (setup->variants > MAX_CAPTION_VARIANTS)
-        g_string_append_printf(out, "The report describes all %u variants. ", setup->variants);
+        g_string_append_printf(out, " The report describes all %u variants.", setup->variants);
 }
 
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
-    setup.is_caption = true;
     g_auto(VariantLines) lines = variant_lines_new(&setup);
-    add_timeline(&setup, lines.shared);
+    Extents all = extents_of(&setup, cached_timelines(samples));
+
+    g_autoptr(GPtrArray) fields = g_ptr_array_new_with_free_func(field_free);
+    add_nodes(&setup, "; ", &all);
+    if (!length_is_automatic(&setup))
+        phrase_range(&setup, "; a run simulates ", all.duration, "s");
+    end_field(&setup, "Set-up", fields);
+    add_shared_fields(&setup, &lines, &all, fields);
 
     GString *out = g_string_new("");
+    append_fields(out, fields);
     append_variants(out, &setup, lines.own, comments);
     if (transports_differ(&setup) && setup.variants > 1)
-        g_string_append(out, "Variants without connections send datagrams. ");
+        g_string_append(out, " Variants without connections send datagrams.");
 
-    g_string_append_printf(out, "Set-up: %s.", phrases_of(&setup));
     for (guint i = 0; i < MIN(setup.variants, MAX_CAPTION_VARIANTS); i++)
         append_warnings(out, &setup, i);
     return g_string_free(out, FALSE);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Describes the failures of a set-up: "crash of 10 % of the nodes at 5 s, downtime 2 s".  The words come from
+/* Describes the failures of a set-up: "10 % of the nodes crash at 5 s and stay down".  The words come from
  * the kinds; see failure/clauses.h. */
 #include <string.h>
 
@@ -9,7 +9,6 @@
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
-#include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
@@ -106,16 +105,6 @@ static bool is_exact_period(const Param *param, const char *text)
            parse_duration(text, &(SimTime){ 0 }, NULL);
 }
 
-static void add_period(Description *setup, const Section *section, const Param *param)
-{
-    KeyValues values = description_values(setup, section->title, param->name);
-    const char *text = values.varies ? values.base : values.text;
-    bool is_exact = is_exact_period(param, text);
-
-    g_autofree char *words = g_strconcat(", ", param->name, is_exact ? " exactly " : " ", NULL);
-    phrase_key(setup, words, section->title, param->name);
-}
-
 /* True if a section can restart the nodes that another has crashed: it restarts nodes, but takes none down. */
 static bool has_restart_section(const Description *setup)
 {
@@ -134,10 +123,16 @@ static bool has_restart_section(const Description *setup)
 /* {KEY} */
 static bool add_common_value(Description *setup, const Section *section, const Param *param)
 {
-    if (param->type == PARAM_SHARE) {
+    if (param->type == PARAM_SHARE && description_values(setup, section->title, param->name).text) {
         Range percent = percent_of_all(setup, section, param->name);
         phrase_range(setup, "", percent, "%");
         return !isnan(percent.min);
+    }
+
+    g_autofree char *swept = description_swept_values(setup, section->title, param->name);
+    if (swept && param->type != PARAM_NODES) {
+        phrase_value(setup, "", swept);
+        return true;
     }
 
     const char *text = description_effective(setup, section->title, param);
@@ -153,10 +148,9 @@ static bool add_common_value(Description *setup, const Section *section, const P
         return is_listed;
     }
 
-    if (setup->is_caption)
-        phrase_value(setup, "", text);
-    else
-        phrase_distribution(setup, is_exact_period(param, text) ? "exactly " : "", text);
+    phrase_distribution(setup, is_exact_period(param, text) ? "exactly " : "", text);
+    if (g_str_has_prefix(text, "uniform")) /* a sweep is written as a range too */
+        g_string_append(setup->text, " (random)");
     return true;
 }
 
@@ -167,14 +161,19 @@ static bool add_any_value(Description *setup, const Section *section, const Para
     if (!values.varies && (!values.text || g_strcmp0(values.text, param->fallback) == 0))
         return false;
 
-    if (param->type == PARAM_NODES && values.base) /* no line of a variant has these nodes, so they are quoted */
-        return false;
-
+    bool is_time = param->type == PARAM_DURATION || param->type == PARAM_DURATION_LAW;
     if (param->type == PARAM_NODES)
         phrase_nodes(setup, "", values.varies ? NULL : values.text);
-    else
-        phrase_key(setup, "", section->title, param->name);
+    else if (!add_common_value(setup, section, param))
+        phrase_value(setup, "", is_time ? "a varying time" : "a varying amount");
     return true;
+}
+
+/* {#drawn} */
+static bool contrasts_drawn_nodes(const Description *setup, const Section *section)
+{
+    return !section_entry(section, "nodes") &&
+           !settings_value(settings_shared(setup->samples, NULL), section->title, "kind");
 }
 
 /* Returns false if the placeholder has no value. */
@@ -188,16 +187,19 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
     }
     if (strcmp(name, "#permanent") == 0)
         return !has_restart_section(setup);
-    if (strcmp(name, "#periods") == 0) {
-        for (const Param *param = kind->params; param->name; param++)
-            if (key_is(param, KEY_PERIOD))
-                add_period(setup, section, param);
+    if (strcmp(name, "#drawn") == 0) {
+        if (contrasts_drawn_nodes(setup, section))
+            g_string_append(setup->text, ", chosen at random,");
         return true;
     }
 
-    g_autofree char *key = g_strndup(name, strcspn(name, "?"));
+    g_autofree char *key = g_strndup(name, strcspn(name, "?="));
     const Param *param = params_find(kind->params, key);
     g_assert(param);
+
+    const char *equals = strchr(name, '=');
+    if (equals)
+        return g_strcmp0(description_effective(setup, section->title, param), equals + 1) == 0;
     return g_str_has_suffix(name, "?") ? add_any_value(setup, section, param) : add_common_value(setup, section, param);
 }
 
@@ -218,7 +220,7 @@ static bool add_alternative(Description *setup, const Section *section, const Va
     }
 
     for (guint i = 1; i < g_strv_length(pieces); i += 2)
-        description_tell(setup, section->title, g_strdelimit(pieces[i], "?", ' '));
+        description_tell(setup, section->title, g_strdelimit(pieces[i], "?=", '\0'));
     return true;
 }
 
@@ -226,8 +228,8 @@ static bool add_alternative(Description *setup, const Section *section, const Va
 static void add_phrase(Description *setup, const Section *section, bool only_name)
 {
     const Variant *kind = built_in_kind(setup, section);
-    g_auto(GStrv) forms = g_strsplit(kind && kind_phrase(kind) ? kind_phrase(kind) : "", ON_SCREEN, 2);
-    bool is_sentence = forms[0] && forms[1] && !setup->is_caption && !only_name;
+    g_auto(GStrv) forms = g_strsplit(kind && kind_phrase(kind) ? kind_phrase(kind) : "", "\n", 2);
+    bool is_sentence = forms[0] && forms[1] && !only_name;
     g_auto(GStrv) parts = g_strsplit_set(forms[0] ? forms[is_sentence] : "", "[]", -1);
 
     setup->is_singular = false;
@@ -263,22 +265,6 @@ char *setup_failure_name(const Samples *samples, const GArray *variants, const c
     return failure_name(&setup, settings_section(settings_shared(samples, NULL), section));
 }
 
-char *setup_failure_words(const Description *setup, const Section *section)
-{
-    g_autofree char *words = failure_name(setup, section);
-    guint sections = 0, namesakes = 0;
-    for (guint i = 0; words && i < setup->sections->len; i++) {
-        const Section *other = setup->sections->pdata[i];
-        if (strcmp(other->kind, "failure") != 0)
-            continue;
-
-        g_autofree char *name = failure_name(setup, other);
-        sections++;
-        namesakes += g_strcmp0(name, words) == 0;
-    }
-    return namesakes == 1 && sections <= MAX_SECTIONS ? g_steal_pointer(&words) : NULL;
-}
-
 /* ---- the set-up ---- */
 
 static void add_sources_apart(Description *setup, const Section *section)
@@ -300,27 +286,16 @@ static void add_sources_apart(Description *setup, const Section *section)
         return;
 
     phrase_range(setup,
-                 setup->is_caption || !setup_only_source(setup)
-                     ? ", with a source on the smaller side in "
+                 !setup_only_source(setup)
+                     ? "; a source is in the smaller part of the network in "
                      : "; the source is in the smaller part of the network in ",
                  apart, "of");
     phrase_count(setup, " ", runs, "run");
 }
 
-static const Entry *kind_in_row(const Description *setup, guint i, const Section *section)
+static const char *kind_in_row(const Description *setup, guint i, const Section *section)
 {
-    const SummaryRow *row = description_row(setup, i);
-    return settings_entry(settings_of(setup->samples, row->variant, row->point), section->title, "kind");
-}
-
-static bool kind_is_swept(const Description *setup, const Section *section)
-{
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const Entry *kind = kind_in_row(setup, i, section);
-        if (!kind || kind->layer != LAYER_SWEEP)
-            return false;
-    }
-    return !description_shared(setup, section->title, "kind");
+    return settings_value(description_settings(setup, i), section->title, "kind");
 }
 
 /* Describes the failure of the rows that have the same kind as the row `first`. */
@@ -328,7 +303,7 @@ static void add_swept_kind(const Description *setup, const Section *section, gui
 {
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
     for (guint i = first; i < setup->rows->len; i++)
-        if (g_str_equal(kind_in_row(setup, i, section)->value, kind_in_row(setup, first, section)->value))
+        if (g_strcmp0(kind_in_row(setup, i, section), kind_in_row(setup, first, section)) == 0)
             g_array_append_vals(rows, description_row(setup, i), 1);
 
     g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -338,37 +313,22 @@ static void add_swept_kind(const Description *setup, const Section *section, gui
 
     const SummaryRow *row = description_row(setup, first);
     const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
-    const Variant *kind = built_in_kind(&own, keys);
     description_tell(&own, keys->title, "kind");
     add_phrase(&own, keys, false);
-    phrase_other_keys(&own, ", ", keys, kind ? kind->params : NULL);
+    phrase_other_keys(&own, keys);
 }
 
 static void add_swept_kinds(Description *setup, const Section *section)
 {
     g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < setup->rows->len; i++) {
-        if (!g_hash_table_add(named, (gpointer)kind_in_row(setup, i, section)->value))
+        const char *kind = kind_in_row(setup, i, section);
+        if (!kind || !g_hash_table_add(named, (gpointer)kind))
             continue;
 
-        if (i)
-            phrase_new_line(setup);
-        g_string_append(setup->text, i ? "; or " : "depending on the row, ");
+        g_string_append(setup->text, g_hash_table_size(named) > 1 ? "\n; or " : "either ");
         add_swept_kind(setup, section, i);
     }
-}
-
-/* Appends, for example, "crash or attack, depending on the row". */
-static void add_kinds(Description *setup, const Section *section)
-{
-    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const Entry *kind = kind_in_row(setup, i, section);
-        if (kind && g_hash_table_add(named, (gpointer)kind->value))
-            phrase_value(setup, g_hash_table_size(named) == 1 ? "" : " or ", kind->value);
-    }
-
-    g_string_append(setup->text, ", depending on the row");
 }
 
 static bool took_nodes_down(const Description *setup, const Section *section)
@@ -406,22 +366,32 @@ static SourceRisk source_risk(const Description *setup)
     return exposing ? SOURCES_EXPOSED : SOURCES_UNKNOWN;
 }
 
-bool failure_is_of_variants(const Description *setup, const Section *section)
+/* True if `other` has all written values of a section. */
+static bool agrees_with(const Section *section, const Ini *other)
 {
-    if (setup->variants < 2 || !g_str_equal(section->kind, "failure") || !choice_of_models(setup->samples))
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (entry->layer != LAYER_SUPPLIED &&
+            g_strcmp0(entry->value, settings_value(other, section->title, entry->key)) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* True for a failure in which the variants differ.  Their lines then describe it. */
+static bool failure_is_of_variants(const Description *setup, const Section *section)
+{
+    if (setup->variants < 2 || !g_str_equal(section->kind, "failure"))
         return false;
 
-    for (guint v = 0; v < setup->variants; v++) {
-        const Ini *settings = settings_of_variant(setup->samples, description_row(setup, v)->variant);
-        const Section *own = settings_section(settings, section->title);
-        if (!own)
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Section *own = settings_section(description_settings(setup, i), section->title);
+        const Ini *first = description_settings(setup, i - i % setup->variants);
+        if (!own != !settings_section(first, section->title))
             return true;
-
-        for (guint i = 0; i < own->entries->len; i++) {
-            const Entry *entry = &g_array_index(own->entries, Entry, i);
-            if (entry->layer == LAYER_VARIANT && description_values(setup, section->title, entry->key).varies)
-                return true;
-        }
+        if (own && !(agrees_with(own, first) &&
+                     agrees_with(settings_section(first, section->title), description_settings(setup, i))))
+            return true;
     }
     return false;
 }
@@ -449,31 +419,38 @@ static void add_failure(Description *setup, const Section *section)
 
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
-    if (kind_is_swept(setup, section)) {
+    if (!description_shared(setup, section->title, "kind")) {
         add_swept_kinds(setup, section);
         return;
     }
 
     description_tell(setup, section->title, "kind");
-    if (description_shared(setup, section->title, "kind"))
-        add_phrase(setup, section, false);
-    else
-        add_kinds(setup, section);
+    add_phrase(setup, section, false);
 
     const Variant *kind = built_in_kind(setup, section);
     if (took_nodes_down(setup, section) && source_risk(setup) == SOURCES_SPARED)
         description_tell(setup, section->title, "spare");
-    else if (kind && !setup->is_caption && !took_nodes_down(setup, section))
+    else if (kind && !took_nodes_down(setup, section))
         add_spared_source(setup, section);
-    phrase_other_keys(setup, ", ", section, kind ? kind->params : NULL);
+    phrase_other_keys(setup, section);
     if (kind) /* a plug-in can have its own metric of that name */
         add_sources_apart(setup, section);
 }
 
-GPtrArray *failures_of_variant(const Description *setup, guint place)
+static void add_source_risk(Description *setup)
+{
+    SourceRisk risk = source_risk(setup);
+    if (risk != SOURCES_UNKNOWN && setup_only_source(setup))
+        g_string_append(setup->text, risk == SOURCES_SPARED ? "; the source stays up" : "; the source can fail too");
+    else if (risk != SOURCES_UNKNOWN)
+        g_string_append(setup->text, risk == SOURCES_SPARED ? "; sources stay up" : "; sources can fail");
+}
+
+/* Describes the failures whose titles are in the set `differing`, for the variant of row number `place`. */
+static GPtrArray *failures_of_variant(const Description *setup, guint place, GHashTable *differing, bool tells_risk)
 {
     GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
-    if (!choice_of_models(setup->samples))
+    if (!g_hash_table_size(differing))
         return texts;
 
     g_autoptr(GArray) variant = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -482,16 +459,40 @@ GPtrArray *failures_of_variant(const Description *setup, guint place)
     for (guint i = place; i < setup->rows->len; i += setup->variants)
         g_array_append_val(points, description_row(setup, i)->point);
 
+    g_autoptr(GPtrArray) sections = g_ptr_array_new();
     g_auto(Description) own = description_new(setup->samples, variant, points);
-    own.is_caption = setup->is_caption;
-    for (guint i = 0; i < own.sections->len; i++) {
-        g_string_truncate(own.text, 0);
-        if (failure_is_of_variants(setup, own.sections->pdata[i]))
-            add_failure(&own, own.sections->pdata[i]);
-        if (own.text->len)
-            g_ptr_array_add(texts, g_strdup(own.text->str + strspn(own.text->str, "\n; ")));
-    }
+    for (guint i = 0; i < own.sections->len; i++)
+        if (g_hash_table_contains(differing, ((const Section *)own.sections->pdata[i])->title))
+            g_ptr_array_add(sections, own.sections->pdata[i]);
+
+    for (guint i = 0; i < MIN(sections->len, MAX_SECTIONS); i++)
+        add_failure(&own, sections->pdata[i]);
+    if (sections->len > MAX_SECTIONS)
+        g_string_append_printf(own.text, "; %u failures in all", sections->len);
+    if (tells_risk)
+        add_source_risk(&own);
+
+    g_auto(GStrv) lines = g_strsplit(own.text->str, "\n", -1);
+    for (char **line = lines; *line; line++)
+        if (**line)
+            g_ptr_array_add(texts, g_strdup(*line + strlen("; ")));
     return texts;
+}
+
+GPtrArray *failures_of_variants(const Description *setup)
+{
+    g_autoptr(GHashTable) differing = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < setup->sections->len; i++) {
+        const Section *section = setup->sections->pdata[i];
+        if (failure_is_of_variants(setup, section))
+            g_hash_table_add(differing, (gpointer)section->title);
+    }
+
+    bool tells_risk = g_hash_table_size(differing) && source_risk(setup) == SOURCES_UNKNOWN;
+    GPtrArray *all = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
+    for (guint v = 0; v < setup->variants; v++)
+        g_ptr_array_add(all, failures_of_variant(setup, v, differing, tells_risk));
+    return all;
 }
 
 /* With several periods of failure, says which publications the headline covers. */
@@ -514,7 +515,7 @@ static void add_period_covered(Description *setup)
         return;
 
     phrase_new_line(setup);
-    phrase_count(setup, "; 'during failure' covers ", count, "publication");
+    phrase_count(setup, "; the results during the failures cover ", count, "publication");
     phrase_range(setup, " from ", first, "s");
     phrase_range(setup, " to ", last, "s");
 }
@@ -523,14 +524,10 @@ void setup_add_failures(Description *setup)
 {
     gsize start = setup->text->len;
     if (!phrase_sections(setup, "failure", "failures", add_failure))
-        g_string_append(setup->text, setup->is_caption ? "; no failures" : "; none");
-    else if (setup->text->len == start && !setup->is_caption)
+        g_string_append(setup->text, "; no node fails");
+    else if (setup->text->len == start)
         g_string_append(setup->text, "; see the variants");
 
-    SourceRisk risk = source_risk(setup);
-    if (risk != SOURCES_UNKNOWN && !setup->is_caption && setup_only_source(setup))
-        g_string_append(setup->text, risk == SOURCES_SPARED ? "; the source stays up" : "; the source can fail too");
-    else if (risk != SOURCES_UNKNOWN)
-        g_string_append(setup->text, risk == SOURCES_SPARED ? "; sources stay up" : "; sources can fail");
+    add_source_risk(setup);
     add_period_covered(setup);
 }

@@ -41,7 +41,7 @@ void description_clear(Description *setup)
 
 /* ---- reading ---- */
 
-static const Ini *settings_of_row(const Description *setup, guint i)
+const Ini *description_settings(const Description *setup, guint i)
 {
     return settings_of(setup->samples, description_row(setup, i)->variant, description_row(setup, i)->point);
 }
@@ -51,7 +51,7 @@ static const char *base_value(const Description *setup, const char *section, con
 {
     const char *base = NULL;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const Entry *entry = settings_entry(settings_of_row(setup, i), section, key);
+        const Entry *entry = settings_entry(description_settings(setup, i), section, key);
         if (!entry || entry->layer == LAYER_VARIANT || strcmp(entry->value, "off") == 0)
             continue;
         if (entry->layer == LAYER_SWEEP || (base && strcmp(base, entry->value) != 0))
@@ -67,7 +67,7 @@ KeyValues description_values(const Description *setup, const char *section, cons
     bool is_optional = strchr(section, ' ') != NULL; /* an unnamed section always exists, with its defaults */
     guint rows = 0;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const Ini *settings = settings_of_row(setup, i);
+        const Ini *settings = description_settings(setup, i);
         if (is_optional && !settings_section(settings, section))
             continue;
 
@@ -91,31 +91,40 @@ KeyValues description_values(const Description *setup, const char *section, cons
     return values;
 }
 
+/* Returns the values (char *) of a swept key in the rows, in the order of its axis. */
+static GPtrArray *swept_words(const Description *setup, const SweepKey *swept, const char *section, const char *key)
+{
+    g_autofree const char **written = g_new0(const char *, swept->count);
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const char *value = settings_value(description_settings(setup, i), section, key);
+        if (value)
+            written[swept->places[description_row(setup, i)->point]] = value;
+    }
+
+    GPtrArray *values = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < swept->count; i++)
+        if (written[i])
+            g_ptr_array_add(values, value_words(written[i]));
+    return values;
+}
+
 char *description_swept_values(const Description *setup, const char *section, const char *key)
 {
-    enum { MAX_VALUES = 6 };
-    g_autofree char *name = g_strconcat(section, ".", key, NULL);
+    enum { MAX_LISTED = 3 };
+    g_autofree char *name = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
     int swept = sweep_find(setup->samples, name);
     if (swept < 0 || !sweep_key(setup->samples, (guint)swept)->numeric)
         return NULL;
 
-    g_autoptr(GPtrArray) values = g_ptr_array_new();
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
-        const char *value = settings_value(settings_of(setup->samples, row->variant, row->point), section, key);
-        if (value && !g_ptr_array_find_with_equal_func(values, value, g_str_equal, NULL))
-            g_ptr_array_add(values, (gpointer)value);
-    }
-    if (values->len < 2 || values->len > MAX_VALUES)
+    g_autoptr(GPtrArray) values = swept_words(setup, sweep_key(setup->samples, (guint)swept), section, key);
+    if (values->len < 2)
         return NULL;
+    if (values->len > MAX_LISTED)
+        return range_words(values->pdata[0], values->pdata[values->len - 1]);
 
-    GString *text = g_string_new("");
-    for (guint i = 0; i < values->len; i++) {
-        g_autofree char *value = phrase_unbroken(values->pdata[i]);
-        if (i)
-            g_string_append(text, i + 1 < values->len ? ", " : " or ");
-        g_string_append(text, value);
-    }
+    GString *text = g_string_new(values->pdata[0]);
+    for (guint i = 1; i < values->len; i++)
+        g_string_append_printf(text, "%s%s", i + 1 < values->len ? ", " : " or ", (char *)values->pdata[i]);
     return g_string_free(text, FALSE);
 }
 
@@ -179,37 +188,10 @@ void phrase_value(Description *setup, const char *words, const char *value)
         g_string_append_printf(setup->text, "%s%s", words, unbroken);
 }
 
-static char *interval_text(const char *low, const char *dash, const char *high)
-{
-    const char *unit = strchr(low, ' ');
-    if (unit && g_strcmp0(unit, strchr(high, ' ')) == 0)
-        return g_strdup_printf("%.*s%s%s", (int)(unit - low), low, dash, high);
-    return g_strdup_printf("%s to %s", low, high);
-}
-
-/* Writes 10ms as 10 ms.  Free the result. */
-static char *with_spaced_units(const char *value)
-{
-    static GRegex *quantity;
-    if (!quantity)
-        quantity =
-            g_regex_new("(?<![^ (,])([0-9.]+)([num]?s|min|h|%|[kKMG]?i?B|[kMG]?bit/s)(?![^ ),])", G_REGEX_RAW, 0, NULL);
-    return value ? g_regex_replace(quantity, value, -1, 0, "\\1 \\2", 0, NULL) : NULL;
-}
-
 void phrase_distribution(Description *setup, const char *words, const char *written)
 {
-    g_autofree char *value = with_spaced_units(written);
-    g_autofree char *inner = NULL;
-    g_autofree char *function = value ? parse_call(value, &inner) : NULL;
-    g_auto(GStrv) arguments = parse_list(function ? inner : "");
-
-    g_autofree char *text = NULL;
-    if (g_strcmp0(function, "uniform") == 0 && g_strv_length(arguments) == 2)
-        text = interval_text(arguments[0], setup->is_caption ? "–" : "-", arguments[1]);
-    else if (g_strcmp0(function, "exponential") == 0 && g_strv_length(arguments) == 1)
-        text = g_strconcat(inner, " on average", NULL);
-    phrase_value(setup, words, text ? text : value);
+    g_autofree char *value = value_words(written);
+    phrase_value(setup, words, value);
 }
 
 NodesKind written_nodes_kind(const char *text)
@@ -230,7 +212,11 @@ bool phrase_node_list(Description *setup, const char *words, const char *nodes)
 
     g_string_append(setup->text, words);
     setup->is_singular = !strchr(nodes, ',') && !strstr(nodes, "..");
-    phrase_value(setup, setup->is_singular ? "node " : "nodes ", nodes);
+
+    g_autoptr(GString) list = g_string_new(nodes);
+    g_string_replace(list, " .. ", " to ", 0);
+    g_string_replace(list, "..", " to ", 0);
+    phrase_value(setup, setup->is_singular ? "node " : "nodes ", list->str);
     return true;
 }
 
@@ -239,7 +225,7 @@ void phrase_nodes(Description *setup, const char *words, const char *nodes)
     if (!nodes || strlen(nodes) > MAX_LIST_LENGTH)
         phrase_value(setup, words, "selected nodes");
     else if (!phrase_node_list(setup, words, nodes))
-        phrase_value(setup, words, written_nodes_kind(nodes) == NODES_ALL ? "all nodes" : nodes);
+        phrase_distribution(setup, words, written_nodes_kind(nodes) == NODES_ALL ? "all nodes" : nodes);
 }
 
 void description_tell(Description *setup, const char *section, const char *keys)
@@ -249,26 +235,43 @@ void description_tell(Description *setup, const char *section, const char *keys)
         g_hash_table_add(setup->told, g_strconcat(section, "\n", *name, NULL));
 }
 
-void phrase_other_keys(Description *setup, const char *separator, const Section *section, const Param *params)
+/* Returns the settings of the first row that has a key, which must exist. */
+static const Ini *settings_with(const Description *setup, const char *section, const char *key)
 {
-    enum { MAX_VALUE_LENGTH = 48 };
+    guint i = 0;
+    while (!settings_entry(description_settings(setup, i), section, key))
+        i++;
+    return description_settings(setup, i);
+}
+
+static void phrase_setting(Description *setup, const char *title, const char *key)
+{
+    enum { MAX_VALUE_LENGTH = 60 };
+    KeyValues values = description_values(setup, title, key);
+    const char *text = values.varies ? values.base : values.text;
+    if (!text)
+        return;
+
+    const Ini *settings = settings_with(setup, title, key);
+    const Section *section = settings_section(settings, title);
+    const Param *param = setting_param(settings, section, key, false);
+    if (param && !section_borrows(section->type) && g_strcmp0(text, param->fallback) == 0)
+        return;
+
+    g_autofree char *value = value_words(strlen(text) > MAX_VALUE_LENGTH ? "as in the scenario" : text);
+    g_autofree char *words = setting_words(settings, section, key, value);
+    phrase_value(setup, "; ", words);
+    if (values.base)
+        g_string_append(setup->text, UNLESS_CHANGED);
+}
+
+void phrase_other_keys(Description *setup, const Section *section)
+{
     for (guint i = 0; section && i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
         g_autofree char *id = g_strconcat(section->title, "\n", entry->key, NULL);
-        if (entry->layer == LAYER_SUPPLIED || g_hash_table_contains(setup->told, id))
-            continue;
-
-        KeyValues values = description_values(setup, section->title, entry->key);
-        const char *text = values.varies ? values.base : values.text;
-        const Param *param = params ? params_find(params, entry->key) : NULL;
-        if (!text || (param && g_strcmp0(text, param->fallback) == 0))
-            continue;
-
-        phrase_value(setup, separator, entry->key);
-        if (strlen(text) > MAX_VALUE_LENGTH)
-            g_string_append(setup->text, " as in the scenario");
-        else
-            (void)phrase_known(setup, NO_BREAK "=" NO_BREAK, section->title, entry->key);
+        if (entry->layer != LAYER_SUPPLIED && !g_hash_table_contains(setup->told, id))
+            phrase_setting(setup, section->title, entry->key);
     }
 }
 
@@ -279,13 +282,24 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
     description_tell(setup, section, key);
     phrase_distribution(setup, words, text);
     if (values.base)
-        g_string_append(setup->text, " (some variants)");
+        g_string_append(setup->text, UNLESS_CHANGED);
     return text != NULL;
+}
+
+void phrase_amount(Description *setup, const char *words, const char *section, const char *key)
+{
+    if (phrase_known(setup, words, section, key))
+        return;
+
+    g_autofree char *swept = description_swept_values(setup, section, key);
+    phrase_value(setup, words, swept);
 }
 
 void phrase_key(Description *setup, const char *words, const char *section, const char *key)
 {
-    if (!phrase_known(setup, words, section, key) && description_values(setup, section, key).varies)
+    gsize start = setup->text->len;
+    phrase_amount(setup, words, section, key);
+    if (setup->text->len == start && description_values(setup, section, key).varies)
         phrase_value(setup, words, "varies");
 }
 
@@ -304,7 +318,7 @@ void phrase_section(Description *setup, const Section *section)
 
 void phrase_section_end(Description *setup, const Section *section, gsize start, gsize without_keys)
 {
-    phrase_other_keys(setup, ", ", section, section_kind(section->kind)->params);
+    phrase_other_keys(setup, section);
     if (setup->text->len == without_keys)
         g_string_truncate(setup->text, start);
     else
@@ -313,8 +327,7 @@ void phrase_section_end(Description *setup, const Section *section, gsize start,
 
 void phrase_new_line(Description *setup)
 {
-    if (!setup->is_caption)
-        g_string_append_c(setup->text, '\n');
+    g_string_append_c(setup->text, '\n');
 }
 
 static char *number_text(double value)
@@ -345,7 +358,7 @@ void phrase_count(Description *setup, const char *words, Range range, const char
 bool description_all_have(const Description *setup, const Section *section)
 {
     for (guint i = 0; i < setup->rows->len; i++)
-        if (!settings_section(settings_of_row(setup, i), section->title))
+        if (!settings_section(description_settings(setup, i), section->title))
             return false;
     return true;
 }
@@ -362,7 +375,7 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
         gsize before = setup->text->len;
         describe(setup, section);
         if (setup->text->len > before && !description_all_have(setup, section))
-            g_string_append(setup->text, " (some variants)");
+            g_string_append(setup->text, " (only in some variants)");
     }
 
     if (count > MAX_SECTIONS)

@@ -5,12 +5,15 @@
 
 #include "report/stored/settings.h"
 #include "report/summary/setup.h"
+#include "report/summary/setup_words.h"
 #include "report/summary/summary_private.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/ini.h"
 
 enum { MAX_LIST_LENGTH = 24 }; /* a longer list of nodes is not quoted */
 enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
+
+#define UNLESS_CHANGED " (unless a variant changes it)"
 
 typedef struct {
     const Samples *samples;
@@ -20,7 +23,6 @@ typedef struct {
     const GPtrArray *sections; /* the Section * that any of their variants has */
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
-    bool is_caption;  /* one paragraph of terse phrases; else the fields of a screen */
     bool is_singular; /* the latest nodes in the text are a single one */
 } Description;
 
@@ -56,9 +58,10 @@ static inline const SummaryRow *description_row(const Description *setup, guint 
     return &g_array_index(setup->rows, SummaryRow, i);
 }
 
+const Ini *description_settings(const Description *setup, guint i);
 KeyValues description_values(const Description *setup, const char *section, const char *key);
 
-/* Returns, for example, "2, 4 or 8"; NULL unless the key is swept over a few numbers.  Free the text. */
+/* Returns, for example, "2, 4 or 8" or "1-9 s"; NULL unless the key is swept over numbers.  Free the text. */
 char *description_swept_values(const Description *setup, const char *section, const char *key);
 
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
@@ -81,15 +84,18 @@ char *phrase_unbroken(const char *text);
 
 /* Each of these appends `words` and a value, or nothing if there is no value.  A phrase begins with "; ". */
 void phrase_value(Description *setup, const char *words, const char *value);
-void phrase_distribution(Description *setup, const char *words, const char *written); /* uniform(): "1–9 ms" */
+void phrase_distribution(Description *setup, const char *words, const char *written); /* see value_words() */
 void phrase_key(Description *setup, const char *words, const char *section, const char *key); /* may say "varies" */
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
 
+/* Like phrase_key(), but leaves a value that differs between variants to their lines. */
+void phrase_amount(Description *setup, const char *words, const char *section, const char *key);
+
 /* Like phrase_known(), but only for a value that all rows have. */
 void phrase_shared(Description *setup, const char *words, const char *section, const char *key);
 
-/* On a screen, the next phrase begins a new line. */
+/* The next phrase begins a new line. */
 void phrase_new_line(Description *setup);
 
 /* Names a section with the keys that the text has not covered; says nothing if there are none. */
@@ -112,32 +118,26 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
 /* Records that the text covers these keys, separated by blanks.  phrase_known() and phrase_key() do so themselves. */
 void description_tell(Description *setup, const char *section, const char *keys);
 
-/* Appends `separator` and "key = value" for each other written key of a section, unless it has its default.  `params`
- * may be NULL. */
-void phrase_other_keys(Description *setup, const char *separator, const Section *section, const Param *params);
+/* Appends a phrase for each other written key of a section, unless it has its default. */
+void phrase_other_keys(Description *setup, const Section *section);
 
 /* Describes the first few sections of a kind, such as "failure", and returns the number of all. */
 guint phrase_sections(Description *setup, const char *kind, const char *plural,
                       void (*describe)(Description *, const Section *));
 
-/* ---- setup_failures.c, setup_model.c, setup_network.c ---- */
+/* ---- setup_failures.c, setup_model.c, setup_network.c, setup_sweep.c ---- */
 
 void setup_add_failures(Description *setup);
 
-/* True for a failure of a messaging scenario in which the variants differ.  Their entries then describe it. */
-bool failure_is_of_variants(const Description *setup, const Section *section);
+/* Describes the failures in which the variants differ.  Returns an array of char * for each variant; free the result. */
+GPtrArray *failures_of_variants(const Description *setup);
 
-/* Returns these descriptions (char *) for the variant of row number `place`.  Free the array. */
-GPtrArray *failures_of_variant(const Description *setup, guint place);
-
-/* The words by which the set-up introduces a section [failure NAME], such as "crash"; NULL if it does not describe the
- * section, or if they fit another one too.  Free them. */
-char *setup_failure_words(const Description *setup, const Section *section);
-
-void setup_add_multicast(Description *setup); /* the keys of overlay and protocol that no phrase covers */
-void setup_add_network(Description *setup);   /* with sites, node sets, links, and the keys that no phrase covers */
+void setup_add_sweep(Description *setup);
 void setup_add_payload(Description *setup);   /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);      /* and the other keys of the workloads and groups */
+
+/* Also describes sites, node sets and links.  `stored` has the phrases of the network that all variants share. */
+void setup_add_network(Description *setup, const char *stored);
 
 /* Returns the name of the only source of the only workload; else NULL. */
 const char *setup_only_source(const Description *setup);
@@ -150,8 +150,11 @@ bool setup_has_constant_interval(const Description *setup);
 
 /* ---- variants.c ---- */
 
+/* The field of the set-up that has a phrase if all variants share it. */
+typedef enum { TOPIC_NETWORK, TOPIC_OVERLAY, TOPIC_PROTOCOL, TOPIC_COUNT } SetupTopic;
+
 typedef struct {
-    char *shared;   /* phrases for the set-up; may be "" */
+    char *shared[TOPIC_COUNT]; /* phrases for the set-up; may be "" */
     GPtrArray *own; /* the line (char *) of each described variant; empty if there is only one */
 } VariantLines;
 
@@ -167,7 +170,6 @@ const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
 /* The set of the transports that the rows have used. */
 guint description_transports(const Description *setup);
 bool transports_differ(const Description *setup);
-bool all_send_datagrams(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
 char *transport_text(const Description *setup, guint place);
@@ -177,6 +179,6 @@ bool cannot_catch_up(const Description *setup, guint place);
 
 /* ---- excerpt.c ---- */
 
-/* Returns "failure.f.nodes = …, 118, 120".  A long value is cut around its first difference from the most similar of
- * `others` (const char *; an element may be NULL).  Free the text. */
-char *setting_excerpt(const Section *section, const char *key, const char *value, const GPtrArray *others);
+/* Returns a value in a form that differs from `others` (const char *; an element may be NULL).  A long one is cut
+ * around its first difference from the most similar of them: "…, 118, 120".  Free the text. */
+char *value_excerpt(const char *value, const GPtrArray *others);

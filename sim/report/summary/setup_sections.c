@@ -7,7 +7,7 @@
 
 enum {
     MAX_OF_ROLE = 24, /* further sections are only counted */
-    MAX_CLAUSE_LENGTH = 120,
+    MAX_CLAUSE_LENGTH = 200,
 };
 
 static GPtrArray *texts_new(void)
@@ -56,17 +56,18 @@ static void add_process(GPtrArray *clauses, const Section *process)
 {
     add_place(clauses, process);
 
-    const char *start = value_or(process, "start", NULL);
+    g_autofree char *start = value_words(value_or(process, "start", NULL));
     if (start)
         add_clause(clauses, "starts at %s", start);
 
     const char *restart = value_or(process, "restart", NULL);
     g_autofree char *delay = NULL;
     g_autofree char *function = restart ? parse_call(restart, &delay) : NULL;
+    g_autofree char *after = value_words(g_strcmp0(function, "after") == 0 ? delay : restart);
     if (g_strcmp0(restart, "never") == 0)
         add_clause(clauses, "never restarts");
     else if (restart)
-        add_clause(clauses, "restart delay %s", g_strcmp0(function, "after") == 0 ? delay : restart);
+        add_clause(clauses, "restarts %s after a crash", after);
 }
 
 /* `merged` has the keys of all variants.  Adds the keys that the phrases cover to the set `told`. */
@@ -87,8 +88,9 @@ static void add_phrases(GPtrArray *clauses, const VariantPhrases *stored, const 
 }
 
 /* A key without a phrase appears if the variants differ in it.  Earlier results have no phrases, and show all keys. */
-static void add_other_keys(GPtrArray *clauses, const Section *own, const Section *merged, GHashTable *told)
+static void add_other_keys(GPtrArray *clauses, const Ini *settings, const Section *merged, GHashTable *told)
 {
+    const Section *own = settings_section(settings, merged->title);
     bool is_described = g_hash_table_contains(told, "kind");
     if (!is_described)
         g_ptr_array_insert(clauses, 0, g_strdup(own->kind));
@@ -97,8 +99,12 @@ static void add_other_keys(GPtrArray *clauses, const Section *own, const Section
         const Entry *entry = &g_array_index(own->entries, Entry, i);
         if (!entry->value || entry->layer == LAYER_SUPPLIED || g_hash_table_contains(told, entry->key))
             continue;
-        if (!is_described || !value_or(merged, entry->key, NULL))
-            add_clause(clauses, "%s = %s", entry->key, entry->value);
+        if (is_described && value_or(merged, entry->key, NULL))
+            continue;
+
+        g_autofree char *value = value_words(entry->value);
+        g_autofree char *words = setting_words(settings, own, entry->key, value);
+        add_clause(clauses, "%s", words);
     }
 }
 
@@ -136,7 +142,7 @@ static GPtrArray *clauses_of(const Samples *samples, guint variant, const Sectio
 
     g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     add_phrases(clauses, variant_phrases(samples, variant), merged, told);
-    add_other_keys(clauses, own, merged, told);
+    add_other_keys(clauses, settings, merged, told);
     if (role == ROLE_SENDER && clauses->len && has_several_processes(settings, own))
         g_ptr_array_insert(clauses, 1, g_strdup("from each of its processes"));
     return clauses;
@@ -162,18 +168,43 @@ static GPtrArray *common_clauses(const GPtrArray *all)
 }
 
 /* Adds an entry with the clauses that are not in `except`, which may be NULL. */
-static void add_entry(GPtrArray *entries, const Section *section, const GPtrArray *clauses, GPtrArray *except)
+static void add_entry(GPtrArray *entries, const char *prefix, const GPtrArray *clauses, GPtrArray *except)
 {
     g_autoptr(GString) list = g_string_new("");
     for (guint i = 0; i < clauses->len; i++)
         if (!except || !contains(except, clauses->pdata[i]))
             g_string_append_printf(list, "%s%s", list->len ? ", " : "", (const char *)clauses->pdata[i]);
-    if (!list->len)
-        return;
+    if (list->len)
+        g_ptr_array_add(entries, g_strconcat(prefix, list->str, NULL));
+}
+
+/* True if a variant has several sections of this role, which then need their names. */
+static bool has_several(const Description *setup, MessagingRole role)
+{
+    for (guint v = 0; v < setup->variants; v++) {
+        const GPtrArray *sections = description_settings(setup, v)->sections;
+        guint count = 0;
+        for (guint i = 0; i < sections->len; i++) {
+            const KindRole *declared = section_role(((const Section *)sections->pdata[i])->kind);
+            count += declared && declared->role == role;
+        }
+        if (count > 1)
+            return true;
+    }
+    return false;
+}
+
+/* The words before an entry.  The first clause of a section says who acts; `continues` is true if the entry lacks it. */
+static char *entry_prefix(const Section *section, bool is_only, bool continues)
+{
+    const KindRole *declared = section_role(section->kind);
+    if (is_only && declared->noun)
+        return continues ? g_strconcat(declared->noun, ": ", NULL) : g_strdup("");
 
     g_autofree char *name = phrase_unbroken(section->name);
-    const char *separator = section_role(section->kind)->role == ROLE_PROCESS ? " " : ": ";
-    g_ptr_array_add(entries, g_strconcat(name, separator, list->str, NULL));
+    if (declared->noun)
+        return g_strdup_printf("%s \"%s\": ", declared->noun, name);
+    return g_strdup_printf("\"%s\"%s ", name, declared->role == ROLE_PROCESS ? "" : ":");
 }
 
 static void add_section(SectionEntries *entries, const Description *setup, const Section *merged, MessagingRole role)
@@ -183,9 +214,15 @@ static void add_section(SectionEntries *entries, const Description *setup, const
         g_ptr_array_add(all, clauses_of(setup->samples, description_row(setup, v)->variant, merged, role));
 
     g_autoptr(GPtrArray) common = common_clauses(all);
-    add_entry(entries->shared[role], merged, common, NULL);
+    const GPtrArray *first = all->pdata[0];
+    bool shares_subject = common->len && common->pdata[0] == first->pdata[0];
+    bool is_only = !has_several(setup, role);
+    g_autofree char *of_shared = entry_prefix(merged, is_only, !shares_subject);
+    g_autofree char *of_own = entry_prefix(merged, is_only, shares_subject);
+
+    add_entry(entries->shared[role], of_shared, common, NULL);
     for (guint v = 0; v < all->len; v++)
-        add_entry(entries->own->pdata[v], merged, all->pdata[v], common);
+        add_entry(entries->own->pdata[v], of_own, all->pdata[v], common);
 }
 
 /* The figure of one variant still says how it differs, so the keys of all variants count. */
@@ -225,13 +262,13 @@ void section_entries_clear(SectionEntries *entries)
 
 const char *role_label(MessagingRole role)
 {
-    static const char *const labels[ROLE_COUNT] = { "Processes", "Senders", "Via", "Receivers" };
+    static const char *const labels[ROLE_COUNT] = { "Processes", "Workload", "Via", "Receivers" };
     return labels[role];
 }
 
 void setup_add_role(Description *setup, const SectionEntries *entries, MessagingRole role)
 {
-    const char *separator = setup->is_caption || role == ROLE_PROCESS ? "; " : "\n; ";
+    const char *separator = role == ROLE_PROCESS ? "; " : "\n; ";
     for (guint i = 0; i < entries->shared[role]->len; i++)
         g_string_append_printf(setup->text, "%s%s", separator, (const char *)entries->shared[role]->pdata[i]);
 }

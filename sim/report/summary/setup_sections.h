@@ -13,10 +13,10 @@ SectionEntries section_entries_new(const Description *setup);
 void section_entries_clear(SectionEntries *entries);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SectionEntries, section_entries_clear)
 
-/* Returns the label of a field, such as "Senders". */
+/* Returns the label of a field, such as "Receivers". */
 const char *role_label(MessagingRole role);
 
-/* Appends the shared entries of a role to the text of the set-up.  On a screen, each has its own line. */
+/* Appends the shared entries of a role to the text of the set-up.  Except for processes, each has its own line. */
 void setup_add_role(Description *setup, const SectionEntries *entries, MessagingRole role);
 
 /* Appends " (office)" if a few processes, queues or brokers have exactly this value of `node`. */

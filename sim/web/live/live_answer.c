@@ -64,7 +64,7 @@ static void add_look(JsonBuilder *json, const LiveWorld *world, const char *vari
 static void add_words(GString *text, const char *words)
 {
     if (*words)
-        g_string_append_printf(text, "%s%s", text->len ? ", " : "", words);
+        g_string_append_printf(text, "%s%s", text->len ? "; " : "", words);
 }
 
 /* True if another variant with the same kinds lacks this line of a [variant]. */

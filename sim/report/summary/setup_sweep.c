@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Explains the swept keys, from their help and from the phrases of their values. */
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/phrase.h"
+#include "report/stored/sweep.h"
+#include "report/summary/setup_private.h"
+
+/* Returns the first alternative of a phrase that needs no value; NULL if there is none.  Free it. */
+static char *general_phrase(const char *phrase)
+{
+    g_auto(GStrv) alternatives = g_strsplit(phrase ? phrase : "", "|", -1);
+    for (char **text = alternatives; *text; text++)
+        if (!strchr(*text, '{'))
+            return g_strdup(*text);
+    return NULL;
+}
+
+static char *phrase_of_choice(const Param *param, const char *value,
+                              const KeyPhrase *(*row_of)(const Param *, unsigned))
+{
+    g_autofree char *condition = g_strconcat(param->name, " = ", value, NULL);
+    const KeyPhrase *row;
+    for (unsigned i = 0; (row = row_of(param, i)); i++)
+        if (g_strcmp0(row->when, condition) == 0)
+            return general_phrase(row->text);
+    return NULL;
+}
+
+/* Returns NULL if the value needs no explanation, or has none. */
+static char *explain_value(const Section *section, const Param *param, const char *value)
+{
+    if (param == section->type->kind) {
+        const Variant *kind = section_variant(section);
+        char *phrase = kind && !g_str_equal(section->kind, "failure") ? general_phrase(kind_phrase(kind)) : NULL;
+        return phrase || !kind ? phrase : g_strdup(kind->summary);
+    }
+
+    char *text = NULL;
+    if (param->type == PARAM_CHOICE)
+        text = phrase_of_choice(param, value, key_phrase);
+    if (param->type == PARAM_CHOICE && !text)
+        text = phrase_of_choice(param, value, key_contrast);
+    return text ? text : value_meaning(param, value);
+}
+
+/* Adds the line "NAME: TEXT" unless `lines` has it.  Takes `text`, which may be NULL. */
+static void add_line(GPtrArray *lines, const char *name, char *text)
+{
+    g_autofree char *line = text ? g_strconcat(name, ": ", text, NULL) : NULL;
+    if (line && !g_ptr_array_find_with_equal_func(lines, line, g_str_equal, NULL))
+        g_ptr_array_add(lines, g_steal_pointer(&line));
+    g_free(text);
+}
+
+/* The variants can have different kinds, in which the key has different meanings. */
+static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *title, const char *key,
+                           const char *heading)
+{
+    const char *value = settings_value(settings, title, key);
+    if (!value)
+        return;
+
+    const Section *section = settings_section(settings, title);
+    bool is_kind = g_str_equal(key, "kind");
+    const Param *param = is_kind ? section->type->kind : setting_param(settings, section, key, true);
+    bool is_told = param && g_str_equal(section->kind, "failure") && key_is(param, KEY_AMOUNT);
+    if (!param || (is_told && key_is(param, KEY_HEADING)))
+        return;
+
+    if (!is_kind)
+        add_line(lines, heading, key_meaning(param));
+
+    g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);
+    add_line(lines, name, explain_value(section, param, value));
+}
+
+static void explain_key(Description *setup, const SweepKey *swept)
+{
+    const char *dot = path_key_dot(swept->key);
+    if (!dot)
+        return;
+
+    g_autoptr(GString) title = g_string_new_len(swept->key, dot - swept->key);
+    g_string_replace(title, ".", " ", 1);
+
+    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < setup->rows->len; i++)
+        explain_in_row(lines, description_settings(setup, i), title->str, dot + 1, swept->heading);
+
+    for (guint i = 0; i < lines->len; i++) {
+        phrase_new_line(setup);
+        phrase_value(setup, "; ", lines->pdata[i]);
+    }
+}
+
+void setup_add_sweep(Description *setup)
+{
+    for (guint k = 0; k < setup->samples->keys->len; k++)
+        explain_key(setup, sweep_key(setup->samples, k));
+}
