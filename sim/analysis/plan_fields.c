@@ -3,6 +3,10 @@
 
 #include "analysis/tune/tuning.h"
 #include "report/judge/expectation.h"
+#include "report/stored/planned.h"
+#include "report/stored/sweep.h"
+#include "report/summary/blocks.h"
+#include "report/summary/setup.h"
 
 void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point)
 {
@@ -21,10 +25,26 @@ void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point)
         document_field(document, "Scenario", "%s: %s to %s nodes", plan->title, from, to);
     else
         document_field(document, "Scenario", "%s: %s node%s", plan->title, to, most == 1 ? "" : "s");
+}
 
-    if (point != PLAN_ALL_POINTS && plan->point_count > 1)
-        document_field(document, "Sweep", "only at %s; --point selects one of the points 0 to %u",
-                       plan->points[point].label, plan->point_count - 1);
+void plan_fields_setup(Document *document, const Plan *plan, uint32_t point)
+{
+    plan_fields_scenario(document, plan, point);
+
+    g_autoptr(GError) error = NULL;
+    g_autoptr(Samples) samples = samples_of_plan(plan, point, &error);
+    if (!samples) {
+        document_field(document, "Set-up", "cannot be described: %s", error->message);
+        return;
+    }
+
+    g_autoptr(GPtrArray) fields = setup_planned_fields(samples);
+    setup_add_fields(document, samples, fields);
+
+    g_autofree char *values = sweep_phrase(samples, 0);
+    if (plan->point_count > 1)
+        document_field(document, "Sweep", "only with %s; --point selects one of the points 0 to %u", values,
+                       plan->point_count - 1);
 }
 
 /* Says which variants and sweep points a goal is about; "" for all.  Free the text. */

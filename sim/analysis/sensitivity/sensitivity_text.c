@@ -264,7 +264,7 @@ Document *sensitivity_screen(const Sensitivity *sensitivity)
     Document *document = document_new();
     guint tried = sensitivity->tried->len;
     g_autofree char *runs = measure_grouped((double)sensitivity->runs);
-    plan_fields_scenario(document, sensitivity->plan, sensitivity->point);
+    plan_fields_setup(document, sensitivity->plan, sensitivity->point);
     document_field(document, "Search", "%u parameter%s halved, doubled or switched, one at a time; %s runs", tried,
                    tried == 1 ? "" : "s", runs);
 

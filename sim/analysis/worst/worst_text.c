@@ -79,8 +79,8 @@ static void add_setup(Document *document, const WorstAnswer *answer)
         runs += answer->found[v].runs;
     }
 
-    plan_fields_scenario(document, plan, answer->point);
-    document_field(document, "Failures", "%u %s%s%s", answer->size, failures_noun(answer),
+    plan_fields_setup(document, plan, answer->point);
+    document_field(document, "Added", "%u %s%s%s", answer->size, failures_noun(answer),
                    has_own_failures ? " in addition to the scenario's own failures" : "",
                    answer->links ? "" : "; the search crashes no source");
 

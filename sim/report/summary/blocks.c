@@ -19,6 +19,11 @@
 void setup_add_to_document(Document *document, const Samples *samples)
 {
     g_autoptr(GPtrArray) fields = setup_fields(samples);
+    setup_add_fields(document, samples, fields);
+}
+
+void setup_add_fields(Document *document, const Samples *samples, const GPtrArray *fields)
+{
     for (guint i = 0; i < fields->len; i++) {
         const SetupField *field = fields->pdata[i];
         if (field->variant < 0) {

@@ -6,6 +6,7 @@
 
 /* Adds the labelled set-up: Scenario, Network, Workload, Failures and Variants. */
 void setup_add_to_document(Document *document, const Samples *samples);
+void setup_add_fields(Document *document, const Samples *samples, const GPtrArray *fields); /* SetupField * */
 
 /* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
 Table *table_with_row_labels(const Samples *samples);

@@ -204,6 +204,8 @@ bool cannot_catch_up(const Description *setup, guint place)
     const VariantPhrases *phrases = variant_phrases(setup->samples, description_row(setup, place)->variant);
     if (!phrases || !phrases->restarts || phrases->catches_up || *phrases->catch_up || !some_catch_up(setup))
         return false;
+    if (description_is_planned(setup))
+        return false;
 
     for (guint i = place; i < setup->rows->len; i += setup->variants) {
         const SummaryRow *row = description_row(setup, i);

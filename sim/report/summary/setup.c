@@ -117,7 +117,11 @@ static bool length_is_automatic(const Description *setup)
 
 static void add_workload(Description *setup, const Extents *all)
 {
-    add_publications(setup, all);
+    if (description_is_planned(setup))
+        setup_add_planned_workloads(setup);
+    else
+        add_publications(setup, all);
+
     phrase_new_line(setup);
     if (g_strcmp0(description_shared(setup, "scenario", "warmup"), "auto") == 0)
         g_string_append(setup->text, "; the results leave out a warm-up");
@@ -184,7 +188,8 @@ static void add_scenario(Description *setup, const Extents *all)
         phrase_range(setup, has_means ? ", each simulating " : ", simulating ", all->duration, "s");
 }
 
-/* Adds the fields from Network to Failures, which say what the variants share. */
+/* Adds the fields from Network to Failures, which say what the variants share.  `all` is NULL if no run has a
+ * result. */
 static void add_shared_fields(Description *setup, const VariantLines *lines, const Extents *all, GPtrArray *fields)
 {
     setup_tell_stored_phrases(setup);
@@ -197,7 +202,7 @@ static void add_shared_fields(Description *setup, const VariantLines *lines, con
     end_field(setup, "Overlay", fields);
 
     g_string_append(setup->text, lines->shared[TOPIC_PROTOCOL]);
-    description_tell(setup, "protocol", "kind over");
+    description_tell(setup, "protocol", description_is_planned(setup) ? "kind" : "kind over");
     phrase_sections(setup, "protocol", "protocols", phrase_other_keys);
     end_field(setup, "Protocol", fields);
 
@@ -238,6 +243,17 @@ GPtrArray *setup_fields(const Samples *samples)
     add_shared_fields(&setup, &lines, &all, fields);
     setup_add_sweep(&setup);
     end_field(&setup, "Sweep", fields);
+    add_variant_fields(&lines, fields);
+    return fields;
+}
+
+GPtrArray *setup_planned_fields(const Samples *samples)
+{
+    GPtrArray *fields = g_ptr_array_new_with_free_func(field_free);
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
+    g_auto(VariantLines) lines = variant_lines_new(&setup);
+
+    add_shared_fields(&setup, &lines, NULL, fields);
     add_variant_fields(&lines, fields);
     return fields;
 }

@@ -12,7 +12,10 @@ typedef struct {
 /* Returns the labelled set-up (SetupField *) of a screen or report.  Free the array. */
 GPtrArray *setup_fields(const Samples *samples);
 
-/* Returns the same as one paragraph, for a reader who lacks the scenario.  It covers only these variants and
+/* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
+GPtrArray *setup_planned_fields(const Samples *samples);
+
+/* Returns the set-up as one paragraph, for a reader who lacks the scenario.  It covers only these variants and
  * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the
  * results NULL or sentences that follow its line. */
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments);

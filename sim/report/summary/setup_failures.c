@@ -64,7 +64,7 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
         Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
         size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
         const Ini *settings = settings_of(setup->samples, row->variant, row->point);
-        if (!runs || !settings_section(settings, section->title))
+        if ((!runs && !description_is_planned(setup)) || !settings_section(settings, section->title))
             continue;
 
         const char *written = count ? settings_value(settings, section->title, count->name) : NULL;
@@ -331,10 +331,24 @@ static void add_swept_kinds(Description *setup, const Section *section)
     }
 }
 
+static bool can_restart_nodes(const Variant *kind)
+{
+    const KindTrait *trait;
+    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
+        if (trait->trait == TRAIT_RESTARTS_NODES)
+            return true;
+    return false;
+}
+
 static bool took_nodes_down(const Description *setup, const Section *section)
 {
-    g_autofree char *downs = strcmp(section->kind, "failure") == 0 ? metric_of(section, "downs") : NULL;
-    return downs && description_means(setup, downs).max > 0;
+    if (!g_str_equal(section->kind, "failure"))
+        return false;
+    if (description_is_planned(setup))
+        return !built_in_kind(setup, section) || can_restart_nodes(built_in_kind(setup, section));
+
+    g_autofree char *downs = metric_of(section, "downs");
+    return description_means(setup, downs).max > 0;
 }
 
 typedef enum { SOURCES_UNKNOWN, SOURCES_SPARED, SOURCES_EXPOSED } SourceRisk;
@@ -359,7 +373,8 @@ static SourceRisk source_risk(const Description *setup)
         exposing += !spares && !spare.varies && draws_nodes;
     }
 
-    if (!sections || !(description_publications(setup).max > 0))
+    bool has_source = description_is_planned(setup) ? setup_only_source(setup) != NULL : description_publications(setup).max > 0;
+    if (!sections || !has_source)
         return SOURCES_UNKNOWN;
     if (sparing == sections && !(description_means(setup, "publications_skipped").max > 0))
         return SOURCES_SPARED;

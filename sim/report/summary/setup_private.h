@@ -58,6 +58,12 @@ static inline const SummaryRow *description_row(const Description *setup, guint 
     return &g_array_index(setup->rows, SummaryRow, i);
 }
 
+/* True if no run has a result, so that only the settings are known. */
+static inline bool description_is_planned(const Description *setup)
+{
+    return setup->samples->metrics->len == 0;
+}
+
 const Ini *description_settings(const Description *setup, guint i);
 KeyValues description_values(const Description *setup, const char *section, const char *key);
 
@@ -135,6 +141,9 @@ GPtrArray *failures_of_variants(const Description *setup);
 void setup_add_sweep(Description *setup);
 void setup_add_payload(Description *setup);   /* continues "60 publications": " of 1 kB to 10 members" */
 void setup_add_pace(Description *setup);      /* and the other keys of the workloads and groups */
+
+/* Describes the workloads from their keys alone. */
+void setup_add_planned_workloads(Description *setup);
 
 /* Also describes sites, node sets and links.  `stored` has the phrases of the network that all variants share. */
 void setup_add_network(Description *setup, const char *stored);

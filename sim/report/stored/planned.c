@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/planned.h"
+
+#include "experiment/database/schema.h"
+#include "experiment/meta.h"
+#include "scenario/layers.h"
+
+#define IN_MEMORY ":memory:"
+
+/* Returns the values of --set, one per line. */
+static char *overrides_of(const Plan *plan)
+{
+    GString *lines = g_string_new("");
+    const GPtrArray *sections = plan->layers->sets->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        const Entry *entry = &g_array_index(section->entries, Entry, 0);
+        g_autofree char *prefix = g_strjoin(".", section->kind, section->name, NULL);
+        g_string_append_printf(lines, "%s%s.%s=%s", i ? "\n" : "", prefix, entry->key, entry->value);
+    }
+    return g_string_free(lines, FALSE);
+}
+
+static bool add_pending_run(sqlite3 *db, const char *variant, const char *point, GError **error)
+{
+    char *sql = sqlite3_mprintf(
+        "INSERT INTO run(variant, point, replication, seed, status) VALUES(%Q, %Q, 0, 0, 'pending')", variant, point);
+    bool done = database_exec(db, IN_MEMORY, sql, error);
+    sqlite3_free(sql);
+    return done;
+}
+
+static bool write_plan(sqlite3 *db, const Plan *plan, uint32_t point, GError **error)
+{
+    g_autofree char *overrides = overrides_of(plan);
+    if (!schema_create(db, IN_MEMORY, error) || !meta_write(db, IN_MEMORY, plan, overrides, error))
+        return false;
+
+    for (uint32_t v = 0; v < plan->variant_count; v++)
+            if (!add_pending_run(db, plan->variants[v], plan->points[point].json, error))
+                return false;
+    return true;
+}
+
+Samples *samples_of_plan(const Plan *plan, uint32_t point, GError **error)
+{
+    sqlite3 *db = NULL;
+    Samples *samples = NULL;
+    if (sqlite3_open(IN_MEMORY, &db) != SQLITE_OK)
+        (void)database_fail(db, IN_MEMORY, error);
+    else if (write_plan(db, plan, point, error))
+        samples = samples_borrow(db, NULL, SAMPLES_ALL, error);
+
+    if (samples)
+        samples->borrows = false;
+    else
+        sqlite3_close(db);
+    return samples;
+}

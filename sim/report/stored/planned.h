@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Results in which no run has finished yet, so that a plan can be described like stored results. */
+#pragma once
+#include "report/stored/samples.h"
+#include "scenario/plan.h"
+
+/* They have all variants at one sweep point, and exist only in memory.  On failure returns NULL and sets *error. */
+Samples *samples_of_plan(const Plan *plan, uint32_t point, GError **error);
