@@ -9,7 +9,7 @@ static const MetricName names[] = {
       "mean time from a crash until a neighbor detects it; neighbors that do not detect it do not count" },
     { "detection_min_ms", "ms", "minimum detection time", BETTER_LOWER, 0,
       "minimum time from a crash until a neighbor detects it" },
-    { "detection_max_ms", "ms", "maximum detection time", BETTER_LOWER, 0,
+    { "detection_max_ms", "ms", "maximum detection time in a run", BETTER_LOWER, 0,
       "maximum time from a crash until a neighbor detects it" },
     { "detection_first_ms", "ms", "time to the first detection", BETTER_LOWER, 0,
       "mean time from a crash to its first detection" },
@@ -25,7 +25,7 @@ static const MetricName names[] = {
     { "repairs", "repairs", "repairs", BETTER_NEITHER, 0,
       "number of times that a node replaced a neighbor that was down" },
     { "repair_ms", "ms", "time to repair", BETTER_LOWER, 0, "mean time until a crashed neighbor is replaced" },
-    { "repair_max_ms", "ms", "longest time to repair", BETTER_LOWER, 0,
+    { "repair_max_ms", "ms", "longest time to repair in a run", BETTER_LOWER, 0,
       "maximum time until a crashed neighbor is replaced" },
     { "detector_messages", "messages", "messages of the failure detector", BETTER_LOWER, 0,
       "control messages of the failure detector" },
@@ -35,6 +35,8 @@ static const MetricName names[] = {
       "bytes that the failure detector sends per node per second" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "repair_max_ms", METRIC_FILE_NAME, "longest-time-to-repair" })
 
 METRIC_TEXTS(names,
     { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK },

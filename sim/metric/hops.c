@@ -7,7 +7,7 @@
 static const MetricName names[] = {
     { "hops_mean", "hops", "hops", BETTER_LOWER, 0,
       "mean number of overlay hops per delivery; a neighbor of the source is at hop 1" },
-    { "hops_max", "hops", "maximum hops", BETTER_LOWER, 0,
+    { "hops_max", "hops", "maximum hops in a run", BETTER_LOWER, 0,
       "maximum number of overlay hops of any delivery; hops are counted modulo 65,536" },
     METRIC_END
 };
