@@ -191,15 +191,26 @@ static bool was_stored_with_label(const char *topic, const char *version)
     return is_overload && strverscmp(version, "0.7") < 0;
 }
 
-/* A failure has one topic, but may have had no effect for another reason in each variant.  Returns the first text of
- * the variant on this failure, which `firsts` owns; NULL for other topics. */
+/* Texts that differ only in their numbers give the same reason.  Free the result. */
+static char *without_numbers(const char *text)
+{
+    GString *rest = g_string_new("");
+    for (const char *c = text; *c; c++)
+        if (!strchr(G_CSET_DIGITS ".", *c))
+            g_string_append_c(rest, *c);
+    return g_string_free(rest, FALSE);
+}
+
+/* A failure has one topic, but may have had no effect for another reason in each run.  Returns the first text of the
+ * variant with this reason, which `firsts` owns; NULL for other topics. */
 static const char *reason_of(const Remark *remark, GHashTable *firsts)
 {
     if (!g_str_has_prefix(remark->topic, REMARK_FAILURE) &&
         !g_str_has_prefix(remark->topic, REMARK_CHANCE REMARK_FAILURE))
         return NULL;
 
-    g_autofree char *key = g_strdup_printf("%u %s", remark->variant, remark->topic);
+    g_autofree char *wording = without_numbers(remark->text);
+    g_autofree char *key = g_strdup_printf("%u %s\n%s", remark->variant, remark->topic, wording);
     if (!g_hash_table_contains(firsts, key))
         g_hash_table_insert(firsts, g_strdup(key), g_strdup(remark->text));
     return g_hash_table_lookup(firsts, key);
