@@ -12,7 +12,7 @@
  *     {KEY?}        any value but the default, even if it is long, a selector, or differs between the rows
  *     {KEY=WORD}    "" if the key has this value
  *     {#nodes}      the number of nodes that the runs took down, or else the KEY_AMOUNT that counts them
- *     {#drawn}      ", chosen at random," if the section names no nodes, and has another kind in other rows; else ""
+ *     {#drawn}      ", chosen at random," if the section names no nodes, and not all rows have its kind; else ""
  *     {#permanent}  "" if no other section can restart nodes
  *     {#s}, {#es}   the ending of a verb, if its subject is a single node
  *

@@ -21,7 +21,8 @@ typedef struct {
 
 /* The KEY_CONTRASTS of MODEL_ROUTE. */
 #define ROUTE_CONTRASTS(params) \
-    KEY_CONTRASTS(params, { "route", "along the overlay", "route = overlay" }, { "route", "directly, not along the overlay", NULL })
+    KEY_CONTRASTS(params, { "route", "along the overlay", "route = overlay" }, \
+                  { "route", "directly, not along the overlay", NULL })
 
 void kind_role_add(const Variant *kind, const KindRole *rows, size_t count);
 

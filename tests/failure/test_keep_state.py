@@ -112,11 +112,11 @@ def dynamic_overlays():
 def screens():
     pull = f"{CHAIN}kind = mesh-pull\n"
     empty, kept = screen(pull), screen(pull, KEEP)
-    check("no catch-up on restart" in empty and "state kept" not in empty, "without the key, no catch-up", empty)
-    check("10 s later, state kept" in kept and "catch-up" not in kept, "the set-up names the kept state", kept)
+    check("does not catch up" in empty and "keeps its state" not in empty, "without the key, no catch-up", empty)
+    check("keeps its state" in kept and "catch up" not in kept, "the set-up names the kept state", kept)
 
     both = screen(f"{pull}[variant empty]\n[variant kept]\nfailure.f.keep-state = yes\n")
-    check(both.count("no catch-up on restart") == 1 and "failure.f.keep-state = yes" in both, "so do variants", both)
+    check(both.count("does not catch up") == 1 and both.count("keeps its state") == 1, "so do variants", both)
 
     flood = write("flood.ini", f"{CHAIN}kind = flood\n")
     says(2, "run-on = sockets does not support restarts with state", "sockets refuse the key",
@@ -137,7 +137,7 @@ def restart_at_once():
           "and gets no warning", done.stderr)
 
     attacked = screen(at_once.replace("kind = crash\nnodes = 2", "kind = attack\ncount = 1") + "kind = mesh-pull\n")
-    check("no catch-up on restart" in attacked, "such an attack restarts nodes, too", attacked)
+    check("does not catch up" in attacked, "such an attack restarts nodes, too", attacked)
 
 
 def own_key():
@@ -163,7 +163,7 @@ const Failure *const banyan_failures[] = { &own, NULL };
     plugin = "--plugin", "./own.so"
     equal(values(f"{base}kind = own\n", "failure_f_value", *plugin), [1], "a plug-in keeps its own key keep-state")
     said = screen(f"{base}kind = own\n", *plugin)
-    check("state kept" not in said, "which is not taken for the built-in one", said)
+    check("keeps its state" not in said, "which is not taken for the built-in one", said)
 
     variants = ("[variant own]\nfailure.f.kind = own\n[variant crash]\nfailure.f.kind = crash\nfailure.f.nodes = 2\n"
                 "failure.f.at = 4500 ms\nfailure.f.recover-after = 10 s\n")

@@ -84,8 +84,8 @@ def shipped() -> None:
         if rows:
             check(not problems(screen, rows), f"{path.stem} adds up", f"{problems(screen, rows)}\n{screen}")
             setup = fields(screen)
-            check(" = " not in " ".join(setup.get(label, "") for label in ("Senders", "Via", "Receivers", "Variants"))
-                  and {"Processes", "Senders"} <= set(setup), f"{path.stem} describes its sections in words", screen)
+            check(" = " not in " ".join(setup.get(label, "") for label in ("Workload", "Via", "Receivers", "Variants"))
+                  and {"Processes", "Workload"} <= set(setup), f"{path.stem} describes its sections in words", screen)
 
 
 SOCKETS = "[zmq out]\nprocesses = a\ntype = {}\nbind = a.out\nsndhwm = 5\nheartbeat = {}\n" \

@@ -12,26 +12,27 @@ def screen_of(*lines):
 
 def each_section_has_an_entry():
     setup = fields(screen_of(QUEUE, "process b: start = 30 s"))
-    equal([setup.get(label) for label in ("Processes", "Senders", "Via", "Receivers")],
-          ["a on node 0; b on node 1, starts at 30 s", 'p: a sends to "q", up to 10 messages, one every 1 s',
-           "q: queue on node 2", 'c: b reads "q"'], "the late start that delays the messages is named")
+    equal([setup.get(label) for label in ("Processes", "Workload", "Via", "Receivers")],
+          ['"a" on node 0; "b" on node 1, starts at 30 s', '"a" sends to "q", up to 10 messages, one every 1 s',
+           '"q": queue on node 2', '"b" reads "q"'], "the late start that delays the messages is named")
 
     setup = fields(screen_of(QUEUE, "process a: count = 2", "producer p: count = 1200; size = 2 KiB"))
-    check(all(words in setup["Senders"] for words in ("each of its processes", "1,200 messages", "2 KiB")),
+    check(all(words in setup["Workload"] for words in ("each of its processes", "1,200 messages", "2 KiB")),
           "amounts are those of one process", setup)
 
 
 def variants_have_what_differs():
     equal(variants(screen_of(QUEUE, "variant x:", "variant y: consumer.c.ack = manual")),
-          {"x": "c: acknowledges automatically", "y": "c: acknowledges after processing"}, "a default is named too")
+          {"x": "consumer: acknowledges on receipt", "y": "consumer: acknowledges after processing"},
+          "a default is named too")
 
     described = variants(screen_of(PIPE, "variant x: zmq.o.sndbuf = auto", "variant y: zmq.i.reconnect-ivl = 2 s"))
-    check("sndbuf = auto" in described["x"] and "i: reconnect-ivl = 2 s" in described["y"],
-          "a value without a phrase is quoted", described)
+    check("buffer" in described["x"] and "connect" in described["y"] and ": 2 s" in described["y"],
+          "a value without a phrase is told by its help", described)
 
     described = variants(screen_of(QUEUE, "variant x: producer.p.arrivals = exponential(1 s)",
                                    "variant y: producer.p.arrivals = uniform(0 s, 2 s)"))
-    check("exponential" in described["x"] and "uniform" in described["y"], "so are laws with equal means", described)
+    check("0-2 s" not in described["x"] and "0-2 s" in described["y"], "so are laws with equal means", described)
 
     described = variants(screen_of(RPC, "failure f: kind = crash; at = 2 s", "variant x: failure.f.nodes = 0",
                                    "variant y: failure.f.nodes = 1"))
@@ -48,7 +49,7 @@ def swept_keys_become_headings():
 
 def long_lists_say_that_they_are_cut():
     screen = screen_of(QUEUE, *(f"producer p{i}: processes = a; to = q" for i in range(39)))
-    check("and 16 more" in fields(screen)["Senders"] and "Only the first 24 senders" in screen, "40 senders", screen)
+    check("and 16 more" in fields(screen)["Workload"] and "Only the first 24 senders" in screen, "40 senders", screen)
 
 
 each_section_has_an_entry()

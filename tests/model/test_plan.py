@@ -163,7 +163,7 @@ def earlier_results() -> None:
     check(line not in screen, "and need no line, because nothing has failed", screen)
     text("report", "old", "-o", "old.md")
     report = Path("old.md").read_text(encoding="utf-8")
-    check(all(words in report for words in ("completion time", "recorded no final states", "Senders")) and
+    check(all(words in report for words in ("completion time", "recorded no final states", "Workload")) and
           "completed per second" not in report, "their report has the columns that they have", report)
 
     study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))

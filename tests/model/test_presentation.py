@@ -34,7 +34,7 @@ def unused_overlay() -> None:
         "process b: node = 6", failure("host-crash", "n0", 2.5)
     for route, received in ("direct", 10), ("overlay", 2):
         screen, rows = run(write("s.ini", scenario(*tree, f"zmq o: route = {route}", f"zmq i: route = {route}")))
-        equal((values(rows, "consumer_taken"), "overlay not used (route = direct)" in screen),
+        equal((values(rows, "consumer_taken"), "messages go directly" in screen),
               ([received], route == "direct"), f"the head fits route = {route}")
 
 

@@ -17,15 +17,15 @@ report_setup() {
 }
 
 study caption-of-variant
-shows 0 '20 nodes; chain, flooding, fail' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
-shows 0 'crash of 30 % of the nodes' "a failure that only the variant has is described" setup caption-of-variant
+shows 0 'Overlay: a chain[^;.]*\. Protocol' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
+shows 0 '30 % of the nodes.* crash' "a failure that only the variant has is described" setup caption-of-variant
 shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
 shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . variant line: overlay.kind = chain; failure' \
     "the report gives the degree only for the variant that has one" report_setup caption-of-variant
 
 study deadline-on-downtime
 shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
-    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* run.length//' deadline-on-downtime/plots/down.caption.md)
+    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* Failures//' deadline-on-downtime/plots/down.caption.md)
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
@@ -38,29 +38,25 @@ printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 m
     'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
-heading='20 nodes; datagrams; link latency 10 ms; 60 publications of 1 kB from node 0, one every 500 ms; run length 39.5 s; crash of node 1 at 10 s, downtime 5 s; churn from 0 s, session 5 min on average, downtime exactly 1 s'
-fields='20 nodes; .* 39.5 s .*latency 10 ms.* node 0 sends 60 publications of 1 kB, one every 500 ms .*node 1 crashes at 10 s and restarts 5 s later .*churn.* from 0 s; each is up for 5 min on average, then down for exactly 1 s'
-for file in restart.txt restart/report.md; do
+fields='20 nodes; .* 39.5 s.*latency 10 ms.* node 0 sends 60 publications of 1 kB, one every 500 ms.*node 1 crashes at 10 s and restarts 5 s later.*churn.* from 0 s; each is up for 5 min on average, then down for exactly 1 s'
+for file in restart.txt restart/report.md restart/plots/{p.caption,summary.caption,summary.table}.md; do
     shows 0 "$fields" "$file has the set-up" words "$file"
-done
-for file in restart/plots/{p.caption,summary.caption,summary.table}.md; do
-    shows 0 "$heading" "$file has the set-up" words "$file"
 done
 
 { sed '/^\[failure c/,$d' restart.ini; printf '%s\n' 'x = variant' 'at = 5 s' '[sweep]' 'failure.f.at = 5 s, 9 s'; } > swept.ini
 study swept
-shows 0 'Failure time: 5 s.* crash of node 1 at 5 s' "a caption describes the sweep points of its figure" \
+shows 0 'Failure time: 5 s.* node 1 crashes at 5 s' "a caption describes the sweep points of its figure" \
     words swept/plots/p.caption.md
 
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'nodes = 3..4' '[failure a]' 'kind = attack' \
     '[sweep]' 'failure.a.count = 0, 2'; } > amounts.ini
 "$BANYAN" run amounts.ini > amounts.txt 2>&1
-shows 0 '20 % loss on nodes 3..4 from 0 s in a targeted attack, 0-2 nodes crash at 0 s' "a row without a hit counts" words amounts.txt
+shows 0 '20 % at nodes 3 to 4 from 0 s the 0-2 nodes with .* crash at 0 s' "a row without a hit counts" words amounts.txt
 
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'count = 2' '[failure p]' 'kind = pause' \
     'until = 1 s' '[sweep]' 'failure.p.count = 1, 3'; } > counts.ini
 "$BANYAN" run counts.ini > counts.txt 2>&1
-shows 0 '20 % loss on 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are counted too" words counts.txt
+shows 0 '20 % at 2 nodes from 0 s 1-3 nodes freeze' "nodes that stay up are counted too" words counts.txt
 
 { cat chain.ini; printf '%s\n' '[failure c]' 'kind = churn' 'session = exponential(2 s)' 'downtime = 2 s'; } > absent.ini
 "$BANYAN" run absent.ini --replications 8 > absent.txt 2>&1
@@ -68,7 +64,7 @@ shows 0 ' 10 publications of .* source was down for about [0-9] of 10' "the head
 
 { cat chain.ini; printf '%s\n' '[failure r]' 'kind = region' 'below = 3' '[sweep]' 'failure.r.effect = crash, isolate'; } > cut.ini
 "$BANYAN" run cut.ini > cut.txt 2>&1
-shows 0 'regional outage at 0 s' "isolated nodes are not counted as 0" words cut.txt
+shows 0 'subtree of node 3 fail at 0 s' "isolated nodes are not counted as 0" words cut.txt
 
 # The same values from each of the four layers.
 values=('network.loss = 2.5 %' 'overlay.kind = kary-tree' 'overlay.arity = 3' 'workload.news.size = 2 kB'
@@ -83,7 +79,7 @@ study file
 study variant
 study sweep
 study set "${values[@]/#/--set=}"
-shows 0 '3-ary tree.*2.5 %.*2 kB.*crash of 20 % of the nodes at 1 s' "the file's values are described" setup file
+shows 0 '2.5 %.*3 children.*2 kB.*20 % of the nodes crash at 1 s' "the file's values are described" setup file
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
     outcome $? "the caption is the same with values from the layer '$layer'"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "fail.h"
+#include "core/phrase.h"
 #include "scenario/effect/phrases.h"
 
 /* Gives each required key a value that all overlays accept. */
@@ -35,7 +36,7 @@ static bool describes(const VariantPhrases *all, const char *section)
     bool has_kind = false, has_words = false;
     for (guint i = 0; i < all->phrases->len; i++) {
         const Phrase *phrase = &g_array_index(all->phrases, Phrase, i);
-        g_assert_null(strpbrk(phrase->text, "{}"));
+        g_assert_null(strpbrk(phrase->text, "{|}"));
         if (strcmp(phrase->section, section) != 0)
             continue;
 
@@ -75,9 +76,19 @@ static void all_pairs_have_a_line(void)
             test_fail_printf("no scenario of this test is valid for %s", protocols[p]->variant.name);
 }
 
+static void failures_and_networks_have_a_phrase(void)
+{
+    static const char *const sections[] = { "failure", "network" };
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++)
+        for (const Variant *const *kind = category_of(sections[i])->variants; *kind; kind++)
+            if (!kind_phrase(*kind))
+                g_test_fail_printf("the %s %s has no phrase", sections[i], (*kind)->name);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/phrases/all pairs have a line", all_pairs_have_a_line);
+    g_test_add_func("/phrases/failures and networks have a phrase", failures_and_networks_have_a_phrase);
     return g_test_run();
 }

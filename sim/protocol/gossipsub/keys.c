@@ -381,11 +381,10 @@ void gossipsub_check(void *data, const Keys *keys)
     check_listed(keys, "same-address", &config->same_address);
 }
 
-KEY_PHRASES(gossipsub_params,
-    { "preset", "with the settings of the specification", "preset = spec" },
-    { "preset", "with the settings of Ethereum", "preset = ethereum" },
-    { "preset", "with the settings of the library {preset}-libp2p", "preset = go|rust|js" })
+KEY_PHRASES(gossipsub_params, { "preset", "with the settings of the specification", "preset = spec" },
+            { "preset", "with the settings of Ethereum", "preset = ethereum" },
+            { "preset", "with the settings of the library {preset}-libp2p", "preset = go|rust|js" })
 
 KEY_CONTRASTS(gossipsub_params,
-    { "idontwant", "a node tells its mesh not to send what it has received (IDONTWANT)", "idontwant = yes" },
-    { "idontwant", "without IDONTWANT messages", "idontwant = no" })
+              { "idontwant", "a node tells its mesh not to send what it has received (IDONTWANT)", "idontwant = yes" },
+              { "idontwant", "without IDONTWANT messages", "idontwant = no" })

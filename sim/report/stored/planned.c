@@ -37,8 +37,8 @@ static bool write_plan(sqlite3 *db, const Plan *plan, uint32_t point, GError **e
         return false;
 
     for (uint32_t v = 0; v < plan->variant_count; v++)
-            if (!add_pending_run(db, plan->variants[v], plan->points[point].json, error))
-                return false;
+        if (!add_pending_run(db, plan->variants[v], plan->points[point].json, error))
+            return false;
     return true;
 }
 

@@ -26,6 +26,7 @@ static const Term whole_titles[] = {
     { "network", NULL, "upload", "upload bandwidth per node" },
     { "network", NULL, "download", "download bandwidth per node" },
     { "network", NULL, "connection-timeout", "timeout of a connection" },
+    { "network", NULL, "sites", "sites of the network" },
     { "network", NULL, "queue", "queue size of an access link" },
     { "network", NULL, "processing", "processing time per received message" },
     { "overlay", NULL, "nodes", "nodes in the overlay" },

@@ -286,9 +286,8 @@ static void add_sources_apart(Description *setup, const Section *section)
         return;
 
     phrase_range(setup,
-                 !setup_only_source(setup)
-                     ? "; a source is in the smaller part of the network in "
-                     : "; the source is in the smaller part of the network in ",
+                 !setup_only_source(setup) ? "; a source is in the smaller part of the network in "
+                                           : "; the source is in the smaller part of the network in ",
                  apart, "of");
     phrase_count(setup, " ", runs, "run");
 }
@@ -373,7 +372,8 @@ static SourceRisk source_risk(const Description *setup)
         exposing += !spares && !spare.varies && draws_nodes;
     }
 
-    bool has_source = description_is_planned(setup) ? setup_only_source(setup) != NULL : description_publications(setup).max > 0;
+    bool has_source =
+        description_is_planned(setup) ? setup_only_source(setup) != NULL : description_publications(setup).max > 0;
     if (!sections || !has_source)
         return SOURCES_UNKNOWN;
     if (sparing == sections && !(description_means(setup, "publications_skipped").max > 0))
@@ -476,10 +476,16 @@ static GPtrArray *failures_of_variant(const Description *setup, guint place, GHa
 
     g_autoptr(GPtrArray) sections = g_ptr_array_new();
     g_auto(Description) own = description_new(setup->samples, variant, points);
-    for (guint i = 0; i < own.sections->len; i++)
-        if (g_hash_table_contains(differing, ((const Section *)own.sections->pdata[i])->title))
-            g_ptr_array_add(sections, own.sections->pdata[i]);
+    bool has_failures = false;
+    for (guint i = 0; i < own.sections->len; i++) {
+        Section *section = own.sections->pdata[i];
+        has_failures |= g_str_equal(section->kind, "failure");
+        if (g_hash_table_contains(differing, section->title))
+            g_ptr_array_add(sections, section);
+    }
 
+    if (!has_failures)
+        g_string_append(own.text, "; no node fails");
     for (guint i = 0; i < MIN(sections->len, MAX_SECTIONS); i++)
         add_failure(&own, sections->pdata[i]);
     if (sections->len > MAX_SECTIONS)

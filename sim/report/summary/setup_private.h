@@ -90,7 +90,7 @@ char *phrase_unbroken(const char *text);
 
 /* Each of these appends `words` and a value, or nothing if there is no value.  A phrase begins with "; ". */
 void phrase_value(Description *setup, const char *words, const char *value);
-void phrase_distribution(Description *setup, const char *words, const char *written); /* see value_words() */
+void phrase_distribution(Description *setup, const char *words, const char *written);         /* see value_words() */
 void phrase_key(Description *setup, const char *words, const char *section, const char *key); /* may say "varies" */
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
@@ -139,8 +139,8 @@ void setup_add_failures(Description *setup);
 GPtrArray *failures_of_variants(const Description *setup);
 
 void setup_add_sweep(Description *setup);
-void setup_add_payload(Description *setup);   /* continues "60 publications": " of 1 kB to 10 members" */
-void setup_add_pace(Description *setup);      /* and the other keys of the workloads and groups */
+void setup_add_payload(Description *setup); /* continues "60 publications": " of 1 kB to 10 members" */
+void setup_add_pace(Description *setup);    /* and the other keys of the workloads and groups */
 
 /* Describes the workloads from their keys alone. */
 void setup_add_planned_workloads(Description *setup);
@@ -164,7 +164,7 @@ typedef enum { TOPIC_NETWORK, TOPIC_OVERLAY, TOPIC_PROTOCOL, TOPIC_COUNT } Setup
 
 typedef struct {
     char *shared[TOPIC_COUNT]; /* phrases for the set-up; may be "" */
-    GPtrArray *own; /* the line (char *) of each described variant; empty if there is only one */
+    GPtrArray *own;            /* the line (char *) of each described variant; empty if there is only one */
 } VariantLines;
 
 VariantLines variant_lines_new(const Description *setup);

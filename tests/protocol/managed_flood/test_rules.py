@@ -183,8 +183,8 @@ def words():
                     "over = connection\nover-parallel = 1", "[nodes new]\nmembers = 1\nprotocol.batch-limit = 99\n"
                     "[record]\nmessages = yes")
     shown = " ".join(text("run", file, "--fresh", "-j", 1).split())
-    for phrase in ("flooding, hold 90 s, cancel after 1, announces only, batches of 5 s on average, "
-                   "at most 35 per batch except in new", "serves 1 at a time",
+    for phrase in ("waits 90 s", "from 1 more", "only announces", "for 5 s on average",
+                   "at most 35 per batch except in new", "1 of its neighbors at a time",
                    "announcement protocol", "request protocol"):
         check(phrase in shown, f"the summary says '{phrase}'", shown)
 

@@ -87,7 +87,7 @@ def swarm():
     check(longer.mean("latency_p99_ms") > default.mean("latency_p99_ms"), "and is slower")
 
     leaves = SWARM + "[failure seeder]; kind = crash; nodes = 0; at = 42 s"
-    for override, ratio, words in ("yes", 1, "sends unsent pieces first"), ("no", 0, "sends pieces as requested"):
+    for override, ratio, words in ("yes", 1, "what no node has yet"), ("no", 0, "what is requested"):
         runs = Runs(f"{leaves}; [variant v]; protocol.override = {override}")
         equal(runs.mean(), ratio, f"the delivery ratio without the seeder, with override = {override}")
         check(f"source {words}" in screen(), "the set-up names the rule of the source", screen())

@@ -93,13 +93,13 @@ same = {"overlay.kind": "ring", "protocol.kind": "flood", "network.latency": "1 
 check(lines_of([same, same]) == ["no changes"] * 2, "equal variants have equal lines")
 
 # A second difference must not hide the first.  Some values are defaults, so that both variants have the same phrase.
-SECOND = "failure.f.at = 0.5 s"
+SECOND = "network jitter: 1 ms"
 for protocol in "gossip", "tree":
     base = {**same, "protocol.kind": protocol}
     for key, values in PROTOCOLS[protocol].items():
         for value in values:
-            own, other = lines_of([{**base, f"protocol.{key}": value, "failure.f.at": "0.5 s"}, base])
-            check(SECOND in own and set(own.split(", ")) - {SECOND} != set(other.split(", ")) - {"no changes"},
+            own, other = lines_of([{**base, f"protocol.{key}": value, "network.jitter": "1 ms"}, base])
+            check(SECOND in own and set(own.split("; ")) - {SECOND} != set(other.split("; ")) - {"no changes"},
                   f"{key} = {value} shows beside another difference", (own, other))
 
 FILES = [{**same, "overlay.kind": "file", "overlay.path": path} for path in PATHS[:3]]

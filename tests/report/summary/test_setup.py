@@ -24,19 +24,19 @@ def describes(phrase, **parts):
 
 
 for failure, expected in (
-        ("loss; loss = 100 %; spare = source", "100 % loss from 0 s, spare = source "),
-        ("loss; loss = 10 %; [sweep]; failure.f.nodes = 1, 2", "10 % loss on selected nodes from 0 s "),
-        ("loss; loss = 10 %; at = 1 s; [sweep]; failure.f.until = 2 s, 3 s", "10 % loss from 1 s, end varies "),
-        ("mute; nodes = 1; [variant a]; [variant b]; failure.f.nodes = 2", "nodes = 1 (some variants)"),
+        ("loss; loss = 100 %; spare = source", "100 % from 0 s; nodes that are never affected: source"),
+        ("loss; loss = 10 %; [sweep]; failure.f.nodes = 1, 2", "10 % at selected nodes from 0 s "),
+        ("loss; loss = 10 %; at = 1 s; [sweep]; failure.f.until = 2 s, 3 s", "10 % from 1 s to 2 s or 3 s"),
+        ("mute; nodes = 1; [variant a]; [variant b]; failure.f.nodes = 2", "a node 1 receives"),
         ("mute; nodes = all", "all nodes receive publications but do not forward them from 0 s "),
-        ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down, nodes = ALL; the source stays up"),
+        ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down; the nodes that crash: ALL"),
         ("crash; count = 2; [sweep]; failure.f.kind = crash, attack",
-         "depending on the row, 2 nodes crash at 0 s and stay down or in a targeted attack, 2 nodes crash at 0 s"),
-        ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "at = 1 s (some variants)"),
-        ("link-loss; target = 0-1; value = 5 %", "link loss on 0-1 from 0 s, value = 5 % ")):
+         "2 nodes, chosen at random, crash at 0 s and stay down or the 2 nodes with the most neighbors crash"),
+        ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "a node 1 crashes at 1 s"),
+        ("link-loss; target = 0-1; value = 5 %", "the link 0-1 has a packet loss of 5 % from 0 s")):
     describes(expected, more=f"[failure f]; kind = {failure}")
 
-describes("of 1 kB from random(1)", workload="source = random(1)")
+describes("of 1 kB from a random choice of 1 of the nodes", workload="source = random(1)")
 
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
@@ -44,11 +44,21 @@ describes("warning: cut: the failure 'f' changed nothing: its nodes are not neig
 describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 
 lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
-check("rare losses" in lossy and "rare failure" not in lossy, "without failures, the runs lack rare losses", lossy)
+check("losses" in lossy and "failures" not in lossy, "without failures, the runs lack rare losses", lossy)
 
-OUTAGE = {"workload": "publications = 30", "more": "[failure f]; kind = mute; nodes = 3; at = 10 s; until = 20 s"}
-equal(["hide a drop" in screen("--set", f"network.loss={loss} %", **OUTAGE) for loss in (0, 10)], [False, True],
-      "the definition of a drop says what loss does to it")
+TWO_REASONS = screen(head="defaults = 3; duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
+                     "failure.f.fraction = 1 %, 30 %; failure.f.at = 1.5 s, 20 s, 30 s")
+equal(re.findall(r"in (\d) of 6 runs: .*?(after the run|rounds to 0)", TWO_REASONS),
+      [("4", "after the run"), ("1", "rounds to 0")], "a warning counts only the runs that have its reason")
+
+OVERRULED = "[failure f]; kind = partition; at = 2 s; until = 4 s; [sweep]; failure.f.recover-after = 1 s, 5 s"
+equal(screen(more=OVERRULED).count("'until' wins"), 1, "a key without an effect is reported once")
+
+SPARSE = screen("--set", "network.upload=10 Mbit/s", workload="publications = 6; interval = exponential(3 s)")
+check("more publications" in SPARSE and "at least 2 s" not in SPARSE, "a long stream can lack publications", SPARSE)
+
+for metric in "reach_all_p50_ms", "reach_all_max_ms", "latency_max_ms":
+    check("in a run" in screen("--metric", metric, "--format", "markdown"), f"{metric} is not one of all runs")
 
 NOTE = "add defaults = 3"
 LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"

@@ -137,7 +137,7 @@ def judge(screen, row, cell, members, source, mode, failure):
         said = said_of(screen, name)
         none = re.search('only members relay|members-only overlay|no relays', said)
         law('4 the screen says who relays, and it is true',
-            not foreign if none else re.search('all nodes relay|relays only on paths', said), cell, said[-60:])
+            not foreign if none else re.search('all nodes relay|only nodes on the paths', said), cell, said[-60:])
     if failure == 'none' and foreign and name != 'memberlist':  # its packets carry several things
         share = float(row.get('non_member_share') or 'nan')
         law('5 non_member_share is true',

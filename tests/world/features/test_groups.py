@@ -5,6 +5,7 @@ import re
 import shutil
 from pathlib import Path
 
+import screen_reader
 from lab import ask, banyan, check, end, equal, query, text, write
 
 BASE = "[scenario]\ndefaults = 2\nreplications = 2\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
@@ -44,15 +45,16 @@ def variant(name: str, overlay: str, protocol: str, *more: str) -> str:
 
 def who_relays() -> None:
     rows = {"a": ("ring", "flood", "all", "all nodes relay"),
-            "b": ("ring", "flood", "pruned", "relays only on paths to members"),
+            "b": ("ring", "flood", "pruned", "only nodes on the paths to members"),
             "c": ("ring", "flood", "members", "members-only overlay"),
             "d": ("complete", "unicast", "all", "no relays"),
             "e": ("complete", "turbine", "all", "only members relay"),
-            "f": ("pastry", "scribe", "all", "relays only on paths to members")}
+            "f": ("pastry", "scribe", "all", "only nodes on the paths to members")}
     variants = "".join(variant(name, o, p, f"group.g.overlay = {mode}") for name, (o, p, mode, _) in rows.items())
     screen = run(scenario("", "5..9", "all", variants, nodes=20))
+    lines = screen_reader.variants(text("compare", "out"))
     for name, (_, protocol, mode, words) in rows.items():
-        check(re.search(rf" {name} [^.;]*?, {words}( [a-f] |, | deliv| bytes| latency)", screen) is not None,
+        check(words in lines[name],
               f"{protocol} with overlay = {mode}: {words}", screen)
     check("group.g.overlay" not in screen and "non-members" not in screen, "neither the key nor the metric is added")
 

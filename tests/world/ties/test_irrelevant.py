@@ -143,7 +143,7 @@ def roots_are_named() -> None:
 
     said = run(f"{head(1)}{VARIED}{TREE}{NEWS}source = 5\n[overlay]\nnodes = 10\n[variant mesh]\noverlay.kind = ring\n"
                "[variant given]\noverlay.kind = kary-tree\noverlay.arity = 2\n")
-    check(said.count("rooted at") == 1 and "2-ary tree, rooted at node 0" in said, "a mesh has no root", said)
+    check(said.count("rooted at") == 1 and "per node; rooted at node 0" in said, "a mesh has no root", said)
 
 
 def dead_contacts_are_named() -> None:
