@@ -9,6 +9,7 @@
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/plan_fields.h"
 #include "report/judge/survivor_bias.h"
+#include "scenario/label.h"
 
 enum {
     MAX_PAIRS_NAMED = 4,
@@ -37,7 +38,7 @@ char *sensitivity_value(const char *metric, Reading reading)
 
 static char *name_of(const Sensitivity *sensitivity, uint32_t variant)
 {
-    return layout_variant(sensitivity->plan->variants[variant], variant);
+    return layout_variant(plan_variant_label(sensitivity->plan, variant), variant);
 }
 
 static bool has_variants(const Sensitivity *sensitivity)

@@ -15,6 +15,7 @@
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
 #include "report/summary/blocks.h"
+#include "scenario/label.h"
 
 enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */
 
@@ -24,7 +25,7 @@ static char *name_of(const Tuning *tuning, const Candidate *setting)
     const Plan *plan = tuning->plan;
     const char *label = plan->points[setting->point].label;
     bool named = plan->variant_count > 1 || !*label;
-    g_autofree char *variant = layout_variant(plan->variants[setting->variant], setting->variant);
+    g_autofree char *variant = layout_variant(plan_variant_label(plan, setting->variant), setting->variant);
     g_autofree char *point = table_clean(label);
     return g_strconcat(named ? variant : "", named && *label ? " with " : "", point, NULL);
 }

@@ -8,6 +8,7 @@
 #include "analysis/worst/worst_text.h"
 #include "figure/spread/spread.h"
 #include "scenario/groups.h"
+#include "scenario/label.h"
 
 /* If members come and go, few deliveries may only mean few subscribers. */
 static bool is_worse(const RunResult *result, const PublicationRow *a, const PublicationRow *b)
@@ -191,7 +192,7 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
     for (guint v = 0; v < order.count; v++) {
         const char *what = answer->found[v].complete ? "the worst" : "the worst found";
         bool named = answer->plan->variant_count > 1;
-        g_ptr_array_add(names, named ? g_strdup_printf("%s: %s", answer->plan->variants[v], what) : g_strdup(what));
+        g_ptr_array_add(names, named ? g_strdup_printf("%s: %s", plan_variant_label(answer->plan, v), what) : g_strdup(what));
         const Scenario *scenario = answer->plan->scenarios[v * answer->plan->point_count + answer->point];
         g_ptr_array_add(pictures, picture_of(answer, scenario, &answer->found[v]));
         panels[v] = (SpreadPanel){ pictures->pdata[v], names->pdata[v], paint_of(v) };

@@ -7,6 +7,7 @@
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "report/format/rounding.h"
+#include "scenario/label.h"
 #include "scenario/node_names.h"
 
 static void add_node(GString *text, const Worst *worst, NodeId node)
@@ -46,7 +47,7 @@ static char *variants_that(const WorstAnswer *answer, bool (*passes)(const Worst
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (uint32_t v = 0; v < answer->plan->variant_count; v++)
         if (passes(&answer->found[v]))
-            g_ptr_array_add(names, g_strdup_printf("\"%s\"", answer->plan->variants[v]));
+            g_ptr_array_add(names, g_strdup_printf("\"%s\"", plan_variant_label(answer->plan, v)));
     if (!names->len)
         return NULL;
 
@@ -103,7 +104,7 @@ static Table *table_of_variants(const Plan *plan)
 static void begin_row(Table *table, const Plan *plan, uint32_t variant)
 {
     if (plan->variant_count > 1)
-        table_take(table, layout_variant(plan->variants[variant], variant));
+        table_take(table, layout_variant(plan_variant_label(plan, variant), variant));
 }
 
 static void add_ratio_column(Table *table, const WorstAnswer *answer, const char *adjective)
