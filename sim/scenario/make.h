@@ -40,7 +40,6 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 /* What the supplied defaults need to know besides the sections. */
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
-    const Ini *unedited;        /* the sections before the edits of edit.h; NULL: all keys are the user's */
     const Ini *stored;          /* the values that another version has supplied, in place of the rules; may be NULL */
 } DefaultsContext;
 

@@ -5,7 +5,7 @@
 
 #include "analysis/choose/goals.h"
 #include "core/defaults.h"
-#include "scenario/defaults/defaults.h"
+#include "scenario/effect/effects.h"
 
 static void measured_free(gpointer data)
 {
@@ -112,14 +112,34 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
     return keys;
 }
 
-/* Timers that are only tried do not change suspect-busy, but written ones do.  So the keys of a setup name its value. */
-static void pin_suspect_busy(Ini *keys, const Scenario *scenario)
+/* Written timers withdraw the default suspect-busy = no, and the search writes timers.  So it writes this key too.
+ * Returns false if the section does not need it. */
+static bool write_suspect_busy(Ini *keys, const Edited *edited, const char *section)
 {
-    for (guint i = 0; i < scenario->supplied->len; i++) {
-        const Supplied *one = &g_array_index(scenario->supplied, Supplied, i);
-        if (key_default(one->param, settings_defaults(&scenario->settings))->derive == default_suspect_busy)
-            sections_set(keys, one->section, one->name, one->param->name, one->value);
-    }
+    Subject subject;
+    (void)subject_unnamed(edited->scenario, section, &subject);
+
+    const Param *param = params_find(subject.part->variant->params, "suspect-busy");
+    if (!param || !key_default(param, settings_defaults(&edited->scenario->settings)) ||
+        !setting_applies(&subject, param) || sections_find(edited->setting, section, NULL, param->name))
+        return false;
+
+    sections_set(keys, section, NULL, param->name, "no");
+    return true;
+}
+
+/* Turns the keys of a family into the lines that are printed, and builds the scenario from exactly these. */
+static void complete_keys(const Contender *contender, Setup *setup)
+{
+    bool has_changed = drop_idle_keys(setup->keys, setup->edited);
+    has_changed |= write_suspect_busy(setup->keys, setup->edited, "protocol");
+    if (!contender->question->overlay_stays)
+        has_changed |= write_suspect_busy(setup->keys, setup->edited, "overlay");
+    if (!has_changed)
+        return;
+
+    edited_free(setup->edited);
+    setup->edited = edited_with(contender, setup->keys, NULL);
 }
 
 static Setup *setup_new(const Contender *contender, const Picks *picks)
@@ -131,15 +151,10 @@ static Setup *setup_new(const Contender *contender, const Picks *picks)
 
     setup->keys = contender->family ? values_keys(contender, picks, &setup->packets) : NULL;
     setup->edited = edited_with(contender, setup->keys, NULL);
-    if (!contender->family) {
+    if (!contender->family)
         setup->keys = own_keys(contender, setup->edited->setting);
-    } else if (setup->edited->scenario && drop_idle_keys(setup->keys, setup->edited)) {
-        edited_free(setup->edited);
-        setup->edited = edited_with(contender, setup->keys, NULL);
-    }
-
-    if (contender->family && setup->edited->scenario)
-        pin_suspect_busy(setup->keys, setup->edited->scenario);
+    else if (setup->edited->scenario)
+        complete_keys(contender, setup);
 
     GString *text = g_string_new("");
     sections_write_keys(text, setup->keys, NULL);

@@ -3,6 +3,7 @@
 
 #include <json-glib/json-glib.h>
 
+#include "scenario/defaults/defaults.h"
 #include "scenario/edit.h"
 
 /* ---- supplied values ---- */
@@ -61,6 +62,10 @@ bool plan_use_stored_defaults(Plan *plan, const char *json, const char *join, GE
 {
     g_assert(!plan->stored_defaults);
 
+    g_autofree char *present = plan_supplied_json(plan);
+    if (!join && g_strcmp0(json, present) == 0)
+        return true;
+
     g_autoptr(JsonNode) root = json ? json_from_string(json, NULL) : NULL;
     JsonObject *all = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
     plan->stored_defaults = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
@@ -74,7 +79,7 @@ bool plan_use_stored_defaults(Plan *plan, const char *json, const char *join, GE
             join_add(values, join);
         g_ptr_array_add(plan->stored_defaults, values);
 
-        g_autoptr(Edited) edited = plan_edit(plan, variant, point, NULL, 0);
+        g_autoptr(Edited) edited = plan_edit_stored(plan, variant, point, NULL, 0);
         if (!edited_check(edited, error))
             return false;
         scenario_free(plan->scenarios[i]);
