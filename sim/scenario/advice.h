@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Says where the user must write an edit, so that it takes effect as it does in plan_edit().
+ *
+ * That is --set or [sweep] if one of them has the key, because they override the file.  Otherwise it is the section of the
+ * variant, which leaves the other variants alone.  Only a file without variants gets it in the key's own section. */
+#pragma once
+#include "scenario/edit.h"
+
+bool edits_have_same_key(const Edit *one, const Edit *other);
+
+Layer advice_layer(const Layers *layers, const Edit *edit);
+
+/* Returns "in [variant tree]", "in [sweep]", "with --set" or "in [protocol]".  Free it, like the texts below. */
+char *advice_place(Layer layer, const char *variant, const Edit *edit);
+
+/* Returns the name of the key outside its own section, such as "failure.storm.at". */
+char *advice_path(const Edit *edit);
+
+/* Returns what to write there: "protocol.fanout = 4", "--set protocol.fanout=4" or "fanout = 4". */
+char *advice_line(const Plan *plan, uint32_t point, const Edit *edit);
+
+/* Returns the line with its place, for a sentence. */
+char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit);
+
+/* Appends to `lines` an Edit for each line that `edit` stands for: with Edit.in_sets, also those of [nodes]. */
+void advice_spell_out(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit, GArray *lines);
