@@ -82,9 +82,11 @@ void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
         return;
 
     RunResult *result = result_new();
-    g_autoptr(sqlite3_stmt) metric = query_new(samples, "SELECT name, value FROM metric WHERE run = ?", "i", id);
+    g_autoptr(sqlite3_stmt) metric =
+        query_new(samples, "SELECT name, value, numerator, denominator FROM metric WHERE run = ?", "i", id);
     while (query_next(samples, metric)) {
-        MetricRow row = { result_text(result, query_text(metric, 0)), query_number(metric, 1), NAN, NAN };
+        MetricRow row = { result_text(result, query_text(metric, 0)), query_number(metric, 1), query_number(metric, 2),
+                          query_number(metric, 3) };
         g_array_append_val(result->metrics, row);
     }
 
@@ -158,13 +160,14 @@ char *replay_table_differs(const Samples *samples, const MissTable *table)
     return NULL;
 }
 
-WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant)
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant, uint32_t point)
 {
-    WhyRun chosen = { plan, variant == VARIANT_ALL ? 0 : variant, 0, plan->first_replication };
+    WhyRun chosen = { plan, variant == VARIANT_ALL ? 0 : variant, point == POINT_ALL ? 0 : point,
+                      plan->first_replication };
     double lowest = INFINITY;
     for (uint64_t g = 0; g < numbering_groups(plan); g++) {
         WhyRun run = { plan, (uint32_t)(g / plan->point_count), (uint32_t)(g % plan->point_count), 0 };
-        if (variant != VARIANT_ALL && run.variant != variant)
+        if (!why_selects(plan, g, variant, point))
             continue;
 
         guint count, least = 0;
@@ -195,7 +198,7 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant
 
 /* ---- choosing by running ---- */
 
-static RunResult *plain_run(const Trial *trial, GError **error)
+RunResult *replay_metrics(const Trial *trial, GError **error)
 {
     if (trial->scenario->settings.run_on == RUN_ON_SOCKETS)
         return result_new();
@@ -207,19 +210,20 @@ static WhyRun first_run(const Plan *plan, uint32_t group)
     return (WhyRun){ plan, group / plan->point_count, group % plan->point_count, plan->first_replication };
 }
 
-/* Gives the memo the results of the first runs of `count` scenarios, from number `first` on. */
-static bool first_runs_do(const Plan *plan, uint32_t first, uint32_t count, Trials *trials, WhyMemo *memo,
+/* Gives the memo the results of the first runs of the scenarios with these indexes. */
+static bool first_runs_do(const Plan *plan, const uint32_t *groups, uint32_t count, Trials *trials, WhyMemo *memo,
                           GError **error)
 {
     g_autofree Trial *list = g_new(Trial, count);
     g_autofree WhyRun *runs = g_new(WhyRun, count);
     uint32_t open = 0;
-    for (uint32_t group = first; group < first + count; group++) {
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t group = groups[i];
         runs[open] = first_run(plan, group);
         if (!why_memo_result(memo, &runs[open]))
             list[open++] = (Trial){ .scenario = plan->scenarios[group],
                                     .seed = numbering_key(plan, group).seed,
-                                    .work = plain_run };
+                                    .work = replay_metrics };
     }
 
     bool done = trials_run(trials, list, open, error);
@@ -235,19 +239,24 @@ static bool first_runs_do(const Plan *plan, uint32_t first, uint32_t count, Tria
     return done;
 }
 
-bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyMemo *memo, WhyRun *out, GError **error)
+bool replay_choose(const Plan *plan, uint32_t variant, uint32_t point, Trials *trials, WhyMemo *memo, WhyRun *out,
+                   GError **error)
 {
-    uint32_t first = variant == VARIANT_ALL ? 0 : variant * plan->point_count;
-    uint32_t count = variant == VARIANT_ALL ? (uint32_t)numbering_groups(plan) : plan->point_count;
-    *out = first_run(plan, first);
+    g_autofree uint32_t *groups = g_new0(uint32_t, numbering_groups(plan));
+    uint32_t count = 0;
+    for (uint32_t group = 0; group < numbering_groups(plan); group++)
+        if (why_selects(plan, group, variant, point))
+            groups[count++] = group;
+
+    *out = first_run(plan, groups[0]);
     if (count == 1)
         return true;
-    if (!first_runs_do(plan, first, count, trials, memo, error))
+    if (!first_runs_do(plan, groups, count, trials, memo, error))
         return false;
 
     double lowest = INFINITY;
-    for (uint32_t group = first; group < first + count; group++) {
-        WhyRun run = first_run(plan, group);
+    for (uint32_t i = 0; i < count; i++) {
+        WhyRun run = first_run(plan, groups[i]);
         const RunResult *result = why_memo_result(memo, &run);
         double merit = merit_of(result_metric(result, "delivery_ratio"), result_metric(result, "latency_p99_ms"));
         if (merit < lowest) {

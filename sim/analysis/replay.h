@@ -11,15 +11,19 @@ Plan *replay_plan(Samples *samples, GError **error);
 
 /* Chooses a stored run: of the variant and sweep point with the lowest delivery ratio, the replication that figures
  * show; if that one has no miss, the one with the most.  If all reach every node, the largest p99 decides.
- * `variant` restricts the choice, or is VARIANT_ALL. */
-WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant);
+ * `variant` and `point` restrict the choice, unless they are VARIANT_ALL and POINT_ALL. */
+WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant, uint32_t point);
 
 /* Runs the first replication of all variants and points, and chooses the lowest delivery ratio; if all reach every
  * node, the largest p99 of the latency.  The results come from the memo, or go into it. */
-bool replay_choose(const Plan *plan, uint32_t variant, Trials *trials, WhyMemo *memo, WhyRun *out, GError **error);
+bool replay_choose(const Plan *plan, uint32_t variant, uint32_t point, Trials *trials, WhyMemo *memo, WhyRun *out,
+                   GError **error);
 
 /* Gives the memo the stored result of a run, unless another version of Banyan has computed it. */
 void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo);
+
+/* For Trial.work: keeps only what why_result_trim() does. */
+RunResult *replay_metrics(const Trial *trial, GError **error);
 
 /* For WhyQuestion.run_aside. */
 bool replay_aside(Trial *trial, GError **error);

@@ -10,16 +10,12 @@
 #include "report/summary/messaging.h"
 #include "report/summary/blocks.h"
 
-static bool is_of_variant(const Plan *plan, uint64_t group, uint32_t variant)
-{
-    return variant == VARIANT_ALL || group / plan->point_count == variant;
-}
-
 bool why_is_about_messaging(const Plan *plan, uint32_t variant)
 {
     for (uint64_t group = 0; group < numbering_groups(plan); group++) {
         const Scenario *scenario = plan->scenarios[group];
-        if (is_of_variant(plan, group, variant) && (scenario->workloads->len || scenario_protocol(scenario)->publishes))
+        if (why_selects(plan, group, variant, POINT_ALL) &&
+            (scenario->workloads->len || scenario_protocol(scenario)->publishes))
             return false;
     }
     return plan->has_models;
@@ -30,11 +26,9 @@ static Samples *simulate(const MessagingQuestion *question, const char *director
 {
     const Plan *plan = question->experiment->plan;
     g_autofree uint32_t *wanted = g_new0(uint32_t, numbering_groups(plan));
-    for (uint64_t group = 0; group < numbering_groups(plan); group++) {
-        bool is_at_point = !question->point || group % plan->point_count == *question->point;
-        if (is_at_point && is_of_variant(plan, group, question->variant))
+    for (uint64_t group = 0; group < numbering_groups(plan); group++)
+        if (why_selects(plan, group, question->variant, question->point))
             wanted[group] = plan->replications;
-    }
 
     Experiment experiment = *question->experiment;
     experiment.directory = directory;
@@ -75,7 +69,7 @@ static bool answer(const MessagingQuestion *question, const Samples *samples, GE
             "[rpc-client] or [socket-client], and give no metric of your own the name of a state",
             plan->path);
 
-    g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant);
+    g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant, question->point);
     if (!shortfall_try(shortfall, question->trials, error))
         return false;
 

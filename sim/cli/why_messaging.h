@@ -8,7 +8,7 @@ typedef struct {
     const Experiment *experiment;
     const Samples *stored; /* NULL: the runs are simulated */
     uint32_t variant;      /* or VARIANT_ALL */
-    const uint32_t *point; /* NULL: all */
+    uint32_t point;        /* or POINT_ALL */
     Trials *trials;
 } MessagingQuestion;
 

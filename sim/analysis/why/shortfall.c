@@ -47,7 +47,7 @@ static bool find_worst_point(const Shortfall *shortfall, uint32_t variant, Short
 
     for (uint32_t point = 0; stored_variant >= 0 && point < plan->point_count; point++) {
         int stored_point = samples_find(shortfall->samples->points, plan->points[point].json);
-        if (stored_point < 0)
+        if (stored_point < 0 || (shortfall->point != POINT_ALL && point != shortfall->point))
             continue;
 
         ShortfallRow row = { variant, point, (guint)stored_variant, .stored_point = (guint)stored_point };
@@ -71,19 +71,23 @@ static void row_read(const Samples *samples, ShortfallRow *row)
 
     guint metric = (guint)samples_find(samples->metrics, ACCOUNT_PLANNED);
     const Sample *planned = samples_of(samples, row->stored_variant, row->stored_point, metric, &row->runs);
-    for (guint i = 0; i < row->runs && row->replications->len < SHORTFALL_RUNS; i++) {
+    bool has_shortfall = false;
+    for (guint i = 0; i < row->runs; i++) {
         uint32_t replication = planned[i].replication;
         double items = planned[i].value + stored_value(samples, row, ACCOUNT_EXTRA, replication);
-        if (stored_value(samples, row, ACCOUNT_COMPLETED, replication) < items)
-            g_array_append_val(row->replications, replication);
+        has_shortfall |= stored_value(samples, row, ACCOUNT_COMPLETED, replication) < items;
     }
+
+    for (guint i = 0; has_shortfall && i < row->runs; i++)
+        g_array_append_val(row->replications, planned[i].replication);
 }
 
-Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant)
+Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant, uint32_t point)
 {
     Shortfall *shortfall = g_new(Shortfall, 1);
     *shortfall = (Shortfall){ .plan = plan,
                               .samples = samples,
+                              .point = point,
                               .rows = g_array_new(FALSE, FALSE, sizeof(ShortfallRow)),
                               .states = account_states(samples),
                               .drops = messaging_leftovers(samples) };
@@ -142,19 +146,39 @@ static const char *ratio_of(const ShortfallRow *row, guint sender)
     return account_metric(WORK_COMPLETED, row->senders->pdata[sender]);
 }
 
-/* Lists the trials of a row.  The unchanged runs are stored, so only they have their result. */
-static void trials_plan(const Shortfall *shortfall, ShortfallRow *row)
+/* The mean of those values that are not NaN. */
+static double known_mean(const double *values, guint count)
+{
+    double sum = 0;
+    guint known = 0;
+    for (guint i = 0; i < count; i++) {
+        if (!isnan(values[i])) {
+            sum += values[i];
+            known++;
+        }
+    }
+    return known ? sum / known : NAN;
+}
+
+/* Lists the trials of a row, and keeps as many of its runs as `affordable` simulations allow.  The unchanged runs are
+ * stored, so only they have their result. */
+static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double affordable)
 {
     g_autoptr(GArray) removals = removals_of(scenario_of(shortfall->plan, row));
-    guint runs = row->replications->len;
-    if (!runs || !removals->len)
+    if (!row->replications->len || !removals->len)
         return;
 
+    guint changes = removals->len + (removals->len > 1);
+    guint runs = (guint)fmax(fmin(row->replications->len, affordable / changes), 1);
+    g_array_set_size(row->replications, runs);
+
     double *completed = trial_add(row, NULL, 0)->completed;
-    for (guint r = 0; r < runs; r++) {
-        uint32_t replication = g_array_index(row->replications, uint32_t, r);
-        for (guint s = 0; s < row->senders->len; s++)
-            completed[s] += stored_value(shortfall->samples, row, ratio_of(row, s), replication) / runs;
+    g_autofree double *shares = g_new(double, runs);
+    for (guint s = 0; s < row->senders->len; s++) {
+        for (guint r = 0; r < runs; r++)
+            shares[r] =
+                stored_value(shortfall->samples, row, ratio_of(row, s), g_array_index(row->replications, uint32_t, r));
+        completed[s] = known_mean(shares, runs);
     }
 
     for (guint i = 0; i < removals->len; i++)
@@ -175,12 +199,18 @@ static RunResult *metrics_run(const Trial *trial, GError **error)
     return why_result_trim(world_run(trial->scenario, trial->seed, &trial->recording, error));
 }
 
-static void result_take(const ShortfallRow *row, const Trial *run, ShortfallTrial *trial)
+static void results_take(const ShortfallRow *row, const Trial *list, guint runs, ShortfallTrial *trial)
 {
-    if (run->problem && !trial->problem)
-        trial->problem = g_strdup(run->problem->message);
-    for (guint s = 0; run->result && s < row->senders->len; s++)
-        trial->completed[s] += result_metric(run->result, ratio_of(row, s)) / row->replications->len;
+    for (guint r = 0; r < runs && !trial->problem; r++)
+        if (list[r].problem)
+            trial->problem = g_strdup(list[r].problem->message);
+
+    g_autofree double *shares = g_new(double, runs);
+    for (guint s = 0; s < row->senders->len; s++) {
+        for (guint r = 0; r < runs; r++)
+            shares[r] = list[r].result ? result_metric(list[r].result, ratio_of(row, s)) : NAN;
+        trial->completed[s] = known_mean(shares, runs);
+    }
 }
 
 typedef struct {
@@ -208,15 +238,15 @@ static bool trial_run(Runner *runner, const ShortfallRow *row, ShortfallTrial *t
 
     /* The results do not say how much memory a run has needed. */
     RunBudget limit = { .events = trial_budget((RunBudget){ .events = events }).events };
-    Trial list[SHORTFALL_RUNS];
+    g_autofree Trial *list = g_new(Trial, runs);
     for (guint r = 0; r < runs; r++) {
         uint64_t seed = random_replication_seed(plan->seed, g_array_index(row->replications, uint32_t, r));
         list[r] = (Trial){ edited->scenario, seed, .recording.budget = limit, .work = metrics_run };
     }
 
     bool done = trials_run(runner->trials, list, runs, error);
+    results_take(row, list, runs, trial);
     for (guint r = 0; r < runs; r++) {
-        result_take(row, &list[r], trial);
         why_budget_charge(&runner->budget, &list[r]);
         trial_clear(&list[r]);
     }
@@ -231,7 +261,10 @@ bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error)
 
     for (guint i = 0; i < shortfall->rows->len; i++) {
         ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
-        trials_plan(shortfall, row);
+        double events = shortfall_count(shortfall, row, "events", NULL);
+        double left = why_budget_left(budget_forced ? NULL : &runner.budget, (uint64_t)events);
+        trials_plan(shortfall, row, left / (shortfall->rows->len - i) / fmax(events, 1));
+
         for (guint t = 1; t < row->trials->len; t++)
             if (!trial_run(&runner, row, &g_array_index(row->trials, ShortfallTrial, t), error))
                 return false;

@@ -6,12 +6,10 @@
 
 #define SHORTFALL_PACKETS "packets_lost"
 
-enum { SHORTFALL_RUNS = 3 }; /* so many runs are repeated, at most */
-
 /* The same runs without some failures or losses. */
 typedef struct {
     GArray *removed;   /* array of Edit; empty for the unchanged runs */
-    double *completed; /* the mean share of each sender; NaN if a run has none */
+    double *completed; /* the mean share of each sender; NaN if no run has one */
     char *problem;     /* why there is no result; else NULL */
 } ShortfallTrial;
 
@@ -21,20 +19,21 @@ typedef struct {
     guint stored_variant, stored_point; /* in the samples */
     guint runs;
     GPtrArray *senders;   /* from account_senders() */
-    GArray *replications; /* array of uint32_t: the first runs that have a shortfall */
+    GArray *replications; /* array of uint32_t: the runs that are repeated; none without a shortfall */
     GArray *trials;       /* array of ShortfallTrial; the first is unchanged.  Empty if there is nothing to try. */
 } ShortfallRow;
 
 typedef struct {
     const Plan *plan;
     const Samples *samples;
+    uint32_t point;    /* the one that was asked for, or POINT_ALL */
     GArray *rows;      /* array of ShortfallRow */
     GPtrArray *states; /* from account_states() */
     GPtrArray *drops;  /* from messaging_leftovers() */
 } Shortfall;
 
 /* Reads the rows of a variant, or of VARIANT_ALL.  The samples must have the account. */
-Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant);
+Shortfall *shortfall_read(const Plan *plan, const Samples *samples, uint32_t variant, uint32_t point);
 void shortfall_free(Shortfall *shortfall);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Shortfall, shortfall_free)
 

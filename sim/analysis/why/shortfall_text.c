@@ -145,12 +145,10 @@ static void add_trials(Document *document, const Shortfall *shortfall, const Sho
     }
 
     document_title(document, "What the failures and losses cost%s", variant);
-    g_autofree char *runs = why_repeated_text(&g_array_index(row->replications, uint32_t, 0), row->replications->len,
-                                              row->runs, "that did not complete everything");
-    document_line(document, "%s%s", runs,
-                  row->replications->len < row->runs
-                      ? " \"No change\" covers no other run, so it can differ from the mean above."
-                      : "");
+    if (row->replications->len < row->runs) {
+        g_autofree char *runs = why_first_runs_text(row->replications->len, row->runs);
+        document_line(document, "%s", runs);
+    }
 
     Table *table = table_new("");
     table_column(table, 'l', "change in the scenario", "");
@@ -188,7 +186,8 @@ static void add_complete(Document *document, const Shortfall *shortfall, const S
     g_autofree char *items = items_text(shortfall, row);
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
     document_paragraph(document, "All planned %s were completed%s (%u run%s%s).", items, variant, row->runs,
-                       row->runs > 1 ? "s" : "", shortfall->samples->points->len > 1 ? " per sweep point" : "");
+                       row->runs > 1 ? "s" : "",
+                       shortfall->point == POINT_ALL && shortfall->samples->points->len > 1 ? " per sweep point" : "");
 }
 
 void shortfall_add(Document *document, const Shortfall *shortfall)
@@ -207,8 +206,8 @@ void shortfall_add(Document *document, const Shortfall *shortfall)
             add_complete(document, shortfall, row);
     }
 
-    if (has_shortfall && shortfall->samples->points->len > 1 && shortfall->plan->point_count > 1)
-        why_sweep_note_add(document, shortfall->plan, g_array_index(shortfall->rows, ShortfallRow, 0).variant);
+    if (has_shortfall && shortfall->point == POINT_ALL && shortfall->plan->point_count > 1)
+        why_sweep_note_add(document, shortfall->plan);
 }
 
 /* ---- JSON ---- */
@@ -232,7 +231,7 @@ static void trial_json(JsonBuilder *json, const ShortfallRow *row, const Shortfa
 {
     json_add(json, "{ without: [");
     for (guint i = 0; i < trial->removed->len; i++) {
-        g_autofree char *name = suspect_name(&g_array_index(trial->removed, Edit, i));
+        g_autofree char *name = advice_path(&g_array_index(trial->removed, Edit, i));
         json_add(json, "%s", name);
     }
 

@@ -181,9 +181,9 @@ void why_causes_add(Document *document, const Why *why, const WhyRun *run)
 
 /* ---- settings, and what was not tried ---- */
 
-void why_settings_add(Document *document, const Why *why)
+void why_settings_add(Document *document, const Why *why, const WhyRun *run)
 {
-    why_miss_causes_add(document, why);
+    why_miss_causes_add(document, why, run);
 
     const LowParameter *low = &why->low_parameter;
     if (!low->key)
@@ -191,9 +191,10 @@ void why_settings_add(Document *document, const Why *why)
 
     g_autofree char *value = format_number(low->value);
     g_autofree char *raised = format_number(low->raised);
+    Edit edit = { .section = "protocol", .key = low->key, .value = raised };
+    g_autofree char *change = advice_text(run->plan, run->variant, run->point, &edit);
     g_autofree char *missing = why_missing_text(low->missed);
-    document_paragraph(document, "[protocol] %s = %s is too small. With the value %s, %s.", low->key, value, raised,
-                       missing);
+    document_paragraph(document, "[protocol] %s = %s is too small. With %s, %s.", low->key, value, change, missing);
 }
 
 static char *untried_text(const Untried *untried)

@@ -60,7 +60,8 @@ static void add_miss_causes(JsonBuilder *json, const GArray *causes)
     json_add(json, "miss_causes: [");
     for (guint i = 0; i < causes->len; i++) {
         const LateCause *cause = &g_array_index(causes, LateCause, i);
-        json_add(json, "{ name: %s, changed_to: %s, missed: %t }", cause->name, cause->value, (gint64)cause->missed);
+        json_add(json, "{ name: %s, changed_to: %s, missed: %t }", cause->name, cause->edit.value,
+                 (gint64)cause->missed);
     }
     json_add(json, "]");
 }

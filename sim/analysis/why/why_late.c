@@ -75,20 +75,24 @@ char *why_causes_text(const Why *why)
 }
 
 /* Describes the change in the repeated run that confirmed a cause, as the start of a sentence. */
-static char *trial_text(const LateCause *cause)
+static char *trial_text(const WhyRun *run, const LateCause *cause)
 {
     if (cause->joint)
         return g_strdup("If everything that Banyan tried is removed at once");
-    if (cause->sort == LATE_SETTING)
-        return cause->value ? g_strconcat("With the value ", cause->value, NULL) : g_strdup("With its default");
-    return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");
+    if (cause->sort != LATE_SETTING)
+        return g_strdup(cause->sort == LATE_LIMIT ? "Without this limit" : "Without it");
+    if (!cause->edit.value)
+        return g_strdup("With its default");
+
+    g_autofree char *change = advice_text(run->plan, run->variant, run->point, &cause->edit);
+    return g_strconcat("With ", change, NULL);
 }
 
-static void cause_add(Document *document, const Why *why, const LateCause *cause)
+static void cause_add(Document *document, const Why *why, const WhyRun *run, const LateCause *cause)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
     g_autofree char *load = cause->load ? table_clean(cause->load) : NULL;
-    g_autofree char *trial = trial_text(cause);
+    g_autofree char *trial = trial_text(run, cause);
 
     g_autoptr(GString) text = g_string_new(why->late->causes->len > 1 ? "One cause is " : "The cause is ");
     g_string_append(text, title);
@@ -102,11 +106,11 @@ static void cause_add(Document *document, const Why *why, const LateCause *cause
     document_paragraph(document, "%s.", text->str);
 }
 
-void why_miss_causes_add(Document *document, const Why *why)
+void why_miss_causes_add(Document *document, const Why *why, const WhyRun *run)
 {
     for (guint i = 0; i < why->miss_causes->len; i++) {
         const LateCause *cause = &g_array_index(why->miss_causes, LateCause, i);
-        g_autofree char *title = cause_title(why, cause), *trial = trial_text(cause);
+        g_autofree char *title = cause_title(why, cause), *trial = trial_text(run, cause);
         g_autofree char *missing = why_missing_text(cause->missed);
         document_paragraph(document, "One cause of the misses is %s. %s, %s.", title, trial, missing);
     }
@@ -243,7 +247,7 @@ void why_late_add(Document *document, const Why *why, const WhyRun *run)
 
     document_title(document, "What delays the slowest deliveries");
     for (guint i = 0; i < late->causes->len; i++)
-        cause_add(document, why, &g_array_index(late->causes, LateCause, i));
+        cause_add(document, why, run, &g_array_index(late->causes, LateCause, i));
     if (!late->causes->len)
         no_cause_add(document, why);
     if (late->too_large)
@@ -380,7 +384,7 @@ void why_late_json(JsonBuilder *json, const Why *why)
         const LateCause *cause = &g_array_index(late->causes, LateCause, i);
         suspect_json_begin(json, why, cause);
         if (cause->sort == LATE_SETTING)
-            json_add(json, "changed_to: %s", cause->value);
+            json_add(json, "changed_to: %s", cause->edit.value);
         json_add(json, "part: %s, without_ms: %f, joint:", time_part_name(cause->part),
                  cause->without.latency / SIM_MS);
         json_builder_add_boolean_value(json, cause->joint);

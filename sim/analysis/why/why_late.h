@@ -19,7 +19,7 @@ char *why_causes_text(const Why *why);
 void why_late_add(Document *document, const Why *why, const WhyRun *run);
 
 /* Adds a paragraph for each of Why.miss_causes. */
-void why_miss_causes_add(Document *document, const Why *why);
+void why_miss_causes_add(Document *document, const Why *why, const WhyRun *run);
 
 /* Adds a table with the times of the story's hops. */
 void why_hops_add(Document *document, const Why *why);

@@ -10,7 +10,7 @@ void why_add_causes(Document *document, const MissTable *table)
 
 void why_add_example(Document *document, const MissTable *table, Samples *samples, Trials *trials, WhyMemo *memo)
 {
-    WhyRun run = replay_choose_stored(samples, table->plan, VARIANT_ALL);
+    WhyRun run = replay_choose_stored(samples, table->plan, VARIANT_ALL, table->point);
     const Mechanisms *known = miss_table_find(table, &run);
     bool has_miss = known && miss_table_share(table, known, MISS_KINDS) > 0;
     if (!has_miss && !miss_table_worst(table, &run))

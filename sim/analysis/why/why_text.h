@@ -35,14 +35,14 @@ char *why_reason(const Why *why, const Blame *blame);
 void why_places_add(Document *document, const Why *why);
 
 /* why_text.c: the note that the screen shows only one sweep point. */
-void why_sweep_note_add(Document *document, const Plan *plan, uint32_t variant);
+void why_sweep_note_add(Document *document, const Plan *plan);
 
-/* Returns a sentence on the `count` of `total` runs on which changes were tried.  They are the first that meet `criterion`. */
-char *why_repeated_text(const uint32_t *replications, guint count, guint total, const char *criterion);
+/* Returns the sentence that changes were tried on only some runs. */
+char *why_first_runs_text(guint count, guint total);
 
 /* why_causes.c: the table of the suspects; the settings that explain misses; notes on the trials that were too large. */
 void why_causes_add(Document *document, const Why *why, const WhyRun *run);
-void why_settings_add(Document *document, const Why *why);
+void why_settings_add(Document *document, const Why *why, const WhyRun *run);
 void why_untried_add(Document *document, const Why *why);
 
 /* why_story.c: the example, or what happened at the node of the question. */

@@ -192,7 +192,8 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
     for (guint v = 0; v < order.count; v++) {
         const char *what = answer->found[v].complete ? "the worst" : "the worst found";
         bool named = answer->plan->variant_count > 1;
-        g_ptr_array_add(names, named ? g_strdup_printf("%s: %s", plan_variant_label(answer->plan, v), what) : g_strdup(what));
+        g_ptr_array_add(names,
+                        named ? g_strdup_printf("%s: %s", plan_variant_label(answer->plan, v), what) : g_strdup(what));
         const Scenario *scenario = answer->plan->scenarios[v * answer->plan->point_count + answer->point];
         g_ptr_array_add(pictures, picture_of(answer, scenario, &answer->found[v]));
         panels[v] = (SpreadPanel){ pictures->pdata[v], names->pdata[v], paint_of(v) };

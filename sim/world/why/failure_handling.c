@@ -60,9 +60,9 @@ static bool harm_elsewhere(Ablation *ablation, const Edit *remedy, Harm *sum, GE
 
 static void cause_add(GArray *causes, const Edit *remedy, const LateTrial *trial, TimePart part)
 {
-    LateCause cause = { .name = suspect_name(remedy),
+    LateCause cause = { .name = advice_path(remedy),
                         .title = suspect_title(remedy),
-                        .value = remedy->value,
+                        .edit = *remedy,
                         .sort = LATE_SETTING,
                         .node = NODE_NONE,
                         .part = part,

@@ -56,6 +56,17 @@ void late_waits_add(const Scenario *scenario, bool longer, GArray *suspects)
         durations_add(scenario, "protocol", 0, factor, suspects);
 }
 
+GArray *why_shorter_waits(const Scenario *scenario)
+{
+    g_autoptr(GArray) suspects = late_suspects_new();
+    late_waits_add(scenario, false, suspects);
+
+    GArray *edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+    for (guint i = 0; i < suspects->len; i++)
+        g_array_append_val(edits, g_array_index(suspects, LateSuspect, i).cause.edit);
+    return edits;
+}
+
 /* A timer can also be too short: it then repeats requests, or declares nodes dead. */
 void late_durations_add(const Scenario *scenario, GArray *suspects)
 {

@@ -13,7 +13,6 @@ enum { SMALL_BYTES = 1 << 16, LARGE_BYTES_MAX = 128 << 20 }; /* of one trial's f
 struct WhyMemo {
     GHashTable *results;    /* RunResult * */
     GHashTable *mechanisms; /* Mechanisms * */
-    GHashTable *counts;     /* MissCount * */
     GHashTable *findings;   /* GByteArray * */
     uint64_t large_bytes;
     Ablation *real;
@@ -29,7 +28,6 @@ WhyMemo *why_memo_new(void)
     WhyMemo *memo = g_new(WhyMemo, 1);
     *memo = (WhyMemo){ .results = table_new((GDestroyNotify)result_free),
                        .mechanisms = table_new(g_free),
-                       .counts = table_new(g_free),
                        .findings = table_new((GDestroyNotify)g_byte_array_unref) };
     return memo;
 }
@@ -39,7 +37,6 @@ void why_memo_free(WhyMemo *memo)
     g_clear_pointer(&memo->real, ablation_free);
     g_hash_table_unref(memo->results);
     g_hash_table_unref(memo->mechanisms);
-    g_hash_table_unref(memo->counts);
     g_hash_table_unref(memo->findings);
     g_free(memo);
 }
@@ -147,17 +144,6 @@ char *memo_settings(const Edited *edited, uint64_t seed)
 
     g_tree_foreach(values, setting_append, text);
     return g_string_free(text, FALSE);
-}
-
-void memo_add_count(WhyMemo *memo, const char *settings, const MissCount *count)
-{
-    g_hash_table_insert(memo->counts, g_strdup(settings), g_memdup2(count, sizeof *count));
-}
-
-const MissCount *why_memo_count(const WhyMemo *memo, const Edited *edited, uint64_t seed)
-{
-    g_autofree char *settings = memo_settings(edited, seed);
-    return g_hash_table_lookup(memo->counts, settings);
 }
 
 void memo_add_findings(WhyMemo *memo, const char *key, GByteArray *findings)

@@ -14,8 +14,6 @@ void memo_add_mechanisms(const WhyRun *run, const WhyQuestion *question, const M
  * counts as its first try.  Free the text. */
 char *memo_settings(const Edited *edited, uint64_t seed);
 
-void memo_add_count(WhyMemo *memo, const char *settings, const MissCount *count);
-
 /* The findings of trials, under any key.  Large ones are kept only while there is room. */
 void memo_add_findings(WhyMemo *memo, const char *key, GByteArray *findings);
 GByteArray *memo_findings(const WhyMemo *memo, const char *key);

@@ -131,7 +131,7 @@ static gint by_misses(gconstpointer a, gconstpointer b)
     const LateCause *x = &((const LateSuspect *)a)->cause, *y = &((const LateSuspect *)b)->cause;
     if (x->missed != y->missed)
         return x->missed < y->missed ? -1 : 1;
-    return !x->value - !y->value;
+    return !x->edit.value - !y->edit.value;
 }
 
 /* Repeats the run without each suspect, and sorts them by the misses that remain. */

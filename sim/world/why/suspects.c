@@ -5,13 +5,6 @@
 #include "world/transport/disturbance.h"
 #include "world/transport/pause.h"
 
-char *suspect_name(const Edit *removal)
-{
-    if (removal->name)
-        return g_strjoin(".", removal->section, removal->name, removal->key, NULL);
-    return g_strjoin(".", removal->section, removal->key, NULL);
-}
-
 char *suspect_title(const Edit *removal)
 {
     g_autofree char *section = g_strjoin(" ", removal->section, removal->name, NULL);

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The changes of a scenario that prevent misses.  A remedy is a list of lines, and is tried exactly as it is printed. */
+#pragma once
+#include "analysis/why/miss_table.h"
+#include "core/facts.h"
+
+#define REMEDY_HELPS 0.25 /* the share of the misses that a remedy must prevent */
+
+enum { REMEDY_SCREENING_RUNS = 3 };
+
+/* A change that may help.  Its texts are static or interned. */
+typedef struct {
+    Edit edit;
+    const char *verb;   /* such as "raise"; NULL: the advice gives the value */
+    KeyFactKind fact;   /* 0 unless a kind has declared it */
+    const char *effect; /* what it does, in a few words; may be NULL */
+} RemedyCandidate;
+
+typedef struct {
+    RemedyCandidate parts[2];
+    guint part_count;
+    GArray *lines; /* array of Edit: the parts, as the user must write them */
+    Edited *edited;
+    GPtrArray *results; /* array of RunResult *, for each of MissColumn.replications; NULL where it was not run */
+    double missed;      /* the mean share */
+} Remedy;
+
+/* What was tried for one variant. */
+typedef struct Remedies {
+    GPtrArray *helpful, *rejected; /* arrays of Remedy * */
+    guint runs;                    /* the numbers cover the first so many of MissColumn.replications */
+    double missed;                 /* the mean share without a change */
+    Samples *samples;              /* variant 0 has no change, and the helpful ones follow; NULL if there are none */
+} Remedies;
+
+typedef struct {
+    const WhyQuestion *question;
+    Samples *samples; /* as in MissOrder */
+    Trials *trials;
+    const Why *why;     /* the settings that it blames are candidates too; may be NULL */
+    uint32_t explained; /* its variant */
+} RemedyOrder;
+
+/* Sets MissColumn.remedies of the variants with misses.  Returns false and sets *error after Ctrl-C. */
+bool remedies_try(MissTable *table, const RemedyOrder *order, GError **error);
+void remedies_free(Remedies *remedies);
+
+/* ---- remedy_candidates.c ---- */
+
+/* Returns an array of RemedyCandidate, in the order in which they are tried.  `why` may be NULL. */
+GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, const Why *why);
+
+/* Returns false if a longer run cannot help, or would only hide an overload. */
+bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate);
+
+/* ---- remedy_text.c ---- */
+
+/* Returns a line as for --set: "overlay.degree=6".  Free it. */
+char *remedy_setting(const Edit *line);
+
+void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question);
+
+/* Adds the remedies that have several lines, or else the others. */
+void remedies_json(JsonBuilder *json, const MissColumn *column, bool combined);

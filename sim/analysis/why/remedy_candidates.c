@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The changes that may prevent misses: lifted limits, the keys that protocols and overlays declare (core/facts.h), and the
+ * settings that are suspected of delays. */
+#include "analysis/why/remedies.h"
+#include "analysis/why/why_text.h"
+#include "scenario/effect/effects.h"
+#include "scenario/groups.h"
+
+enum { LIMITS_MOST = 8 };
+
+static void candidate_add(GArray *candidates, const char *verb, KeyFactKind fact, Edit edit, const char *effect)
+{
+    edit.value = g_intern_string(edit.value);
+    for (guint i = 0; i < candidates->len; i++) {
+        const Edit *known = &g_array_index(candidates, RemedyCandidate, i).edit;
+        if (known->value == edit.value && edits_have_same_key(known, &edit))
+            return;
+    }
+
+    g_array_append_vals(candidates, &(RemedyCandidate){ edit, verb, fact, effect }, 1);
+}
+
+/* Says what core/facts.h promises of a key with this fact. */
+static const char *effect_of(KeyFactKind fact, const char *section)
+{
+    switch (fact) {
+    case KEY_REPAIRS:
+        return "a node replaces a failed route";
+    case KEY_RECOVERS:
+        return "a node requests what it missed";
+    case KEY_DETECTS:
+        return "a failure is noticed sooner";
+    default:
+        return g_str_equal(section, "overlay") ? "a node has more neighbors" : "the nodes send more copies";
+    }
+}
+
+static bool is_set(const Subject *subject, const char *key)
+{
+    g_autofree char *condition = g_strconcat(key, " is set", NULL);
+    return condition_holds(subject, condition);
+}
+
+static void add_fact(GArray *candidates, const char *section, const Subject *subject, const Param *param,
+                     const KeyFact *fact)
+{
+    const void *field = subject_setting(subject, param->name).field;
+    Edit edit = { .section = section, .key = param->name, .value = fact->value };
+    const char *effect = effect_of(fact->fact, section);
+    if (fact->value) {
+        if (!is_set(subject, param->name))
+            candidate_add(candidates, NULL, fact->fact, edit, effect);
+        return;
+    }
+
+    /* A timer that is off cannot be shortened. */
+    if (fact->fact == KEY_DETECTS && *(const SimTime *)field < 0) {
+        edit.value = key_fact_value(param, KEY_REMEDY);
+        if (edit.value)
+            candidate_add(candidates, NULL, fact->fact, edit, effect);
+        return;
+    }
+
+    g_autofree char *value = NULL;
+    if (fact->fact == KEY_DETECTS)
+        value = format_duration(*(const SimTime *)field / 2);
+    else if (param->type != PARAM_COUNT)
+        value = format_number(2 * *(const double *)field);
+    else if (*(const uint32_t *)field != 0 && *(const uint32_t *)field != PARAM_NO_COUNT)
+        value = format_number(2.0 * *(const uint32_t *)field);
+
+    edit.value = value;
+    if (value)
+        candidate_add(candidates, fact->fact == KEY_DETECTS ? "shorten" : "raise", fact->fact, edit, effect);
+}
+
+/* Adds the keys of [protocol] or [overlay]. */
+static void add_section(GArray *candidates, const Scenario *scenario, const char *section)
+{
+    Subject subject;
+    (void)subject_unnamed(scenario, section, &subject);
+
+    const KeyFact *fact;
+    for (const Param *param = subject.part->variant->params; param && param->type; param++)
+        for (unsigned i = 0; setting_applies(&subject, param) && (fact = key_fact(param, i)); i++) {
+            bool answers_failures = fact->fact == KEY_REPAIRS || fact->fact == KEY_DETECTS;
+            if (answers_failures ? scenario->failures->len > 0
+                                 : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY)
+                add_fact(candidates, section, &subject, param, fact);
+        }
+}
+
+static bool is_overloaded(const MissColumn *column)
+{
+    for (uint32_t i = 0; i < column->count; i++)
+        if (column->runs[i].mechanisms.overloaded)
+            return true;
+    return false;
+}
+
+/* Lifts the limit that a stream overloads.  Without one, a burst may have met any limit that is set. */
+static void add_capacities(GArray *candidates, const Scenario *scenario, const MissColumn *column)
+{
+    /* A token bucket keeps a rate, because `burst` and `shaped` need one. */
+    static const struct {
+        Bottleneck bottleneck;
+        const char *verb, *key, *value, *effect;
+    } lifts[] = {
+        { BOTTLENECK_UPLINK, "raise", "upload", "unlimited", "no message waits for an uplink" },
+        { BOTTLENECK_DOWNLINK, "raise", "download", "unlimited", "no message waits for a downlink" },
+        { BOTTLENECK_BUCKET, "raise", "rate", "1000 Gbit/s", "no message waits for tokens" },
+        { BOTTLENECK_SITE_UPLINK, "raise", "site-upload", "unlimited", "no message waits to leave a site" },
+        { BOTTLENECK_SITE_DOWNLINK, "raise", "site-download", "unlimited", "no message waits to enter a site" },
+        { BOTTLENECK_PROCESSOR, "shorten", "processing", "0 s", "receiving takes no CPU time" },
+        { BOTTLENECK_PROCESSOR, "shorten", "send-processing", "0 s", "sending takes no CPU time" },
+    };
+    Bottleneck bottleneck = BOTTLENECK_OTHER;
+    for (uint32_t i = 0; i < column->count && bottleneck == BOTTLENECK_OTHER; i++)
+        bottleneck = column->runs[i].mechanisms.bottleneck;
+
+    Subject network;
+    (void)subject_unnamed(scenario, "network", &network);
+    bool may_queue = column->shares[MISS_LATE] + column->shares[MISS_DROPPED] + column->shares[MISS_RUN_ENDED] > 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(lifts); i++) {
+        bool is_suspect =
+            bottleneck == BOTTLENECK_OTHER && is_set(&network, lifts[i].key) &&
+            (may_queue || (lifts[i].bottleneck == BOTTLENECK_UPLINK && column->shares[MISS_NEVER_SENT] > 0));
+        if (lifts[i].bottleneck == bottleneck || is_suspect)
+            candidate_add(candidates, lifts[i].verb, 0, (Edit){ "network", NULL, lifts[i].key, lifts[i].value, true },
+                          lifts[i].effect);
+    }
+
+    for (uint32_t i = 0; may_queue && bottleneck == BOTTLENECK_OTHER && i < scenario->network.link_count; i++) {
+        const LinkRule *rule = &scenario->network.links[i];
+        if (rule->bandwidth.kind != LAW_ABSENT && candidates->len < LIMITS_MOST)
+            candidate_add(candidates, "raise", 0, (Edit){ "link", rule->name, "bandwidth", "unlimited", false },
+                          "no message waits for this link");
+    }
+}
+
+static void add_shorter_waits(GArray *candidates, const Scenario *scenario)
+{
+    g_autoptr(GArray) waits = why_shorter_waits(scenario);
+    for (guint i = 0; i < waits->len; i++)
+        candidate_add(candidates, "shorten", KEY_WAIT, g_array_index(waits, Edit, i), NULL);
+}
+
+/* `causes` is an array of LateCause. */
+static void add_blamed(GArray *candidates, const GArray *causes)
+{
+    for (guint i = 0; i < causes->len; i++) {
+        const LateCause *cause = &g_array_index(causes, LateCause, i);
+        if (cause->edit.value)
+            candidate_add(candidates, NULL, 0, cause->edit, NULL);
+    }
+}
+
+GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, const Why *why)
+{
+    GArray *candidates = g_array_new(FALSE, FALSE, sizeof(RemedyCandidate));
+    add_capacities(candidates, scenario, column);
+    if (why && why_is_about_latency(why))
+        add_blamed(candidates, why->late->causes);
+
+    /* If only members relay, they need links among themselves. */
+    const Group *group = group_without_own_links(scenario);
+    if (group && column->shares[MISS_NO_PATH] > 0)
+        candidate_add(candidates, NULL, 0, (Edit){ "group", group->name, "overlay", "members", false },
+                      "the members link to each other");
+
+    add_section(candidates, scenario, "protocol");
+    add_section(candidates, scenario, "overlay");
+    if (column->shares[MISS_LOST] > 0)
+        candidate_add(candidates, NULL, 0, (Edit){ .section = "protocol", .key = "over", .value = "connection" },
+                      "lost data is sent again");
+
+    if (column->shares[MISS_LATE] + column->shares[MISS_REPAIRING] > 0)
+        add_shorter_waits(candidates, scenario);
+    if (why && why->late)
+        add_blamed(candidates, why->late->causes);
+    if (why && !why_is_about_latency(why))
+        add_blamed(candidates, why->miss_causes);
+    return candidates;
+}
+
+bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate)
+{
+    if (!(column->shares[MISS_RUN_ENDED] > 0) || is_overloaded(column))
+        return false;
+
+    SimTime length = 0;
+    for (uint32_t i = 0; i < column->count; i++)
+        length = MAX(length, column->runs[i].mechanisms.length);
+
+    g_autofree char *value = format_duration(2 * MIN(length, SIM_NEVER / 2));
+    const char *key = scenario->settings.duration >= 0 ? "duration" : "drain";
+    *candidate = (RemedyCandidate){
+        { .section = "scenario", .key = key, .value = g_intern_string(value) }, "raise", 0, "the run lasts longer"
+    };
+    return true;
+}

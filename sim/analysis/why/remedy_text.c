@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The remedies, as a table and as JSON. */
+#include "analysis/why/remedies.h"
+#include "analysis/cells.h"
+#include "analysis/why/why_text.h"
+#include "report/format/json.h"
+#include "report/format/layout.h"
+#include "report/stored/headline.h"
+#include "report/summary/cell_text.h"
+
+enum { PRICES = 2 }; /* the latency and the cost */
+
+/* ---- the lines ---- */
+
+/* Only a line for the variant or for --set stands without its section.  Free the text. */
+static char *line_text(const MissTable *table, const Edit *edit)
+{
+    Layer layer = advice_layer(table->plan->layers, edit);
+    g_autofree char *section = suspect_title(&(Edit){ .section = edit->section, .name = edit->name });
+    g_autofree char *line = advice_line(table->plan, table->point, edit);
+
+    GString *text = g_string_new("");
+    if (layer == LAYER_FILE || layer == LAYER_SWEEP)
+        g_string_printf(text, "%s ", layer == LAYER_SWEEP ? "[sweep]" : section);
+    g_string_append(text, line);
+    g_string_replace(text, " ", NO_BREAK, 0);
+    return g_string_free(text, FALSE);
+}
+
+static char *change_text(const MissTable *table, const Remedy *remedy)
+{
+    GString *text = g_string_new("");
+    for (guint i = 0; i < remedy->lines->len; i++) {
+        g_autofree char *line = line_text(table, &g_array_index(remedy->lines, Edit, i));
+        g_string_append_printf(text, "%s%s", i ? " with " : "", line);
+    }
+    return g_string_free(text, FALSE);
+}
+
+static void add_instruction(Document *document, const MissTable *table, const MissColumn *column)
+{
+    guint layers = 0;
+    for (guint i = 0; i < column->remedies->helpful->len; i++) {
+        const Remedy *remedy = column->remedies->helpful->pdata[i];
+        for (guint k = 0; k < remedy->lines->len; k++)
+            layers |= 1U << advice_layer(table->plan->layers, &g_array_index(remedy->lines, Edit, k));
+    }
+
+    g_autoptr(GString) text = g_string_new("Each change was tried alone.");
+    if (layers & 1U << LAYER_VARIANT)
+        g_string_append_printf(text, " To use one, set it in [variant" NO_BREAK "%s]%s.",
+                               table->plan->variants[column->variant],
+                               layers == 1U << LAYER_VARIANT ? "" : ", unless it names another place");
+    else if (layers != 1U << LAYER_SET)
+        g_string_append(text, " To use one, set it in the section that it names.");
+    if (layers & 1U << LAYER_SET)
+        g_string_append(text, " Add --set to the end of your command.");
+    document_line(document, "%s", text->str);
+}
+
+/* ---- the table ---- */
+
+static void explain_effects(Table *rows, const Remedies *remedies)
+{
+    g_autoptr(GString) text = g_string_new("");
+    for (guint i = 0; i < remedies->helpful->len; i++) {
+        const Remedy *remedy = remedies->helpful->pdata[i];
+        for (const RemedyCandidate *part = remedy->parts; part < remedy->parts + remedy->part_count; part++)
+            if (part->effect)
+                g_string_append_printf(text, " With %s\"%s\", %s.", part->verb ? "this " : "", part->edit.key,
+                                       part->effect);
+    }
+
+    if (text->len)
+        table_note(rows, "", "%s", text->str + 1);
+}
+
+/* The latency is that of the deliveries whose misses the table counts. */
+static const char *latency_metric(const MissTable *table, const Samples *samples)
+{
+    return table->during_failure ? headline_latency(samples) : "latency_p99_ms";
+}
+
+/* A wrapped line could not be copied, so each has a row. */
+static void add_further_lines(Table *rows, const MissTable *table, const Remedy *remedy)
+{
+    for (guint i = 1; i < remedy->lines->len; i++) {
+        g_autofree char *line = line_text(table, &g_array_index(remedy->lines, Edit, i));
+        table_take(rows, g_strconcat("with ", line, NULL));
+        for (int cell = 0; cell < 1 + PRICES; cell++)
+            table_add(rows, "");
+    }
+}
+
+static Table *remedy_table(const MissTable *table, const Remedies *remedies)
+{
+    const Samples *samples = remedies->samples;
+    Table *rows = table_new("");
+    table_column(rows, 'l', "change", "");
+    table_column(rows, 'r', "missed" NO_BREAK "(%)", "");
+
+    const char *prices[PRICES] = { latency_metric(table, samples), headline_cost(samples) };
+    Scale scales[PRICES];
+    for (int m = 0; m < PRICES; m++) {
+        scales[m] = cell_scale(samples, prices[m]);
+        g_autofree char *heading = cell_heading(samples, prices[m], scales[m]);
+        table_column(rows, 'r', heading, "");
+    }
+
+    guint marks = 0;
+    for (guint v = 0; v <= remedies->helpful->len; v++) {
+        const Remedy *remedy = v ? remedies->helpful->pdata[v - 1] : NULL;
+        table_take(rows, remedy ? line_text(table, &g_array_index(remedy->lines, Edit, 0)) : g_strdup("none"));
+
+        /* After the change, the mark of the row would look like a part of its value. */
+        g_autofree char *missed = why_percent_text(remedy ? remedy->missed : remedies->missed);
+        table_add_marked(rows, missed, summary_symbols(marks_of_row(samples, v, 0)));
+        marks |= marks_of_row(samples, v, 0);
+
+        for (int m = 0; m < PRICES; m++) {
+            g_auto(CellText) cell = cell_text(samples, v, 0, prices[m], scales[m]);
+            table_add_value(rows, &cell, false);
+            marks |= cell_judge(samples, v, 0, prices[m]).marks;
+        }
+        if (remedy)
+            add_further_lines(rows, table, remedy);
+    }
+
+    explain_effects(rows, remedies);
+    table_explain_symbols(rows, samples, marks);
+    return rows;
+}
+
+static void add_helpful(Document *document, const MissTable *table, const MissColumn *column,
+                        const WhyQuestion *question)
+{
+    add_instruction(document, table, column);
+    if (column->remedies->runs < column->replications->len) {
+        g_autofree char *runs = why_first_runs_text(column->remedies->runs, column->replications->len);
+        document_line(document, "%s", runs);
+    }
+
+    if (question->publication != PUBLICATION_NONE)
+        document_line(document, "These numbers are not limited to publication %u.", question->publication);
+    if (question->workload)
+        document_line(document,
+                      "The misses cover all publications of the workload; latency and cost cover all workloads.");
+    document_table(document, NULL, remedy_table(table, column->remedies));
+}
+
+static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies)
+{
+    g_autoptr(GPtrArray) changes = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < remedies->rejected->len; i++)
+        g_ptr_array_add(changes, change_text(table, remedies->rejected->pdata[i]));
+
+    g_autofree char *list = layout_list(changes);
+    document_line(document, "Banyan tried %s, but %s %.0f" NO_BREAK "%% of the misses in the repeated runs.", list,
+                  changes->len > 1 ? "none of these prevented" : "this did not prevent", 100 * REMEDY_HELPS);
+}
+
+void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question)
+{
+    for (guint i = 0; i < table->columns->len; i++) {
+        const MissColumn *column = miss_column(table, i);
+        const Remedies *remedies = column->remedies;
+        if (!remedies || (!remedies->helpful->len && !remedies->rejected->len))
+            continue;
+
+        g_autofree char *name = why_variant_text(table->plan, column->variant, " ");
+        document_title(document, "What helps%s", name);
+        if (remedies->helpful->len)
+            add_helpful(document, table, column, question);
+        else
+            add_rejected(document, table, remedies);
+    }
+}
+
+/* ---- JSON ---- */
+
+char *remedy_setting(const Edit *line)
+{
+    g_autofree char *path = advice_path(line);
+    return g_strconcat(path, "=", line->value, NULL);
+}
+
+/* Returns, for example, "raise degree". */
+static char *advice_words(const Remedy *remedy)
+{
+    const RemedyCandidate *first = remedy->parts;
+    GString *words = g_string_new("");
+    if (first->verb)
+        g_string_printf(words, "%s %s", first->verb, first->edit.key);
+    else
+        g_string_printf(words, "set %s = %s", first->edit.key, first->edit.value);
+
+    for (guint i = 1; i < remedy->part_count; i++)
+        g_string_append_printf(words, " and %s = %s", remedy->parts[i].edit.key, remedy->parts[i].edit.value);
+    return g_string_free(words, FALSE);
+}
+
+void remedies_json(JsonBuilder *json, const MissColumn *column, bool combined)
+{
+    const Remedies *remedies = column->remedies;
+    for (guint i = 0; remedies && i < remedies->helpful->len; i++) {
+        const Remedy *remedy = remedies->helpful->pdata[i];
+        if ((remedy->lines->len > 1) != combined)
+            continue;
+
+        g_autofree char *words = advice_words(remedy);
+        json_add(json, "{ mechanism: %s, advice: %s", miss_kind_name(miss_column_main_kind(column)), words);
+        json_add(json, combined ? "sets: [" : "set:");
+        for (guint k = 0; k < remedy->lines->len; k++) {
+            g_autofree char *setting = remedy_setting(&g_array_index(remedy->lines, Edit, k));
+            json_add(json, "%s", setting);
+        }
+        if (combined)
+            json_add(json, "]");
+
+        json_add(json, "missed_share: %f, unchanged_share: %f, replications: [", remedy->missed, remedies->missed);
+        for (guint k = 0; k < remedies->runs; k++)
+            json_add(json, "%t", (gint64)g_array_index(column->replications, uint32_t, k));
+        json_add(json, "]}");
+    }
+}
