@@ -93,12 +93,12 @@ def loss():
     row, = rows(file, lossy)
 
     def completed(*words):
-        found = run(file, *words)("SELECT value FROM outcome WHERE metric = 'completed_ratio' AND replication < 3")
+        found = run(file, *words)("SELECT value FROM outcome WHERE metric = 'completed_ratio'")
         return round(mean(value for value, in found), 9)
 
     wanted = {"": completed(lossy), "failure.outage": completed(lossy, "--set=failure.outage.at=59 s"),
               "network.loss": 0.75, "failure.outage network.loss": 1}
-    equal((row["replications"], trials(row, "caller")), ([0, 1, 2], wanted), "all trials cover the same runs")
+    equal((row["replications"], trials(row, "caller")), (list(range(row["runs"])), wanted), "trials cover all runs")
 
 
 def drops():

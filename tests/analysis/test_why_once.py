@@ -35,20 +35,21 @@ def once(count: int, what: str, *words: str) -> None:
     equal((len(done), len(set(done))), (count, count), what)
 
 
-# The hub serves two of four leaves.  There are 4 runs for the table, and 3 with a doubled fanout.
+# The hub serves two of four leaves.  There are 4 runs for the table, and 4 with a doubled fanout.
 file = scenario(STAR, "fanout = 2")
-once(7, "a scenario: the table, the example, its notes and the remedy share their runs", "why", file)
-once(7, "also for one workload", "why", file, "--workload", "w")
-once(7, "and for one publication", "why", file, "--publication", "1")
+once(8, "a scenario: the table, the example, its notes and the remedy share their runs", "why", file)
+once(8, "also for one workload", "why", file, "--workload", "w")
+once(8, "and for one publication", "why", file, "--publication", "1")
 says(0, "[protocol] fanout = 4", "the remedy is found", "why", file, *PLUGIN)
-once(7, "a written drain", "why", scenario(STAR, "fanout = 2", "replications = 4\ndrain = 5 s"))
+once(8, "a written drain", "why", scenario(STAR, "fanout = 2", "replications = 4\ndrain = 5 s"))
 run(scenario(STAR, "fanout = 2"), *PLUGIN)
-once(7, "stored results", "why", "out")
-once(7, "with two workers", "why", "out", "-j", "2")
+once(8, "stored results", "why", "out")
+once(8, "with two workers", "why", "out", "-j", "2")
 once(1, "the story of a node needs no search for causes", "why", "out", "--node", "1")
 
 # An answer that explains the latency also tries the default of each written parameter.
-once(1 + 5 + 1, "one run: its remedy needs no further one", "why", "out", "--only", "default:0:2")
+counts = Counter(simulations("why", "out", "--only", "default:0:2"))
+equal(sorted(counts.values()), [1] * 6 + [2], "one run: only its remedy is simulated again, for its latency and cost")
 
 run(scenario(STAR, FANOUTS), *PLUGIN)
 once(2 + 1, "without stored misses, one run of each variant gives its times", "why", "out")
@@ -86,8 +87,8 @@ file = scenario("kind = hyparview\nnodes = 60\nactive = 3\njoin = 0 s",
 run(file, *PLUGIN)
 LOG.write_text("")
 answer = ask("why", "out", *PLUGIN)
-check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs"],
-      "HyParView: only the runs that are compared are simulated", (answer["runs"], LOG.read_text()))
+check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs"] + 1,
+      "HyParView: only the runs that are compared, and one remedy", (answer["runs"], LOG.read_text()))
 
 # ---- the report ----
 

@@ -40,18 +40,18 @@ def mean(metric: str, *words: str) -> float:
 
 
 said = why(SILENT, "--variant=default")
-check("cause is [overlay] resend. With the value no" in said, "copies that are resent after a timeout", said)
-check(", but " in said.split("With the value no")[-1][:60], "it adds that they are then missing", said)
+check("cause is [overlay] resend. With resend = no" in said, "copies that are resent after a timeout", said)
+check(", but " in said.split("With resend = no")[-1][:80], "it adds that they are then missing", said)
 check(mean("latency_max_ms", SILENT) > 25000 > 10 * mean("latency_max_ms", SILENT, NO_RESEND),
       "without `resend`, no copy waits for the timeout of 30 s")
 
 said = why()
-check("keep-alive = 5 s a failure is noticed sooner" in said,
+check("keep-alive = 5 s" in said.partition(" none ")[2],
       "idle connections hide the crashes, and the table names the remedy", said)
 worst = run("s.ini", "-j1")("SELECT replication FROM metric JOIN run ON run = id WHERE name = 'delivery_ratio' "
                             "ORDER BY value LIMIT 1")[0][0]
 said = why(f"--only=default:0:{worst}")
-check("is [overlay] keep-alive. With the value 5 s" in said, "a rerun of the worst run confirms it", said)
+check("is [overlay] keep-alive. With keep-alive = 5 s" in said, "a rerun of the worst run confirms it", said)
 check("resend" not in said, "`resend` is not blamed if connections close at once", said)
 check(1 - mean("delivery_ratio") > 2 * (1 - mean("delivery_ratio", KEEP_ALIVE)), "`keep-alive` halves the misses")
 

@@ -35,17 +35,17 @@ def missed(*settings):
 
 
 def printed(screen, label):
-    return float(re.search(rf"{label} .* ([\d.]+)$", screen.replace("\u00a0", " "), re.M)[1]) / 100
+    return float(re.search(rf"{label}  +([\d.]+)", screen.replace("\u00a0", " "), re.M)[1]) / 100
 
 
 screen = text("why", TREE, "-j1")
 remedies = ask("why", TREE, "-j1")["mechanisms"][0]["remedies"]
 unchanged = missed()
-runs = [number for number, share in unchanged.items() if share > 0][:3]
-equal([remedy["replications"] for remedy in remedies], [runs, runs], "two remedies, on the first runs with misses")
+runs = list(unchanged)
+equal([remedy["replications"] for remedy in remedies], [runs, runs], "two remedies, on all runs")
 
 before = mean(unchanged[number] for number in runs)
-check(abs(printed(screen, "no change") - before) < 0.00051, '"no change" covers the same runs', (before, screen))
+check(abs(printed(screen, "none") - before) < 0.00051, '"none" covers the same runs', (before, screen))
 for remedy in remedies:
     changed = missed(remedy["set"])
     after = mean(changed[number] for number in runs)
@@ -55,7 +55,7 @@ for remedy in remedies:
     check(abs(printed(screen, label) - after) < 0.00051, f"{label}: the screen", (after, screen))
 
 check("failure (2 s to 17 s)" in " ".join(screen.split()), "the title has the period of the failure", screen)
-says(0, "during the failure In %", "but not if it differs between the runs", "why", TREE, "-j1",
+says(0, "during the failure Mean", "but not if it differs between the runs", "why", TREE, "-j1",
      "--set=failure.c.at=uniform(1 s, 3 s)")
 
 # Each copy fills the uplink for 1 s.  With a written timeout, nodes give up busy neighbors.
@@ -96,12 +96,12 @@ down = 1 s
 before, after = (run(BUSY, "-j1", *change)("SELECT 1 - value FROM outcome WHERE metric = 'delivery_ratio'")[0][0]
                  for change in ([], ["--set=protocol.timeout=7 s"]))
 check(after > before > 0, "a shorter timeout harms a busy tree", (before, after))
-says(0, "timeout = 7 s in the scenario, but this did not help", "so it is no remedy", "why", BUSY, "-j1")
+says(0, "timeout = 7 s, but this did not prevent", "so it is no remedy", "why", BUSY, "-j1")
 
 run(BUSY, "-j1")
 with sqlite3.connect("out/results.db") as database:
     database.execute("UPDATE meta SET value = '1.1.0' WHERE key = 'version'")
 database.close()
-says(0, "timeout = 7 s in the scenario, but this did not help", "nor with the defaults that a release has stored",
+says(0, "timeout = 7 s, but this did not prevent", "nor with the defaults that a release has stored",
      "why", "out", "-j1")
 end()

@@ -34,16 +34,16 @@ def first_screen() -> None:
     ratios = dict(run(case("student"))("SELECT variant, avg(value) FROM outcome WHERE metric = 'delivery_ratio' "
                                        "GROUP BY 1"))
     missed = 100 * (1 - ratios["tree"])
-    equal([lines[3].split(), lines[5].split()],
-          [["cause", "tree", "mesh"], f"no working path from the source {missed:.1f} 0".split()],
+    equal([lines[5].split(), lines[7].split()],
+          [["cause", "tree", "mesh"], f"no working path from the source {missed:.1f} 0.0".split()],
           "the table follows the set-up, and has the mean of `run`")
-    check("mean of 10 runs" in lines[1] and "nodes and links" not in str(lines[:-2]), "it lists no nodes", lines)
+    check("Mean of 10 runs" in lines[1] and "nodes and links" not in str(lines[:-2]), "it lists no nodes", lines)
 
     wanted = {"tree", "mesh", "no working path from the source", f"{missed:.1f}"}
     check(wanted <= labels(Path("figure/why.svg").read_text()), "the figure has a bar for each variant")
     setup, _, answer = text("why", "out").partition("\n\n")
     equal(setup, text("compare", "out").partition("\n\n")[0], "stored results have the set-up of the other screens")
-    equal(answer.splitlines()[:8], lines[:8], "stored results give the same table")
+    equal(answer.splitlines()[:10], lines[:10], "stored results give the same table")
     text("report", "out")
     figure = Path("out/report.html").read_text().partition('data-name="why"')[2].partition("</figure>")[0]
     check(wanted <= labels(figure), "the report includes the figure")
@@ -54,7 +54,7 @@ def first_screen() -> None:
     says(0, "No delivery was missed in 2 runs of each variant.", "the stored runs are repeated", "why", "out")
 
     for name in "crashes", "partition-and-loss", "overload", "dynamic-overlays":
-        lines = text("why", case(name), "-o", "figure").splitlines()
+        lines = text("why", write("s.ini", Path(case(name)).read_text()), "-o", "figure").splitlines()
         check(max(map(len, lines)) <= 80, f"{name} fits into 80 columns", "\n".join(lines))
 
 
@@ -96,7 +96,7 @@ def large_runs() -> None:
     """A flood of one publication over 1,001 complete nodes has 1,000,000 messages."""
     file = write("large.ini", f"{NETWORK}[overlay]\nkind = complete\nnodes = 1001\n[protocol]\nkind = flood\n"
                  "[workload w]\nkind = publish\npublications = 5\n[failure c]\nkind = partition\nnodes = 1\n")
-    says(0, "expected deliveries; run 0", "runs with many events are not repeated ten times", "why", file)
+    says(0, "only the first of 10 runs", "runs with many events are not repeated ten times", "why", file)
 
 
 def stories() -> None:
@@ -140,9 +140,9 @@ def advice() -> None:
     follow("no_path", ["raise edges"], scenario("barabasi-albert\nedges = 1", "flood", CRASH))
     follow("no_path", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
     follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH))
-    follow("repairing", ["shorten timeout", recover], scenario(MESH, "tree\nrepair = neighbor", CRASH))
-    follow("repairing", ["shorten timeout"], scenario("pastry", "scribe", CRASH))
-    follow("never_sent", ["set repair = neighbor"], scenario("random-regular\ndegree = 6", "tree", CRASH))
+    follow("repairing", [recover, degree], scenario(MESH, "tree\nrepair = neighbor", CRASH))
+    follow("repairing", ["shorten timeout", "shorten heartbeat"], scenario("pastry", "scribe", CRASH))
+    follow("never_sent", ["set repair = neighbor", degree], scenario("random-regular\ndegree = 6", "tree", CRASH))
     follow("never_sent", ["raise fanout"], scenario("complete", "gossip\nfanout = 2"))
     follow("never_sent", ["raise k"], scenario("complete", "rumour\nk = 1"))
     follow("lost", [recover, connect], scenario(TREE, "tree", network="loss = 5 %"))
@@ -156,7 +156,10 @@ def advice() -> None:
 
     follow("partition", [], scenario(TREE, REPAIRED, SPLIT.replace("until = 4 s\n", "")))
     follow("partition", [], scenario(MESH, "flood", SPLIT))
-    follow("held_back", [], scenario("random-regular\ndegree = 6", "tree", RIDERS))
+
+    # A flatter tree has fewer free riders on each path, but no repair replaces one.
+    flatter = column(scenario("random-regular\ndegree = 6", "tree", RIDERS))["remedies"]
+    equal([remedy["advice"] for remedy in flatter], [degree], "held_back: only a flatter tree helps")
 
 
 first_screen()

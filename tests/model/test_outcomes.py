@@ -119,7 +119,7 @@ def carriers() -> None:
     # The reset comes after the outage.  If the crash lies in the warm-up, `why` covers the whole stream.
     run(changed("carrier-cost", "[network]", "warmup = 3600 ms\n[network]"))
     reasons = text("why", "out", "-j", 1)
-    check("the network lost the copy" in reasons and "queue or limit" not in reasons, "a reset loses copies", reasons)
+    check("the network lost the message" in reasons and "queue or limit" not in reasons, "a reset loses copies", reasons)
     screen, _ = run(changed("carrier-cost", ", stream, rpc, zeromq, queue", ""))
     check("packet_bytes" not in screen, "no note without a carrier", screen)
 

@@ -174,7 +174,8 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
         candidate_add(candidates, NULL, 0, (Edit){ .section = "protocol", .key = "over", .value = "connection" },
                       "lost data is sent again");
 
-    if (column->shares[MISS_LATE] + column->shares[MISS_REPAIRING] > 0)
+    /* Against other misses, a timer would help only by chance. */
+    if (column->shares[MISS_LATE] + column->shares[MISS_REPAIRING] >= REMEDY_HELPS * column->missed)
         add_shorter_waits(candidates, scenario);
     if (why && why->late)
         add_blamed(candidates, why->late->causes);
