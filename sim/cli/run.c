@@ -38,7 +38,7 @@ static const GOptionEntry options[] = {
       "directory for the results (default: results/<scenario>)", "DIR" },
     PRINT_OPTIONS(order),
     { "update", 0, 0, G_OPTION_ARG_NONE, &update,
-      "after an edit, simulate only what has changed; the previous results move to earlier/ in this directory", NULL },
+      "if the stored results have other settings, simulate only what differs, and move them to earlier/", NULL },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh,
       "delete the stored results, and their traces and unedited figures and reports", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; points and replications are numbered from 0",
@@ -149,6 +149,7 @@ static bool run(char **arguments, GError **error)
         .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugin_paths,
         .fresh = fresh, .only = only, .trace = trace, .trace_drops = trace_drops, .imprecision = printed_imprecision,
         .update = update, .update_hint = only ? "without --only, --update" : "--update",
+        .follows_edits = !sets && !seed && !replications && !directory && !only,
         .progress = isatty(STDERR_FILENO) && !(only && plugin_paths),       /* a debugger may need the terminal */
     };
     bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
@@ -172,7 +173,7 @@ static bool run(char **arguments, GError **error)
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
     for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
-    if (!fresh) merge_keep_replications(plan, place, update);
+    if (!fresh) merge_keep_replications(plan, &experiment);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) {
         if (outcome.disagrees) print_corrections(place);
@@ -195,10 +196,11 @@ const Command command_run = {
                "metrics.  `banyan compare` prints the differences between variants, and `banyan plot` writes the main "
                "table for LaTeX and Markdown.\n\n"
                "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
-               "and you can add replications later.  If the directory contains results for different settings, the "
-               "command fails.  --update then reuses the runs of all unchanged variants and sweep points, and keeps the "
-               "previous results in earlier/1, earlier/2 and so on.  Figures and reports move there too, also when runs "
-               "are only added.  Only --fresh deletes runs.\n\n"
+               "and you can add replications later.  After you edit the scenario, the runs of all unchanged variants and "
+               "sweep points are reused, and the previous results move to earlier/1, earlier/2 and so on.  Figures and "
+               "reports move there too, also when runs are only added.  With -o, --set, --seed or --replications, or "
+               "if the results have another scenario file, version or only other input files, this needs --update.  "
+               "Only --fresh deletes runs.\n\n"
                "Each worker process (-j) executes one run at a time.  --threads N divides each run among N threads, "
                "with exactly the same results.  Threads help only in large runs.  If a feature needs one thread, a "
                "note names it; the manual's page Limits lists these features.\n\n"

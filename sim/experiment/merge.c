@@ -212,14 +212,16 @@ bool merge_results(const char *const *sources, const char *directory, GError **e
 }
 
 /* Returns how many replications the plan needs to cover all merged ones; 0 if the results are not merged. */
-static uint32_t merged_replications(const char *directory, const Plan *plan, bool updates)
+static uint32_t merged_replications(const Experiment *experiment, const Plan *plan)
 {
+    const char *directory = experiment->directory;
     sqlite3 *db = database_read(directory, NULL);
     if (!db) return 0;
 
     g_autofree char *merged = database_meta(db, META_MERGED);
     int64_t stored = 0;
     uint64_t end = 0;
+    bool updates = experiment->update || (merged && experiment->follows_edits && update_follows_edit(db, plan));
     bool continues = merged && parse_count(merged, &end, NULL) && meta_is_complete(db) &&
                      (updates || meta_matches(db, plan)) &&
                      database_number(db, directory, "SELECT count(DISTINCT replication) FROM run", &stored, NULL);
@@ -241,9 +243,9 @@ static bool sets_replications(const Plan *plan)
     return false;
 }
 
-void merge_keep_replications(Plan *plan, const char *directory, bool updates)
+void merge_keep_replications(Plan *plan, const Experiment *experiment)
 {
-    uint32_t merged = sets_replications(plan) ? 0 : merged_replications(directory, plan, updates);
+    uint32_t merged = sets_replications(plan) ? 0 : merged_replications(experiment, plan);
     if (merged <= plan->replications) return;
 
     g_printerr("note: all %u merged replications are used; for another number, run with --replications N\n", merged);

@@ -4,7 +4,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
-#include "scenario/plan.h"
+#include "experiment/experiment.h"
 
 /* Writes the results of all `sources` (directories or files, ended by NULL) to a new
  * DIRECTORY/results.db.  On failure, writes nothing, returns false and sets *error.  The error is
@@ -13,5 +13,5 @@
 bool merge_results(const char *const *sources, const char *directory, GError **error);
 
 /* Merged results usually have more replications than the scenario asks of one machine.  Gives the plan all of them,
- * unless the command line sets their number.  `updates`: also if the settings differ. */
-void merge_keep_replications(Plan *plan, const char *directory, bool updates);
+ * unless the command line sets their number.  If the settings differ, this needs an experiment that updates them. */
+void merge_keep_replications(Plan *plan, const Experiment *experiment);

@@ -197,6 +197,7 @@ static bool prepare(Store *store, GError **error)
     if (!finished) return create(store, true, error);
     if (!meta_is_complete(store->writer.db))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
+    store->options.update |= store->options.follows_edits && update_follows_edit(store->writer.db, plan);
     if (store->options.update && !writer_unshare(&store->writer, error)) return false;
     if (store->options.update && !is_up_to_date(store) && !update_results(&store->writer, plan, store->set, error))
         return false;
@@ -290,8 +291,12 @@ bool store_take_over(Store *store, Supplement *supplement, GError **error)
 
 bool store_is_mixed(const Store *store)
 {
-    int64_t mixed = 0;
-    return number(store, "SELECT EXISTS (SELECT 1 FROM origin)", &mixed, NULL) && mixed;
+    return update_has_earlier_runs(store->writer.db);
+}
+
+bool store_updates(const Store *store)
+{
+    return store->options.update;
 }
 
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)

@@ -25,6 +25,7 @@ typedef struct {
     const char *const *overrides;       /* the values of --set, or NULL */
     bool fresh;                         /* delete earlier results */
     bool update;                        /* archive them if they differ from the plan, and keep the runs that it has */
+    bool follows_edits;                 /* an edit of the scenario's file implies `update` */
     const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
     bool keeps_outputs;                 /* leave the figures and reports of deleted results to the caller */
     bool pauses;                        /* change no matching results before store_resume() */
@@ -41,6 +42,9 @@ bool store_resume(Store *store, GError **error);
 
 /* True if the scenario or --set differ in any way from those of the last command.  Call it before store_resume(). */
 bool store_is_edited(const Store *store);
+
+/* True with StoreOptions.update, also if an edit has implied it. */
+bool store_updates(const Store *store);
 
 /* True if the [expect] sections differ from those of the last command. */
 bool store_has_other_goals(const Store *store);

@@ -18,6 +18,23 @@
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 
+bool update_has_earlier_runs(sqlite3 *db)
+{
+    int64_t found = 0;
+    return database_number(db, "results.db", "SELECT EXISTS (SELECT 1 FROM origin)", &found, NULL) && found;
+}
+
+bool update_follows_edit(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *version = database_version(db);
+    g_autofree char *path = database_meta(db, "path");
+    g_autofree char *text = database_meta(db, "scenario");
+    if (g_strcmp0(version, BANYAN_VERSION) != 0 || g_strcmp0(path, plan->path) != 0 || g_strcmp0(text, plan->text) == 0)
+        return false;
+
+    return !update_has_earlier_runs(db);
+}
+
 /* Opens an empty database next to the results, with the archived copy attached as `earlier`.  The file has no name, so
  * it disappears with this process.  Close *draft also after a failure. */
 static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *archive, GError **error)
@@ -90,8 +107,8 @@ bool update_results(Writer *writer, const Plan *plan, const char *overrides, GEr
 
     g_autofree char *count = reusable_count_text(&reusable, plan);
     g_autofree char *place = error_text(archive.directory);
-    g_printerr("note: %s reused%s%s; the previous results are in %s\n", count, reusable.obstacle ? ", because " : "",
-               reusable.obstacle ? reusable.obstacle : "", place);
+    g_printerr("note: %s reused%s%s; the previous results are in %s, with any figures and reports\n", count,
+               reusable.obstacle ? ", because " : "", reusable.obstacle ? reusable.obstacle : "", place);
     archive_note_all(archive.directory, additions);
     return true;
 }

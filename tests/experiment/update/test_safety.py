@@ -15,6 +15,7 @@ from stored import connect, everything, rows_by_run, run, swept
 
 RELEASED = Path(__file__).resolve().parents[2] / "released"
 UPDATE = [BANYAN, "run", "s.ini", "-j", "1", "-o", "r", "--update", "--format", "none"]
+AFTER_EDIT = [BANYAN, "run", "s.ini", "-j", "1", "--format", "none"]
 
 
 def restore():
@@ -22,20 +23,22 @@ def restore():
     shutil.copytree("before", "r")
 
 
-def recovers(what):
+def recovers(what, command=UPDATE):
     """The state is inspected in a copy, so that only Banyan repairs the original."""
     shutil.rmtree("copy", ignore_errors=True)
     shutil.copytree("r", "copy")
     place = "copy/earlier/1" if os.path.exists("copy/earlier/1") else "copy"
     readable = banyan("compare", place, "--format", "none").returncode == 0 and everything(place) == BEFORE
 
-    again = subprocess.run(UPDATE, capture_output=True, check=False)
+    again = subprocess.run(command, capture_output=True, check=False)
     finished = again.returncode == 0 and rows_by_run("r") == AFTER
     archived = finished and os.listdir("r/earlier") == ["1"] and everything("r/earlier/1") == BEFORE
     check(readable and archived, what, (readable, finished, archived, again))
 
 
 def kills():
+    os.makedirs("results", exist_ok=True)
+    os.symlink("../r", "results/s")
     restore()
     start = time.monotonic()
     subprocess.run(UPDATE, capture_output=True, check=True)
@@ -43,9 +46,10 @@ def kills():
 
     moments = random.Random(1)
     count = 0
-    while count < (30 if SLOW else 6):
+    while count < (40 if SLOW else 10):
         restore()
-        with subprocess.Popen(UPDATE, stderr=subprocess.PIPE) as process:
+        command = AFTER_EDIT if count % 2 else UPDATE
+        with subprocess.Popen(command, stderr=subprocess.PIPE) as process:
             time.sleep(moments.uniform(0, duration))
             process.kill()
             said = process.communicate()[1]
@@ -55,7 +59,7 @@ def kills():
 
         count += 1
         phase = "simulating" if b"reused" in said else "copying" if os.path.exists("r/earlier") else "starting"
-        recovers(f"kill {count}, while {phase}")
+        recovers(f"kill {count}, while {phase}", command)
 
 
 def full_disk():
