@@ -18,6 +18,8 @@ def scenario(text):
     for title, lines in re.findall(r"\[(.*?)\]([^[]*)", BASE + text):
         keys = (line.strip().split(" = ", 1) for line in lines.split(";") if line.strip())
         sections.setdefault(title, {}).update(keys)
+    if "path" in sections["overlay"]:
+        del sections["overlay"]["nodes"]
 
     return write("s.ini", "".join(f"[{title}]\n" + "".join(f"{key} = {value}\n" for key, value in keys.items())
                                   for title, keys in sections.items()))

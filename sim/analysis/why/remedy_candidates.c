@@ -64,6 +64,8 @@ static void add_fact(GArray *candidates, const char *section, const Subject *sub
     g_autofree char *value = NULL;
     if (fact->fact == KEY_DETECTS)
         value = format_duration(*(const SimTime *)field / 2);
+    else if (param->type == PARAM_SHARE)
+        value = *(const double *)field < 1 ? g_strdup("100 %") : NULL;
     else if (param->type != PARAM_COUNT)
         value = format_number(2 * *(const double *)field);
     else if (*(const uint32_t *)field != 0 && *(const uint32_t *)field != PARAM_NO_COUNT)
