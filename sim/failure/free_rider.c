@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Nodes that save bandwidth: they forward only a share of the publications that they receive. */
+/* Nodes that save bandwidth: they send only a share of the copies that they should forward. */
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
@@ -12,7 +12,8 @@ typedef struct {
 } Config;
 
 static const Param params[] = {
-    { "forwards", PARAM_SHARE, FIELD(forwards), "0", 0, 0, "share of the messages that the nodes forward", NULL },
+    { "forwards", PARAM_SHARE, FIELD(forwards), "0", 0, 0,
+      "share of the copies that the nodes forward; a node decides anew for each copy", NULL },
     FAILURE_COMMON,
     SPAN_RECOVERY(Config),
     PARAM_END
@@ -39,7 +40,7 @@ static void plan(const void *data, FailureScope *scope)
 const Failure failure_free_rider = {
     .variant = {
         .name = "free-rider",
-        .summary = "nodes forward only a share of the publications they receive",
+        .summary = "nodes send only a share of the copies that they should forward",
         .source = "E. Adar, B. Huberman, Free riding on Gnutella, First Monday 5(10), 2000",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
