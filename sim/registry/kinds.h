@@ -29,6 +29,7 @@
     X(grid) \
     X(hyparview) \
     X(hypercube) \
+    X(k_out) \
     X(kademlia) \
     X(kary_tree) \
     X(minimum_spanning_tree) \

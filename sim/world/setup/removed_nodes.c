@@ -2,6 +2,7 @@
 /* Remarks on `disconnected = largest`, which removes nodes and renumbers the others after the scenario was checked. */
 #include "failure/failure.h"
 #include "scenario/sets/sets.h"
+#include "scenario/effect/effects.h"
 #include "world/features/note_topics.h"
 #include "world/features/section_remark.h"
 #include "world/setup/start.h"
@@ -104,7 +105,10 @@ static bool latencies_differ(const World *world)
 void remark_removed_nodes(World *world)
 {
     remark_sections(world);
-    if (world->scenario->mesh.variant && latencies_differ(world))
+
+    const Scenario *scenario = world->scenario;
+    bool by_latency = scenario->mesh.variant || part_has_trait(scenario, &scenario->overlay, TRAIT_LINKS_BY_LATENCY);
+    if (by_latency && latencies_differ(world))
         run_remark(
             world, REMARK_NOTE "renumbered latencies",
             "the latencies may be too long: the %s was chosen for the latencies of its links, but disconnected = "

@@ -52,16 +52,36 @@ static Topology *kind_build(const World *world, const Part *part, const OverlayS
     return reuse_overlay(part, scope, error);
 }
 
-Topology *overlay_part_build(const World *world, const Part *part, const OverlayScope *scope, const double *uploads,
+typedef struct {
+    const World *world;
+    const NodeId *in_run;
+} Underlay;
+
+static SimTime underlay_latency(const void *data, NodeId from, NodeId to)
+{
+    const Underlay *underlay = data;
+    if (!underlay->in_run)
+        return world_latency(underlay->world, from, to);
+    return world_latency(underlay->world, underlay->in_run[from], underlay->in_run[to]);
+}
+
+Topology *overlay_part_build(const World *world, const Part *part, const OverlayScope *scope, OverlayNodes nodes,
                              GError **error)
 {
+    /* Such links belong to their nodes and to this network, so they are neither renumbered nor cached. */
+    const Overlay *overlay = (const Overlay *)part->variant;
+    if (overlay->build_by_latency && world->network_state &&
+        part_has_trait(world->scenario, part, TRAIT_LINKS_BY_LATENCY))
+        return overlay->build_by_latency(part->config, scope, underlay_latency, &(Underlay){ world, nodes.in_run });
+
+    const double *uploads = nodes.uploads;
     Ties ties = scenario_ties(world->scenario, scope->seed);
     if (ties == TIES_BY_NUMBER || scope->mesh || !part_has_trait(world->scenario, part, TRAIT_GROWS_BY_NUMBER))
         return kind_build(world, part, scope, uploads, error);
 
     g_autofree NodeId *node_at = NULL;
     g_autofree double *upload_at = NULL;
-    if (uploads && ((const Overlay *)part->variant)->build_by_upload) {
+    if (uploads && overlay->build_by_upload) {
         node_at = join_order(ties, scope->nodes, true);
         upload_at = g_new(double, scope->nodes);
         for (uint32_t position = 0; position < scope->nodes; position++)

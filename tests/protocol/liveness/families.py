@@ -252,6 +252,6 @@ STATIC = "static, so it has no state that could heal"
 PROMISES_NOTHING = {
     "protocol": {"rumour": "nodes lose interest by chance, before all have the publication"},
     "overlay": dict.fromkeys(["binomial-tree", "chain", "degree-bounded-tree", "erdos-renyi", "file", "geometric",
-                              "grid", "hypercube", "minimum-spanning-tree", "random-regular", "shortest-path-tree",
-                              "star", "torus", "upload-tree", "watts-strogatz"], STATIC),
+                              "grid", "hypercube", "k-out", "minimum-spanning-tree", "random-regular",
+                              "shortest-path-tree", "star", "torus", "upload-tree", "watts-strogatz"], STATIC),
 }
