@@ -12,8 +12,8 @@ check() { printf '%s\n' "${base[@]}" "$@" > s.ini && "$BANYAN" check s.ini; }
 for pair in full:complete none:complete line:chain small-world:watts-strogatz; do
     shows 2 "did you mean '${pair#*:}'" "${pair%:*} is ${pair#*:}" check '[overlay]' "kind = ${pair%:*}" 'nodes = 8'
 done
-shows 2 "did you mean 'random-regular'\? Or 'erdos-renyi' \(.*no neighbors\)\?$" "a family lists its usual kind first" \
-    check '[overlay]' 'kind = random' 'nodes = 8' 'degree = 4'
+shows 2 "did you mean 'random-regular'\? Or 'erdos-renyi' \(.*no neighbors\), or 'k-out'" \
+    "a family lists its usual kind first" check '[overlay]' 'kind = random' 'nodes = 8' 'degree = 4'
 shows 2 "did you mean 'kademlia'\? Or 'chord' \(.*\), or 'pastry'" "and all others" check '[overlay]' 'kind = dht' 'nodes = 8'
 grid=('overlay.kind = grid' 'overlay.width = 3' 'overlay.height = 3')
 lacking="dimensions: unknown key of 'grid'; use one of: width, height, kind"
@@ -65,6 +65,20 @@ says '[overlay];kind = edges;file = g3.edgelist' "mean 'file'"
 says '[overlay];kind = file;file = g3.edgelist' "mean 'path'"
 says '[topology];type = mesh;n = 1k;k = 4' "mean 'overlay'" "mean 'kind'" "mean 'random-regular'"
 says '[overlay];kind = random-regular;n = 1k;k = 4' "mean 'nodes'" "mean 'degree'"
+says '[protocol];kind = memberlist;interval = 200 ms;[overlay];nodes = 9' "mean 'gossip-interval'"
+says '[protocol];kind = flood;probability = 70 %' "mean 'forward-probability'"
+says '[zeromq out];type = pub' "mean 'zmq'" 'no process'
+says "$crash;select = random;[overlay];kind = scale-free" 'use one of: at,' "mean 'barabasi-albert'"
+says "$crash;select = random;[overlay];nodes = 9;[variant r];overlay.kind = ring" 'use one of: at,'
+says "$crash;select = random;[overlay];nodes = 9;[variant c];overlay.kind = cyclon" "mean '[overlay] select'"
+says '[protocol];kind = gossip;rounds = 5;[overlay];nodes = 9' 'infect = forever'
+says '[overlay];nodes = 9' "'kind' is missing"
+for kind in gossip rumour; do
+    printf '%s\n' "${base[@]/flood/$kind}" '[overlay]' 'nodes = 25' > s.ini
+    implied=$("$BANYAN" run s.ini --fresh --format csv --metric messages) &&
+        [ "$implied" = "$("$BANYAN" run s.ini --fresh --format csv --metric messages --set overlay.kind=complete)" ]
+    outcome $? "$kind assumes a complete overlay"
+done
 says "$publish;count = 100" "mean 'publications'"
 says "$publish;chunk = 4" "mean 'packets'"
 says "$publish;subscribers = g;[group g];members = 3" "mean 'group'"

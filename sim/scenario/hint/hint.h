@@ -43,6 +43,9 @@ void correct_keys(const Ini *file, const Section *section);
  * It replaces all other errors, because they ask for the parts of a multicast scenario. */
 char *model_guess_error(const Layers *layers, const char *path);
 
+/* Returns the first section of the model that a word such as "zeromq" means; NULL if it means none. */
+const SectionKind *model_guess_section(const char *word);
+
 /* ---- defaults.c ---- */
 
 /* Adds notes about surprising defaults to a plan without errors.  `settings` has the merged Ini of each scenario. */

@@ -28,6 +28,20 @@ static const ModelGuide guides[] = {
       NULL },
 };
 
+const SectionKind *model_guess_section(const char *word)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(guides); i++) {
+        if (!synonyms_contain(guides[i].words, word))
+            continue;
+
+        g_auto(GStrv) names = g_strsplit(guides[i].words, " ", -1);
+        for (char **name = names; *name; name++)
+            if (section_kind(*name))
+                return section_kind(*name);
+    }
+    return NULL;
+}
+
 /* Returns NULL unless the kind is unknown, and means a communication model. */
 static const ModelGuide *guide_for(const Section *section, const char *kind)
 {

@@ -8,6 +8,8 @@
 #include "scenario/hint/hint.h"
 #include "scenario/normalize.h"
 
+enum { ENTRIES_SEARCHED = 100 }; /* of each section; see HINT_MAX_SECTIONS */
+
 /* At most one of `advice` and `key` is set. */
 typedef struct {
     const char *advice;
@@ -95,6 +97,16 @@ static const Param *match_part(const Vocabulary *words, const char *word)
     return NULL;
 }
 
+/* Matches the head noun of a key of the kind, as `timeout` does probe-timeout. */
+static const Param *match_head(const Vocabulary *words, const char *word)
+{
+    g_autofree char *ending = g_strconcat("-", word, NULL);
+    for (const Param *p = words->variant ? words->variant->params : NULL; p && p->type; p++)
+        if (g_str_has_suffix(p->name, ending))
+            return p;
+    return NULL;
+}
+
 static const Section *first_section(const Ini *file, const SectionKind *type)
 {
     if (!type->named)
@@ -106,6 +118,38 @@ static const Section *first_section(const Ini *file, const SectionKind *type)
             return section;
     }
     return NULL;
+}
+
+/* Searches the kinds that variants and the sweep give to a section. */
+static const Param *search_varied_kinds(const Ini *file, Vocabulary words, const char *word, KeySearch *search)
+{
+    g_autofree char *prefix = g_strconcat(words.kind->name, ".", NULL);
+    for (guint i = 0; i < MIN(file->sections->len, HINT_MAX_SECTIONS); i++) {
+        const GArray *entries = ((const Section *)file->sections->pdata[i])->entries;
+        for (guint k = 0; k < MIN(entries->len, ENTRIES_SEARCHED); k++) {
+            const Entry *entry = &g_array_index(entries, Entry, k);
+            if (!g_str_has_prefix(entry->key, prefix) || !g_str_has_suffix(entry->key, ".kind"))
+                continue;
+
+            g_auto(GStrv) names = parse_list(entry->value);
+            for (char **name = names; *name; name++) {
+                words.variant = category_find(category_of(words.kind->name), *name, NULL);
+                const Param *key = words.variant ? search(&words, word) : NULL;
+                if (key)
+                    return key;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* Without a known kind, a vocabulary has the keys of all kinds.  This search leaves out those that are not in use. */
+static const Param *search_kinds_in_use(const Ini *file, Vocabulary words, const char *word, KeySearch *search)
+{
+    const Param *key = search(&words, word);
+    if (!key || words.variant || !words.kind->kind || !kind_with_key(words.kind, key))
+        return key;
+    return search_varied_kinds(file, words, word, search);
 }
 
 /* Searches the other sections of the file, and those that every scenario has implicitly. */
@@ -120,7 +164,7 @@ static Hint search_other_sections(const Ini *file, const Vocabulary *own, const 
             continue;
 
         Vocabulary words = section ? section_vocabulary(section) : (Vocabulary){ .kind = type };
-        const Param *key = search(&words, word);
+        const Param *key = search_kinds_in_use(file, words, word, search);
         if (key && key != type->kind)
             return (Hint){ .key = key, .section = section ? section->title : type->name };
     }
@@ -140,6 +184,8 @@ static Hint hint_find(const Ini *file, const Vocabulary *words, const char *word
     hint.key = vocabulary_match(words, word);
     if (!hint.key && of_section && !match_spelling(words, word))
         return (Hint){ .advice = of_section };
+    if (!hint.key)
+        hint.key = match_head(words, word);
     if (!hint.key)
         hint = search_other_sections(file, words, word, vocabulary_find);
     if (!hint.key)
