@@ -35,7 +35,7 @@ static const char *const state_codes[] = { "1", "0", "1.0", "0.0", "true", "fals
 #define NODE_TITLES "node|nodeid|peer|peerid|host|hostid|hostname|machine|machineid|device|deviceid|user|userid|name|" \
                     "client|clientid|server|ip|address|id|knoten"
 
-enum { TIME, NODE, EVENT, COLUMNS, START = TIME, END = EVENT, STATE = COLUMNS };
+enum { TIME, NODE, EVENT, COLUMNS, START = TIME, END = EVENT, STATE = COLUMNS, HOUR, END_HOUR, ROLES };
 
 static const SheetColumn of_events[COLUMNS] = {
     { "time", "time|timestamp|eventtime|datetime|t|ts|seconds|ms|date|when|epoch|zeit|datum", false, NULL },
@@ -55,7 +55,7 @@ static const SheetColumn of_sessions[COLUMNS] = {
 typedef struct {
     TraceDraft *draft;
     Sheet table;
-    guint at[COLUMNS + 1];
+    guint at[ROLES];
     TimeColumn times, ends;
 } List;
 
@@ -341,6 +341,8 @@ static RowStates find_states(List *list)
     Sheet *table = &list->table;
     if (list->at[STATE] < table->width) return states_in(table, list->at[STATE], true);
 
+    if (table_source_value(&table->source, "outage_start")) return ROWS_DOWN;
+
     const char *title = table->titles[list->at[START]];
     g_autofree char *start = g_strndup(title, strcspn(title, "(["));
     if (title_match(start, "fault|failure|outage|downtime|down|offline|crash|incident") ||
@@ -368,7 +370,11 @@ static void describe_states(const List *list, RowStates states)
     };
     TraceDraft *draft = list->draft;
     draft->reading = readings[states];
-    if (states == ROWS_UP) draft->opposite = "for outages, name the start column outage_start";
+    if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
+        draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
+    else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
+    else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
+        draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
     else if (list->at[STATE] == SHEET_NONE) draft->opposite = "for uptimes, name the columns start and end";
     else draft->opposite = "if all are uptimes, write table(FILE, event = none)";
 }
@@ -425,7 +431,7 @@ static bool check_chosen_states(List *list, RowStates states)
         if (!cell_is_missing(state) && !read_state(state, &up))
             return sheet_fault(table, row, SIM_ERROR_UNKNOWN, list->draft->error,
                                "unknown state '%s'; use up and down, or write table(FILE, event = none), and if all "
-                               "rows are outages, name the start column outage_start", state);
+                               "rows are outages, add outage_start = COLUMN", state);
     }
     return true;
 }
@@ -437,6 +443,7 @@ static bool read_sessions(List *list)
     bool has_durations = table_source_value(&table->source, "duration") ||
                          title_says(table->titles[list->at[END]], "duration|length");
     list->ends = time_column_second(&list->times, list->at[END], has_durations);
+    time_column_add_hours(&list->ends, list->at[END_HOUR]);
     RowStates states = find_states(list);
     if (!check_chosen_states(list, states))
         return false;
@@ -509,7 +516,7 @@ static bool has_sessions(Sheet *table)
 {
     const TableSource *source = &table->source;
     if (table_source_value(source, "start") || table_source_value(source, "end") ||
-        table_source_value(source, "duration")) return true;
+        table_source_value(source, "duration") || table_source_value(source, "outage_start")) return true;
     if (table_source_value(source, "time")) return false;
 
     guint session[COLUMNS], event[COLUMNS];
@@ -530,20 +537,65 @@ static bool has_sessions(Sheet *table)
     return false;
 }
 
-static bool find_session_columns(List *list)
+static bool check_choices(const List *list)
 {
-    Sheet *table = &list->table;
-    SheetColumn wanted[] = { of_sessions[START], of_sessions[NODE], of_sessions[END],
-                             { "event", "event", true, NULL } };
-    if (table_source_value(&table->source, "duration")) {
-        if (table_source_value(&table->source, "end"))
-            return error_set(list->draft->error, SIM_ERROR_SYNTAX,
-                             "'duration' conflicts with 'end'; remove one of them");
-        wanted[END] = (SheetColumn){ "duration", "duration", false, NULL };
+    static const char *const known[] = { "node", "time", "event", "start", "end", "duration", "outage_start",
+                                         "outage_end", "hour", "end_hour", NULL };
+    static const char *const conflicts[][2] = {
+        { "duration", "end" }, { "outage_start", "start" }, { "outage_end", "end" }, { "duration", "outage_end" },
+        { "duration", "end_hour" },
+    };
+    const TableSource *source = &list->table.source;
+    GError **error = list->draft->error;
+
+    for (size_t i = 0; i < G_N_ELEMENTS(conflicts); i++)
+        if (table_source_value(source, conflicts[i][0]) && table_source_value(source, conflicts[i][1]))
+            return error_set(error, SIM_ERROR_SYNTAX, "'%s' conflicts with '%s'; remove one of them", conflicts[i][0],
+                             conflicts[i][1]);
+    if (table_source_value(source, "outage_end") && !table_source_value(source, "outage_start"))
+        return error_set(error, SIM_ERROR_SYNTAX, "'outage_end' needs its start; add outage_start = COLUMN");
+    return table_source_check(source, known, error);
+}
+
+/* Fills `wanted` with the three columns of the table, under the keys with which the user has chosen them. */
+static void main_columns(const List *list, bool sessions, SheetColumn wanted[COLUMNS])
+{
+    static const struct { const char *key; int role; } others[] = {
+        { "outage_start", START }, { "outage_end", END }, { "duration", END },
+    };
+    memcpy(wanted, sessions ? of_sessions : of_events, sizeof of_events);
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+        if (table_source_value(&list->table.source, others[i].key))
+            wanted[others[i].role] = (SheetColumn){ others[i].key, others[i].key, false, NULL };
+}
+
+/* Finds the three columns, and the further ones that the user has chosen. */
+static bool assign_columns(List *list, bool sessions)
+{
+    static const char *const keys[ROLES] = { [STATE] = "event", [HOUR] = "hour", [END_HOUR] = "end_hour" };
+    SheetColumn wanted[ROLES];
+    guint roles[ROLES] = { TIME, NODE, EVENT };
+    guint count = COLUMNS;
+    main_columns(list, sessions, wanted);
+
+    for (guint role = COLUMNS; role < ROLES; role++) {
+        if (!table_source_value(&list->table.source, keys[role]) || (!sessions && role != HOUR))
+            continue;
+        wanted[count] = (SheetColumn){ keys[role], keys[role], true, NULL };
+        roles[count++] = role;
     }
 
-    guint count = COLUMNS + (table_source_value(&table->source, "event") != NULL);
-    if (!sheet_assign_columns(table, wanted, count, list->at, list->draft->error)) return false;
+    guint found[ROLES];
+    if (!sheet_assign_columns(&list->table, wanted, count, found, list->draft->error))
+        return false;
+    for (guint i = 0; i < count; i++)
+        list->at[roles[i]] = found[i];
+    return true;
+}
+
+static bool check_session_columns(const List *list)
+{
+    const Sheet *table = &list->table;
     if (!table->titles)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,start,end'");
     return MAX(list->at[START], list->at[END]) < table->width ||
@@ -564,10 +616,15 @@ static bool blame_guess(const List *list)
 /* Only the rows show whether a column of dates is in use: it completes times of day. */
 static void note_choices(List *list, bool sessions)
 {
-    guint used[] = { list->at[TIME], list->at[NODE], list->at[END], list->at[STATE],
+    guint used[] = { list->at[TIME], list->at[NODE], list->at[END], list->at[STATE], list->at[HOUR], list->at[END_HOUR],
                      list->times.clock ? list->times.day : SHEET_NONE, list->ends.clock ? list->ends.day : SHEET_NONE };
-    guint count = table_source_value(&list->table.source, "duration") ? END : COLUMNS;
-    sheet_note_choices(&list->table, sessions ? of_sessions : of_events, count, used, G_N_ELEMENTS(used) - count);
+    SheetColumn wanted[COLUMNS];
+    main_columns(list, sessions, wanted);
+    sheet_note_choices(&list->table, wanted, COLUMNS, used, G_N_ELEMENTS(used) - COLUMNS);
+
+    time_column_note_unused(&list->times, wanted[TIME].what, used, G_N_ELEMENTS(used));
+    if (sessions && !list->ends.is_duration)
+        time_column_note_unused(&list->ends, wanted[END].what, used, G_N_ELEMENTS(used));
 }
 
 /* Notes the first name that consists of the names of other nodes, such as "a b". */
@@ -600,12 +657,12 @@ static bool read_list(List *list)
 
     adopt_comment(table);
     bool sessions = has_sessions(table);
-    if (!(sessions ? find_session_columns(list)
-                   : sheet_assign_columns(table, of_events, COLUMNS, list->at, list->draft->error)))
+    if (!check_choices(list) || !assign_columns(list, sessions) || (sessions && !check_session_columns(list)))
         return false;
     if (!table->titles && !table->source.keys->len) order_columns(list);
 
     list->times = time_column_first(list->draft, table, list->at[TIME], list->at[END]);
+    time_column_add_hours(&list->times, list->at[HOUR]);
     if (!(sessions ? read_sessions(list) : read_events(list))) return blame_guess(list);
     note_choices(list, sessions);
     note_several_nodes(list);
@@ -621,7 +678,7 @@ static bool read_list(List *list)
 
 bool trace_read_list(TraceDraft *draft)
 {
-    List list = { .draft = draft, .at[STATE] = SHEET_NONE };
+    List list = { .draft = draft, .at = { [STATE] = SHEET_NONE, [HOUR] = SHEET_NONE, [END_HOUR] = SHEET_NONE } };
     bool ok = read_list(&list);
     sheet_clear(&list.table);
     return ok;

@@ -70,12 +70,17 @@ typedef struct {
     guint column;
     bool is_duration;
     guint day;                  /* the column with the dates for its times of day; or SHEET_NONE */
+    guint hour;                 /* the column with the hours or times of day for its dates; or SHEET_NONE */
+    bool is_end;
     SimTime earliest;           /* the first time of day in the table, if that is before midnight UTC; else 0 */
     double unit;                /* of numbers without a unit, in ns */
     const char *assumed;        /* the name of that unit, if neither the file nor the user says it */
     bool has_dates;             /* its title says so */
     bool days;                  /* the numbers are the days of a spreadsheet */
     bool clock;                 /* some time that has been read was a time of day */
+    bool splits_days;           /* some time that has been read was not a whole day */
+    bool splits_hours;          /* the same for an hour */
+    SimTime latest;             /* of the times that have been read */
 } TimeColumn;
 
 /* Describes the column of the times or starts.  If it is empty, the column `spare` shows the unit. */
@@ -83,6 +88,14 @@ TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guin
 
 /* Describes the column of the ends or durations. */
 TimeColumn time_column_second(const TimeColumn *first, guint column, bool is_duration);
+
+/* Completes the description: `hour` is TimeColumn.hour, as the user has chosen it. */
+void time_column_add_hours(TimeColumn *times, guint hour);
+
+/* Call it after reading.  Notes the columns that seem to have another part of the times, such as the hours of dates, and
+ * are not among the `count` ones in `used`.  `key` chooses the column of `times` in table(…). */
+void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count);
+
 bool time_column_read(TimeColumn *times, guint row, SimTime *time);
 
 #define TRACE_DATE_TITLES "date|datum|day"

@@ -131,6 +131,7 @@ TimeColumn time_column_second(const TimeColumn *first, guint column, bool is_dur
     if (is_duration)
         times = (TimeColumn){ first->draft, first->table, .is_duration = true, .unit = SIM_S, .assumed = "seconds" };
     times.column = column;
+    times.is_end = true;
     take_stated_unit(&times);
 
     times.day = is_duration ? SHEET_NONE : find_column(&times, "enddate|stopdate", TITLE_PART);
@@ -141,6 +142,27 @@ TimeColumn time_column_second(const TimeColumn *first, guint column, bool is_dur
         times.day = first->day;
     }
     return times;
+}
+
+/* True for a column such as `day` with the numbers 1, 2, 3. */
+static bool has_day_numbers(const TimeColumn *times)
+{
+    uint64_t first;
+    return times->table->rows && title_match(title_of(times), TRACE_DATE_TITLES) &&
+           cell_whole(sheet_cell(times->table, 0, times->column), &first) && first < FIRST_LIKELY_DAY;
+}
+
+void time_column_add_hours(TimeColumn *times, guint hour)
+{
+    times->hour = hour;
+    if (hour == SHEET_NONE)
+        return;
+
+    times->day = times->column; /* for ends that are times of day */
+    if (times->assumed && has_day_numbers(times)) {
+        times->unit = TRACE_DAY;
+        times->assumed = NULL;
+    }
 }
 
 /* Adds the date of the row to a time of day.  A date need not be readable if all rows have the same. */
@@ -196,7 +218,7 @@ static bool read_number(const TimeColumn *times, guint row, SimTime *time)
     return true;
 }
 
-bool time_column_read(TimeColumn *times, guint row, SimTime *time)
+static bool read_cell(TimeColumn *times, guint row, SimTime *time)
 {
     const char *cell = sheet_cell(times->table, row, times->column);
     uint64_t whole;
@@ -220,4 +242,88 @@ bool time_column_read(TimeColumn *times, guint row, SimTime *time)
     if (*time < TRACE_UNIX_TIME)
         *time -= times->earliest;
     return true;
+}
+
+/* Adds the hour of the row, such as 3, 3.5 or 03:30, to its date. */
+static bool add_hour(const TimeColumn *times, guint row, SimTime *time)
+{
+    Sheet *table = times->table;
+    GError **error = times->draft->error;
+    const char *cell = sheet_cell(table, row, times->hour);
+    double ns;
+    if (cell_is_quantity(cell)) {
+        if (!sheet_quantity_in(table, row, times->hour, UNIT_TIME, "h", &ns, error))
+            return false;
+    } else {
+        SimTime clock;
+        if (!sheet_date(table, row, times->hour, &clock, error))
+            return false;
+        ns = (double)clock;
+    }
+
+    if (ns < 0 || ns > TRACE_DAY)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
+                           "'%s' is not an hour of the day; use 0 to 24, or a time such as 03:30", cell);
+    if (*time % TRACE_DAY || *time > SIM_NEVER - TRACE_DAY)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
+                           "'%s' is not a date alone, so no hour can be added; write for example 2024-03-25",
+                           sheet_cell(table, row, times->column));
+
+    *time += time_rounded(ns);
+    return true;
+}
+
+bool time_column_read(TimeColumn *times, guint row, SimTime *time)
+{
+    if (!read_cell(times, row, time) || (times->hour != SHEET_NONE && !add_hour(times, row, time)))
+        return false;
+
+    times->splits_days |= *time % TRACE_DAY != 0;
+    times->splits_hours |= *time % (TRACE_DAY / 24) != 0;
+    times->latest = MAX(times->latest, *time);
+    return true;
+}
+
+/* ---- parts of a time that are not used ---- */
+
+static bool has_digits(const Sheet *table, guint column)
+{
+    for (guint row = 0; row < table->rows; row++)
+        if (g_ascii_isdigit(*sheet_cell(table, row, column)))
+            return true;
+    return false;
+}
+
+static void note_unused(const TimeColumn *times, const char *key, guint column)
+{
+    Sheet *table = times->table;
+    const char *title = table->titles[column];
+    const char *hour_key = times->is_end ? "end_hour" : "hour";
+    g_autofree char *own = title_as_argument(title_of(times));
+    g_autofree char *other = title_as_argument(title);
+
+    bool lacks_hours = !table_source_value(&table->source, hour_key) && (!times->splits_days || has_day_numbers(times));
+    bool has_hours = title_match(title, "hour|hours|hr|hrs|hh|h|starthour|endhour|time|clock|stunde|uhrzeit");
+    if (lacks_hours && has_hours)
+        sheet_note(table, "the column '%s' is not used; if it has the hours of '%s', add %s = %s in table(FILE, …)",
+                   title, title_of(times), hour_key, other);
+    else if (column == times->day && times->latest <= TRACE_DAY)
+        sheet_note(table, "the column '%s' is not used; if '%s' has its hours, write table(FILE, %s = %s, %s = %s)",
+                   title, title_of(times), key, other, hour_key, own);
+    else if (!times->splits_hours && title_match(title, "minute|min"))
+        sheet_note(table, "the column '%s' is not used; write hours and minutes in one column, such as 03:30", title);
+}
+
+void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count)
+{
+    const Sheet *table = times->table;
+    for (guint column = 0; table->titles && column < table->width; column++) {
+        bool is_used = false;
+        for (guint i = 0; i < count; i++)
+            is_used |= used[i] == column;
+
+        bool is_of_end = title_match(table->titles[column], "end|endhour|stop|until");
+        if (!is_used && is_of_end == times->is_end && has_digits(table, column))
+            note_unused(times, key, column);
+    }
 }

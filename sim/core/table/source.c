@@ -15,7 +15,7 @@ static bool take_choice(TableSource *source, char *inner)
         return false;
 
     const char *key = comma + 1 + strspn(comma + 1, " \t");
-    size_t length = strspn(key, "abcdefghijklmnopqrstuvwxyz-");
+    size_t length = strspn(key, "abcdefghijklmnopqrstuvwxyz-_");
     if (!length || key + length + strspn(key + length, " \t") != equals)
         return false;
 

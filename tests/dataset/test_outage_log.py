@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A scenario can declare a table as a log of outages, and name its columns of hours."""
+from by_hand import scenario
+from lab import end, equal, run, says, write
+
+
+def churn(lines, choices):
+    write("log.csv", "\n".join(lines) + "\n")
+    return scenario("[scenario] duration = 48 h; settle = 0 s; [failure f] kind = churn; nodes = 1..2; "
+                    f"mapping = in-order; trace = table(log.csv, {choices})")
+
+
+def events(lines, choices):
+    return run(churn(lines, choices), "-j", 1)("SELECT * FROM event")
+
+
+LOG = "date,hour,host,duration_minutes", "2026-01-01,3,a,60", "2026-01-02,20,b,60"
+wanted = events(("node,outage_start,outage_end", "a,0 h,1 h", "b,41 h,42 h"), "node = node")
+equal(len(wanted) >= 3, True, "the reference has the outages")
+
+for lines, choices in (
+        (("host,from,to", "a,0 h,1 h", "b,41 h,42 h"), "outage_start = from"),
+        (("host,x,y", "a,0 h,1 h", "b,41 h,42 h"), "outage_start = x, outage_end = 3"),
+        (LOG, "outage_start = date, hour = hour, duration = duration_minutes"),
+        (("day,hour,host,duration", "0,0,a,1 h", "1,17,b,1 h"), "outage_start = day, hour = hour"),
+        (("date,at,host,end", "2026-01-01,03:30,a,04:30", "2026-01-02,20:30,b,21:30"),
+         "outage_start = date, hour = at"),
+        (("start,h1,end,h2,host", "2026-01-01,23,2026-01-02,0,a", "2026-01-03,16,2026-01-03,17,b"),
+         "outage_start = start, hour = h1, end_hour = h2"),
+        (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-01,4,a,up", "2026-01-02,20,b,down",
+          "2026-01-02,21,b,up"), "hour = hour")):
+    equal(events(lines, choices), wanted, f"{lines[0]} with {choices}")
+
+for lines, choices, advice in (
+        (LOG, "start = date", "hour = hour"),
+        (LOG, "start = date", "outage_start"),
+        (LOG, "start = hour", "start = date, hour = hour"),
+        (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host", "hour = hour"),
+        (("start,end,end_hour,host", "2026-01-01,2026-01-02,5,a", "2026-01-01,2026-01-03,5,b"), "node = host",
+         "end_hour = end_hour"),
+        (("date,hour,minute,host,duration", "2026-01-01,3,30,a,60", "2026-01-01,4,0,b,60"), "start = date, hour = hour",
+         "'minute' is not used")):
+    says(0, advice, f"{lines[0]} with {choices} gets a note", "check", "--strict", churn(lines, choices))
+
+for row in "2026-01-03,25", "2026-01-03,", "2026-01-03,-1", "2026-01-03,noon", "2026-01-03 05:00,3":
+    says(2, "log.csv:4: ", f"refused: {row}", "check", churn((*LOG, row + ",a,60"), "outage_start = date, hour = hour"))
+says(2, "conflicts", "a row has one start", "check", churn(LOG, "outage_start = date, start = date"))
+says(2, "mean 'outage_start'", "a misspelled key gets a hint", "check", churn(LOG, "outage-start = date"))
+end()
