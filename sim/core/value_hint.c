@@ -84,6 +84,9 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
         return g_strdup("column() is not supported here; select nodes with where(COLUMN = VALUE), and give them their "
                         "own keys in a section [nodes NAME]");
 
+    if (g_str_has_prefix(text, "link("))
+        return g_strdup("link() is not supported here; use it for 'latency', 'loss' or 'link-bandwidth' in [network]");
+
     if (*text == '$')
         return g_strdup_printf(
             "'%s': scenarios have no variables; to change several keys together, list them in [sweep] "

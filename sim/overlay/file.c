@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/error.h"
 #include "core/facts.h"
 #include "core/name_list.h"
 #include "core/phrase.h"
@@ -13,13 +14,15 @@
 #include "graph/numbers.h"
 
 typedef struct {
-    OverlayFile file;
+    OverlayFile file;           /* must be the first member */
     int format;                 /* a value of TopologyFormat */
     int numbering;              /* a value of Numbering */
     double no_link;
     Topology *topology;         /* loaded by check(); each run gets a copy */
     char *notes;                /* notes for the user; NULL: none */
     Topology *largest;          /* largest component of the graph; NULL unless the key `disconnected` is largest */
+    char *source;               /* the path, with the choices of table(…) */
+    GHashTable *quantities;     /* maps each request of overlay_file_values() to its result */
 } Config;
 
 static const Param params[] = {
@@ -143,6 +146,8 @@ static void check(void *config, const Keys *keys)
     g_autoptr(GError) error = NULL;
     GraphOptions options = { .follows_arrows = c->file.directed, .no_link = c->no_link };
     c->topology = topology_load_details(c->file.path, (TopologyFormat)c->format, options, &c->file.details, &error);
+    c->source = g_strdup(c->file.path);
+    c->quantities = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     table_source_strip(&c->file.path);
     if (!c->topology) {
         keys_fault(keys, "path", "%s", error->message);
@@ -170,6 +175,8 @@ static void clear(void *config)
     topology_free(c->largest);
     topology_free(c->topology);
     g_free(c->notes);
+    g_free(c->source);
+    g_clear_pointer(&c->quantities, g_hash_table_unref);
 }
 
 static uint32_t nodes(const void *config)
@@ -212,4 +219,40 @@ KIND_TRAITS(overlay_file, { TRAIT_NOT_RANDOM, NULL })
 const OverlayFile *overlay_file_of(const Variant *kind, const void *config)
 {
     return kind == &overlay_file.variant && config ? &((const Config *)config)->file : NULL;
+}
+
+/* Reads the file again, because its topology has neither the lines nor the cells of merged links. */
+static Topology *load_quantity(const Config *c, const LinkQuantity *quantity, GError **error)
+{
+    GraphOptions options = { .follows_arrows = c->file.directed, .no_link = c->no_link, .quantity = quantity };
+    g_autoptr(Topology) read = topology_load_details(c->source, (TopologyFormat)c->format, options, NULL, error);
+    if (!read)
+        return NULL;
+
+    g_autofree uint64_t *numbers = c->numbering == NUMBERS_FILE ? topology_numbers(read) : NULL;
+    g_autoptr(Topology) sorted = numbers ? topology_sorted(read, numbers) : g_steal_pointer(&read);
+    return c->largest ? topology_largest(sorted) : g_steal_pointer(&sorted);
+}
+
+const double *overlay_file_values(const OverlayFile *file, const LinkQuantity *quantity, GError **error)
+{
+    const Config *c = (const Config *)file;
+    g_autofree char *request =
+        g_strdup_printf("%d %s %s", quantity->kind, quantity->unit ? quantity->unit : "", quantity->column);
+    double *values = g_hash_table_lookup(c->quantities, request);
+    if (values)
+        return values;
+
+    g_autoptr(Topology) topology = load_quantity(c, quantity, error);
+    if (!topology)
+        return NULL;
+    if (graph_links(topology->graph) != graph_links(file->used->graph)) {
+        error_set(error, SIM_ERROR_FILE, "%s has changed while it was read; run the command again", file->path);
+        return NULL;
+    }
+
+    LinkColumn *column = topology->columns->pdata[0];
+    values = g_steal_pointer(&column->values);
+    g_hash_table_insert(c->quantities, g_steal_pointer(&request), values);
+    return values;
 }

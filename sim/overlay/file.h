@@ -19,3 +19,6 @@ typedef struct {
 
 /* Returns NULL if the overlay is of another kind, or if `config` is NULL. */
 const OverlayFile *overlay_file_of(const Variant *kind, const void *config);
+
+/* Returns a share or bit/s for each of used->graph->links; NULL after an error.  The configuration owns the array. */
+const double *overlay_file_values(const OverlayFile *file, const LinkQuantity *quantity, GError **error);

@@ -49,6 +49,7 @@ void fits_network(Making *making)
     fits_rate(keys, "upload", &network->upload);
     fits_rate(keys, "download", &network->download);
     fits_rate(keys, "rate", &network->rate);
+    fits_rate(keys, "link-bandwidth", &network->link_bandwidth);
     check_classes(making->names, keys, network);
     uint32_t nodes = making->scenario->nodes;
     g_autoptr(GError) error = NULL;

@@ -411,7 +411,9 @@ char *normalize_value(const ValueContext *context, const char *text)
 
     if (is_whole(context))
         return normalize_number(context, plain, true);
-    if ((g_str_has_prefix(text, "empirical") || g_str_has_prefix(text, "column")) && g_str_has_suffix(text, ")"))
+    bool names_data =
+        g_str_has_prefix(text, "empirical") || g_str_has_prefix(text, "column") || g_str_has_prefix(text, "link");
+    if (names_data && g_str_has_suffix(text, ")"))
         return g_strdup(text);
 
     g_autofree char *name = split_call(plain, &inner);

@@ -91,9 +91,21 @@ static inline char *draw_model_context(Draft *draft, const Subject *subject)
     return found ? g_strconcat(subject->type, ".", found->name, NULL) : NULL;
 }
 
+/* draw_core() draws no overlay from a file. */
+static inline bool draw_file_context(Draft *draft)
+{
+    draft_set_all(draft, "scenario.duration=12 s;network.latency=20 ms;overlay.kind=file;"
+                         "overlay.path=topologies/baltic.csv;protocol.kind=flood;workload.w.kind=publish");
+    draft->nodes = 8;
+    draw_surroundings(draft);
+    return true;
+}
+
 /* Draws a scenario that has the subject's section, and usually some trouble that the keys can react to. */
 static inline bool draw_context(Draft *draft, const Subject *subject, uint32_t attempt)
 {
+    if (subject->key && strcmp(subject->key->name, "link-bandwidth") == 0)
+        return draw_file_context(draft);
     if (!draw_core(draft, is_type(subject, "overlay") ? subject->kind : NULL,
                    is_type(subject, "protocol") ? subject->kind : NULL))
         return false;

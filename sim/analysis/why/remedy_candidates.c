@@ -5,6 +5,7 @@
 #include "analysis/why/why_text.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
+#include "world/why/suspects.h"
 
 enum { LIMITS_MOST = 8 };
 
@@ -134,9 +135,10 @@ static void add_capacities(GArray *candidates, const Scenario *scenario, const M
 
     for (uint32_t i = 0; may_queue && bottleneck == BOTTLENECK_OTHER && i < scenario->network.link_count; i++) {
         const LinkRule *rule = &scenario->network.links[i];
+        Edit lift = suspect_unlimited(&scenario->network, rule);
         if (rule->bandwidth.kind != LAW_ABSENT && candidates->len < LIMITS_MOST)
-            candidate_add(candidates, "raise", 0, (Edit){ "link", rule->name, "bandwidth", "unlimited", false },
-                          "no message waits for this link");
+            candidate_add(candidates, "raise", 0, lift,
+                          lift.name ? "no message waits for this link" : "no message waits for a link");
     }
 }
 

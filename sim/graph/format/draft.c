@@ -51,6 +51,7 @@ void draft_free(Draft *draft)
     g_ptr_array_unref(draft->attributes);
     g_ptr_array_unref(draft->details);
     g_array_unref(draft->lines);
+    g_clear_pointer(&draft->link_lines, g_array_unref);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
     g_free(draft);
@@ -222,7 +223,7 @@ void draft_default_weights(Draft *draft, DraftColumn *weights)
     bool some = false;
     for (guint i = 0; i < weights->values->len; i++) {
         some = some || !isnan(values[i]);
-        if (isnan(values[i])) values[i] = 1;
+        if (isnan(values[i]) && !draft->link_lines) values[i] = 1;
     }
     if (!some) g_ptr_array_remove(draft->columns, weights);
 }

@@ -48,6 +48,7 @@ typedef struct {
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
     GPtrArray *details;         /* like `attributes`, but they never give names or coordinates */
     GArray *lines;              /* array of unsigned: the line in which each node was added */
+    GArray *link_lines;         /* the same for the links, as far as it is known; NULL without GraphOptions.quantity */
     const TableSource *source;  /* the columns that the user has chosen; may be NULL */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
@@ -100,7 +101,18 @@ bool draft_find_name(const Draft *draft, const char *id, NodeId *out);
 /* Adds the coordinates of the node that was added last. */
 void draft_place(Draft *draft, double x, double y);
 
-static inline void draft_link(Draft *draft, NodeId a, NodeId b) { edges_add(&draft->links, a, b); }
+/* Records the line of a link, unless it has one.  A reader that adds its links later calls this for each in turn. */
+static inline void draft_link_line(Draft *draft, size_t link, unsigned line)
+{
+    if (draft->link_lines && draft->link_lines->len == link)
+        g_array_append_val(draft->link_lines, line);
+}
+
+static inline void draft_link(Draft *draft, NodeId a, NodeId b)
+{
+    draft_link_line(draft, draft->links.count, draft->text->line);
+    edges_add(&draft->links, a, b);
+}
 
 /* These functions add a link between two nodes, given by their ids.  They fail if an id is unknown or NULL. */
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
@@ -133,7 +145,8 @@ bool link_read_dictionary(Draft *draft, guint link, char *text);
  * follow the fields. */
 unsigned link_fields(char *line, char **fields, unsigned room);
 
-/* Gives links without a weight the weight 1, or removes the column if no link has a weight. */
+/* Gives links without a weight the weight 1, or removes the column if no link has a weight.  A loss or bandwidth has no
+ * such default. */
 void draft_default_weights(Draft *draft, DraftColumn *weights);
 
 /* Adds a column of numbers for the links.  Call draft_value() once per link and column. */
@@ -173,6 +186,9 @@ bool draft_read(Draft *draft, TopologyFormat format);
 /* Returns the ids and attributes of the nodes as a table whose rows have no names yet.  The ids come first. */
 NodeTable *draft_node_table(const Draft *draft, TopologyFormat format);
 static inline bool draft_describes_nodes(const Draft *draft) { return draft->attributes->len || draft->details->len; }
+
+/* Replaces all columns of the links by one with this quantity: shares, or bit/s.  Fails at the first wrong cell. */
+bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity);
 
 /* Converts the draft to a topology; afterwards only draft_free() is allowed.  Fails and returns NULL if there are no
  * nodes or too many links.  The time is O(links log(degree)). */

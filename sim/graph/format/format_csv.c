@@ -304,8 +304,10 @@ static bool add_attributes(Reader *reader)
         draft_note(reader->draft, "more than %d attributes; the others are ignored", COLUMNS_MOST);
     for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
         bool done = c == reader->ends[0] || c == reader->ends[1] || !*table->titles[c];
-        for (guint before = 0; before < c && !done; before++)
+        for (guint before = 0; before < c && !done; before++) {
             done = strcmp(table->titles[before], table->titles[c]) == 0;
+            if (done) sheet_note(table, "several columns are called '%s'; only the first is read", table->titles[c]);
+        }
         if (!done) add_directions(reader, c);
         if (g_ascii_strcasecmp(table->titles[c], "type") == 0) continue;
         if (!done && !add_numbers(reader, c, &done)) return false;
@@ -342,6 +344,7 @@ static bool read_links(Reader *reader)
     if (!check_ends(reader) || !check_rows(reader)) return false;
 
     draft->directed = true;
+    for (guint row = 0; row < table->rows; row++) draft_link_line(draft, row, sheet_row(table, row)->line);
     if (!add_numbered_links(reader, roots)) add_named_links(reader, roots);
     if (!add_attributes(reader) || !add_positional_names(reader)) return false;
     if (table->has_decimal_commas) draft_note(draft, "numbers have decimal commas");

@@ -238,7 +238,7 @@ static void set_way(Dot *dot, guint link, const char *dir)
 }
 
 /* Adds a link with the default attributes and with its own.  In a strict graph, a repeated link changes the first. */
-static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
+static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes, unsigned line)
 {
     bool turn = !dot->draft->directed && b < a;
     guint64 low = turn ? b : a, high = turn ? a : b;
@@ -246,6 +246,7 @@ static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
     guint link = dot->links ? GPOINTER_TO_UINT(g_hash_table_lookup(dot->links, pair)) : 0;
     g_autoptr(GHashTable) all = attributes_new(link ? NULL : dot->of_edges);
     if (!link) {
+        draft_link_line(dot->draft, dot->draft->links.count, line);
         draft_link(dot->draft, a, b);
         link = (guint)dot->draft->links.count;
         if (dot->links) g_hash_table_insert(dot->links, pair, GUINT_TO_POINTER(link));
@@ -258,6 +259,7 @@ static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
 /* Reads the rest of a statement such as "a -- b -- {c d} [latency=5]".  `from` contains its first nodes. */
 static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
 {
+    unsigned line = dot->draft->text->line;
     g_auto(Edges) links = { 0 };
     g_autoptr(GArray) left = g_array_copy(from);
     g_autoptr(GHashTable) attributes = attributes_new(NULL);
@@ -274,7 +276,7 @@ static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
         left = g_steal_pointer(&right);
     }
     if (!take_attributes(dot, attributes)) return false;
-    for (size_t i = 0; i < links.count; i++) add_link(dot, links.a[i], links.b[i], attributes);
+    for (size_t i = 0; i < links.count; i++) add_link(dot, links.a[i], links.b[i], attributes, line);
     return true;
 }
 

@@ -231,6 +231,7 @@ static void drop_header(Draft *draft, GArray *pairs)
     draft_note(draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
                g_array_index(pairs, IdPair, 0).a, pairs->len - 1);
     g_array_remove_index(pairs, 0);
+    if (draft->link_lines) g_array_remove_index(draft->link_lines, 0);
     if (draft->ways) g_byte_array_remove_index(draft->ways, 0);
     for (guint i = 0; i < draft->columns->len; i++) {
         const DraftColumn *column = draft->columns->pdata[i];

@@ -93,6 +93,7 @@ static bool read_channels(Draft *draft, GArray *pairs)
     for (guint row = 0; row < table.rows; row++) {
         if (!read_id(draft, &table, row, places[0], &pair.a) || !read_id(draft, &table, row, places[1], &pair.b) ||
             !sheet_number(&table, row, places[2], "capacity", &capacity, draft->error)) return false;
+        draft_link_line(draft, row, draft->text->line);
         if (pairs) g_array_append_val(pairs, pair);
         else if (!draft_id_link(draft, pair.a, pair.b)) return false;
         draft_value(capacities, capacity);

@@ -53,7 +53,7 @@ static bool great_circle(const Topology *topology, double *out_ns, GError **erro
     return true;
 }
 
-static const LinkColumn *find_column(const Topology *topology, const char *attribute, GError **error)
+const LinkColumn *topology_find_column(const Topology *topology, const char *attribute, GError **error)
 {
     const LinkColumn *column = topology_column(topology, attribute);
     g_autofree char *key = title_key(attribute, false);
@@ -108,7 +108,7 @@ bool topology_latencies(const Topology *topology, const char *attribute, const c
     const Graph *graph = topology->graph;
     g_assert(graph != NULL);
     if (strcmp(attribute, "great-circle") == 0) return great_circle(topology, out_ns, error);
-    const LinkColumn *column = find_column(topology, attribute, error);
+    const LinkColumn *column = topology_find_column(topology, attribute, error);
     if (!column || !find_unit(unit, &factor, error)) return false;
     if (!factor) find_unit(title_unit(column->name, UNIT_TIME), &factor, NULL);
     for (NodeId a = 0; a < graph->nodes; a++)

@@ -2,6 +2,7 @@
 /* The node attributes of a graph file, as a node table. */
 #pragma once
 #include "dataset/node_table.h"
+#include "graph/format/link_values.h"
 #include "graph/format/load.h"
 
 /* What a file has in addition to its Topology. */
@@ -18,6 +19,7 @@ typedef struct {
 typedef struct {
     bool follows_arrows; /* a link whose direction the file leaves open leads from its first end to its second */
     double no_link;      /* the entry of an adjacency matrix that means no link, as 0 always does */
+    const LinkQuantity *quantity; /* if not NULL, the topology has only one column, with these values */
 } GraphOptions;
 
 /* Like topology_load(), but also fills *details unless that is NULL. */

@@ -12,6 +12,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
+#include "scenario/sets/file_links.h"
 
 /* The loaded data to scale for a key whose numbers are not in the text of the scenario. */
 typedef enum { FILE_DATA_NONE, FILE_DATA_LATENCIES, FILE_DATA_CLASSES, FILE_DATA_SAMPLES } FileData;
@@ -296,7 +297,8 @@ static void propose_values(VariationBuilder *builder, Key key)
         propose_scaled(builder, &key, strchr(from, '(') ? from : "");
     } else if ((type == PARAM_TEXT || type == PARAM_FILE) && !key.file_data && field != &scenario->network.latency) {
         propose_declared(builder, &key, from);
-    } else if (!propose_scaled(builder, &key, from) && !propose_declared(builder, &key, from)) {
+    } else if (is_link_column(key.section, key.name) ||
+               (!propose_scaled(builder, &key, from) && !propose_declared(builder, &key, from))) {
         Variation *variation = variation_of(builder, &key, "");
         if (!variation->obstacle)
             variation->obstacle = g_strdup_printf("'%s' cannot be halved or doubled", from);

@@ -212,8 +212,7 @@ void columns_defer(const Making *making)
             keys_replace((Keys *)making_keys(making, reader->section, NULL), reader->key, reader->stand_in);
 }
 
-/* Reads "Mbit/s" or "unit = Mbit/s".  Returns NULL if the unit is unknown. */
-static const char *unit_argument(const char *text, Unit unit)
+const char *unit_argument(const char *text, Unit unit)
 {
     g_auto(GStrv) sides = split_unquoted(text, '=');
     bool named = g_strv_length(sides) == 2 && strcmp(sides[0], "unit") == 0;

@@ -37,3 +37,6 @@ char **split_unquoted(const char *text, char separator);
 
 /* Returns the text between the parentheses if `text` is a call of `function`, in any case; else NULL.  Free it. */
 char *call_arguments(const char *text, const char *function);
+
+/* Reads "Mbit/s" or "unit = Mbit/s".  Returns NULL if the unit is unknown. */
+const char *unit_argument(const char *text, Unit unit);

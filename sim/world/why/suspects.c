@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/why/suspects.h"
 
+#include "network/file_links.h"
 #include "world/availability.h"
 #include "world/transport/disturbance.h"
 #include "world/transport/pause.h"
@@ -11,9 +12,16 @@ char *suspect_title(const Edit *removal)
     return removal->key ? g_strdup_printf("[%s] %s", section, removal->key) : g_strdup_printf("[%s]", section);
 }
 
-Edit suspect_lossless(const LinkRule *rule)
+Edit suspect_unlimited(const NetworkSettings *network, const LinkRule *rule)
 {
-    if (rule && rule->loses)
+    if (file_link_of(network, rule)->has_bandwidth)
+        return (Edit){ "network", NULL, "link-bandwidth", "unlimited", false };
+    return (Edit){ "link", rule->name, "bandwidth", "unlimited", false };
+}
+
+Edit suspect_lossless(const NetworkSettings *network, const LinkRule *rule)
+{
+    if (rule && rule->loses && !file_link_of(network, rule)->has_loss)
         return (Edit){ "link", rule->name, "loss", "0", false };
     return (Edit){ "network", NULL, "loss", "0", false };
 }
@@ -21,13 +29,17 @@ Edit suspect_lossless(const LinkRule *rule)
 void suspect_add_losses(const Scenario *scenario, GArray *removals)
 {
     const NetworkSettings *network = &scenario->network;
-    Edit removal = suspect_lossless(NULL);
-    if (loss_any(&network->loss))
+    bool has_common_loss = loss_any(&network->loss);
+    for (uint32_t i = 0; i < network->link_count; i++)
+        has_common_loss |= file_link_of(network, &network->links[i])->has_loss && loss_any(&network->links[i].loss);
+
+    Edit removal = suspect_lossless(network, NULL);
+    if (has_common_loss)
         g_array_append_val(removals, removal);
 
     for (uint32_t i = 0; i < network->link_count; i++) {
-        removal = suspect_lossless(&network->links[i]);
-        if (loss_any(&network->links[i].loss))
+        removal = suspect_lossless(network, &network->links[i]);
+        if (removal.name && loss_any(&network->links[i].loss))
             g_array_append_val(removals, removal);
     }
 }

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads a column of a graph file as the loss or bandwidth of each link. */
+#pragma once
+#include "graph/format/load.h"
+
+typedef struct {
+    const char *column; /* the exact title */
+    Unit kind;          /* UNIT_SHARE: a loss; UNIT_BANDWIDTH */
+    const char *unit;   /* the user's unit for bare numbers; NULL: that of the title */
+} LinkQuantity;
+
+/* Finds the column whose title most likely means a loss or a bandwidth.  Sets guess->unit only if the file does not tell
+ * it.  Returns false if there is no such column. */
+bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit kind, LinkQuantity *guess);
+
+/* Returns the line for [network], such as "loss = link(loss, %)".  Free it. */
+char *link_quantity_line(const LinkQuantity *quantity);
