@@ -15,6 +15,7 @@
 #include "graph/layout.h"
 #include "graph/numbers.h"
 #include "figure/plot_picture.h"
+#include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
 #include "scenario/normalize.h"
 #include "scenario/plan.h"
@@ -182,6 +183,19 @@ static void print_numbers(const Topology *topology)
     row("in [overlay]", "numbers = file");
 }
 
+/* Prints the line for a column of losses or bandwidths, if all its cells can be read. */
+static void print_quantity(const OverlayFile *file, Unit kind)
+{
+    LinkQuantity guess;
+    if (!link_quantity_guess(file->used, file->details.format, kind, &guess) || !overlay_file_values(file, &guess, NULL))
+        return;
+
+    g_autofree char *line = link_quantity_line(&guess);
+    row("in [network]", "%s", line);
+    if (guess.unit)
+        row("", "the file has no unit; check that it is %s", guess.unit);
+}
+
 /* Prints the lines with which a scenario uses the latencies and node attributes of the file. */
 static void print_advice(const Topology *topology, const OverlayFile *file, const char *path, bool connected)
 {
@@ -192,6 +206,10 @@ static void print_advice(const Topology *topology, const OverlayFile *file, cons
         row("latency", "latency = %s", latency);
         if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
         if (!connected) row("in [overlay]", "disconnected = largest");
+    }
+    if (connected && file) {
+        print_quantity(file, UNIT_SHARE);
+        print_quantity(file, UNIT_BANDWIDTH);
     }
     if (connected && file && file->details.has_stakes) topology_show_node_weights(path, topology->nodes);
     if (file && file->details.nodes) topology_show_node_columns(file->details.nodes);
@@ -261,6 +279,8 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
+    if (part_has_trait(plan->scenarios[0], &plan->scenarios[0]->overlay, TRAIT_LINKS_BY_LATENCY))
+        row("note", "all latencies are equal here; in a scenario, the links depend on [network] latency");
     /* Groups with their members look like a graph with one component per group. */
     g_autofree char *candidates = tables && figures.components > 1 ? topology_node_candidates(path) : NULL;
     if (candidates) row("note", "%s", candidates);
