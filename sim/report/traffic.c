@@ -90,7 +90,7 @@ static double mean_segment_bytes(const Samples *samples, guint variant, guint po
 
 static void add_mean(Table *table, double mean)
 {
-    table_take(table, value_text(mean, (Scale){ .factor = 1, .unit = "", .whole = true }));
+    table_take(table, value_text(mean, (Scale){ .factor = 1, .unit = "", .whole = mean == round(mean) }));
 }
 
 static void add_share(Table *table, double part, double whole)

@@ -36,6 +36,7 @@ static void values(void)
         { &plain, 1.236e15, "1.24e+15" },
         { &plain, NAN, "–" },
         { &count, 2, "2" },
+        { &count, 177.7, "177.7" },
         { &seconds, 2600, "2.60" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -70,7 +70,7 @@ static int places_of(double value, Scale scale)
         return 0;
 
     int places = SIGNIFICANT_DIGITS - 1 - (int)floor(log10(fabs(value) / carry));
-    return fabs(value) < PLAIN_MAX ? MAX(places, 0) : places;
+    return fabs(value) < PLAIN_MAX ? MAX(places, scale.whole ? 1 : 0) : places;
 }
 
 static Direction direction_of(double value, Scale scale)

@@ -3,7 +3,8 @@
  *
  * A percentage has one decimal, and two above 99.9.  It gets more where it would be rounded to 0.  It gets one more where
  * it would be rounded up to a target such as 99 or 100, and then stays below that.  Other values have at least three
- * significant digits.  The ends of an interval are rounded outwards, and a lower bound down.
+ * significant digits.  The ends of an interval are rounded outwards, and a lower bound down.  With `scale.whole`, an
+ * integer has no decimals, and any other value at least one.
  *
  * All arguments are in the unit of the metric, which `scale` converts. */
 #pragma once

@@ -59,7 +59,9 @@ Scale cell_scale(const Samples *samples, const char *metric)
     if (*scale.unit)
         return measure_scale(metric, measure_typical(leader, extent.least, extent.most));
 
-    scale.whole = !extent.has_fraction && !measure_is_pooled(metric);
+    /* Counts that add up keep a decimal, so that the printed ones do too. */
+    bool is_summand = metric_text(measure_find(metric), METRIC_PART_OF) != NULL;
+    scale.whole = is_summand || (!extent.has_fraction && !measure_is_pooled(metric));
     return scale;
 }
 
