@@ -39,7 +39,7 @@ static _Noreturn void give_up(void)
         say(file);
         say("; use a smaller file, or raise the memory limit\n");
     } else {
-        say("; use fewer nodes or publications, or a shorter run\n");
+        say("; use fewer nodes or messages, or a shorter run\n");
     }
     _exit(exit_status);
 }
@@ -94,7 +94,7 @@ void shortage_report_on_failure(void)
 char *shortage_advice(const char *overload)
 {
     if (!*overload)
-        return g_strdup("use fewer nodes or publications, or a shorter run");
+        return g_strdup("use fewer nodes or messages, or a shorter run");
 
     g_autofree char *cause = g_utf8_make_valid(overload, -1); /* a long name may have been cut */
     return g_strdup_printf("it is overloaded: %s; lower the load, raise that capacity, or limit the queue", cause);
