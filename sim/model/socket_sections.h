@@ -61,6 +61,9 @@ typedef struct {
 
 extern const ModelKind model_socket_client;
 
+/* Returns the sizes (uint64_t) of the messages on each connection of a [socket-client NAME]. */
+const GArray *socket_client_sizes(const void *config);
+
 /* Sends `size` bytes on a stream.  Returns 0, or the error that has ended the transfer. */
 G_GNUC_WARN_UNUSED_RESULT
 int socket_send_all(Process *self, int fd, uint64_t size);

@@ -28,6 +28,16 @@ typedef struct {
 
 const ListCost *list_cost(const Variant *kind); /* NULL if the protocol sends no lists */
 
+/* The time that a communication model needs to carry the messages of a protocol. */
+typedef struct {
+    double message_ns;
+    double link_ns; /* for each directed link in use */
+    double idle_ns; /* for each such link and second */
+    bool waits;     /* it keeps a message until its receiver has restarted */
+} CarrierCost;
+
+const CarrierCost *carrier_cost(int over); /* NULL if no model carries the messages */
+
 /* Returns the time for storing one delivery, in a protocol that does so only with TRAIT_CATCHES_UP; ns. */
 double store_cost_ns(const Variant *kind);
 

@@ -23,5 +23,5 @@ void budget_enforce(World *world);
 bool budget_was_kept(const World *world, GError **error);
 
 /* The part of world_seconds() that grows with the events, to predict whether a changed run fits a budget.  It omits a
- * try that only waits for stragglers. */
+ * try that only waits for stragglers, and the communication models. */
 double world_event_seconds(const Scenario *scenario);

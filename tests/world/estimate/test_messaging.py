@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What `check` predicts for the communication models, against recorded measurements and against counts by hand."""
+from __future__ import annotations
+
+import os
+import re
+import resource
+
+from lab import banyan, check, end, equal, says, text, write
+
+os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
+resource.setrlimit(resource.RLIMIT_AS, (4 << 30, 4 << 30))
+
+
+def scenario(lines: str) -> str:
+    return write("s.ini", f"[scenario];defaults = 3;replications = 1;{lines}".replace(";", "\n"))
+
+
+def seconds(lines: str) -> float:
+    found = re.search(r"([\d.]+) (\w+) on 1 core", text("check", scenario(lines)))
+    assert found
+    return float(found[1]) * {"s": 1, "min": 60, "h": 3600}[found[2]]
+
+
+CHURN = ("[network];latency = uniform(10 ms, 100 ms);loss = 1 %;[failure f];kind = churn;nodes = 1..1999;"
+         "session = exponential(10 min);downtime = exponential(1 min);[overlay];nodes = 2000;")
+CROWD = (f"duration = 60 s;{CHURN}kind = random-regular;degree = 8;"
+         "[process s];node = 0;[process c];node = 1..1999;count = 1999;")
+TREE = f"{CHURN}kind = kary-tree;arity = 4;[workload w];kind = publish;publications = 60;[protocol];kind = tree;"
+PUBLISH = ("[zmq out];process = s;type = PUB;bind = s.out;route = {0};[zmq in];processes = c;type = SUB;"
+           "connect = s.out;route = {0};[consumer a];processes = c;from = in;[producer p];processes = s;to = out;")
+
+# CPU seconds of whole commands on a busy machine.
+for name, keys, measured in [
+        ("many producers", f"{CROWD}[queue q];[producer p];processes = c;to = q;count = 12;arrivals = exponential(5 s);"
+         "[consumer a];processes = c;from = q;service-time = 50 ms", 1.1),
+        ("many subscribers", CROWD + PUBLISH.format("direct") + "count = 60", 1.4),
+        ("routed subscribers", CROWD + PUBLISH.format("overlay") + "count = 60", 3.6),
+        ("a tree over calls", f"{TREE}over = rpc", 1.7),
+        ("a tree over ZeroMQ", f"{TREE}over = zeromq", 4.4),
+        ("a tree over queues", f"{TREE}over = queue", 12.4)]:
+    estimate = seconds(keys)
+    check(measured / 3 <= estimate <= 3 * measured, f"{name}: within a factor of three", estimate)
+
+PAIR = "duration = 20000 s;[network];latency = 10 ms;[overlay];nodes = 2;[process s];node = 0;[process c];node = 1;"
+CALLS = PAIR + "[rpc r];server = s;[rpc-client k];processes = c;rpc = r;"
+QUEUE = PAIR + "[queue q];node = 0;[consumer a];processes = s;from = q;[producer p];to = q;"
+PUSH = (PAIR + "[zmq in];process = s;type = PULL;bind = s.in;[zmq out];process = c;type = PUSH;connect = s.in;"
+        "[consumer a];processes = s;from = in;service-time = 20 ms;[producer p];processes = c;to = out;")
+ENDLESS = " = 4000000000;arrivals = 0 s;"
+
+# A million round trips or service times of 20 ms fit into the run.
+for name, keys in [("a closed loop", f"{CALLS}calls"), ("a producer of a remote queue", f"{QUEUE}processes = c;count"),
+                   ("a producer with a slow consumer", f"{PUSH}count")]:
+    ratio = seconds(keys + ENDLESS) / seconds(f"{keys} = 250000;arrivals = 0 s")
+    check(3.3 < ratio < 4.5, f"{name} is limited by its waits", ratio)
+
+FLOOD = f"{CALLS}loop = open;calls{ENDLESS}"
+for command in "check", "run":
+    says(1, "[rpc-client k] calls: ", f"{command} refuses too many open calls", command, scenario(FLOOD))
+says(1, "[producer p] count: ", "and too many messages of a publisher", "check",
+     scenario(PAIR + PUBLISH.format("direct") + f"count{ENDLESS}"))
+says(1, "[producer p] count: ", "or for a local queue", "check", scenario(f"{QUEUE}processes = s;count{ENDLESS}"))
+
+for name, keys in [("calls within one node", FLOOD.replace("server = s", "server = c")),
+                   ("calls without latency", FLOOD.replace("10 ms", "0 ms")),
+                   ("calls that are spread over time", FLOOD.replace("arrivals = 0 s", "arrivals = 10 us")),
+                   ("calls that begin after the end", f"{FLOOD}start = 30000 s"),
+                   ("messages in rare bursts", f"{QUEUE}processes = s;count{ENDLESS}burst = 10;burst-every = 1 s")]:
+    equal(banyan("check", scenario(keys)).returncode, 0, f"{name} are accepted")
+end()
