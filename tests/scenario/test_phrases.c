@@ -82,7 +82,7 @@ static void failures_and_networks_have_a_phrase(void)
     for (size_t i = 0; i < G_N_ELEMENTS(sections); i++)
         for (const Variant *const *kind = category_of(sections[i])->variants; *kind; kind++)
             if (!kind_phrase(*kind))
-                g_test_fail_printf("the %s %s has no phrase", sections[i], (*kind)->name);
+                test_fail_printf("the %s %s has no phrase", sections[i], (*kind)->name);
 }
 
 int main(int argc, char **argv)
