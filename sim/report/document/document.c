@@ -14,6 +14,7 @@ static void block_free(gpointer data)
     g_strfreev(block->lines);
     g_clear_pointer(&block->table, table_free);
     g_clear_pointer(&block->labels, g_ptr_array_unref);
+    g_clear_pointer(&block->spans, g_array_unref);
     g_free(block);
 }
 
@@ -155,11 +156,12 @@ void document_table_label(Document *document, const char *name)
     g_ptr_array_add(last_table(document)->labels, g_strdup(name));
 }
 
-void document_figure(Document *document, const char *name, const char *caption, const char *html)
+void document_figure(Document *document, DocumentFigure figure)
 {
-    Block *figure = add_block(document, BLOCK_FIGURE, caption);
-    figure->name = g_strdup(name);
-    figure->html = g_strdup(html ? html : "");
+    Block *block = add_block(document, BLOCK_FIGURE, figure.caption);
+    block->name = g_strdup(figure.name);
+    block->html = g_strdup(figure.html ? figure.html : "");
+    block->is_wide = figure.is_wide;
 }
 
 void document_html(Document *document, const char *html)
@@ -190,12 +192,81 @@ void document_command(Document *document, const char *purpose, const char *forma
     append_block(document->commands, BLOCK_LINE, purpose)->label = table_clean_unbroken(text);
 }
 
+/* ---- passages ---- */
+
+guint document_count(const Document *document, FloatKind kind)
+{
+    guint count = 0;
+    for (guint s = 0; s < document->sections->len; s++) {
+        const DocumentSection *section = document->sections->pdata[s];
+        for (guint i = 0; i < section->blocks->len; i++) {
+            const Block *block = section->blocks->pdata[i];
+            count += kind == FLOAT_FIGURE ? block->kind == BLOCK_FIGURE : block->kind == BLOCK_TABLE && *block->text;
+        }
+    }
+    return count;
+}
+
+static void span_clear(gpointer span)
+{
+    g_free(((Span *)span)->text);
+}
+
+Passage *document_passage(Document *document)
+{
+    Passage *passage = add_block(document, BLOCK_PASSAGE, "");
+    passage->spans = g_array_new(FALSE, FALSE, sizeof(Span));
+    g_array_set_clear_func(passage->spans, span_clear);
+    return passage;
+}
+
+static void add_span(Passage *passage, Span span)
+{
+    g_array_append_val(passage->spans, span);
+}
+
+void passage_text(Passage *passage, const char *format, ...)
+{
+    FORMAT_TEXT(format);
+    add_span(passage, (Span){ .text = g_steal_pointer(&text) });
+}
+
+void passage_emphasis(Passage *passage, const char *text)
+{
+    add_span(passage, (Span){ .text = g_strdup(text), .is_emphasized = true });
+}
+
+void passage_next_sentence(Passage *passage)
+{
+    if (passage->spans->len)
+        passage_text(passage, " ");
+}
+
+void passage_cite(Passage *passage, FloatKind kind, guint first, guint last)
+{
+    g_assert(first > 0 && first <= last);
+    passage_text(passage, "%s%s" NO_BREAK, kind == FLOAT_TABLE ? "Table" : "Figure", first < last ? "s" : "");
+    add_span(passage, (Span){ .kind = kind, .number = first });
+    if (first == last)
+        return;
+
+    passage_text(passage, " %s" NO_BREAK, last == first + 1 ? "and" : "to");
+    add_span(passage, (Span){ .kind = kind, .number = last });
+}
+
 /* ---- what the writers share ---- */
+
+static bool is_shown(const Block *block, TableStyle style)
+{
+    if (block->kind == BLOCK_PASSAGE)
+        return style != TABLE_PLAIN && block->spans->len > 0;
+    return block->kind != BLOCK_HTML || style == TABLE_HTML;
+}
 
 bool document_section_is_empty(const DocumentSection *section, TableStyle style)
 {
     for (guint i = 0; i < section->blocks->len; i++)
-        if (style == TABLE_HTML || ((const Block *)section->blocks->pdata[i])->kind != BLOCK_HTML)
+        if (is_shown(section->blocks->pdata[i], style))
             return false;
     return section->notes->len == 0;
 }
@@ -221,23 +292,7 @@ guint blocks_count_same_label(const GPtrArray *blocks, guint first)
     return count_fields(blocks, first, ((const Block *)blocks->pdata[first])->label);
 }
 
-void markup_append(GString *out, TableStyle style, const char *before, const char *text, const char *after)
-{
-    g_autofree char *safe = table_markup(text, style);
-    g_string_append_printf(out, "%s%s%s", before, safe, after);
-}
-
-void markup_append_notes(GString *out, TableStyle style, const char *before, const GPtrArray *notes, const char *after)
-{
-    for (guint i = 0; i < notes->len; i++) {
-        g_autofree char *line = notice_line(notes->pdata[i]);
-        markup_append(out, style, before, line, after);
-    }
-}
-
 char *block_whole_text(const Block *block)
 {
-    if (block->kind == BLOCK_FIELD && block->name)
-        return g_strconcat(block->name, ": ", block->text, NULL);
     return g_strjoin(*block->text ? ". " : "", block->text, block->caption, NULL);
 }

@@ -28,7 +28,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Document, document_free)
 
 /* ---- blocks ---- */
 
-/* Begins a section.  One that stays empty is left out.  HTML shows a folded one on request. */
+/* Begins a section.  One that stays empty is left out.  A folded one is an appendix, which HTML shows on request. */
 void document_section(Document *document, const char *title, bool is_folded);
 
 /* Adds an entry of the set-up.  Consecutive entries form one block, in which a repeated label is printed once. */
@@ -59,8 +59,14 @@ void document_table_caption(Document *document, const char *sentences);
 /* Gives that table the LaTeX label tab:STEM-NAME, or tab:STEM if `name` is "".  It can have several. */
 void document_table_label(Document *document, const char *name);
 
-/* Adds the figure in the files plots/NAME.*; `name` must be safe in all formats.  HTML shows `html` instead, unescaped. */
-void document_figure(Document *document, const char *name, const char *caption, const char *html);
+typedef struct {
+    const char *name; /* of its files plots/NAME.*; must be safe in all formats */
+    const char *caption;
+    const char *html; /* what HTML shows instead of the file, unescaped; may be NULL */
+    bool is_wide;     /* it needs both columns of a paper */
+} DocumentFigure;
+
+void document_figure(Document *document, DocumentFigure figure);
 
 /* Adds markup that only HTML has, unescaped. */
 void document_html(Document *document, const char *html);
@@ -70,6 +76,26 @@ void document_note(Document *document, const char *mark, const char *format, ...
 
 /* The same for each ResultNotice * of an array. */
 void document_add_notes(Document *document, const GPtrArray *notices);
+
+/* ---- text that cites tables and figures; the terminal leaves it out ---- */
+
+typedef enum { FLOAT_TABLE, FLOAT_FIGURE, FLOAT_KINDS } FloatKind;
+
+/* Returns the number of the last figure so far, or of the last table with a title.  The first has the number 1. */
+guint document_count(const Document *document, FloatKind kind);
+
+/* A paragraph that can be written after the blocks that follow it.  It belongs to the document, and may stay empty. */
+typedef struct Block Passage;
+
+Passage *document_passage(Document *document);
+void passage_text(Passage *passage, const char *format, ...) G_GNUC_PRINTF(2, 3);
+void passage_emphasis(Passage *passage, const char *text);
+
+/* Appends a space unless the passage is empty. */
+void passage_next_sentence(Passage *passage);
+
+/* Appends "Table 2", "Tables 2 and 3" or "Tables 2 to 4". */
+void passage_cite(Passage *passage, FloatKind kind, guint first, guint last);
 
 /* ---- only on the terminal ---- */
 
@@ -99,5 +125,5 @@ typedef struct {
 char *document_markdown(const Document *document, DocumentFrame frame);
 char *document_latex(const Document *document, DocumentFrame frame);
 
-/* Returns the elements of the body, with numbered tables and figures. */
+/* Returns the elements of the body, with a list of the sections, and numbered tables and figures. */
 char *document_html_body(const Document *document);

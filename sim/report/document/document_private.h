@@ -8,13 +8,22 @@ typedef enum {
     BLOCK_TITLE,
     BLOCK_PARAGRAPH,
     BLOCK_LINE,
+    BLOCK_PASSAGE,
     BLOCK_CODE,
     BLOCK_TABLE,
     BLOCK_FIGURE,
     BLOCK_HTML,
 } BlockKind;
 
+/* A piece of a passage. */
 typedef struct {
+    char *text; /* NULL: the number of a table or figure */
+    bool is_emphasized;
+    FloatKind kind;
+    guint number;
+} Span;
+
+typedef struct Block {
     BlockKind kind;
     char *text;   /* the title of a table, which may be ""; the caption of a figure; the purpose of a command */
     char *label;  /* of a field; a command */
@@ -24,6 +33,8 @@ typedef struct {
     Table *table;
     char *caption;     /* follows the title of a table, or NULL */
     GPtrArray *labels; /* of a table (char *) */
+    GArray *spans;     /* of a passage */
+    bool is_wide;      /* of a figure */
 } Block;
 
 typedef struct {
@@ -52,5 +63,12 @@ void markup_append(GString *out, TableStyle style, const char *before, const cha
 /* The same for each note (ResultNotice *), with its mark. */
 void markup_append_notes(GString *out, TableStyle style, const char *before, const GPtrArray *notes, const char *after);
 
-/* Returns the text of a field after its name, or the title of a table before its caption.  Free it. */
+/* The same for the text of a field, after its name.  Consecutive fields with one name form one entry. */
+void markup_append_field(GString *out, TableStyle style, const char *before, const GPtrArray *blocks, guint index,
+                         const char *after);
+
+/* Appends a passage as a paragraph.  `written` has the number of tables and figures before it, for each FloatKind. */
+void markup_append_passage(GString *out, TableStyle style, const Passage *passage, const guint *written);
+
+/* Returns the title of a table before its caption.  Free it. */
 char *block_whole_text(const Block *block);

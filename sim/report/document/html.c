@@ -4,7 +4,7 @@
 
 typedef struct {
     GString *out;
-    guint sections, tables, figures; /* so far */
+    guint written[FLOAT_KINDS];
 } Writer;
 
 static void put(Writer *writer, const char *before, const char *text, const char *after)
@@ -26,10 +26,8 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
         put(writer, "<dt>", ((const Block *)blocks->pdata[i])->label, "</dt>\n");
 
         guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++) {
-            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
-            put(writer, "<dd>", text, "</dd>\n");
-        }
+        for (guint k = 0; k < entries; k++)
+            markup_append_field(writer->out, TABLE_HTML, "<dd>", blocks, i + k, "</dd>\n");
     }
 
     g_string_append(writer->out, "</dl>\n");
@@ -52,9 +50,13 @@ static void write_caption(Writer *writer, const char *kind, guint number, const 
 
 static void write_table(Writer *writer, const Block *block)
 {
-    g_string_append(writer->out, "<figure class=\"table\">\n");
-    if (*block->text)
-        write_caption(writer, "Table", ++writer->tables, block);
+    if (*block->text) {
+        guint number = ++writer->written[FLOAT_TABLE];
+        g_string_append_printf(writer->out, "<figure class=\"table\" id=\"table-%u\">\n", number);
+        write_caption(writer, "Table", number, block);
+    } else {
+        g_string_append(writer->out, "<figure class=\"table\">\n");
+    }
 
     g_string_append(writer->out, "<div class=\"scroll\"><table>");
     table_write_html(block->table, writer->out);
@@ -66,8 +68,10 @@ static void write_table(Writer *writer, const Block *block)
 
 static void write_figure(Writer *writer, const Block *block)
 {
-    g_string_append_printf(writer->out, "<figure data-name=\"%s\">\n%s", block->name, block->html);
-    write_caption(writer, "Figure", ++writer->figures, block);
+    guint number = ++writer->written[FLOAT_FIGURE];
+    g_string_append_printf(writer->out, "<figure id=\"figure-%u\" class=\"%s\" data-name=\"%s\">\n%s", number,
+                           block->is_wide ? "whole" : "half", block->name, block->html);
+    write_caption(writer, "Figure", number, block);
     g_string_append(writer->out, "</figure>\n");
 }
 
@@ -86,6 +90,9 @@ static void write_blocks(Writer *writer, const DocumentSection *section)
         case BLOCK_LINE:
             put(writer, "<p>", block->text, "</p>\n");
             break;
+        case BLOCK_PASSAGE:
+            markup_append_passage(writer->out, TABLE_HTML, block, writer->written);
+            break;
         case BLOCK_CODE:
             write_code(writer, block);
             break;
@@ -103,14 +110,32 @@ static void write_blocks(Writer *writer, const DocumentSection *section)
     write_notes(writer, section->notes);
 }
 
+/* Returns "section-set-up" for "Set-up".  Free it. */
+static char *anchor_of(const DocumentSection *section)
+{
+    g_autofree char *words = g_strcanon(g_ascii_strdown(section->title, -1), G_CSET_a_2_z G_CSET_DIGITS, '-');
+    return g_strconcat("section-", words, NULL);
+}
+
+static void write_contents(Writer *writer, const GPtrArray *sections)
+{
+    g_string_append(writer->out, "<nav aria-label=\"Sections\">\n");
+    for (guint i = 1; i < sections->len; i++) {
+        const DocumentSection *section = sections->pdata[i];
+        if (document_section_is_empty(section, TABLE_HTML))
+            continue;
+
+        g_autofree char *anchor = anchor_of(section);
+        g_string_append_printf(writer->out, "<a href=\"#%s\">", anchor);
+        put(writer, "", section->title, "</a>\n");
+    }
+    g_string_append(writer->out, "</nav>\n");
+}
+
 static void write_section(Writer *writer, const DocumentSection *section)
 {
-    if (!section->title) {
-        write_blocks(writer, section);
-        return;
-    }
-
-    g_string_append_printf(writer->out, "<section id=\"section-%u\">\n", ++writer->sections);
+    g_autofree char *anchor = anchor_of(section);
+    g_string_append_printf(writer->out, "<section id=\"%s\">\n", anchor);
     if (section->is_folded)
         put(writer, "<details><summary><h2>", section->title, "</h2></summary>\n");
     else
@@ -123,7 +148,11 @@ static void write_section(Writer *writer, const DocumentSection *section)
 char *document_html_body(const Document *document)
 {
     Writer writer = { .out = g_string_new("") };
-    for (guint i = 0; i < document->sections->len; i++)
+    write_blocks(&writer, document->sections->pdata[0]);
+    if (document->sections->len > 1)
+        write_contents(&writer, document->sections);
+
+    for (guint i = 1; i < document->sections->len; i++)
         if (!document_section_is_empty(document->sections->pdata[i], TABLE_HTML))
             write_section(&writer, document->sections->pdata[i]);
     return g_string_free(writer.out, FALSE);

@@ -14,7 +14,8 @@ enum {
 typedef struct {
     GString *out;
     DocumentFrame frame;
-    guint tables, floats; /* so far */
+    guint written[FLOAT_KINDS];
+    guint floats; /* so far */
 } Writer;
 
 static void put(Writer *writer, const char *before, const char *text, const char *after)
@@ -35,7 +36,8 @@ static void count_float(Writer *writer, const char *flush)
 typedef struct {
     const Block *block;
     GString *tabulars;
-    bool is_first, is_wide;
+    guint number; /* from 1 */
+    bool is_wide;
 } TablePage;
 
 static void write_label(Writer *writer, char *label)
@@ -44,23 +46,32 @@ static void write_label(Writer *writer, char *label)
     g_free(label);
 }
 
-static void write_caption(Writer *writer, const TablePage *page)
+static void write_caption(Writer *writer, const Block *block)
 {
-    const Block *block = page->block;
     const char *stem = writer->frame.stem;
     g_autofree char *whole = block_whole_text(block);
 
     g_string_append(writer->out, "\\caption");
-    if (page->is_first && block->caption)
+    if (block->caption)
         put(writer, "[{", block->text, "}]");
-    put(writer, "{", page->is_first ? whole : block->text, page->is_first ? "}" : " (continued)}");
+    put(writer, "{", whole, "}");
 
     if (writer->frame.form == FORM_REPORT)
-        write_label(writer, latex_table_label(stem, ++writer->tables));
-    for (guint i = 0; page->is_first && i < block->labels->len; i++) {
+        write_label(writer, latex_table_label(stem, ++writer->written[FLOAT_TABLE]));
+    for (guint i = 0; i < block->labels->len; i++) {
         const char *name = block->labels->pdata[i];
         write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
     }
+}
+
+/* A table keeps its number on further pages, so that all formats count alike. */
+static void write_continued_caption(Writer *writer, const TablePage *page)
+{
+    put(writer, "\\addtocounter{table}{-1}%\n\\caption{", page->block->text, " (continued)}");
+
+    g_autofree char *name = g_strdup_printf("%u-%u", writer->written[FLOAT_TABLE], page->number);
+    if (writer->frame.form == FORM_REPORT)
+        write_label(writer, latex_named_table_label(writer->frame.stem, name));
 }
 
 static void write_cells_and_notes(Writer *writer, const TablePage *page)
@@ -70,7 +81,7 @@ static void write_cells_and_notes(Writer *writer, const TablePage *page)
     if (!notes->len)
         return;
 
-    g_string_append(writer->out, "{\\footnotesize\\raggedright\\parskip0pt\\relax\n");
+    g_string_append(writer->out, "\\banyannotes{%\n");
     markup_append_notes(writer->out, TABLE_LATEX, "", notes, "\\par\n");
     g_string_append(writer->out, "}\n");
 }
@@ -80,12 +91,14 @@ static void write_floating_table(Writer *writer, const TablePage *page)
     const char *environment = page->is_wide ? "table*" : "table";
     const char *places = writer->frame.form == FORM_REPORT ? "" : "[htbp]";
     g_string_append_printf(writer->out, "\\begin{%s}%s\\centering\n", environment, places);
-    if (*page->block->text)
-        write_caption(writer, page);
+    if (*page->block->text && page->number == 1)
+        write_caption(writer, page->block);
+    else if (*page->block->text)
+        write_continued_caption(writer, page);
 
     write_cells_and_notes(writer, page);
     g_string_append_printf(writer->out, "\\end{%s}\n", environment);
-    count_float(writer, "\\clearpage\n");
+    count_float(writer, writer->frame.form == FORM_REPORT ? "\\banyanflush\n" : "\\clearpage\n");
 }
 
 static void write_table_in_text(Writer *writer, const TablePage *page)
@@ -93,8 +106,8 @@ static void write_table_in_text(Writer *writer, const TablePage *page)
     const Block *block = page->block;
     g_string_append(writer->out, page->is_wide ? "{\\banyanwide\\raggedright\\medskip\n" : "{\\raggedright\\medskip\n");
     if (*block->text)
-        put(writer, "\\textbf{", block->text, page->is_first ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
-    if (block->caption && page->is_first)
+        put(writer, "\\textbf{", block->text, page->number == 1 ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
+    if (block->caption && page->number == 1)
         put(writer, "", block->caption, "\\par\\nobreak\n");
 
     write_cells_and_notes(writer, page);
@@ -105,9 +118,9 @@ static void write_table_in_text(Writer *writer, const TablePage *page)
 static void write_table(Writer *writer, const Block *block)
 {
     g_autoptr(GArray) tabulars = table_tabulars(block->table);
-    for (guint next = 0; next < tabulars->len;) {
+    for (guint next = 0, number = 1; next < tabulars->len; number++) {
         g_autoptr(GString) text = g_string_new("");
-        TablePage page = { .block = block, .tabulars = text, .is_first = next == 0 };
+        TablePage page = { .block = block, .tabulars = text, .number = number };
 
         for (guint lines = 0; next < tabulars->len; next++) {
             const Tabular *tabular = &g_array_index(tabulars, Tabular, next);
@@ -131,7 +144,7 @@ static void write_table(Writer *writer, const Block *block)
 /* Writes the fields from index `first` on as a list, and returns their number. */
 static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 {
-    g_string_append(writer->out, "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\itemindent0pt"
+    g_string_append(writer->out, "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\topsep0pt\\itemindent0pt"
                                  "\\itemsep0pt\\parsep0pt}\\raggedright\n");
 
     guint end = first + blocks_count_fields(blocks, first);
@@ -139,10 +152,8 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
         put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
 
         guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++) {
-            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
-            put(writer, "", text, "\\par\n");
-        }
+        for (guint k = 0; k < entries; k++)
+            markup_append_field(writer->out, TABLE_LATEX, "", blocks, i + k, "\\par\n");
     }
 
     g_string_append(writer->out, "\\end{list}\n\n");
@@ -152,29 +163,55 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 /* The lines are escaped, because a text could end the environment verbatim. */
 static void write_code(Writer *writer, const Block *block)
 {
-    g_string_append(writer->out, "\\begin{flushleft}\\ttfamily\\small\n");
+    g_string_append(writer->out, "\\begin{flushleft}\\ttfamily\\footnotesize\\frenchspacing"
+                                 "\\parskip0pt\\leftskip2em\\parindent-2em\n");
     for (char **line = block->lines; *line; line++) {
         g_string_append(writer->out, "\\mbox{}");
-        latex_append(writer->out, *line);
-        g_string_append(writer->out, "\\\\\n");
+        latex_append_code(writer->out, *line);
+        g_string_append(writer->out, "\\par\n");
     }
     g_string_append(writer->out, "\\end{flushleft}\n\n");
 }
 
-static void write_figure(Writer *writer, const Block *block)
+static void write_image_and_caption(Writer *writer, const Block *block)
 {
-    g_string_append(writer->out, "\\begin{figure}\\centering\n");
     g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
     put(writer, "\\caption{", block->text, "}");
     write_label(writer, latex_figure_labels(writer->frame.stem, block->name));
-    g_string_append(writer->out, "\\end{figure}\n");
-    count_float(writer, "\\clearpage\n");
+    writer->written[FLOAT_FIGURE]++;
+}
+
+static bool is_narrow_figure(const GPtrArray *blocks, guint index)
+{
+    const Block *block = index < blocks->len ? blocks->pdata[index] : NULL;
+    return block && block->kind == BLOCK_FIGURE && !block->is_wide;
+}
+
+/* Writes the figure at index `first`, and the next one if both are narrow.  Returns their number. */
+static guint write_figures(Writer *writer, const GPtrArray *blocks, guint first)
+{
+    bool is_narrow = is_narrow_figure(blocks, first);
+    bool is_pair = is_narrow && is_narrow_figure(blocks, first + 1);
+    const char *environment = is_narrow ? "figure" : "figure*";
+
+    g_string_append_printf(writer->out, "\\begin{%s}\\centering%s\n", environment, is_pair ? "\\banyanpair" : "");
+    write_image_and_caption(writer, blocks->pdata[first]);
+    if (is_pair) {
+        g_string_append(writer->out, "\\banyanbeside\n");
+        write_image_and_caption(writer, blocks->pdata[first + 1]);
+        g_string_append(writer->out, "\\banyanendpair\n");
+    }
+
+    g_string_append_printf(writer->out, "\\end{%s}\n", environment);
+    count_float(writer, "\\banyanflush\n");
+    return is_pair ? 2 : 1;
 }
 
 static void write_section(Writer *writer, const DocumentSection *section)
 {
+    bool has_number = writer->frame.form == FORM_REPORT && !section->is_folded;
     if (section->title)
-        put(writer, writer->frame.form == FORM_REPORT ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
+        put(writer, has_number ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
 
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
@@ -189,6 +226,9 @@ static void write_section(Writer *writer, const DocumentSection *section)
         case BLOCK_LINE:
             put(writer, "", block->text, "\n\n");
             break;
+        case BLOCK_PASSAGE:
+            markup_append_passage(writer->out, TABLE_LATEX, block, writer->written);
+            break;
         case BLOCK_CODE:
             write_code(writer, block);
             break;
@@ -196,7 +236,7 @@ static void write_section(Writer *writer, const DocumentSection *section)
             write_table(writer, block);
             break;
         case BLOCK_FIGURE:
-            write_figure(writer, block);
+            i += write_figures(writer, section->blocks, i) - 1;
             break;
         case BLOCK_HTML:
             break;
@@ -214,11 +254,11 @@ static void write_opening(Writer *writer)
         break;
     case FORM_TEXT:
         g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_text_macros);
-        put(writer, "\n\\section*{", writer->frame.title, "}\n\n");
+        put(writer, "\\begingroup\\sloppy\n\n\\section*{", writer->frame.title, "}\n\n");
         break;
     case FORM_REPORT:
-        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_figure_macros);
-        put(writer, LATEX_DEFINE_DIRECTORY "\n\\section{", writer->frame.title, "}\n\n");
+        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_report_macros);
+        put(writer, LATEX_DEFINE_DIRECTORY "\\begingroup\\sloppy\n\n\\section{", writer->frame.title, "}\n\n");
         break;
     }
 }
@@ -233,6 +273,6 @@ char *document_latex(const Document *document, DocumentFrame frame)
             write_section(&writer, document->sections->pdata[i]);
 
     if (frame.form != FORM_FLOATS)
-        g_string_append(writer.out, "\\banyanend\n");
+        g_string_append(writer.out, "\\par\\endgroup\n\\banyanend\n");
     return g_string_free(writer.out, FALSE);
 }

@@ -8,9 +8,9 @@ const char latex_preamble[] =
     "\\documentclass[a4paper]{article}\\usepackage[utf8]{inputenc}\\usepackage{graphicx}\n"
     "\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\n"
     "\\IfFileExists{float.sty}{\\usepackage{float}\\floatplacement{figure}{H}\\floatplacement{table}{H}}{}\n"
-    "\\renewenvironment{table*}{\\table}{\\endtable}\n"
+    "\\renewenvironment{table*}{\\table}{\\endtable}\\renewenvironment{figure*}{\\figure}{\\endfigure}\n"
     "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\n"
-    "\\setlength\\textheight{240mm}\\setlength\\topmargin{-12mm}\n"
+    "\\setlength\\textheight{252mm}\\setlength\\topmargin{-18mm}\n"
     "\\setlength\\parindent{0pt}\\setlength\\parskip{1.5ex}\n"
     "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
 
@@ -24,7 +24,10 @@ const char latex_table_macros[] =
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep3pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"
-    "\\noindent\\usebox0\\par\\smallskip}%\n";
+    "\\edef\\banyanwidth{\\the\\wd0}\\noindent\\usebox0\\par\\smallskip}%\n"
+    "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<30em\\dimen0=30em\\fi\n"
+    "\\ifdim\\dimen0>\\linewidth\\dimen0=\\linewidth\\fi\n"
+    "\\nobreak\\noindent\\parbox{\\dimen0}{\\footnotesize\\raggedright#1}\\par}%\n";
 
 const char latex_text_macros[] =
     "\\par\\let\\banyanwide\\relax\\let\\banyanendwide\\relax\\let\\banyanflush\\relax\n"
@@ -32,6 +35,15 @@ const char latex_text_macros[] =
     "\\def\\banyanwide{\\csname table*\\endcsname}\\def\\banyanendwide{\\csname endtable*\\endcsname}%\n"
     "\\let\\banyanflush\\clearpage\\fi\\fi\n";
 
-const char latex_figure_macros[] =
+const char latex_report_macros[] =
     "\\def\\banyanfit#1{\\sbox0{#1}\\ifdim\\wd0>\\linewidth\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\n"
-    "\\ifdim\\dimexpr\\ht0+\\dp0>.8\\textheight\\resizebox*{!}{.8\\textheight}{\\usebox0}\\else\\usebox0\\fi}%\n";
+    "\\ifdim\\dimexpr\\ht0+\\dp0>.7\\textheight\\resizebox*{!}{.7\\textheight}{\\usebox0}\\else\\usebox0\\fi}%\n"
+    "\\def\\banyanref#1#2{{\\advance\\value{#1}#2\\relax\\csname the#1\\endcsname}}%\n"
+    "\\ifdim\\linewidth>160mm\n"
+    "\\def\\banyanpair{\\begin{minipage}[t]{.48\\linewidth}\\centering}\\def\\banyanendpair{\\end{minipage}}%\n"
+    "\\def\\banyanbeside{\\banyanendpair\\hfill\\banyanpair}%\n"
+    "\\else\\let\\banyanpair\\relax\\let\\banyanendpair\\relax\n"
+    "\\def\\banyanbeside{\\end{figure}\\begin{figure}\\centering}\\fi\n"
+    "\\let\\banyanflush\\clearpage\n"
+    "\\ifx\\banyanend\\relax\\else\\ifdefined\\floatplacement\\let\\banyanflush\\relax\\fi\n"
+    "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par}}\\fi\n";

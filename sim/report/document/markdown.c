@@ -7,7 +7,7 @@
 typedef struct {
     GString *out;
     DocumentForm form;
-    guint tables, figures; /* so far */
+    guint written[FLOAT_KINDS];
 } Writer;
 
 static void put(Writer *writer, const char *before, const char *text, const char *after)
@@ -23,10 +23,8 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
         put(writer, "- **", ((const Block *)blocks->pdata[i])->label, ":**");
 
         guint entries = blocks_count_same_label(blocks, i);
-        for (guint k = 0; k < entries; k++) {
-            g_autofree char *text = block_whole_text(blocks->pdata[i + k]);
-            put(writer, entries > 1 ? "\n    - " : " ", text, "");
-        }
+        for (guint k = 0; k < entries; k++)
+            markup_append_field(writer->out, TABLE_MARKDOWN, entries > 1 ? "\n    - " : " ", blocks, i + k, "");
         g_string_append_c(writer->out, '\n');
     }
 
@@ -46,16 +44,28 @@ static void write_code(Writer *writer, const Block *block)
     g_string_append_printf(writer->out, "%s\n%s\n%s\n\n", fence, code, fence);
 }
 
+static void write_title(Writer *writer, const Block *table)
+{
+    if (*table->text)
+        put(writer, "**", table->text, "**\n\n");
+    if (table->caption)
+        put(writer, "", table->caption, "\n\n");
+}
+
+/* For pandoc, a paragraph that begins with a colon is the caption of the table below it. */
+static void write_caption(Writer *writer, const Block *table)
+{
+    g_autofree char *text = block_whole_text(table);
+    g_string_append_printf(writer->out, ": Table %u: ", ++writer->written[FLOAT_TABLE]);
+    put(writer, "", text, "\n\n");
+}
+
 static void write_table(Writer *writer, const Block *block)
 {
-    if (*block->text) {
-        g_string_append(writer->out, "**");
-        if (writer->form == FORM_REPORT)
-            g_string_append_printf(writer->out, "Table %u: ", ++writer->tables);
-        put(writer, "", block->text, "**\n\n");
-    }
-    if (block->caption)
-        put(writer, "", block->caption, "\n\n");
+    if (writer->form == FORM_REPORT && *block->text)
+        write_caption(writer, block);
+    else
+        write_title(writer, block);
 
     table_write_markdown(block->table, writer->out);
     g_string_append_c(writer->out, '\n');
@@ -65,7 +75,7 @@ static void write_table(Writer *writer, const Block *block)
 /* pandoc takes the caption from the text of the image. */
 static void write_figure(Writer *writer, const Block *block)
 {
-    g_string_append_printf(writer->out, "![Figure %u: ", ++writer->figures);
+    g_string_append_printf(writer->out, "![Figure %u: ", ++writer->written[FLOAT_FIGURE]);
     put(writer, "", block->text, "]");
     g_string_append_printf(writer->out, "(plots/%s.svg)\n\n", block->name);
 }
@@ -87,6 +97,9 @@ static void write_section(Writer *writer, const DocumentSection *section)
         case BLOCK_PARAGRAPH:
         case BLOCK_LINE:
             put(writer, "", block->text, "\n\n");
+            break;
+        case BLOCK_PASSAGE:
+            markup_append_passage(writer->out, TABLE_MARKDOWN, block, writer->written);
             break;
         case BLOCK_CODE:
             write_code(writer, block);

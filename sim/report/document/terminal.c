@@ -192,7 +192,8 @@ static void write_blocks(GString *out, const DocumentSection *section, guint wid
         case BLOCK_TABLE:
             write_table(out, section, i, width);
             break;
-        case BLOCK_HTML:
+        case BLOCK_PASSAGE:
+    case BLOCK_HTML:
             break;
         }
     }

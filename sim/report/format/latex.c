@@ -130,18 +130,52 @@ static void append_character(GString *out, gunichar character)
     }
 }
 
-void latex_append(GString *out, const char *text)
+typedef enum { AS_LABEL, AS_PROSE, AS_CODE } TextUse;
+
+enum {
+    LONG_WORD = 28,  /* characters; more may not fit into a column beside a label */
+    BREAK_EVERY = 8, /* the distance between the breaks in the rest of such a word */
+};
+
+static void append_text(GString *out, const char *text, TextUse use)
 {
     g_autofree char *composed = g_utf8_normalize(text, -1, G_NORMALIZE_NFC);
 
     /* After \\ and \item, these characters would belong to the command. */
     if (*text == '[' || *text == '*')
         g_string_append(out, "{}");
+
+    guint length = 0; /* of the word so far */
     for (const char *c = composed ? composed : ""; *c; c = g_utf8_next_char(c)) {
-        append_character(out, g_utf8_get_char(c));
+        length = *c == ' ' ? 0 : length + 1;
+        if (use != AS_LABEL && length >= LONG_WORD && (length - LONG_WORD) % BREAK_EVERY == 0)
+            g_string_append(out, "\\penalty500{}");
+
+        if (use == AS_CODE && *c == '\'')
+            g_string_append(out, "\\textquotesingle{}");
+        else if (use == AS_CODE && *c == ' ' && c[1] == ' ')
+            g_string_append_c(out, '~');
+        else
+            append_character(out, g_utf8_get_char(c));
+
         if (*c == '-' && c[1] == '-')
             g_string_append(out, "{}"); /* "--seed" must not get a dash */
     }
+}
+
+void latex_append(GString *out, const char *text)
+{
+    append_text(out, text, AS_LABEL);
+}
+
+void latex_append_prose(GString *out, const char *text)
+{
+    append_text(out, text, AS_PROSE);
+}
+
+void latex_append_code(GString *out, const char *text)
+{
+    append_text(out, text, AS_CODE);
 }
 
 static char *safe_in_label(const char *name)

@@ -8,6 +8,12 @@
  * character itself. */
 void latex_append(GString *out, const char *text);
 
+/* The same for running text, in which a line may end within a very long word, such as a path. */
+void latex_append_prose(GString *out, const char *text);
+
+/* The same for a line of code, which also keeps its spaces and straight quotes. */
+void latex_append_code(GString *out, const char *text);
+
 /* Defines \banyandir as the directory of the file that is being read, with its slash.  LaTeX resolves all paths from the
  * main document; before version 2020-10 it does not know this directory. */
 #define LATEX_DEFINE_DIRECTORY \

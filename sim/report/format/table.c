@@ -167,13 +167,26 @@ Table table_in_one_notation(const Table *table, guint rows, guint columns)
 
 /* ---- documents ---- */
 
+/* Returns the character that would make a text a numbered list or a caption, as in "1. ", "(a) " and "Table:"; or NULL. */
+static const char *block_marker(const char *text)
+{
+    if (g_str_has_prefix(text, "Table:"))
+        return strchr(text, ':');
+
+    const char *number = text + (*text == '(');
+    size_t length = MAX(strspn(number, G_CSET_DIGITS), strspn(number, "ivxlcdmIVXLCDM"));
+    const char *end = number + (length ? length : g_ascii_isalpha(*number));
+    return end > number && (*end == '.' || *end == ')') && (end[1] == ' ' || !end[1]) ? end : NULL;
+}
+
 /* Escapes all characters that Markdown could read as markup, HTML or a formula.  Also escapes a first character that
  * would begin a list, and web addresses, because some programs turn them into links. */
 static void append_markdown(GString *out, const char *text)
 {
+    const char *marker = block_marker(text);
     for (const char *c = text; *c; c++) {
         bool address = g_str_has_prefix(c, "://") || (c - text >= 3 && g_ascii_strncasecmp(c - 3, "www.", 4) == 0);
-        bool special = strchr("\\`*_{}[]>#|~!@$", *c) || (c == text && strchr("+-=", *c));
+        bool special = strchr("\\`*_{}[]>#|~!@$^", *c) || (c == text && strchr("+-=:", *c)) || c == marker;
         if (*c == '<') g_string_append(out, "&lt;");
         else if (*c == '&') g_string_append(out, "&amp;");
         else if (special || address) g_string_append_printf(out, "\\%c", *c);
@@ -197,16 +210,26 @@ char *table_escape(const char *text, TableStyle style)
     return escape_clean(clean, style);
 }
 
+static char *with_typographic_quotes(const char *text)
+{
+    if (!strchr(text, '"'))
+        return g_strdup(text);
+
+    g_autoptr(GRegex) quotation = g_regex_new("(^|[ (])\"([^\"]+)\"", 0, 0, NULL);
+    return g_regex_replace(quotation, text, -1, 0, "\\1“\\2”", 0, NULL);
+}
+
 char *table_markup(const char *text, TableStyle style)
 {
     g_autofree char *clean = layout_prose(text);
     g_autofree char *plain = layout_without_marks(clean);
-    if (style != TABLE_LATEX || !strchr(plain, '"'))
+    if (style != TABLE_LATEX)
         return escape_clean(plain, style);
 
-    g_autoptr(GRegex) quotation = g_regex_new("(^|[ (])\"([^\"]+)\"", 0, 0, NULL);
-    g_autofree char *quoted = g_regex_replace(quotation, plain, -1, 0, "\\1“\\2”", 0, NULL);
-    return escape_clean(quoted, style);
+    g_autofree char *quoted = with_typographic_quotes(plain);
+    GString *out = g_string_new("");
+    latex_append_prose(out, quoted);
+    return g_string_free(out, FALSE);
 }
 
 char *table_cell_text(const Table *table, guint row, guint column, TableStyle style)
