@@ -97,20 +97,6 @@ static bool redraw_others(const PlotSheet *sheet, const char *directory, const c
     return true;
 }
 
-static void note_metrics(GHashTable *drawn, const Samples *samples, const PlotAsk *ask)
-{
-    bool is_summary = ask->make == plot_summary;
-    if (!is_summary && ask->make != plot_sweep && ask->make != plot_variants)
-        return;
-
-    g_auto(GStrv) asked = parse_list(ask->y);
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *metric = samples_metric(samples, m);
-        if (is_summary && !*asked ? plot_summary_shows(samples, metric) : plot_has(asked, metric))
-            g_hash_table_add(drawn, (gpointer)metric);
-    }
-}
-
 static const char *topic_of(const PlotAsk *ask, const PlotSheet *sheet)
 {
     if (ask->make == plot_film)
@@ -157,7 +143,6 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     }
     g_autofree char *flag = ask->by_name && order->flags_by_name ? g_strconcat(ask->name, ".by-name", NULL) : NULL;
     if (flag && !plot_gnuplot_beside(directory, flag, "", error)) return false;
-    if (order->metrics) note_metrics(order->metrics, samples, ask);
     if (!order->animate && *formats && !redraw_others(sheet, directory, order->style, ask->name, formats, error))
         return false;
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)

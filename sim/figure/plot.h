@@ -37,7 +37,6 @@ typedef struct {
     const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the ReportCaption of each image */
-    GHashTable *metrics;        /* if not NULL: a set that gets the names of the metrics whose means are drawn */
     GArray *entries;            /* if not NULL: gets a PlotEntry for each figure, listed or not */
     char *const *only_metrics;  /* if not NULL: draw only a figure of each metric in these lists; ended by NULL */
     bool all_defaults;          /* also write the default figures, unlisted, if the scenario has [plot] sections */

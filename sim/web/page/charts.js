@@ -1,6 +1,6 @@
 /* Draws one metric: as curves against the settings of a sweep, or as one row per variant.
  *
- * The argument `spec` has the members lines, unit, scale, title and big (true for the large figure).  A line is
+ * The argument `spec` has the members lines, unit, scale and title.  A line is
  * { name, color, isReference, points, missing, hollow }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
  * of the single runs at a setting, and the index of the run that the overlays show. */
 "use strict";
@@ -24,7 +24,7 @@ function stepsOf({ low, high, log, zero }, count) {
     for (let power = last; power >= first + (zero && count < 4); power -= Math.ceil((last - first) / count)) steps.push(10 ** power);
     return steps;
 }
-const tickText = (value, unit, full) => `${group(+value.toPrecision(8))}${full && unit ? `\u00a0${unit}` : ""}`;
+const tickText = (value, unit) => `${group(+value.toPrecision(8))}${unit ? `\u00a0${unit}` : ""}`;
 
 /* Draws the runs of one setting: small dots, and a ring around the run that the overlays show. */
 function drawRuns(g, spec, line, place, at) {
@@ -50,7 +50,7 @@ function apart(texts, gap, bottom) {
  * spec.axis: { texts, values, log } of the settings.  Calls spec.pick(index of a setting) when the user points at this
  * setting, and spec.placed(xs) with the x positions of all settings. */
 function sweepChart(box, spec) {
-    const { axis, big, lines } = spec, last = axis.values.length - 1, size = big ? 15 : 13;
+    const { axis, lines } = spec, last = axis.values.length - 1, size = 15;
     const values = axis.log ? axis.values.map(Math.log) : axis.values;
     if (values[0] === -Infinity) values[0] = last ? values[1] - ((values[last] - values[1]) / 3 || 1) : 0;     /* the place of 0 */
     const labelOf = (line) => line.isReference ? `${line.name} (reference)` : line.name;
@@ -58,20 +58,18 @@ function sweepChart(box, spec) {
 
     function draw() {
         box.replaceChildren();
-        const w = box.clientWidth, h = box.clientHeight, steps = stepsOf(spec.scale, big ? 5 : 3);
+        const w = box.clientWidth, h = box.clientHeight, steps = stepsOf(spec.scale, 5);
         svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": spec.title });
-        const ticks = steps.map((v) => tickText(v, spec.unit, big));
+        const ticks = steps.map((v) => tickText(v, spec.unit));
         const left = widest(svg, ticks, `font-size:${size}px`) + 10;
         const names = lines.length > 1 ? widest(svg, lines.map(labelOf), `font-size:${size}px;font-weight:640`) : 0;
         const right = Math.min(names + 1, w * .42) + (names ? 14 : 26);
-        const x = linear(values[0], values[last], left + (big ? 10 : 4), w - right);
-        floor = h - (big ? 14 : 24), xs = values.map(x), y = placeOn(spec.scale, floor, big ? 40 : 22);
+        const x = linear(values[0], values[last], left + 10, w - right);
+        floor = h - 14, xs = values.map(x), y = placeOn(spec.scale, floor, 40);
         for (const v of steps) {
             el(svg, "line", { x1: left, x2: w - right, y1: y(v), y2: y(v), stroke: "var(--rule)" });
-            el(svg, "text", { x: left - 8, y: y(v) + 4.5, "text-anchor": "end" }, tickText(v, spec.unit, big));
+            el(svg, "text", { x: left - 8, y: y(v) + 4.5, "text-anchor": "end" }, tickText(v, spec.unit));
         }
-        if (!big) for (const i of last ? [0, last] : [0]) el(svg, "text", { x: xs[i], y: h - 6, "text-anchor": i ? "end" : "start" },
-            axis.texts[i]);
         lines.forEach(drawLine);
         if (lines.length > 1) drawNames(w - right + 12, right - 14);
         marker = el(svg, "g");
@@ -91,9 +89,9 @@ function sweepChart(box, spec) {
             const upper = wide.map((p) => `${p[0]},${p[3]}`), lower = wide.map((p) => `${p[0]},${p[2]}`).reverse();
             el(inside, "path", { d: `M${upper.join("L")}L${lower.join("L")}Z`, fill: "var(--c)", "fill-opacity": .17 });
             el(inside, "path", { d: `M${part.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)",
-                "stroke-width": big ? 3 : 2, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
+                "stroke-width": 3, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
         }
-        for (const p of line.isReference ? [] : at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
+        for (const p of line.isReference ? [] : at) el(g, "path", { d: shape(line.color, 4), fill: "var(--c)",
             transform: `translate(${p[0]},${p[1]})`, ...hollowed(line, all.indexOf(p)) });
     }
     /* Writes the name of each curve at its end. */
@@ -110,20 +108,19 @@ function sweepChart(box, spec) {
         if (!marker) return;
         marker.replaceChildren();
         const cx = xs[chosen], labels = [];
-        el(marker, "line", { x1: cx, x2: cx, y1: floor + (big ? 24 : 0), y2: big ? 34 : 16, stroke: "var(--ink)", "stroke-width": big
-            ? 1.5 : 1 });
+        el(marker, "line", { x1: cx, x2: cx, y1: floor + 24, y2: 34, stroke: "var(--ink)", "stroke-width": 1.5 });
         for (const line of lines) {
             const p = line.points[chosen], g = el(marker, "g", { class: `v${line.color}` });
             if (line.missing[chosen]) labels.push({ line, text: line.missing[chosen], p: [spec.scale.low] });
             if (!p) continue;
             drawRuns(g, spec, line, chosen, (value, i) => [cx + (i % 2 ? 7 : -7), y.pinned(value)]);
-            if (y.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7.5 : 4.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
+            if (y.has(p[0])) el(g, "path", { d: shape(line.color, 7.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
                 stroke: "var(--paper)", "stroke-width": 2, ...hollowed(line, chosen) });
             const same = labels.find((label) => label.text === p[3]);
             if (same) same.line = null;
             else labels.push({ line, text: p[3], p });
         }
-        if (big) drawValues(labels, cx);
+        drawValues(labels, cx);
     }
     /* Returns the spans [top, bottom] that the curves cover between two x positions. */
     function spansBetween(from, to) {
@@ -183,25 +180,25 @@ function sweepChart(box, spec) {
 /* Draws one row per variant with its mean, its interval and its runs.  Calls spec.pick(index of the line) after a
  * click. */
 function rowChart(box, spec) {
-    const { lines, big } = spec, size = big ? 15 : 13;
+    const { lines } = spec, size = 15;
     let rows = [], chosen = -1;
 
     function draw() {
         box.replaceChildren();
         const w = box.clientWidth;
         const h = box.clientHeight;
-        const foot = big ? 30 : 20;
+        const foot = 30;
         const step = Math.min(84, (h - foot) / lines.length);
         const end = step * lines.length;
         const svg = el(box, "svg", { width: w, height: h, "aria-label": spec.title });
         const bold = `font-size:${size}px;font-weight:640`;
-        const left = Math.min(w * .46, widest(svg, lines.map((line) => line.name), bold) + (big ? 22 : 14));
-        const right = widest(svg, lines.map((line) => line.points[0] ? line.points[0][3] : line.missing[0] || "–"), bold) + (big ? 26 : 16);
+        const left = Math.min(w * .46, widest(svg, lines.map((line) => line.name), bold) + 22);
+        const right = widest(svg, lines.map((line) => line.points[0] ? line.points[0][3] : line.missing[0] || "–"), bold) + 26;
         const x = placeOn(spec.scale, left, w - right);
-        const steps = stepsOf(spec.scale, Math.max(1, Math.min(big ? 5 : 2, Math.floor((w - right - left) / 70))));
+        const steps = stepsOf(spec.scale, Math.max(1, Math.min(5, Math.floor((w - right - left) / 70))));
         for (const v of steps) {
             el(svg, "line", { x1: x(v), x2: x(v), y1: 0, y2: end, stroke: "var(--rule)" });
-            el(svg, "text", { x: x(v), y: end + foot - (big ? 8 : 4), "text-anchor": "middle" }, tickText(v, spec.unit, big));
+            el(svg, "text", { x: x(v), y: end + foot - 8, "text-anchor": "middle" }, tickText(v, spec.unit));
         }
         rows = lines.map((line, i) => drawRow(svg, line, i, { w, left, x, step, bold }));
         select();
@@ -209,23 +206,23 @@ function rowChart(box, spec) {
     function drawRow(svg, line, i, { w, left, x, step, bold }) {
         const p = line.points[0];
         const y = step * (i + .5);
-        const half = Math.min(big ? 9 : 6, step * .3);
+        const half = Math.min(9, step * .3);
         const away = Math.min(15, step * .36);
-        const radio = big ? { role: "radio", "aria-label": `${line.name}: ${p ? p[3] : line.missing[0] || "no data"}` } : {};
+        const radio = { role: "radio", "aria-label": `${line.name}: ${p ? p[3] : line.missing[0] || "no data"}` };
         const g = el(svg, "g", { class: `v${line.color}`, ...radio });
         const back = el(g, "rect", { x: 0, y: step * i + 1, width: w, height: step - 2, rx: 7, fill: "transparent" });
         if (p) {
             drawRuns(g, spec, line, 0, (value, k) => [x.pinned(value), y + (k % 2 ? away : -away)]);
             if (!spec.scale.log && x.has(0))                    /* a bar must start at 0 */
-                el(g, "line", { x1: x(0), x2: x.pinned(p[0]), y1: y, y2: y, stroke: "var(--c)", "stroke-width": big ? 3 : 2,
+                el(g, "line", { x1: x(0), x2: x.pinned(p[0]), y1: y, y2: y, stroke: "var(--c)", "stroke-width": 3,
                     "stroke-dasharray": dash(line.color) });
             const low = x.pinned(p[1]), high = x.pinned(p[2]);
             el(g, "rect", { x: low, y: y - half, width: Math.max(0, high - low), height: 2 * half, fill: "var(--c)",
                 "fill-opacity": .2 });
-            if (x.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7 : 4.5), fill: "var(--c)", stroke: "var(--paper)", "stroke-width": 2,
+            if (x.has(p[0])) el(g, "path", { d: shape(line.color, 7), fill: "var(--c)", stroke: "var(--paper)", "stroke-width": 2,
                 transform: `translate(${x(p[0])},${y})`, ...hollowed(line, 0) });
         }
-        const margin = big ? 10 : 4, base = y + size * .36;
+        const margin = 10, base = y + size * .36;
         squeeze(el(g, "text", { x: margin, y: base, style: `${bold};fill:var(--t)` }, line.name), size, left - margin - 6);
         el(g, "text", { x: w - margin, y: base, "text-anchor": "end", style: `${bold};fill:var(--t)` }, p ? p[3] : line.missing[0] || "–");
         g.addEventListener("click", () => spec.pick(i));
@@ -234,8 +231,8 @@ function rowChart(box, spec) {
     function select() {
         rows.forEach(({ g, back }, i) => {
             back.setAttribute("fill", i === chosen ? "var(--panel)" : "transparent");
-            back.setAttribute("stroke", i === chosen && big ? "var(--faint)" : "none");
-            if (big) g.setAttribute("aria-checked", i === chosen), g.setAttribute("tabindex", i === chosen ? 0 : -1);
+            back.setAttribute("stroke", i === chosen ? "var(--faint)" : "none");
+            g.setAttribute("aria-checked", i === chosen), g.setAttribute("tabindex", i === chosen ? 0 : -1);
         });
     }
     fitted(box, draw);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The report of an experiment: question, answer, figures, tables, set-up, and the commands to reproduce it.
+/* The report of an experiment: one document with the blocks of `run`, `compare` and `why`, and the figures of `plot`.
  *
  * The HTML page is a single file with its styles, scripts and data.  Its content security policy forbids network
- * requests.  Without JavaScript it shows only the answer and the tables.
+ * requests.  Without JavaScript it lacks only the replay.
  * Text from the results is escaped in every format.
  */
 #pragma once
@@ -26,5 +26,6 @@ char *page_report(const PageOrder *order, GError **error);
 /* Returns the HTML text of the live page, which connects to the server that sent it.  Free it. */
 char *page_live(void);
 
-/* Adds the member "charts" to the current JSON object: the sequence charts of all variants and sweep points. */
-void page_charts(JsonBuilder *json, Samples *samples);
+/* Adds the member "charts" to the current JSON object: the sequence charts of all variants and sweep points.  Returns
+ * false if there is none. */
+bool page_charts(JsonBuilder *json, Samples *samples);

@@ -106,13 +106,13 @@ static void add_figure(JsonBuilder *json, Samples *samples, const PlotAsk *ask, 
     if (sheet) json_add(json, "figure: %s, key: %s", sheet->svg, sheet->key->str);
 }
 
-static void add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point, guint most)
+static bool add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point, guint most)
 {
     gint64 run = plot_recorded_run(samples, variant, point, "packet");
     g_autoptr(Chart) chart = chart_read_all(samples, run);
     if (!chart) {
         json_builder_add_null_value(json);
-        return;
+        return false;
     }
     ChartPart part = { ask->from, ask->until, ask->transport, ask->nodes };
     g_autoptr(Chart) figure = chart_read(samples, run, &part);
@@ -124,18 +124,21 @@ static void add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, g
     add_rows(json, chart, count);
     add_marks(json, chart, count < chart->rows->len ? chart_row(chart, count - 1)->end : INT64_MAX);
     json_add(json, "}");
+    return true;
 }
 
-void page_charts(JsonBuilder *json, Samples *samples)
+bool page_charts(JsonBuilder *json, Samples *samples)
 {
     guint points = samples->points->len, cells = samples->variants->len * points;
     bool models = choice_of_models(samples);
     g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
     if (models) plot_choice_asked(asked, samples);
+    bool has_chart = false;
     json_add(json, "charts: [");
     for (guint cell = 0; cell < cells && models; cell++) {
         PlotAsk ask = ask_for(samples, asked, cell / points);
-        add_chart(json, samples, &ask, cell / points, cell % points, MAX(MOST_ALL / cells, LEAST_ROWS));
+        has_chart |= add_chart(json, samples, &ask, cell / points, cell % points, MAX(MOST_ALL / cells, LEAST_ROWS));
     }
     json_add(json, "]");
+    return has_chart;
 }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Writes the data of the figures on the HTML page, as JSON for report.js.
+/* Writes the data of the replay on the HTML page, as JSON for report.js.
  *
- * { "variants": [{ "name", "about" }], "points": N, "rows": [[point, …], …],   see page_number_rows()
+ * { "variants": [{ "name", "about" }], "points": N,
  *   "axis": { "heading", "texts", "values", "log", "hidden", "names" },   the main swept key; null without a sweep
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
  *   "references": [variant, …],                             those that the main key does not affect
  *   "start": point,                                         the setting that is shown first
- *   "shown", "metrics", "runs", "dots": see page_metrics.c
+ *   "shown", "metric", "runs", "dots": see page_metrics.c
  *   "drawn": [index, …],                                    which run the overlays show
  *   "worlds", "spreads": see page_spread.c, "charts": see page_chart.c }
  *
@@ -15,21 +15,12 @@
 #include <math.h>
 #include <string.h>
 
-#include "registry.h"
 #include "report/stored/comment.h"
 #include "figure/plot_parts.h"
 #include "report/stored/sweep_scope.h"
 #include "web/page/page_private.h"
 
 /* ---- variants ---- */
-
-const char *page_summary(const char *section, const char *kind)
-{
-    g_autofree char *first = g_strndup(section, strcspn(section, " "));
-    const Category *category = category_of(first);
-    const Variant *variant = kind && category ? category_find(category, kind, NULL) : NULL;
-    return variant ? variant->summary : "";
-}
 
 /* A variant is described by the comment above its section, or else by its line in the summary. */
 static void add_variants(JsonBuilder *json, const Summary *summary)
@@ -128,22 +119,35 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
     json_add(json, "], combos: [");
     if (axis) add_combos(json, samples, main, first, end);
     json_add(json, "]");
-    page_number_rows(json, samples);
 }
 
-char *page_data(const Page *page, const Summary *summary)
+/* Returns the first of the figures `asked` (PlotAsk *) that draws the leading metric as curves or rows, or an empty one. */
+static const PlotAsk *figure_to_follow(const Page *page, const GPtrArray *asked)
+{
+    static const PlotAsk none = { .x = "" };
+    const char *metric = samples_metric(page->samples, g_array_index(page->chosen, guint, 0));
+    for (guint k = 0; k < asked->len; k++) {
+        const PlotAsk *ask = asked->pdata[k];
+        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0)
+            return ask;
+    }
+    return &none;
+}
+
+char *page_data(const Page *page, bool *has_run)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{");
-    add_variants(json, summary);
+    add_variants(json, page->summary);
     g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
     plot_choice_asked(asked, page->samples);
     g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
-    add_settings(json, page->samples, page_plot_of(page, asked, 0), shown);
+    const PlotAsk *ask = figure_to_follow(page, asked);
+    add_settings(json, page->samples, ask, shown);
     json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
-    page_metrics(json, page, asked, shown);
-    page_spreads(json, page);
-    page_charts(json, page->samples);
+    page_metric(json, page, ask, shown);
+    *has_run = page_spreads(json, page);
+    *has_run |= page_charts(json, page->samples);
     json_add(json, "}");
     g_autofree char *text = json_end(json);
     g_auto(GStrv) parts = g_strsplit(text, "<", -1);

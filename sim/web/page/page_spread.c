@@ -170,7 +170,7 @@ static Picture *typical_at(Samples *samples, guint point)
     return plot_picture_typical(samples, runs, samples->variants->len);
 }
 
-void page_spreads(JsonBuilder *json, const Page *page)
+bool page_spreads(JsonBuilder *json, const Page *page)
 {
     guint points = page->samples->points->len, cells = page->samples->variants->len * points;
     g_autoptr(GPtrArray) worlds = g_ptr_array_new_with_free_func(g_free);
@@ -187,4 +187,5 @@ void page_spreads(JsonBuilder *json, const Page *page)
     for (guint cell = 0; cell < cells; cell++) json_add(json, "%d", drawn[cell]);
     json_add(json, "]");
     for (guint p = 0; p < points; p++) plot_picture_free(typical[p]);
+    return worlds->len > 0;
 }

@@ -4,11 +4,13 @@
 #include "figure/plot_figure.h"
 #include "figure/plot_picture.h"
 #include "analysis/replay.h"
+#include "report/document/document.h"
 
 /* What the repeated runs of one report share. */
 typedef struct PageWhy PageWhy;
 
-PageWhy *page_why_new(bool shows_progress);
+/* `samples` must outlive the state. */
+PageWhy *page_why_new(Samples *samples, bool shows_progress);
 void page_why_free(PageWhy *state);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageWhy, page_why_free)
 
@@ -21,5 +23,8 @@ void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, co
  * page_why(), whose runs it need not repeat. */
 PlotMaker page_why_figure;
 
-/* Says what these two have left out because of their budgets; NULL if nothing.  Free the text. */
+/* Adds the table of that figure, and an example, under the same conditions. */
+void page_why_add_causes(PageWhy *state, Document *document);
+
+/* Says what these have left out because of their budgets; NULL if nothing.  Free the text. */
 char *page_why_omissions(const PageWhy *state);

@@ -1,9 +1,7 @@
-/* The report page: the chosen setting or variant determines the figures, the overlays and the tables. */
+/* The report page: the chosen setting or variant determines the chart and the replay. */
 "use strict";
-const data = JSON.parse($("#data").textContent), { variants, axis, combos, metrics } = data, MOST_COMBOS = 5;
-const runs = data.runs > 1 ? `${metrics[0].runs} Dots are single runs.` : "One run.";
-const footnotes = new Set([...document.querySelectorAll("#summary > p")].map((p) => p.textContent));
-const notesOf = (shown) => [...new Set(shown.flatMap((metric) => metric.notes))].filter((note) => !footnotes.has(note)).join(" ");
+const data = JSON.parse($("#data").textContent), { variants, axis, combos, metric } = data, MOST_COMBOS = 5;
+const runs = data.runs > 1 ? `${metric.runs} Dots are single runs.` : "One run.";
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
 
 /* ---- curves: one per variant; with only one variant, one per value of the second swept key ---- */
@@ -15,7 +13,7 @@ const state = { combo: 0, place: 0, picked: 0, touched: false };
 let lines = linesOf(0);
 
 const indexOf = (line, place) => line.points[place] < 0 ? -1 : line.variant * data.points + line.points[place];
-const curves = (metric) => lines.map((line) => ({ name: line.name, color: line.color, isReference: data.references.includes(line.variant),
+const curves = () => lines.map((line) => ({ name: line.name, color: line.color, isReference: data.references.includes(line.variant),
     points: line.points.map((_, i) => metric.cells[indexOf(line, i)] || null),
     hollow: line.points.map((_, i) => metric.hollow[indexOf(line, i)]),
     missing: line.points.map((_, i) => metric.missing[indexOf(line, i)]) }));
@@ -23,8 +21,7 @@ const runsOf = (curve, place) => {
     const i = indexOf(lines.find((line) => line.color === curve.color), place);
     return { values: data.dots[i] || [], drawn: data.drawn[i] };
 };
-const titleOf = (metric) => metric.label[0].toUpperCase() + metric.label.slice(1);
-const headingOf = (metric) => titleOf(metric) + (metric.unit && !metric.label.includes(`(${metric.unit})`) ? ` (${metric.unit})` : "");
+const title = metric.label[0].toUpperCase() + metric.label.slice(1);
 
 /* Says what the large figure does not show, because a [plot] section says so or its axis follows the means. */
 function leftOut({ scale }) {
@@ -38,7 +35,7 @@ function leftOut({ scale }) {
 
 /* ---- the large figure ---- */
 
-const kind = axis && axis.texts.length > 1 ? "sweep" : lines.length > 1 ? "rows" : "facts";
+const kind = axis && axis.texts.length > 1 ? "sweep" : lines.length > 1 ? "rows" : "single";
 let hero, slider, labels = [];
 
 /* The slider is the x axis of the figure; its handle is below the marker. */
@@ -78,12 +75,13 @@ function thinLabels() {
 const rowsHeight = () => `${Math.max(300, 40 * lines.length + 30)}px`;
 
 function makeHero() {
-    const main = metrics[0];
-    const spec = { lines: curves(main), unit: main.unit, scale: main.scale, big: true,
-        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf };
-    $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs + leftOut(main);
-    $("#hero-marks").textContent = notesOf(kind === "facts" ? metrics : [main]);
-    if (kind !== "facts") addChartSaving($(".hero"), titleOf(main));
+    $(".hero").hidden = kind === "single";
+    if (kind === "single") return;
+
+    const spec = { lines: curves(), unit: metric.unit, scale: metric.scale, title: `${title}: the tables have the numbers`, runs: runsOf };
+    $("#hero-title").textContent = title, $("#hero-note").textContent = runs + leftOut(metric);
+    $("#hero-marks").textContent = metric.notes.join(" ");
+    addChartSaving($(".hero"), title);
     if (kind === "sweep") {
         makeSlider();
         hero = sweepChart($("#hero"), { ...spec, axis, pick: (place) => choose(place), placed: placeSlider });
@@ -91,19 +89,10 @@ function makeHero() {
             const names = combos.map((c) => `with ${c.name}`);
             makeChoice($("#hero-note"), names, (i) => choose(state.place, { combo: i })).selectedIndex = state.combo;
         }
-    } else if (kind === "rows") {
+    } else {
         $("#hero").classList.add("rows"), $("#hero").style.minHeight = rowsHeight();
         for (const [key, value] of [["role", "radiogroup"], ["aria-label", "variant"]]) $("#hero").setAttribute(key, value);
         hero = rowChart($("#hero"), { ...spec, pick: (i) => choose(0, { picked: i }) });
-    } else {
-        const list = el($("#hero"), "dl", { class: "facts" });
-        $("#hero").classList.add("list");
-        $("#hero-title").textContent = "In numbers";
-        $("#hero-note").textContent = data.runs > 1 ? `Mean of ${data.runs} runs.` : runs;
-        for (const metric of metrics) if (metric.cells[0] || metric.missing[0]) {
-            el(list, "dt", {}, metric.label);
-            el(list, "dd", {}, metric.missing[0] || metric.cells[0][3]);
-        }
     }
 }
 function makeChoice(box, texts, change) {
@@ -111,27 +100,6 @@ function makeChoice(box, texts, change) {
     for (const text of texts) el(select, "option", {}, text);
     select.addEventListener("change", () => change(select.selectedIndex));
     return select;
-}
-
-/* ---- the metrics that no figure shows ---- */
-
-const undrawn = $("main").dataset.undrawn.split(" ").map(Number).filter((i) => i > 0).map((i) => metrics[i]);
-const others = undrawn.slice(0, metrics.length > 8 ? 8 : 4), multiples = [];
-function makeMultiples() {
-    if (kind === "facts" || !others.length) return;
-    $("#more").hidden = false, $("#more-marks").textContent = notesOf(others);
-    for (const metric of others) {
-        const box = el($("#multiples"), "figure");
-        const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, title: headingOf(metric) };
-        el(box, "h3", {}, headingOf(metric));
-        const values = el(box, "p", { class: "values" });
-        const place = el(box, "div", { class: "chart" });
-        if (kind === "rows") place.style.height = `${24 * lines.length + 22}px`;
-        const chart = kind === "sweep" ? sweepChart(place, { ...spec, axis, pick: (i) => choose(i) })
-            : rowChart(place, { ...spec, pick: (i) => choose(0, { picked: i }) });
-        multiples.push({ chart, metric, values, verdict: el(box, "p", { class: "verdict" }) });
-        addChartSaving(box, headingOf(metric));
-    }
 }
 
 /* ---- two overlays: that of the first variant, and that of the variant that the user chose ---- */
@@ -202,7 +170,7 @@ function showOverlays() {
     timeline.set(shown.map(({ overlay, line }) => ({ name: line.name, color: line.color, of: overlay.up,
         times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     timeline.go(end);
-    const ringed = kind !== "facts" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
+    const ringed = kind !== "single" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
         + (ringed ? "The run ringed in the figure." : "One publication of one run.")
         + (shown.some(({ line }) => data.spreads[indexOf(line, state.place)].before) ? " It was sent before the failure." : "")
@@ -271,44 +239,21 @@ function showTalk() {
 
 /* ---- updating the page when the user chooses a setting or variant ---- */
 
-/* Writes the values of the variants that the overlays show, and a verdict if there are only two variants. */
-function compare({ metric, values, verdict }) {
-    const shown = lines.length > 1 ? [lines[0], lines[state.picked || 1]] : lines;
-    const cells = shown.map((line) => metric.cells[indexOf(line, state.place)]);
-    values.replaceChildren();
-    if (kind === "sweep") shown.forEach((line, i) => {
-        const name = lines.length > 1 ? `${line.name} ` : "";
-        const text = cells[i]?.[3] ?? metric.missing[indexOf(line, state.place)];
-        if (text) el(values, "span", { class: `t v${line.color}` }, name + text);
-    });
-    const words = variants.length === 2 && cells[1] ? cells[1][4] || cells[0]?.[4] : "", other = variants.at(-1).name;
-    verdict.textContent = words ? `${other}: ${words}` : "";
-}
-
-const tables = document.querySelectorAll("#numbers table");
-function markTables(point) {
-    if (data.points < 2) return;
-    for (const table of tables) [...table.rows].forEach((row, i) => row.classList.toggle("on", i > 0 && data.rows[i - 1].includes(point)));
-}
 function choose(place, change = {}, focus = false) {
     const same = state.touched && place === state.place && Object.entries(change).every(([key, value]) => state[key] === value);
     if (same) return;
     Object.assign(state, { place, touched: !state.starting }, change);
     if ("combo" in change) {
         lines = linesOf(state.combo);
-        hero.set(curves(metrics[0]));
-        for (const { chart, metric } of multiples) chart.set(curves(metric));
+        hero.set(curves());
     }
-    const point = lines[0].points[place];
-    markTables(point);
     if (slider) {
         if (!slider.matches(":active")) placeThumb();
         slider.setAttribute("aria-valuetext", `${axis.texts[place]} ${axis.heading}`);
         labels.forEach((label, i) => label.classList.toggle("on", i === place)), thinLabels();
     }
     const marked = kind === "rows" ? state.picked : place;
-    if (kind !== "facts") hero.choose(marked);
-    for (const multiple of multiples) multiple.chart.choose(marked), compare(multiple);
+    hero?.choose(marked);
     showOverlays(), showTalk();
     if (focus) hero.focus();
     const address = kind === "rows" ? lines[state.picked].name : axis ? axis.texts[place] : "";
@@ -333,24 +278,32 @@ function start() {
     state.combo = byCombo || !axis ? 0 : Math.max(0, combos.findIndex((c) => c.points.includes(data.start)));
     $("#stage").hidden = false;
     lines = linesOf(state.combo);
-    makeHero(), makeMultiples();
+    makeHero();
     $("#world").hidden = !timeline;
     if (timeline) for (let i = 0; i < Math.min(2, lines.length); i++) makePanel(i);
     else if (data.charts.some(Boolean)) makeTalk();
-    $("#stage").classList.add(timeline ? (lines.length > 1 ? "two" : "one") : sequence ? "talk" : "alone");
+    $("#stage").classList.add(kind === "single" ? "alone" : timeline ? (lines.length > 1 ? "two" : "one") : sequence ? "talk" : "alone");
     const best = lines.findIndex((line) => line.name === asked), named = axis ? axis.texts.indexOf(asked) : -1;
     const place = kind !== "sweep" ? 0 : named >= 0 ? named : Math.max(0, ...lines.map((line) => line.points.indexOf(data.start)));
     state.starting = named < 0;
     choose(place, { picked: best > 0 ? best : firstPick(place) });
     state.starting = false;
 }
-for (const details of document.querySelectorAll("details")) details.open = false;
-start();
+if ($("#stage")) start();
+
+for (const link of document.querySelectorAll("nav a"))
+    link.addEventListener("click", () => $(`${link.hash} > details`)?.setAttribute("open", ""));
+
+/* Elsewhere on the page, Space scrolls as usual. */
+function isReplayInView() {
+    const { top, bottom } = $("#world").getBoundingClientRect();
+    return bottom > 0 && top < innerHeight;
+}
 
 document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") pinned = null, ask(-1);
     if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#time, select, pre")) return;
-    if (event.key === " " && timeline && !event.target.closest("button, summary, a, input[type=checkbox]")) {
+    if (event.key === " " && timeline && isReplayInView() && !event.target.closest("button, summary, a, input[type=checkbox]")) {
         event.preventDefault();
         timeline.toggle();
     }
@@ -372,13 +325,13 @@ document.addEventListener("keydown", (event) => {
  * paper. */
 const PAPER = 700, screenStyles = new Map();
 addEventListener("beforeprint", () => {
-    const figures = [...document.querySelectorAll("#stage, #more, .first > *, .pair, .multiples, .chart, .canvas")];
+    const figures = [...document.querySelectorAll("#stage, .first > *, .pair, .chart, .canvas")];
     const sizes = figures.map((e) => {
         const { width, height, display, gridTemplateColumns } = getComputedStyle(e);
         return { width, ...e.matches(".chart, .canvas") && { height }, ...display === "grid" && { gridTemplateColumns },
-            ...e.matches("#stage, #more") && { zoom: Math.min(1, PAPER / parseFloat(width)) } };
+            ...e.matches("#stage") && { zoom: Math.min(1, PAPER / parseFloat(width)) } };
     });
     figures.forEach((e, i) => { screenStyles.set(e, e.style.cssText), Object.assign(e.style, sizes[i]); });
-    for (const details of document.querySelectorAll("details")) details.open = true;
+    for (const details of document.querySelectorAll("section > details")) details.open = true;
 });
 addEventListener("afterprint", () => { for (const [e, text] of screenStyles) e.style.cssText = text; });

@@ -18,9 +18,12 @@ function savePng(name, svg, text) {
     image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
 }
 
-/* Adds the buttons below a figure.  picture() returns its SVG element, and `more` has further buttons. */
+/* Adds a control below a figure, which unfolds the buttons.  picture() returns its SVG element, and `more` has further buttons. */
 function addSaving(figure, name, picture, more = {}) {
-    const box = el(figure, "p", { class: "save" }), text = (svg) => new XMLSerializer().serializeToString(svg);
+    const box = el(figure, "details", { class: "save" });
+    el(box, "summary", {}, "Save");
+
+    const text = (svg) => new XMLSerializer().serializeToString(svg);
     const ways = {
         SVG: () => download(`${name}.svg`, new Blob([text(picture())], { type: "image/svg+xml" })),
         PNG: () => { const svg = picture(); savePng(`${name}.png`, svg, text(svg)); },
@@ -67,8 +70,9 @@ function addChartSaving(figure, title) {
     addSaving(figure, name, () => chartPicture(figure, title));
 }
 
-for (const figure of document.querySelectorAll("figure[data-table]")) {
-    const { name, table } = figure.dataset, bytes = () => Uint8Array.from(atob(table), (c) => c.charCodeAt(0));
+for (const figure of document.querySelectorAll("figure[data-name]")) {
+    const { name } = figure.dataset, { table } = $("[data-table]", figure).dataset;
+    const bytes = () => Uint8Array.from(atob(table), (c) => c.charCodeAt(0));
     addSaving(figure, name, () => $("svg", figure),
         { data: () => download(`${name}.tsv`, new Blob([bytes()], { type: "text/tab-separated-values" })) });
 }

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The appendix of a report: further tables, and all that is needed to repeat the study. */
+#include "experiment/database/database.h"
+#include "report/stored/repeat.h"
+#include "report/stored/supplied.h"
+#include "report/summary/listing.h"
+#include "report/traffic.h"
+#include "web/page/page_private.h"
+#include "web/page/page_why.h"
+
+/* Returns the chosen metrics (guint) that the summary lacks.  Free the array. */
+static GArray *further_metrics(const Page *page)
+{
+    GArray *further = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < page->chosen->len; i++) {
+        guint metric = g_array_index(page->chosen, guint, i);
+        if (!page_find_column(page->summary, samples_metric(page->samples, metric), NULL))
+            g_array_append_val(further, metric);
+    }
+    return further;
+}
+
+static void add_tables(const Page *page)
+{
+    Passage *passage = document_passage(page->document);
+    guint before = document_count(page->document, FLOAT_TABLE);
+
+    g_autoptr(GArray) further = further_metrics(page);
+    if (further->len) {
+        listing_add_means(page->document, page->samples, further, "Other metrics");
+        document_table_label(page->document, "other-metrics");
+    }
+    traffic_add_to_document(page->document, page->samples);
+
+    guint last = document_count(page->document, FLOAT_TABLE);
+    if (last > before) {
+        passage_text(passage, "Further results of the same runs are in ");
+        passage_cite(passage, FLOAT_TABLE, before + 1, last);
+        passage_text(passage, ".");
+    }
+}
+
+static void add_command(const Page *page)
+{
+    g_autofree char *command = repeat_command(page->samples);
+    document_paragraph(page->document, "Save the scenario below, and run this command:");
+    document_code(page->document, command);
+
+    g_autofree char *caveat = repeat_caveat(page->samples);
+    if (caveat)
+        document_paragraph(page->document, "%s", caveat);
+}
+
+static void add_versions(const Page *page)
+{
+    g_autofree char *version = database_meta(page->samples->db, "version");
+    g_autofree char *libraries = database_meta(page->samples->db, "libraries");
+    g_autofree char *hash = database_meta(page->samples->db, "hash");
+
+    if (version)
+        document_field(page->document, "Simulator", "Banyan %s", version);
+    if (libraries)
+        document_field(page->document, "Libraries", "%s", libraries);
+    if (hash)
+        document_field(page->document, "Checksum", "%s", hash);
+}
+
+static void add_supplied_values(const Page *page)
+{
+    g_autoptr(GPtrArray) lines = supplied_lines_of_results(page->samples);
+    if (!lines->len)
+        return;
+
+    g_ptr_array_add(lines, NULL);
+    g_autofree char *code = g_strjoinv("\n", (char **)lines->pdata);
+    document_paragraph(page->document, "The key \"defaults\" has supplied these values:");
+    document_code(page->document, code);
+}
+
+void page_add_appendix(const Page *page)
+{
+    document_section(page->document, "Appendix", true);
+    add_tables(page);
+
+    g_autofree char *omissions = page_why_omissions(page->why);
+    if (omissions)
+        document_paragraph(page->document, "%s", omissions);
+
+    document_title(page->document, "How to repeat this study");
+    add_command(page);
+    add_versions(page);
+
+    document_title(page->document, "Scenario");
+    document_code(page->document, page->samples->text);
+    add_supplied_values(page);
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses the metrics of a report: the first for the chart of the replay, the others for the appendix. */
+#include "figure/plot_parts.h"
+#include "report/answer/answer.h"
+#include "report/stored/headline.h"
+#include "report/stored/settings.h"
+#include "web/page/page_private.h"
+
+enum { LEADING_METRICS = 3 }; /* delivery ratio, latency and cost */
+
+/* Puts a metric at the front of `chosen`, if the results have it. */
+static void put_first(const Samples *samples, GArray *chosen, const char *name)
+{
+    int metric = samples_find(samples->metrics, name);
+    if (metric < 0) return;
+    for (guint i = chosen->len; i--; )
+        if (g_array_index(chosen, guint, i) == (guint)metric) g_array_remove_index(chosen, i);
+    g_array_prepend_val(chosen, metric);
+}
+
+/* The total of messages follows from the messages per delivery.  The load of the busiest sender does not. */
+static void show_busiest_sender(const Samples *samples, GArray *chosen)
+{
+    if (!headline_has(samples, "out_degree_max") || !headline_has(samples, "delivery_ratio"))
+        return;
+
+    const char *answer = settings_of_experiment(samples, "answer");
+    g_auto(GStrv) asked = parse_list(answer ? answer : "");
+    bool keeps_total = g_strv_contains((const char *const *)asked, "messages");
+    for (guint i = chosen->len; i-- > 1;) {
+        const char *metric = samples_metric(samples, g_array_index(chosen, guint, i));
+        if (g_str_equal(metric, "out_degree_max") || (g_str_equal(metric, "messages") && !keeps_total))
+            g_array_remove_index(chosen, i);
+    }
+
+    guint busiest = (guint)samples_find(samples->metrics, "out_degree_max");
+    g_array_insert_val(chosen, MIN(chosen->len, LEADING_METRICS), busiest);
+}
+
+/* reach_all_share counts the same members as the delivery ratio, whereas atomic_ratio omits those that leave. */
+static const char *stand_in(Samples *samples, guint metric)
+{
+    g_auto(GStrv) asked = plot_answer(samples);
+    const char *name = samples_metric(samples, metric);
+    if (g_str_equal(name, "atomic_ratio") && !plot_has(asked, name) && headline_has(samples, "reach_all_share"))
+        return "reach_all_share";
+    return headline_stand_in(samples, name);
+}
+
+/* Replaces metrics by those of the summary, unless `chosen` has these already. */
+static void use_stand_ins(Samples *samples, GArray *chosen)
+{
+    for (guint i = 0; i < chosen->len; i++) {
+        guint *metric = &g_array_index(chosen, guint, i);
+        guint other = (guint)samples_find(samples->metrics, stand_in(samples, *metric));
+        bool is_chosen = false;
+        for (guint k = 0; k < chosen->len; k++)
+            is_chosen |= g_array_index(chosen, guint, k) == other;
+        if (!is_chosen)
+            *metric = other;
+    }
+}
+
+GArray *page_choose_metrics(Samples *samples, guint *start)
+{
+    g_autoptr(GArray) chosen = choice_key_metrics(samples);
+    if (!chosen->len)
+        return NULL;
+
+    *start = answer_focus(samples, chosen).point;
+    put_first(samples, chosen, samples_metric(samples, answer_subject(samples, chosen)));
+    put_first(samples, chosen, headline_latency(samples));
+    put_first(samples, chosen, "delivery_ratio");
+    use_stand_ins(samples, chosen);
+    show_busiest_sender(samples, chosen);
+    return g_steal_pointer(&chosen);
+}

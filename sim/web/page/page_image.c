@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Embeds the SVG files of `banyan plot` in the page, and gives its own charts the same colours. */
+#include <string.h>
+
+#include "report/paint.h"
+#include "web/page/page_private.h"
+
+/* Returns the data of a figure in Base64, for save.js.  Free it. */
+static char *data_of(const char *file, const char *name)
+{
+    g_autofree char *directory = g_path_get_dirname(file), *table = NULL;
+    g_autofree char *path = g_strdup_printf("%s/data/%s.tsv", directory, name);
+    gsize length = 0;
+    return g_file_get_contents(path, &table, &length, NULL) ? g_base64_encode((guchar *)table, length) : g_strdup("");
+}
+
+/* Appends an image of gnuplot in an element of this class, and returns its width.  Leaves out its titles, which a
+ * browser shows as tooltips, and makes the names of its marks unique. */
+static double append_image(GString *out, const char *file, const char *class, guint number)
+{
+    g_autofree char *svg = NULL;
+    const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
+    if (!start)
+        return 0;
+
+    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
+    g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", 0, 0, NULL);
+    g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
+    g_autofree char *prefix = g_strdup_printf("\\g<0>%s-%u-", class, number);
+    g_autofree char *plain = bare ? g_regex_replace(names, bare, -1, 0, prefix, 0, NULL) : NULL;
+
+    const char *box = strstr(start, "viewBox=\"0 0 ");
+    double width = box ? g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL) : 0;
+    g_string_append_printf(
+        out, "<div class=\"%s\" style=\"--legible:%.0fpx\"><svg font-family=\"Arial\" role=\"img\"%s</div>", class,
+        width, plain ? plain : "></svg>");
+    return width;
+}
+
+char *page_image(const PlotEntry *figure, const PlotEntry *narrow, guint number)
+{
+    const double pixels_per_unit = 1.4;
+    g_autoptr(GString) images = g_string_new("");
+    double width = append_image(images, figure->path, narrow ? "wide" : "scroll", number);
+    if (narrow)
+        append_image(images, narrow->path, "narrow", number);
+
+    g_autofree char *data = data_of(figure->path, figure->name);
+    return g_strdup_printf("<div class=\"image\" style=\"width:%.0fpx\" data-table=\"%s\">%s</div>\n",
+                           pixels_per_unit * width, data, images->str);
+}
+
+char *page_colours(const Samples *samples)
+{
+    GString *style = g_string_new("");
+    for (guint v = 0; v < samples->variants->len; v++) {
+        Paint paint = paint_of_variant(samples, v);
+        if (paint.own)
+            g_string_append_printf(style,
+                                   ".v%u { --c: color-mix(in srgb, %s, #ffffff var(--lighter)); "
+                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n",
+                                   v, paint.line, paint.name);
+        else if (v >= PAINTS)
+            g_string_append_printf(style, ".v%u { --c: var(--v%u); --t: var(--v%u-ink); }\n", v, v % PAINTS,
+                                   v % PAINTS);
+    }
+    return g_string_free(style, FALSE);
+}

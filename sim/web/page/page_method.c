@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the reader of a report needs in place of the manual: definitions, and the statistical methods
+ * (docs/details/statistics.md). */
+#include "report/stored/headline.h"
+#include "report/stored/row_facts.h"
+#include "report/summary/messaging.h"
+#include "web/page/page_private.h"
+
+static void say(Passage *passage, const char *sentence)
+{
+    passage_next_sentence(passage);
+    passage_text(passage, "%s", sentence);
+}
+
+static bool has_publications(const Page *page)
+{
+    return headline_has(page->samples, "delivery_ratio");
+}
+
+/* ---- definitions ---- */
+
+static void define(Passage *passage, const char *article, const char *term, const char *meaning)
+{
+    say(passage, article);
+    passage_emphasis(passage, term);
+    passage_text(passage, " %s.", meaning);
+}
+
+static bool is_below_a_table(const Summary *summary, const ResultNotice *note)
+{
+    for (guint i = 0; i < summary->tables->len; i++)
+        if (notices_find(((const SummaryTable *)summary->tables->pdata[i])->footnotes, note->mark, note->text))
+            return true;
+    return false;
+}
+
+void page_add_definitions(const Page *page)
+{
+    Passage *passage = document_passage(page->document);
+    if (has_publications(page)) {
+        define(passage, "A ", "publication", "is a piece of data for many receivers");
+        define(passage, "A ", "delivery", "is its first arrival at one of them");
+        define(passage, "The ", "delivery ratio",
+               "is the share of the receivers that get a publication, among those that are up when it is sent");
+        define(passage, "The ", "latency", "is the time from sending to delivery");
+    }
+
+    g_autoptr(GPtrArray) terms = notices_new();
+    messaging_define_headline(page->samples, terms);
+    for (guint i = 0; i < terms->len; i++)
+        if (!is_below_a_table(page->summary, terms->pdata[i]))
+            say(passage, ((const ResultNotice *)terms->pdata[i])->text);
+}
+
+/* ---- method ---- */
+
+static bool is_deterministic(const Samples *samples)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (!row_is_deterministic(samples, v, p))
+                return false;
+    return true;
+}
+
+static void describe_runs(const Page *page, RunCount runs)
+{
+    const Samples *samples = page->samples;
+    Passage *passage = document_passage(page->document);
+    passage_text(passage, "The results come from %s", run_count_text(runs));
+    if (samples->variants->len > 1)
+        passage_text(passage, " of each variant");
+    passage_text(passage, samples->points->len > 1 ? " at each point of the sweep." : ".");
+
+    if (is_deterministic(samples)) {
+        say(passage, "Nothing in the scenario is random, so the results are exact.");
+        return;
+    }
+    if (runs.most < 2) {
+        say(passage, "One run allows neither confidence intervals nor tests.");
+        return;
+    }
+
+    say(passage, "Each run has its own seed, from which it draws everything that is random in the set-up.");
+    if (samples->variants->len > 1)
+        say(passage, "All variants use the same seeds (common random numbers).");
+    say(passage, "Tables give means over the runs, unless they say otherwise.");
+    if (has_publications(page))
+        say(passage, "A percentile of the latency is computed for each run, and then averaged. A cost divides the "
+                     "messages or bytes of all runs, including any control messages, by the deliveries of all runs.");
+}
+
+static void describe_statistics(const Page *page, bool has_comparison)
+{
+    Passage *passage = document_passage(page->document);
+    say(passage, "The 95 % confidence intervals use Student's t distribution, and Wilson's method for shares.");
+    if (has_publications(page))
+        say(passage, "The interval of a delivery ratio is widened for rare losses that no run has shown (Fay and Feuer, "
+                     "Statistics in Medicine 16, 1997), so it need not be symmetric.");
+    if (!has_comparison)
+        return;
+
+    say(passage, "Differences are tested between runs with the same seed, by a paired t-test and, for 6 to 200 pairs, "
+                 "a sign-flip permutation test. The significance level is 5 %, with Holm's correction for each metric; "
+                 "the intervals are not corrected. Differences are computed before rounding.");
+}
+
+void page_add_method(const Page *page, bool has_comparison)
+{
+    RunCount runs = run_count_of_all(page->samples, NULL);
+    document_section(page->document, "Method", false);
+    describe_runs(page, runs);
+    if (runs.most > 1 && !is_deterministic(page->samples))
+        describe_statistics(page, has_comparison);
+}

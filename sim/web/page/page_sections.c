@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sections of a report, in their order.  The document leaves out those that stay empty. */
+#include "experiment/database/history.h"
+#include "experiment/database/inventory.h"
+#include "report/judge/expectation.h"
+#include "report/stored/comment.h"
+#include "report/summary/blocks.h"
+#include "report/summary/differences.h"
+#include "report/summary/goals.h"
+#include "web/page/page_private.h"
+#include "web/page/page_why.h"
+
+static guint next_table(const Page *page)
+{
+    return document_count(page->document, FLOAT_TABLE) + 1;
+}
+
+/* Begins a sentence on the tables from number `first` on: "Tables 2 and 3 list".  Returns false if there are none. */
+static bool introduce_tables(const Page *page, Passage *passage, guint first, const char *verb)
+{
+    guint last = document_count(page->document, FLOAT_TABLE);
+    if (last < first)
+        return false;
+
+    passage_next_sentence(passage);
+    passage_cite(passage, FLOAT_TABLE, first, last);
+    passage_text(passage, " %s%s ", verb, first == last ? "s" : "");
+    return true;
+}
+
+/* ---- set-up ---- */
+
+static void add_warnings(const Page *page)
+{
+    for (guint i = 0; i < page->summary->notices->len; i++) {
+        g_autofree char *line = notice_line(page->summary->notices->pdata[i]);
+        *line = g_ascii_toupper(*line);
+        document_paragraph(page->document, "%s%s", line, g_str_has_suffix(line, ".") ? "" : ".");
+    }
+
+    g_auto(GStrv) gaps = inventory_notes(page->samples->db);
+    for (char **note = gaps; *note; note++)
+        document_paragraph(page->document, "%s", *note);
+
+    g_auto(GStrv) history = history_notes(page->samples->db);
+    for (char **note = history; *note; note++)
+        document_paragraph(page->document, "%s", *note);
+}
+
+static bool misses_goal(const Page *page)
+{
+    for (guint i = 0; page->verdicts && i < page->verdicts->len; i++)
+        if (!g_array_index(page->verdicts, Verdict, i).holds)
+            return true;
+    return false;
+}
+
+static void add_setup(const Page *page)
+{
+    document_section(page->document, "Set-up", false);
+    setup_add_to_document(page->document, page->samples);
+    add_warnings(page);
+    if (misses_goal(page) && !inventory_is_of_search(page->samples->db))
+        goals_add_sentence(page->document, page->samples, page->verdicts);
+    page_add_definitions(page);
+}
+
+/* ---- results ---- */
+
+static void add_goals(const Page *page)
+{
+    Passage *passage = document_passage(page->document);
+    guint first = next_table(page);
+    goals_add_table(page->document, page->samples, page->verdicts);
+    if (introduce_tables(page, passage, first, "check"))
+        passage_text(passage, "the results against the expectations that the scenario states.");
+
+    if (misses_goal(page) && inventory_is_of_search(page->samples->db))
+        passage_text(passage, " These runs come from a search, so an expectation fails if any tried setting misses it.");
+}
+
+static void add_results(const Page *page)
+{
+    document_section(page->document, "Results", false);
+    guint first = next_table(page);
+    page_state_findings(document_passage(page->document), page->summary, first);
+
+    Passage *passage = document_passage(page->document);
+    page_add_figures(page, SUBJECT_SUMMARY, passage);
+    summary_add_tables(page->document, page->summary, true);
+    if (introduce_tables(page, passage, first, "list"))
+        passage_text(passage, "the values.");
+
+    page_add_figures(page, SUBJECT_RESULTS, document_passage(page->document));
+    if (page_figures_fault(page->figures))
+        document_paragraph(page->document, "%s", page_figures_fault(page->figures));
+    add_goals(page);
+}
+
+/* ---- comparison ---- */
+
+/* `variant` may be ALL_VARIANTS. */
+static void add_differences(const Page *page, guint against, int variant)
+{
+    const Samples *samples = page->samples;
+    Passage *passage = document_passage(page->document);
+    guint first = next_table(page);
+    differences_add_tables(page->document, samples, against, variant);
+    if (!introduce_tables(page, passage, first, "compare"))
+        return;
+
+    if (samples->variants->len == 1) {
+        passage_text(passage, "each value of the sweep with the first one, run by run.");
+        return;
+    }
+
+    if (variant != ALL_VARIANTS)
+        passage_emphasis(passage, samples_label(samples, (guint)variant));
+    else if (samples->variants->len == 2)
+        passage_emphasis(passage, samples_label(samples, 1));
+    else
+        passage_text(passage, "each variant");
+
+    passage_text(passage, " with ");
+    passage_emphasis(passage, samples_label(samples, against));
+    passage_text(passage, ", run by run.");
+}
+
+/* Returns false if there is nothing to compare.  The runs of a search are no complete sweep. */
+static bool add_comparison(const Page *page)
+{
+    if (inventory_is_of_search(page->samples->db))
+        return false;
+
+    guint first = next_table(page);
+    document_section(page->document, "Comparison", false);
+    add_differences(page, 0, ALL_VARIANTS);
+    if (page->samples->variants->len == 3)
+        add_differences(page, 1, 2);
+    return next_table(page) > first;
+}
+
+/* ---- figures by subject ---- */
+
+static void add_misses(const Page *page)
+{
+    document_section(page->document, "Missed deliveries", false);
+    Passage *passage = document_passage(page->document);
+    guint first = next_table(page);
+    page_why_add_causes(page->why, page->document);
+    if (introduce_tables(page, passage, first, "attribute"))
+        passage_text(passage, "the missed deliveries to their causes.");
+
+    page_add_figures(page, SUBJECT_MISSES, passage);
+}
+
+static void add_subject(const Page *page, const char *title, FigureSubject subject)
+{
+    document_section(page->document, title, false);
+    page_add_figures(page, subject, document_passage(page->document));
+}
+
+void page_add_sections(const Page *page)
+{
+    g_autofree char *question = comment_question(page->samples->text);
+    if (*question)
+        document_paragraph(page->document, "%s", question);
+
+    add_setup(page);
+    add_results(page);
+    if (page->replay) {
+        document_section(page->document, "Replay", false);
+        document_html(page->document, page->replay);
+    }
+
+    bool has_comparison = add_comparison(page);
+    add_misses(page);
+    add_subject(page, "Final states", SUBJECT_STATES);
+    add_subject(page, "Latency", SUBJECT_LATENCY);
+    add_subject(page, "Load", SUBJECT_LOAD);
+    add_subject(page, "Example run", SUBJECT_EXAMPLE);
+
+    page_add_method(page, has_comparison);
+    page_add_appendix(page);
+}
