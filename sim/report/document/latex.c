@@ -4,9 +4,10 @@
 
 #include "report/document/document_private.h"
 #include "report/document/latex_macros.h"
+#include "report/format/layout.h"
 
 enum {
-    COLUMN_WIDTH = 52,   /* a table with more characters in a line spans both columns of a paper */
+    COLUMN_WIDTH = 205,  /* pt; a wider table spans both columns of a paper */
     HEADING_LINES = 6,   /* the height of the headings and rules of a table */
     WAITING_FLOATS = 12, /* LaTeX can keep only a few floats until it has room for them */
 };
@@ -160,17 +161,28 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
     return end - first;
 }
 
+static bool is_long_and_narrow(char **lines)
+{
+    enum { MIN_LINES = 16, MAX_CHARACTERS = 56 };
+    guint wide = 0;
+    for (char **line = lines; *line; line++)
+        wide += layout_width(*line) > MAX_CHARACTERS;
+    return g_strv_length(lines) >= MIN_LINES && wide <= 2;
+}
+
 /* The lines are escaped, because a text could end the environment verbatim. */
 static void write_code(Writer *writer, const Block *block)
 {
-    g_string_append(writer->out, "\\begin{flushleft}\\ttfamily\\footnotesize\\frenchspacing"
-                                 "\\parskip0pt\\leftskip2em\\parindent-2em\n");
+    bool has_columns = writer->frame.form == FORM_REPORT && is_long_and_narrow(block->lines);
+    g_string_append(writer->out, has_columns ? "\\banyancolumns\n" : "");
+    g_string_append(writer->out, "{\\smallskip\\raggedright\\ttfamily\\footnotesize\\frenchspacing"
+                                 "\\parskip0pt\\everypar{\\hangindent2em}\n");
     for (char **line = block->lines; *line; line++) {
         g_string_append(writer->out, "\\mbox{}");
         latex_append_code(writer->out, *line);
         g_string_append(writer->out, "\\par\n");
     }
-    g_string_append(writer->out, "\\end{flushleft}\n\n");
+    g_string_append(writer->out, has_columns ? "}\\banyanendcolumns\n\n" : "\\smallskip}\n\n");
 }
 
 static void write_image_and_caption(Writer *writer, const Block *block)
@@ -207,6 +219,12 @@ static guint write_figures(Writer *writer, const GPtrArray *blocks, guint first)
     return is_pair ? 2 : 1;
 }
 
+static bool is_float(const GPtrArray *blocks, guint index)
+{
+    const Block *block = index < blocks->len ? blocks->pdata[index] : NULL;
+    return block && (block->kind == BLOCK_FIGURE || block->kind == BLOCK_TABLE);
+}
+
 static void write_section(Writer *writer, const DocumentSection *section)
 {
     bool has_number = writer->frame.form == FORM_REPORT && !section->is_folded;
@@ -228,6 +246,8 @@ static void write_section(Writer *writer, const DocumentSection *section)
             break;
         case BLOCK_PASSAGE:
             markup_append_passage(writer->out, TABLE_LATEX, block, writer->written);
+            if (block->spans->len && is_float(section->blocks, i + 1))
+                g_string_append(writer->out, "\\nopagebreak\n");
             break;
         case BLOCK_CODE:
             write_code(writer, block);

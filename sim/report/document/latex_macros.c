@@ -8,10 +8,11 @@ const char latex_preamble[] =
     "\\documentclass[a4paper]{article}\\usepackage[utf8]{inputenc}\\usepackage{graphicx}\n"
     "\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\n"
     "\\IfFileExists{float.sty}{\\usepackage{float}\\floatplacement{figure}{H}\\floatplacement{table}{H}}{}\n"
+    "\\IfFileExists{caption.sty}{\\usepackage[font=small,labelfont=bf,skip=4pt]{caption}}{}\\usepackage{multicol}\n"
     "\\renewenvironment{table*}{\\table}{\\endtable}\\renewenvironment{figure*}{\\figure}{\\endfigure}\n"
     "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\n"
     "\\setlength\\textheight{252mm}\\setlength\\topmargin{-18mm}\n"
-    "\\setlength\\parindent{0pt}\\setlength\\parskip{1.5ex}\n"
+    "\\setlength\\parindent{0pt}\\setlength\\parskip{1ex}\\setlength\\intextsep{8pt}\\frenchspacing\n"
     "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
 
 const char latex_table_macros[] =
@@ -20,12 +21,13 @@ const char latex_table_macros[] =
     "\\def\\banyanspanof#1-#2\\relax{\\ifnum#1>1 \\banyanskip{\\numexpr#1-1\\relax}\\fi\\multispan{\\numexpr#2-#1+1\\relax}%\n"
     "\\kern\\tabcolsep\\leaders\\hrule height.3pt\\hfill\\kern\\tabcolsep\\cr\\noalign{\\kern-.3pt}}%\n"
     "\\def\\banyanskip#1\\fi{\\fi\\multispan{#1}&}%\n"
+    "\\def\\banyanrise#1{\\raisebox{0pt}[\\dimexpr\\height-\\normalbaselineskip\\relax]{#1}}%\n"
     "\\def\\banyantable#1{\\sbox0{\\small#1}%\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
-    "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep3pt#1}\\fi\n"
+    "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2.5pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"
     "\\edef\\banyanwidth{\\the\\wd0}\\noindent\\usebox0\\par\\smallskip}%\n"
-    "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<30em\\dimen0=30em\\fi\n"
+    "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<36em\\dimen0=36em\\fi\n"
     "\\ifdim\\dimen0>\\linewidth\\dimen0=\\linewidth\\fi\n"
     "\\nobreak\\noindent\\parbox{\\dimen0}{\\footnotesize\\raggedright#1}\\par}%\n";
 
@@ -44,6 +46,7 @@ const char latex_report_macros[] =
     "\\def\\banyanbeside{\\banyanendpair\\hfill\\banyanpair}%\n"
     "\\else\\let\\banyanpair\\relax\\let\\banyanendpair\\relax\n"
     "\\def\\banyanbeside{\\end{figure}\\begin{figure}\\centering}\\fi\n"
-    "\\let\\banyanflush\\clearpage\n"
+    "\\let\\banyanflush\\clearpage\\let\\banyancolumns\\relax\\let\\banyanendcolumns\\relax\n"
     "\\ifx\\banyanend\\relax\\else\\ifdefined\\floatplacement\\let\\banyanflush\\relax\\fi\n"
+    "\\def\\banyancolumns{\\begin{multicols}{2}}\\def\\banyanendcolumns{\\end{multicols}}%\n"
     "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par}}\\fi\n";

@@ -129,6 +129,15 @@ guint grid_span_width(const Grid *grid, guint first, guint end)
     return width;
 }
 
+guint grid_repeated_labels(const Grid *part, guint row)
+{
+    guint c = 0;
+    while (row > 1 && c + 1 < part->labels &&
+           g_str_equal(table_cell(part->table, row, c)->text, table_cell(part->table, row - 1, c)->text))
+        c++;
+    return c;
+}
+
 /* Returns the width of a part with the row labels and these columns. */
 static guint part_width(const Grid *grid, guint first, guint end)
 {

@@ -42,6 +42,9 @@ guint grid_group_end(const Grid *grid, guint first);
 /* Returns the width of the columns from `first` to before `end`, with the gaps between them. */
 guint grid_span_width(const Grid *grid, guint first, guint end);
 
+/* Returns how many labels of a row only repeat those above them.  Its last label is always printed. */
+guint grid_repeated_labels(const Grid *part, guint row);
+
 /* Returns the room after a number that aligns its decimal point with the others of its column. */
 guint grid_missing_decimals(const GridColumn *column, const char *number);
 

@@ -74,8 +74,8 @@ void table_write_markdown(const Table *table, GString *out);
 void table_write_html(const Table *table, GString *out);
 
 typedef struct {
-    char *latex; /* needs the macros \banyanrule and \banyanspan */
-    guint width; /* in characters */
+    char *latex; /* needs the macros \banyanrule, \banyanspan and \banyanrise */
+    double width; /* in pt, in the smallest font */
     guint lines;
 } Tabular;
 

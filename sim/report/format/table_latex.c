@@ -1,12 +1,98 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes a table as LaTeX.  A tabular breaks no lines, so its texts are wrapped as on a terminal. */
+#include <math.h>
 #include <string.h>
 
 #include "report/format/grid_private.h"
 #include "report/format/layout.h"
 #include "report/format/layout_cell.h"
 
-enum { PAPER_WIDTH = 84 }; /* so many characters of 7 pt fit into the line of a standard article */
+/* ---- widths, in pt, at the smallest size of \banyantable ---- */
+
+#define LINE_WIDTH 345.0 /* of the class article */
+#define COLUMN_GAP 5.0
+
+/* In Computer Modern of 7 pt, rounded up.  Most other fonts are narrower. */
+static double character_width(gunichar character)
+{
+    static const struct {
+        const char *characters;
+        double width;
+    } classes[] = {
+        { "il.,:;!'[]", 2.3 }, { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
+        { "0123456789ago*/", 4.0 }, { "bdhknpquvxy_", 4.5 }, { "MW", 8.1 },
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(classes); i++)
+        if (g_utf8_strchr(classes[i].characters, -1, character))
+            return classes[i].width;
+    return 6.6;
+}
+
+/* The width of a text that is wrapped to so many characters. */
+static double wrapped_width(const char *text, guint characters)
+{
+    g_autofree char *plain = layout_without_marks(text);
+    g_autoptr(GPtrArray) lines = layout_wrap_cell(plain, characters);
+
+    double widest = 0;
+    for (guint i = 0; i < lines->len; i++) {
+        double width = 0;
+        for (const char *c = lines->pdata[i]; *c; c = g_utf8_next_char(c))
+            width += character_width(g_utf8_get_char(c));
+        widest = fmax(widest, width);
+    }
+    return widest;
+}
+
+static double column_width(const Table *table, const GridColumn *column)
+{
+    double widest = wrapped_width(column->heading, column->width);
+    for (guint row = 1; row <= table_rows(table); row++) {
+        const TableCell *cell = table_cell(table, row, column->index);
+        g_autofree char *text = column->is_left ? grid_cell_text(table, column, row) : g_strdup(cell->text);
+        guint padding = column->is_left ? 0 : grid_missing_decimals(column, text);
+        widest = fmax(widest, wrapped_width(text, column->width) + padding * character_width('0'));
+    }
+    return widest;
+}
+
+static double part_width(const Grid *part)
+{
+    double width = 0;
+    for (guint first = 0; first < part->count; first = grid_group_end(part, first)) {
+        guint end = grid_group_end(part, first);
+        double columns = 0;
+        for (guint c = first; c < end; c++)
+            columns += column_width(part->table, &part->columns[c]) + COLUMN_GAP;
+
+        const char *group = part->columns[first].group;
+        width += group ? fmax(columns, wrapped_width(group, grid_span_width(part, first, end)) + COLUMN_GAP) : columns;
+    }
+    return width;
+}
+
+static bool all_fit(const GArray *parts)
+{
+    for (guint i = 0; i < parts->len; i++)
+        if (part_width(&g_array_index(parts, Grid, i)) > LINE_WIDTH)
+            return false;
+    return true;
+}
+
+/* Returns the widest layout (an array of Grid) that fits on paper. */
+static GArray *fitting_parts(const Table *table)
+{
+    enum { MAX_CHARACTERS = 108, MIN_CHARACTERS = 48, STEP = 3 };
+    for (guint characters = MAX_CHARACTERS; characters > MIN_CHARACTERS; characters -= STEP) {
+        g_autoptr(GArray) parts = grid_parts(table, characters);
+        if (all_fit(parts))
+            return g_steal_pointer(&parts);
+    }
+    return grid_parts(table, MIN_CHARACTERS);
+}
+
+/* ---- writing ---- */
 
 static void write_text(GString *out, const char *text)
 {
@@ -31,12 +117,20 @@ static guint write_wrapped(GString *out, const char *text, guint width, char ali
     return lines->len;
 }
 
+/* Makes the text from `start` on the argument of a command. */
+static void enclose(GString *out, gsize start, const char *opening)
+{
+    g_string_insert(out, (gssize)start, opening);
+    g_string_append_c(out, '}');
+}
+
 static char alignment(const GridColumn *column)
 {
     return column->is_left ? 'l' : 'r';
 }
 
-static void write_group_headings(GString *out, const Grid *part)
+/* Returns false if there are none. */
+static bool write_group_headings(GString *out, const Grid *part)
 {
     g_autoptr(GString) row = g_string_new("");
     g_autoptr(GString) rules = g_string_new("");
@@ -54,6 +148,7 @@ static void write_group_headings(GString *out, const Grid *part)
 
     if (rules->len)
         g_string_append_printf(out, "%s \\\\\n%s\n", row->str, rules->str);
+    return rules->len > 0;
 }
 
 static void write_headings(GString *out, const Grid *part)
@@ -63,11 +158,15 @@ static void write_headings(GString *out, const Grid *part)
         g_string_append_c(out, alignment(&part->columns[c]));
     g_string_append(out, "}\n\\banyanrule{.08em}\n");
 
-    write_group_headings(out, part);
+    bool has_groups = write_group_headings(out, part);
     for (guint c = 0; c < part->count; c++) {
         const GridColumn *column = &part->columns[c];
         g_string_append(out, c ? " & " : "");
-        (void)write_wrapped(out, column->heading, column->width, alignment(column), 'b');
+
+        gsize start = out->len;
+        guint lines = write_wrapped(out, column->heading, column->width, alignment(column), 'b');
+        if (has_groups && !column->group && lines > 1)
+            enclose(out, start, "\\banyanrise{");
     }
     g_string_append(out, " \\\\\n");
 }
@@ -87,25 +186,49 @@ static void write_number(GString *out, const TableCell *cell, const GridColumn *
         g_string_append(out, i == 0 && !strchr(cell->text, '.') ? "\\ " : "\\enspace");
 }
 
-/* Returns the number of lines. */
-static guint write_row(GString *out, const Grid *part, guint row)
+/* Returns the number of rows from this one on that share its label in the column. */
+static guint rows_with_label(const Grid *part, guint row, guint column)
 {
+    guint end = row + 1;
+    while (end <= table_rows(part->table) && grid_repeated_labels(part, end) > column)
+        end++;
+    return end - row;
+}
+
+/* `above` lines of the page are used.  Returns the number of lines. */
+static guint write_row(GString *out, const Grid *part, guint row, guint above)
+{
+    guint repeated = above ? grid_repeated_labels(part, row) : 0;
     guint height = 1;
     for (guint c = 0; c < part->count; c++) {
         const GridColumn *column = &part->columns[c];
         g_string_append(out, c ? " & " : "");
+        if (c < repeated)
+            continue;
         if (!column->is_left) {
             write_number(out, table_cell(part->table, row, column->index), column);
             continue;
         }
 
         g_autofree char *text = grid_cell_text(part->table, column, row);
+        gsize start = out->len;
         guint lines = write_wrapped(out, text, column->width, 'l', 't');
-        height = MAX(height, lines);
+
+        /* A label of several lines can extend beside the next rows, if they omit it. */
+        if (lines > 1 && lines <= rows_with_label(part, row, c) && above + 2 * lines <= TABLE_PAGE_LINES)
+            enclose(out, start, "\\smash{");
+        else
+            height = MAX(height, lines);
     }
 
     g_string_append(out, " \\\\\n");
     return height;
+}
+
+static bool begins_group(const Grid *part, guint row)
+{
+    bool follows_group = grid_repeated_labels(part, row - 1) > 0;
+    return !grid_repeated_labels(part, row) && (follows_group || rows_with_label(part, row, 0) > 1);
 }
 
 /* Takes the rows from *row on that fit on a page, and advances *row. */
@@ -118,11 +241,13 @@ static Tabular next_tabular(const Grid *part, guint *row)
     for (; *row <= table_rows(part->table) && lines < TABLE_PAGE_LINES; ++*row) {
         if (!lines || *row == part->table->first_total)
             g_string_append(out, "\\banyanrule{.05em}\n");
-        lines += write_row(out, part, *row);
+        else if (begins_group(part, *row))
+            g_string_append(out, "\\noalign{\\kern.6ex}\n");
+        lines += write_row(out, part, *row, lines);
     }
 
     g_string_append(out, "\\banyanrule{.08em}\n\\end{tabular}");
-    return (Tabular){ g_string_free(out, FALSE), grid_span_width(part, 0, part->count), lines };
+    return (Tabular){ g_string_free(out, FALSE), part_width(part), lines };
 }
 
 static void tabular_clear(gpointer tabular)
@@ -135,7 +260,7 @@ GArray *table_tabulars(const Table *table)
     GArray *tabulars = g_array_new(FALSE, FALSE, sizeof(Tabular));
     g_array_set_clear_func(tabulars, tabular_clear);
 
-    g_autoptr(GArray) parts = grid_parts(table, PAPER_WIDTH);
+    g_autoptr(GArray) parts = fitting_parts(table);
     for (guint i = 0; i < parts->len; i++) {
         for (guint row = 1; row <= table_rows(table);) {
             Tabular tabular = next_tabular(&g_array_index(parts, Grid, i), &row);

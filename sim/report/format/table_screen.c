@@ -77,20 +77,10 @@ static void write_headings(GString *out, const Grid *part)
         layout_end_line(g_string_append(out, ((GString *)lines->pdata[i - 1])->str));
 }
 
-/* Returns how many labels of a row only repeat those above them.  Its last label is always printed. */
-static guint repeated_labels(const Grid *part, guint row)
-{
-    guint c = 0;
-    while (row > 1 && c + 1 < part->labels &&
-           g_str_equal(table_cell(part->table, row, c)->text, table_cell(part->table, row - 1, c)->text))
-        c++;
-    return c;
-}
-
 static void write_row(GString *out, const Grid *part, guint row)
 {
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(line_free);
-    for (guint c = repeated_labels(part, row); c < part->count; c++) {
+    for (guint c = grid_repeated_labels(part, row); c < part->count; c++) {
         const GridColumn *column = &part->columns[c];
         g_autofree char *text = grid_cell_text(part->table, column, row);
         guint x = column_x(part, c);
