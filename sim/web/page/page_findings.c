@@ -7,7 +7,7 @@
 #include "report/stored/work.h"
 #include "web/page/page_private.h"
 
-enum { MAX_VARIANTS = 4, MAX_VALUES = 6 }; /* more make a sentence hard to read */
+enum { MAX_VALUES = 6 }; /* more make a sentence hard to read */
 
 typedef struct {
     const char *metric;
@@ -121,7 +121,6 @@ static bool state_point(const Statement *statement, guint point, bool continues)
 typedef struct {
     Passage *passage;
     const Summary *summary;
-    guint first_table;
     guint cited; /* the number of the table that the last sentence is about; 0: there is no sentence yet */
 } Findings;
 
@@ -143,8 +142,8 @@ static bool state(Findings *findings, Wording wording)
     if (!is_stated)
         return true;
 
-    if (findings->cited != findings->first_table + table) {
-        findings->cited = findings->first_table + table;
+    if (findings->cited != table + 1) {
+        findings->cited = table + 1;
         passage_text(findings->passage, " (");
         passage_cite(findings->passage, FLOAT_TABLE, findings->cited, findings->cited);
         passage_text(findings->passage, ")");
@@ -186,14 +185,27 @@ static void state_messaging(Findings *findings)
     state(findings, (Wording){ WORK_RATE, "throughput", rate });
 }
 
-void page_state_findings(Passage *passage, const Summary *summary, guint first_table)
+static bool is_small_study(const Samples *samples)
 {
-    const Samples *samples = summary->samples;
-    if (samples->variants->len > MAX_VARIANTS || samples->keys->len > 1)
-        return;
+    return samples->variants->len <= MAX_STATED_VARIANTS && samples->keys->len <= 1;
+}
 
-    Findings findings = { passage, summary, first_table, 0 };
+guint page_state_findings(Passage *passage, const Summary *summary)
+{
+    if (!is_small_study(summary->samples))
+        return 0;
+
+    Findings findings = { passage, summary, 0 };
     state_multicast(&findings);
-    if (work_is_measured(samples))
+    if (work_is_measured(summary->samples))
         state_messaging(&findings);
+    return findings.cited;
+}
+
+void page_state_median_latency(Passage *passage, const Summary *summary)
+{
+    bool is_of_failure = headline_is_of_failure(summary->samples);
+    const char *subject = is_of_failure ? "median latency over the whole stream" : "median latency";
+    if (is_small_study(summary->samples))
+        state(&(Findings){ passage, summary, 0 }, (Wording){ "latency_p50_ms", subject, NULL });
 }

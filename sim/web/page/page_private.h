@@ -28,8 +28,12 @@ GArray *page_choose_metrics(Samples *samples, guint *start);
 /* Adds all sections to the document. */
 void page_add_sections(const Page *page);
 
-/* Restates the leading cells of the summary, whose first table has the number `first_table`. */
-void page_state_findings(Passage *passage, const Summary *summary, guint first_table);
+enum { MAX_STATED_VARIANTS = 4 }; /* more make a sentence hard to read */
+
+/* Restates the leading cells of the summary, whose tables must be the first of the document.  Returns the number of the
+ * last table that it cites, or 0. */
+guint page_state_findings(Passage *passage, const Summary *summary);
+void page_state_median_latency(Passage *passage, const Summary *summary);
 
 /* Returns the first column with this metric, or NULL.  Sets *table to the index of its table, unless that is NULL. */
 const SummaryColumn *page_find_column(const Summary *summary, const char *metric, guint *table);

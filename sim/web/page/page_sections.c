@@ -83,13 +83,14 @@ static void add_results(const Page *page)
 {
     document_section(page->document, "Results", false);
     guint first = next_table(page);
-    page_state_findings(document_passage(page->document), page->summary, first);
+    g_assert(first == 1);
 
     Passage *passage = document_passage(page->document);
+    guint cited = page_state_findings(passage, page->summary);
     page_add_figures(page, SUBJECT_SUMMARY, passage);
     summary_add_tables(page->document, page->summary, true);
-    if (introduce_tables(page, passage, first, "list"))
-        passage_text(passage, "the values.");
+    if (introduce_tables(page, passage, first + cited, "list"))
+        passage_text(passage, cited ? "further results." : "the results.");
 
     page_add_figures(page, SUBJECT_RESULTS, document_passage(page->document));
     if (page_figures_fault(page->figures))
@@ -150,8 +151,20 @@ static void add_misses(const Page *page)
     page_why_add_causes(page->why, page->document);
     if (introduce_tables(page, passage, first, "attribute"))
         passage_text(passage, "the missed deliveries to their causes.");
+    if (page->samples->variants->len <= MAX_STATED_VARIANTS)
+        page_why_state_causes(page->why, passage);
 
     page_add_figures(page, SUBJECT_MISSES, passage);
+}
+
+static void add_latency(const Page *page)
+{
+    document_section(page->document, "Latency", false);
+    Passage *passage = document_passage(page->document);
+    guint before = document_count(page->document, FLOAT_FIGURE);
+    page_add_figures(page, SUBJECT_LATENCY, passage);
+    if (document_count(page->document, FLOAT_FIGURE) > before)
+        page_state_median_latency(passage, page->summary);
 }
 
 static void add_subject(const Page *page, const char *title, FigureSubject subject)
@@ -176,7 +189,7 @@ void page_add_sections(const Page *page)
     bool has_comparison = add_comparison(page);
     add_misses(page);
     add_subject(page, "Final states", SUBJECT_STATES);
-    add_subject(page, "Latency", SUBJECT_LATENCY);
+    add_latency(page);
     add_subject(page, "Load", SUBJECT_LOAD);
     add_subject(page, "Example run", SUBJECT_EXAMPLE);
 

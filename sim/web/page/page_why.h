@@ -26,5 +26,8 @@ PlotMaker page_why_figure;
 /* Adds the table of that figure, and an example, under the same conditions. */
 void page_why_add_causes(PageWhy *state, Document *document);
 
+/* Names the most frequent cause of each variant in that table. */
+void page_why_state_causes(PageWhy *state, Passage *passage);
+
 /* Says what these have left out because of their budgets; NULL if nothing.  Free the text. */
 char *page_why_omissions(const PageWhy *state);
