@@ -145,20 +145,3 @@ Printed digits_signed(const Estimate *estimate, int places)
     printed.number = g_strconcat(sign, number + (*number == '-'), NULL);
     return printed;
 }
-
-Estimate digits_coarsened(Estimate difference, double power)
-{
-    double gap = fmax(difference.low, -difference.high);
-    if (gap > 0)
-        power = fmin(power, floor(log10(gap)));
-    if (!has_width(&difference) || power <= 0)
-        return difference;
-
-    double digit = pow(10, power), rounded = round(difference.value / digit) * digit;
-    double half = estimate_half_width(&difference), reach = fmax(round(half / digit), 1) * digit;
-    bool is_symmetric = fabs(difference.value + half - difference.high) < TINY * digit;
-    difference.low = is_symmetric ? rounded - reach : floor(difference.low / digit) * digit;
-    difference.high = is_symmetric ? rounded + reach : ceil(difference.high / digit) * digit;
-    difference.value = rounded;
-    return difference;
-}

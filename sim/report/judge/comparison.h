@@ -12,11 +12,6 @@ enum { MIN_CONSTANT_PAIRS = 3 }; /* so many equal differences are significant */
 /* Returns a Finding for each metric in `chosen` (guint) and each row outside the baseline.  Free the array. */
 GArray *comparison_list(DifferenceKind kind, const Samples *samples, Baseline baseline, const GArray *chosen);
 
-/* ---- sentences about a difference (sentence.c) ----
- *
- * Two shares differ by percentage points ("28.6 points higher"), and two durations by ms or s ("61 ms lower").  For two
- * counts, the sentence gives their ratio ("6.1 times as many"). */
-
 /* The comparison of two variants by one metric at one sweep point. */
 typedef struct {
     const char *metric;
@@ -53,12 +48,6 @@ Finding *comparison_findings(const Samples *samples, guint against, guint metric
 /* The same for any baseline. */
 Finding *baseline_findings(DifferenceKind kind, const Samples *samples, Baseline baseline, guint metric);
 
-/* Returns the difference times `factor`, without the whole digits beyond the second of its half-width. */
-Estimate finding_difference(const Finding *finding, double factor);
-
-/* Returns the words that stand in place of a missing difference; NULL if there is a difference. */
-const char *finding_why_empty(const Finding *finding);
-
 FindingKind finding_kind(const Finding *finding);
 
 /* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
@@ -72,17 +61,6 @@ const char *finding_mark(const Finding *finding);
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);
-
-/* Describes a significant difference, such as "latency p99: 61.0 ± 4.2 ms lower" or "messages: 6.1 times as many".
- * Free the text. */
-char *finding_clause(const Finding *finding);
-
-/* Describes the result of the comparison with its value and interval, even if there is no significant difference.  Free
- * the text. */
-char *finding_verdict(const Finding *finding);
-
-/* Adds this text as a cell, in the notation of the table. */
-void finding_add_verdict(Table *table, const Finding *finding);
 
 /* ---- crossovers: the settings of a sweep at which one variant overtakes another (crossover.c) ----
  *
