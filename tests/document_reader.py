@@ -51,7 +51,7 @@ def markdown_paragraphs(document):
 
 
 def latex_text(markup):
-    markup = re.sub(r"\\begin{tabular}\[.\]{@{}.@{}}|\\end{tabular}", "", markup)
+    markup = re.sub(r"\\begin{tabular}\[.\]{@{}.@{}}|\\end{tabular}|\\penalty\d+", "", markup)
     for command, symbol in LATEX_SYMBOLS.items():
         markup = markup.replace(command, symbol)
     return one_line(re.sub(r"\\([%#_&$])|\\[a-z]+|[{}]", r"\1", markup))
@@ -59,8 +59,15 @@ def latex_text(markup):
 
 def latex_rows(document):
     """Returns the rows of all tables, without their headings."""
-    bodies = re.findall(r"^\\banyanrule{\.05em}\n((?:.* \\\\\n)+)", document, re.M)
-    return [[latex_text(cell) for cell in line.split(" & ")] for body in bodies for line in body.splitlines()]
+    rows = []
+    for body in re.findall(r"^\\banyanrule{\.05em}\n((?:.* \\\\\n|\\noalign.*\n)+)", document, re.M):
+        above = []
+        for line in re.findall(r".* \\\\$", body, re.M):
+            cells = [latex_text(cell) for cell in line.split(" & ")]
+            omitted = next((i for i, cell in enumerate(cells) if cell), 0) if above else 0  # repeated labels
+            above = above[:omitted] + cells[omitted:]
+            rows.append(above)
+    return rows
 
 
 def html_text(markup):

@@ -93,8 +93,10 @@ check(answer["missed"] > 0 and len(LOG.read_text().splitlines()) == answer["runs
 # ---- the report ----
 
 # The figure needs the 4 runs of the worst point.  The replays need one run of each point, and one without the crash.
+# The example traces its own publication in two of these.
 run(scenario(CHAIN, CRASH + "[sweep]\nfailure.c.nodes = 6, 3..4, 1..3\n"), *PLUGIN)
-once(7, "a report: the figure and the replays share their runs", "report", "out")
+done = simulations("report", "out")
+equal((len(done), len(set(done))), (7 + 2, 7), "a report: the figure and the replays share their runs")
 page = Path("out/report.html").read_text()
 check(all(f"node {node} was down" in page for node in (6, 3, 1)) and 'data-name="why"' in page and
       "this report leaves out" not in page, "and it has all reasons, and the figure")
@@ -104,7 +106,7 @@ run(write("large.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind 
           "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = partition\n"
           "nodes = 1\n"))
 text("report", "out", "--format", "md")
-check("leaves out the figure of missed deliveries by cause." in Path("out/report.md").read_text(),
+check("leaves out the causes of the missed deliveries." in Path("out/report.md").read_text(),
       "a report says that its budget has left out the figure")
 text("report", "out")
 check("missed nodes in 1 of 1 replays" in Path("out/report.html").read_text(), "nor does it repeat so large a run")

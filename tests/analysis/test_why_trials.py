@@ -191,7 +191,7 @@ scenario(*STAR, "slow", "publications = 1\nstart = 0 s", failure("one", "crash",
 text(*RUN)
 text("report", "results/s", "--format", "md", "--plugin", "p.py")
 with open("results/s/report.md", encoding="utf-8") as report:
-    check("were up at the publication" in report.read(), "the report says when the nodes were up")
+    check("are up when it is sent" in report.read(), "the report says when the nodes were up")
 
 # ---- parameters that are too small, and places ----
 

@@ -5,6 +5,8 @@ import json
 import re
 from pathlib import Path
 
+from document_reader import html_rows
+
 
 def plain(words):
     return html.unescape(words.removeprefix("&zwnj;")).replace("\xa0", " ")
@@ -38,6 +40,12 @@ def failures(figure):
     bands = list(zip(*([float(row[3]) for row in labels if row[0] == key] for key in ("block", "from", "until"))))
     return [[band[1:] for band in bands if band[0] == float(row[5])]
             for row in table(figure + ".layout") if row[0] == "panel"]
+
+
+def page_rows(section):
+    """The rows of the tables in a section of the report."""
+    whole = Path("out/report.html").read_text(encoding="utf-8")
+    return html_rows(whole.partition(f'id="section-{section}"')[2].partition("</section>")[0])
 
 
 def page():

@@ -7,7 +7,7 @@ import statistics
 import sys
 from pathlib import Path
 
-from drawn import caption, data, failures, page, points, table, texts
+from drawn import caption, data, failures, page, page_rows, points, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -84,7 +84,7 @@ def failure_bands():
 
     draw("failure f.kind=crash; failure f.fraction=100 %; failure f.at=5.5 s", report=True)
     check("before the failure" in caption("overlay"), "an intact overlay says that the failure came later")
-    check("no receiver" in texts("summary") and page()[1]["metrics"][0]["missing"] == ["no receiver"],
+    check("no receiver" in texts("summary") and page()[1]["metric"]["missing"] == ["no receiver"],
           "a missing value has its reason", texts("summary"))
 
 
@@ -95,20 +95,19 @@ def judged_values():
                 "scenario.answer=delivery_drop_ms", report=True)
     (endless,), = rows("SELECT count(*) FROM metric WHERE name = 'delivery_recovered' AND value = 0")
     check(5 <= endless < 10 and "to the end" in texts("drop"), "an endless drop is not averaged away", texts("drop"))
-    drop = next(metric for metric in page()[1]["metrics"] if "drop" in metric["label"])
-    check(drop["missing"][0] == "to the end" and drop["cells"][1][4].startswith("unfinished"), "nor on the page",
-          drop)
+    check(any("to the end" in row and not row[3] for row in page_rows("comparison")), "nor on the page",
+          page_rows("comparison"))
     check("beside a median" in text("compare", "out") and ", median" in text("compare", "out", "--all"),
           "compare tells medians from means")
-    check(re.search(r"drop[^<]*, median", page()[0]) and re.search(r"drop[^<]*, mean<", page()[0]), "so does the page")
+    check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
     check("Too few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))
 
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",
          "plot d.x=difference; plot d.y=latency_p99_ms", report=True)
     check("unfinished" in texts("d") and "lower bound" in caption("d"), "a lower bound has no difference", texts("d"))
-    words, charts = page()
-    check("ms lower" not in words and charts["metrics"][1]["cells"][1][3].startswith(">"), "nor on the page")
+    bounded = [row for row in page_rows("comparison") if row[2].startswith(">")]
+    check(bounded and not any(re.search(r"\d", row[3]) for row in bounded), "nor on the page", bounded)
     for command in (["compare", "out", "--all"], ["run", "s.ini", "-o", "out", "--format", "markdown"]):
         check(re.search(r"(latency p99|Latency p99[^─]*─+\n).*unfinished", text(*command)),
               f"nor in the long table of {command[0]}")
@@ -129,13 +128,14 @@ def judged_values():
     runs = dict(rows("SELECT variant, count(*) FROM run GROUP BY 1"))
     check(runs["clean"] != runs["lossy"] and f" {runs['lossy']} runs" in caption("b")
           and f"all {runs['clean']} runs" in caption("c"), "a caption counts the runs that are drawn", runs)
-    check(re.search(r"clean minus lossy</td><td>> 5\S* points", page()[0]), "an expected difference says so")
+    goal = page_rows("results")[-1]
+    check(re.search("points.*clean minus lossy", goal[1]) and goal[3] == "> 5", "an expected difference says so", goal)
     check("same network" not in page()[0], "variants need not have the same network")
 
     draw("scenario.deadline=25 ms", report=True)
     charts = page()[1]
     equal(charts["spreads"][0]["late"], list(range(7, 31)), "the replay knows the nodes that are late")
-    check("within 25" in charts["metrics"][0]["label"], "and the chart names the deadline")
+    check("within 25" in charts["metric"]["label"], "and the chart names the deadline")
 
 
 def identities():

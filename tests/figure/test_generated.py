@@ -16,6 +16,7 @@ import sys
 import traceback
 from pathlib import Path
 
+from document_reader import markdown_tables
 from drawn import caption, data, failures, page, table, texts
 from lab import SLOW, check, end, run, text, write
 
@@ -77,6 +78,13 @@ def same(drawn, true, kind, where):
     assert math.isnan(drawn) if true is None else math.isclose(drawn, true, rel_tol=1e-5, abs_tol=1e-6), \
         f"{kind} of {where}: {drawn} is drawn for {true}"
     seen[kind] += 1
+
+
+def leading_columns(headings):
+    """Returns the metrics of the summary figure's ratio and latency, by their columns in the first table."""
+    drawn = [row["metric"] for row in data("summary")]
+    latency = max(i for i, heading in enumerate(headings) if "latency" in heading)
+    return {3: drawn[0], latency: next(metric for metric in drawn if metric.startswith("latency"))}
 
 
 class Results:
@@ -196,14 +204,13 @@ class Results:
     def read_marks(self):
         """The symbols in the tables of the summary, by cell and metric."""
         self.marks = collections.defaultdict(lambda: collections.defaultdict(str))
-        for markup in re.findall(r"<table>.*?</table>", page()[0].partition('class="remarks"')[0], re.S):
-            header, *rows = (re.findall(r"<t[hd][^>]*>(.*?)</t[hd]>", row) for row in markup.split("<tr>")[1:])
-            for row in rows:
+        for number, printed in enumerate(markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md"))):
+            for row in printed.rows:
                 cell = self.cell(row[0], "nodes:", row[1], row[2])
-                for heading, value in zip(header, row):
-                    if re.search("during|p99|maximum|per byte", heading):
-                        metric = metric_of(heading.replace("during", "during failure"))
-                        self.marks[cell][metric] = "".join(mark for mark in MARKS if mark in value + row[2])
+                columns = leading_columns(printed.headings) if number == 0 else {}
+                columns |= {i: "bytes_per_byte" for i, heading in enumerate(printed.headings) if "per byte" in heading}
+                for i, metric in columns.items():
+                    self.marks[cell][metric] = "".join(mark for mark in MARKS if mark in row[i] + row[2])
 
                 # Where the maximum latency replaces the p99, it covers the same deliveries.
                 self.marks[cell].setdefault("latency_p99_ms", self.marks[cell]["latency_max_ms"])
@@ -214,11 +221,10 @@ class Results:
             seen[mark] += 1
 
     def check_page(self):
-        for chart in page()[1]["metrics"]:
-            metric = metric_of(chart["label"].replace("deliveries missed", "delivery ratio"))
-            for cell, drawn in zip(self.cells, chart["cells"], strict=True):
-                same(drawn and drawn[0], self.value(cell, metric, chart["label"]), "chart", (chart["label"], cell))
-                assert set(self.marks[cell][metric]) <= set(drawn[3] if drawn else ""), f"{cell}: marks of {drawn}"
+        chart, metric = page()[1]["metric"], data("summary")[0]["metric"]
+        for cell, drawn in zip(self.cells, chart["cells"], strict=True):
+            same(drawn and drawn[0], self.value(cell, metric, f"({chart['unit']})"), "chart", (chart["label"], cell))
+            assert set(self.marks[cell][metric]) <= set(drawn[3] if drawn else ""), f"{cell}: marks of {drawn}"
 
     def check_all(self):
         self.read_marks()

@@ -6,7 +6,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from drawn import caption, data, page, table, texts
+from drawn import caption, data, page_rows, table, texts
 from lab import HERE, check, end, equal, text, write
 
 if not shutil.which("gnuplot"):
@@ -63,13 +63,8 @@ check("neighbors per node and children per node" in caption("summary") and "Only
       "the caption names both keys, and omits no point", caption("summary"))
 equal(curve("latency-p99", "tree"), [(2, 50), (3, 30), (39, 10)], "the figure of one metric has both axes too")
 text("report", "out")
-words, charts = page()
-numbers = words.partition("All numbers")[2].partition("</table>")[0]
-equal(re.findall(r"<td[^>]*>(tree|mesh)<", numbers), 3 * ["tree"] + 2 * ["mesh"], "'All numbers' has each result once")
-equal([len(points) for points in charts.get("rows", [])], [2, 2, 2, 3, 3], "a row covers all values of the other key")
-text("report", "out", "-o", "report.md")
-check(re.search(r"## Differences to tree with degree = \d and arity = \d", Path("report.md").read_text("utf-8")),
-      "the differences name their sweep point")
+equal(sorted(row[2] for row in page_rows("appendix")), 2 * ["mesh"] + 3 * ["tree"], "the appendix has each result once")
+equal(len({tuple(row[:2]) for row in page_rows("comparison")}), 2 * 3, "the differences name their sweep point")
 
 rows = study(BASE + TREE + MESH + "[sweep]\noverlay.arity = 2, 3, 39\n" + ONLY_SUMMARY
              + "[plot p]\ny = latency_p99_ms\n")

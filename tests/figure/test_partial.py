@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each kind of figure marks a latency that leaves out deliveries, and explains the mark without its caption."""
-from drawn import data, page, table, texts
+from drawn import data, page, page_rows, table, texts
 from lab import check, end, equal, run, text, write
 
 # Without node 2, a chain reaches only node 1, in 10 ms.  A ring still reaches all, and node 3 last, in 30 ms.
@@ -93,8 +93,8 @@ def every_kind():
 def report():
     run(write("b.ini", BASE + "at = 0 s\n"), "-j", 1, "--set", "scenario.answer=latency_max_ms")
     text("report", "out")
-    charts = {("latency" in metric["label"], *metric["hollow"]) for metric in page()[1]["metrics"]}
-    equal(charts, {(True, 1, 0), (False, 0, 0)}, "the charts of the report have the same marks")
+    starred = [any(cell.endswith("*") for cell in row) for row in page_rows("results")]
+    equal((starred, page()[1]["metric"]["hollow"]), ([True, False] * 2, [0, 0]), "the report has the same marks")
 
 
 def recovery():

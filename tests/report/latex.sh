@@ -66,13 +66,14 @@ command -v gnuplot > /dev/null || { echo "1..$n"; exit; }
 
 check() { "${@:2}"; outcome $? "$1"; }
 mkdir paper
-"$banyan" report names.ini -o paper/report.tex > /dev/null && "$banyan" plot names.ini --format tex -o paper > /dev/null
+"$banyan" report names.ini -o paper/report.tex > /dev/null && "$banyan" plot names.ini --format latex -o paper 2> said > /dev/null
+check "plot names the main table" grep -q summary.table.tex said
 cd paper || exit 1
 check "the report alone" compiles report.tex
 has_captions() {
     local floats
-    floats=$(grep -c '^\\begin{\(figure\|table\)}' report.tex)
-    [ "$(grep -c '^\\caption{.*\\label{\(fig\|tab\):' report.tex)" = "$floats" ] && grep -q 'label{fig:heat}' report.tex &&
+    floats=$(grep -c '^\\begin{\(figure\|table\)\*\?}\|^\\banyanbeside' report.tex)
+    [ "$(grep -c '^\\caption[[{].*\\label{\(fig\|tab\):' report.tex)" = "$floats" ] && grep -q 'label{fig:heat}' report.tex &&
         grep -q '(continued)' report.tex && ! grep 'Float too large\|multiply defined' report.log
 }
 check "each figure and table has a caption and a label, and fits on a page" has_captions

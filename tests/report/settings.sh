@@ -13,14 +13,14 @@ study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
 words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
 setup() { words "$1/plots/p.caption.md" | grep -o 'Set-up: .*'; }
 report_setup() {
-    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^#* Effective settings/,/^#/p' "$1/report.md" | words
+    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^- /,/^$/p; /^!/q' "$1/report.md" | words
 }
 
 study caption-of-variant
 shows 0 'Overlay: a chain[^;.]*\. Protocol' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
 shows 0 '30 % of the nodes.* crash' "a failure that only the variant has is described" setup caption-of-variant
 shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
-shows 0 'variant mesh: overlay.kind = random-regular; overlay.degree = 8 . variant line: overlay.kind = chain; failure' \
+shows 0 'mesh\*: [^*]* 8 [^*]*\*line\*: [^8]*$' \
     "the report gives the degree only for the variant that has one" report_setup caption-of-variant
 
 study deadline-on-downtime
@@ -29,7 +29,7 @@ shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
-shows 0 'deadline = 55 ms.*latency = 50 ?ms.*nodes = 21' "the report has the values of --set" report_setup chain
+shows 0 '21 nodes.*(50 ms.*55 ms|55 ms.*50 ms)' "the report has the values of --set" report_setup chain
 "$BANYAN" report chain > /dev/null
 shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
 
@@ -83,13 +83,13 @@ shows 0 '2.5 %.*3 children.*2 kB.*20 % of the nodes crash at 1 s' "the file's va
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
     outcome $? "the caption is the same with values from the layer '$layer'"
-    [[ $(report_setup $layer) == "$(report_setup file | sed 's/ #.*//')"* ]]
-    outcome $? "and so is the report"
+    report_setup $layer | grep -q '2.5 %.*3 children.*2 kB.*20 % of the nodes crash at 1 s'
+    outcome $? "and the report has these values"
 done
 
 # Results whose plug-in and data file are missing.
 sqlite3 sweep/results.db "UPDATE meta SET value = replace(replace(value, 'kind = flood', 'kind = gone
 shouts = 7'), 'latency = 10 ms', 'latency = matrix(gone.csv)') WHERE key = 'scenario'"
-shows 0 'matrix.*gone.csv.*arity = 3.*protocol: gone; shouts = 7' "a missing plug-in or file loses no setting" \
-    report_setup sweep
+"$BANYAN" report sweep --format md > /dev/null
+shows 0 'matrix.*gone.csv.*kind = gone shouts = 7' "a missing plug-in or file loses no setting" words sweep/report.md
 echo "1..$n"

@@ -45,7 +45,7 @@ def delivery_ratio(directory):
 def edited_goal():
     run(STAR + GOAL.format(50), "r")
     write("s.ini", STAR + GOAL.format(5))
-    for words, verdict in (("s.ini", "--results", "r"), "✗ fails"), (("r",), "✓ holds"):
+    for words, verdict in (("s.ini", "--results", "r"), "| fails |"), (("r",), "| holds |"):
         page = Path(text("report", *words, "--format", "md").strip()).read_text("utf-8")
         check(verdict in page, f"a report on {words[0]} judges the goal that it prints")
 

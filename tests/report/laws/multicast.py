@@ -181,7 +181,7 @@ def harm(results, ratio, mild, harsh):
 
 def reached_all(results):
     """Returns the report's cells with the share of publications that reached all nodes."""
-    table = results.report.partition("## All numbers")[2]
+    table = results.report.partition("## Appendix")[2]
     match = re.search(r"^\| publications that reached[^|]*\|(.*)\|$", table, re.M)
     return match[1].split("|") if match else []
 

@@ -89,7 +89,7 @@ def drawn_value(row):
 
 
 def tables_agree(results):
-    summary = results.report.partition("## Figures")[0]
+    summary = results.report.partition("## Comparison")[0]
     for row in results.figure:
         for where, text in ("screen", results.screen), ("report", summary):
             if not math.isnan(drawn_value(row)) and not shows(text, row["variant"], drawn_value(row)):

@@ -21,7 +21,7 @@ for (const e of document.querySelectorAll("button, h3, .heads b"))
     if (shown(e) && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).overflow === "visible") found.push(`${name(e)} is wider than its element`);
 
 /* Labels of one figure.  Two pixels of a box are the space above small letters. */
-for (const figure of [...document.querySelectorAll("svg"), document.querySelector("#axis")]) {
+for (const figure of document.querySelectorAll("svg, #axis")) {
     const texts = [...figure.querySelectorAll("text, span")].filter(shown).map((e) => [e, boxOf(e)]);
     for (const [i, [a, p]] of texts.entries())
         for (const [b, q] of texts.slice(i + 1)) {

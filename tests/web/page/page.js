@@ -2,9 +2,9 @@
 // Checks report pages in headless Chromium; usage: node page.js DRIVER_LOG DIRECTORY
 //
 // DIRECTORY has the pages sweep, variants, single, talk and group, the numbers of their databases (expected.json), and the names
-// that the sweep's table of failures has (labels).
+// that the sweep's tables of messages have (labels).
 "use strict";
-const fs = require("fs"), path = require("path");
+const fs = require("fs"), path = require("path"), { execFileSync } = require("child_process");
 const { Browser, result, wait, done } = require("./browser.js");
 const [driverLog, directory] = process.argv.slice(2);
 const expected = JSON.parse(fs.readFileSync(path.join(directory, "expected.json"), "utf8"));
@@ -27,10 +27,12 @@ async function quiet(name) {
 /* The page has the table that `banyan run` prints. */
 async function sameAnswer(name) {
     const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
-    const cells = await browser.run(`return [...document.querySelector("#summary table").querySelectorAll("td")].map((cell) => cell.textContent)`);
+    const cells = await browser.run(`return [...document.querySelector("#section-results table").querySelectorAll("td")].map((cell) => cell.textContent)`);
     const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell)));
     result(cells.length && !missing.length && plain(paragraphs[0]).startsWith(`Scenario ${await text("h1")}`), `${name}: title and table are those of banyan run`, missing);
-    result(await browser.run(`return document.querySelector("header + section").id === "summary"`), `${name}: the page opens with the summary`);
+    const [listed, titles] = await browser.run(`return [[...document.querySelectorAll("nav a")].map((a) => document.querySelector(a.hash + " h2")),
+        [...document.querySelectorAll("h2")]].map((all) => all.map((e) => e.textContent))`);
+    result(titles.length > 3 && String(listed) === String(titles), `${name}: the list of sections leads to each`, listed);
 }
 
 async function fits(name) {
@@ -42,7 +44,7 @@ async function fits(name) {
     result(!found.length, `${name}: no text is cut off, outside the window or over another one`, found.slice(0, 20).join("\n"));
 
     await browser.size(390);
-    const heights = await browser.run(`return [...document.querySelectorAll("#summary svg text, #summary td, #summary p")]
+    const heights = await browser.run(`return [...document.querySelectorAll("#section-results svg text, #section-results td, #section-results p")]
         .filter((e) => e.checkVisibility() && e.getBoundingClientRect().width)
         .map((e) => parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1))`);
     result(heights.length && Math.min(...heights) >= 10, `${name}: on a phone, the summary has letters of at least 10 px`, Math.min(...heights));
@@ -59,7 +61,7 @@ const seen = () => browser.run(`
         return off(e) < off(best) ? e : best;
     });
     return { slider: input.getAttribute("aria-valuetext"), marker: label.textContent,
-             note: document.querySelector("#run-note").textContent, row: document.querySelector("#details tr.on td")?.textContent || "",
+             note: document.querySelector("#run-note").textContent,
              address: decodeURIComponent(location.hash), counts: [...document.querySelectorAll(".counts")].map((e) => e.innerText.replace(/\\s+/g, " ")) }`);
 
 async function slider() {
@@ -77,12 +79,12 @@ async function slider() {
             if (counts[v] !== words) faults.push(`with ${setting}: "${counts[v]}" is shown, but results.db has "${words}"`);
         }
     }
-    result(!faults.length, "sweep: the arrow keys move slider, marker, overlays, table row and address together", faults.join("\n"));
+    result(!faults.length, "sweep: the arrow keys move slider, marker, overlays and address together", faults.join("\n"));
 }
 
 async function replay() {
     const state = () => browser.run(`return [document.querySelector("#play").textContent, document.querySelector("#clock").textContent, document.querySelector(".counts").innerText]`);
-    await browser.run(`document.activeElement.blur()`);
+    await browser.run(`document.activeElement.blur(), document.querySelector("#world").scrollIntoView()`);
     await browser.keys(" ");
     await wait(1000);
     await browser.keys(" ");
@@ -122,19 +124,22 @@ async function nodes() {
     result(await browser.run(`return document.querySelector("#tip").style.visibility`) === "hidden", "overlay: Escape hides the way", "");
 }
 
-/* Only the selector of the replay repeats a curve of the figures. */
 async function once() {
-    const words = (await browser.run("return document.body.innerText")).replace(/\s+/g, " ");
-    result(words.split(/link latency|Network: latency/).length === 2, "sweep: the set-up is stated once", words);
-    result(words.split("* Over 1 %").length === 2 && words.split("bands show").length === 2, "sweep: so are a footnote and the bands", words);
-    const [folded, opened] = await browser.run(`const caption = document.querySelector("#summary figcaption"), before = caption.innerText;
-        caption.querySelector("summary")?.click();
-        return [before, caption.innerText]`);
-    result(!/versus/.test(folded) && /versus/.test(opened) && [folded, opened].every((said) => said.split("successful").length === 2),
-        "sweep: a caption shows its caveats, and the rest after a click", `${folded}\n${opened}`);
-    const titles = await browser.run(`return [...document.querySelectorAll("#multiples h3, #stage .hero h2")].map((e) => e.textContent)`);
-    result(!titles.some((title) => /latency p99|^messages$|per byte/i.test(title)), "sweep: no chart repeats a figure", titles);
-    result(titles.some((title) => /busiest sender/i.test(title)), "sweep: a chart shows the busiest sender", titles);
+    const [words, network] = await browser.run(`return [document.body.innerText, document.querySelectorAll("dd")[1].innerText]`);
+    result(words.split(network).length === 2, "sweep: the set-up is stated once", network);
+
+    const figures = await browser.run(`return [...document.querySelectorAll("figure[data-name]")].map((figure) => {
+        const { innerText, textContent } = figure.querySelector("figcaption");
+        return { innerText, textContent, controls: [...figure.querySelectorAll("summary, button")].filter((e) => e.checkVisibility()).length };
+    })`);
+    const isWhole = (figure, i) => figure.innerText === figure.textContent.replace(/ +/g, " ") && figure.innerText.includes(` ${i + 1}:`);
+    result(figures.length > 1 && figures.every(isWhole), "sweep: each figure has a number and its whole caption", JSON.stringify(figures));
+    result(figures.every((figure) => figure.controls === 1), "sweep: and one control", JSON.stringify(figures));
+
+    const folded = await browser.run(`const table = document.querySelector("#section-appendix table"), before = table.checkVisibility();
+        document.querySelector("nav a:last-child").click();
+        return [before, table.checkVisibility()]`);
+    result(String(folded) === "false,true", "sweep: the appendix opens on request", folded);
 }
 
 /* Three variants, of which two differ only in a key of the protocol, publish to a group. */
@@ -157,7 +162,7 @@ async function hostile() {
     const cells = new Set(await browser.run(`return [...document.querySelectorAll("td, th")].map((cell) => cell.textContent)`));
     const lost = labels.filter((label) => !cells.has(label));
     result(labels.length >= 30 && !lost.length, `${labels.length} labels appear unchanged in the tables`, lost.join("\n"));
-    const made = await browser.run(`return [document.querySelectorAll("script").length, document.querySelectorAll("img, iframe, object, #details b").length, typeof window.pwned]`);
+    const made = await browser.run(`return [document.querySelectorAll("script").length, document.querySelectorAll("img, iframe, object, td b").length, typeof window.pwned]`);
     result(String(made) === "2,0,undefined", "no text became an HTML element or a running script", made);
 }
 
@@ -169,9 +174,17 @@ async function themes() {
     const print = await colour();
     await browser.media("", "light");
     result(dark !== "rgb(255, 255, 255)" && print === "rgb(255, 255, 255)", "the page is dark if the reader wants it, and white in print", `${dark} ${print}`);
-    await browser.command("Page.printToPDF", { printBackground: true });
-    const closed = await browser.run(`return document.querySelectorAll("details:not([open])").length`);
-    result(closed === 0, "print: all details are open", closed);
+}
+
+async function prints() {
+    const { data } = await browser.command("Page.printToPDF", { printBackground: true });
+    const pdf = Buffer.from(data, "base64");
+    const pages = execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" }).split("\f").slice(0, -1);
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "page.pdf"), pdf);
+
+    result(pages[0].split("\n").includes(await text("#section-results h2")), "print: the results begin on the first page", pages[0]);
+    result(pages.at(-1).trim() && pages.slice(0, -1).every((page) => page.length > 200), "print: no page is empty", pages.map((page) => page.length));
+    result(pages.join().includes("[overlay]"), "print: the appendix is open", "");
 }
 
 async function without(page) {
@@ -183,8 +196,8 @@ async function without(page) {
         const { nodeId } = await browser.command("DOM.querySelector", { nodeId: root.nodeId, selector });
         return nodeId ? (await browser.command("DOM.getOuterHTML", { nodeId })).outerHTML : "";
     };
-    const answer = await read("#summary"), table = await read("details[open] table"), stage = await read("#stage");
-    result(/latency p99/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the summary and the tables", `${answer}\n${table.slice(0, 200)}`);
+    const answer = await read("#section-results"), table = await read("#section-comparison table"), stage = await read("#stage");
+    result(/<svg[^]*<td/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the summary and the tables", `${answer}\n${table.slice(0, 200)}`);
     await browser.command("Emulation.setScriptExecutionDisabled", { value: false });
 }
 
@@ -225,7 +238,7 @@ async function saves() {
         HTMLAnchorElement.prototype.click = async function () {
             if (names.push(this.download) === 3) done(await Promise.all(blobs.map(async (b, i) => names[i] + " " + (await b.text()).slice(0, 400))));
         };
-        for (const button of document.querySelector("#summary figure").querySelectorAll("button")) button.click();` });
+        for (const button of document.querySelector("#section-results figure").querySelectorAll("button")) button.click();` });
     const kinds = [/^summary\.svg <svg[^>]* xmlns=/, /^summary\.png .PNG/, /^summary\.tsv name\tplace\tmean[^]*\ntree\t0\t100\t/];
     result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
 }
@@ -251,8 +264,8 @@ async function savesCharts() {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], group: [group],
-            sweep: [once, slider, replay, nodes, hostile, themes, saves, savesCharts] })) {
+        for (const [name, checks] of Object.entries({ variants: [variants, prints], single: [], bare: [], talk: [talk], group: [group],
+            sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);

@@ -4,7 +4,7 @@
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 banyan=$(realpath "${BANYAN:-./banyan}")
-for program in chromium chromedriver node sqlite3 gnuplot; do
+for program in chromium chromedriver node sqlite3 gnuplot pdftotext; do
     command -v $program >/dev/null || { echo "1..0 # SKIP $program is not installed"; exit; }
 done
 node -e 'process.exit(typeof fetch === "function" ? 0 : 1)' || { echo '1..0 # SKIP node is older than 18'; exit; }
@@ -30,6 +30,8 @@ sql() { sqlite3 -batch -noheader "$work/$1/results.db" "$2"; }
 page sweep tree-vs-mesh --replications 3
 page variants crash-and-recovery --set overlay.nodes=100 --replications 2
 page single million --set overlay.nodes=200 --replications 1 --set record.deliveries=first
+page bare million --set overlay.nodes=20 --replications 1
+sql bare "DELETE FROM node"       # nothing to replay
 page talk ipc/rpc-server-crash --replications 2
 page group ../tests/web/page/group
 
@@ -66,9 +68,11 @@ x_i^2
 é ü 漢字 ß → ±
 [link](http://example.org)
 END
-# Failures that never happened, only to have their names in the page; and a hostile title.
+# Messages that were never sent, only to have their names in a table; and a hostile title.
+run=0
 while read -r label; do
-    sql sweep "INSERT INTO event SELECT DISTINCT run, 0, '${label//\'/\'\'}', 'note', NULL, NULL FROM node" || exit 1
+    sql sweep "INSERT INTO traffic(run, layer, kind, messages, bytes)
+               VALUES($((run++ % 6 + 1)), 'protocol', '${label//\'/\'\'}', 1, 1)" || exit 1
 done <"$work/labels"
 sql sweep "UPDATE meta SET value = replace(value, 'title = Tree', 'title = </title><script>window.pwned = 1</script> Tree')
            WHERE key = 'scenario'"
@@ -86,7 +90,7 @@ sql sweep "
                                                       'variants', json(variants))) FROM settings),
         'packets', $(sql talk 'SELECT count(*) FROM packet WHERE run = (SELECT min(run) FROM packet)'))" >"$work/expected.json" || exit 1
 
-for name in sweep variants single talk group; do write $name; done
+for name in sweep variants single bare talk group; do write $name; done
 "$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
 set -m                                      # a process group of its own

@@ -1,0 +1,174 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A report has the numbers of `run`, `compare` and `why` in each format, and no others.  Markdown converts to Word."""
+import json
+import re
+import shutil
+import subprocess
+import sys
+import zipfile
+from pathlib import Path
+
+from document_reader import (NUMBER, html_rows, html_text, is_numeric, latex_rows, markdown_tables, markdown_text,
+                             number, one_line)
+from lab import ask, check, end, equal, run, text, write
+
+if not (shutil.which("gnuplot") and shutil.which("pandoc")):
+    print("1..0 # SKIP gnuplot or pandoc is not installed")
+    sys.exit()
+
+MULTICAST = ("[scenario];defaults = 3;replications = 6;[network];latency = uniform(10 ms, 100 ms);[overlay];nodes = 30;"
+             "[workload news];kind = publish;publications = 10;interval = 500 ms;"
+             "[variant tree];overlay.kind = kary-tree;overlay.arity = 3;protocol.kind = tree;"
+             "[variant mesh];overlay.kind = random-regular;overlay.degree = 4;protocol.kind = flood;")
+SWEEP = MULTICAST + "[failure f];kind = crash;at = 0 s;[sweep];failure.f.fraction = 0 %, 20 %, 40 %"
+CHURN = (MULTICAST + "[variant direct];overlay.kind = star;protocol.kind = flood;"
+         "[failure comings];kind = churn;at = 2 s;session = exponential(10 s);downtime = exponential(2 s)")
+SENDERS = ("[scenario];defaults = 3;replications = 2;duration = 60 s;[network];latency = 10 ms;[overlay];nodes = 3;"
+           "[process client];node = 0;[process server];node = 1;[rpc desk];server = server;"
+           "[rpc-client direct];processes = client;rpc = desk;calls = 30;arrivals = 1 s;loop = open;deadline = 1 s;"
+           "[queue inbox];node = 2;[producer queued];processes = client;to = inbox;count = 30;arrivals = 1 s;"
+           "[consumer reader];processes = server;from = inbox;ack = manual;"
+           "[failure outage];kind = crash;nodes = 1;at = 10 s;recover-after = 10 s")
+
+
+def values(rows):
+    return [cell for row in rows for cell in row if is_numeric(cell)]
+
+
+def markdown_rows(document):
+    return [row for table in markdown_tables(document) for row in table.rows]
+
+
+def printed(command, *options):
+    source = ("s.ini", "-o", "out") if command == "run" else ("out",)
+    return markdown_rows(text(command, *source, "--format", "md", *options))
+
+
+def report(form):
+    return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
+
+
+class Report:
+    def __init__(self, scenario):
+        run(write("s.ini", scenario.replace(";", "\n") + "\n"), "-j", 1)
+        self.html, self.markdown, self.latex = map(report, ("html", "markdown", "latex"))
+        self.sections = dict(re.findall(r'<section id="section-(.*?)">(.*?)</section>', self.html, re.S))
+
+    def rows(self, section):
+        return html_rows(self.sections[section])
+
+    def stated(self, section):
+        """Returns the names and values in the first paragraph, which has "VALUE UNIT for NAME"."""
+        paragraph = re.search("<p>(.*?)</p>", self.sections[section])[1]
+        return [(name, value) for value, name in re.findall(rf"({NUMBER})[^\d<,]*<em>(.*?)</em>", paragraph)]
+
+    def check_chart(self, column):
+        cells = json.loads(re.search(r'id="data">(.*?)</script>', self.html)[1])["metric"]["cells"]
+        equal(sorted(cell[3].split()[0] for cell in cells), sorted(row[column] for row in printed("run")[:len(cells)]),
+              "the script has the values of run")
+
+    def check_formats(self):
+        equal(self.rows("results"), printed("run"), "the results are the tables of run")
+        equal(markdown_rows(self.markdown), html_rows(self.html), "Markdown has the same tables")
+        equal(sorted(values(latex_rows(self.latex))), sorted(values(html_rows(self.html))), "and so has LaTeX")
+
+        further = values(self.rows("appendix"))
+        check(further and set(further) <= set(values(printed("run", "--all"))), "the appendix has values of --all")
+
+        plain = markdown_text(self.markdown).replace("*", "")
+        texts = re.findall(r"^<(?:p|figcaption)>(.*)", self.html, re.M)
+        equal([words for words in map(html_text, texts) if words.replace("*", "") not in plain
+               and not words.startswith("Figure")], [], "and the same sentences")
+
+        figures = set(re.findall(r'<figure id="(figure-\d+)"', self.html))
+        equal(set(re.findall(r'href="#(figure-\d+)"', self.html)), figures, "the text cites each figure")
+
+
+def sweep():
+    made = Report(SWEEP)
+    made.check_formats()
+    made.check_chart(2)
+    equal(made.rows("comparison"), printed("compare"), "the comparison is that of compare")
+
+    exact = [100 * row["difference"] for row in ask("compare", "out", "--metric", "delivery_ratio")["comparisons"]]
+    shown = [number(row[3])[0] for row in made.rows("comparison")[:3]]
+    check(max(exact) > 20 and all(abs(a - b) <= 0.0501 for a, b in zip(exact, shown, strict=True)),
+          "a difference is as precise as its values", (exact, shown))
+
+    ends = [row for row in printed("run") if row[0] != "20 %"]
+    for section, columns in ("results", (2, 5, -1)), ("latency", (4,)):
+        equal(made.stated(section), [(row[1], row[c]) for c in columns for row in ends if "*" not in row[c]],
+              f"{section}: the sentences restate the unmarked cells at both ends of the sweep")
+
+    why = text("why", "out", "-j", 1)
+    causes = made.rows("missed-deliveries")
+    check(causes and all(f" {' '.join(row)} " in one_line(why) for row in causes), "the causes are those of why", why)
+    example = html_text(re.findall("<p>(.*?)</p>", made.sections["missed-deliveries"])[-1])
+    check("→" in example and example in one_line(why), "and so is the example", (example, why))
+    word(made)
+
+
+def word(made):
+    subprocess.run(["pandoc", "--quiet", "report.md", "-o", "report.docx"], cwd="out", check=True)
+    with zipfile.ZipFile("out/report.docx") as archive:
+        body = archive.read("word/document.xml").decode()
+        images = [name for name in archive.namelist() if name.endswith(".svg")]
+
+    captions = [html_text(caption) for caption in re.findall(r'"ImageCaption" />(.*?)</w:p>', body)]
+    check(len(images) == len(captions) == made.markdown.count("](plots/") > 1, "Word has all figures", images)
+    check(all(len(caption.split()) > 4 and ".svg" not in caption for caption in captions), "with captions", captions)
+
+    tables = markdown_tables(made.markdown)
+    equal((body.count("<w:tbl>"), body.count('"TableCaption"')), (len(tables),) * 2, "and all tables with theirs")
+
+    # A letter of 10 pt is about 90 twentieths of a point wide.
+    widths = map(int, re.findall(r'gridCol w:w="(\d+)"', body))
+    longest = [max(map(len, " ".join(column).split())) for column in zip(tables[0].headings, *tables[0].rows)]
+    check(all(width >= 90 * letters for width, letters in zip(widths, longest)), "a column has room for its words")
+
+
+def churn():
+    made = Report(CHURN)
+    made.check_formats()
+    made.check_chart(1)
+    check(not any("comings" in row for row in html_rows(made.html)), "there is no log of failure events")
+
+    first = printed("compare")
+    equal(values(made.rows("comparison")[:len(first)]), values(first), "all variants are compared with the first")
+    second = [row for row in printed("compare", "--against", "mesh") if "direct" in row[:2]]
+    equal(sorted(values(made.rows("comparison")[len(first):])), sorted(values(second)), "and the third with the second")
+
+
+def senders():
+    made = Report(SENDERS)
+    made.check_formats()
+    check("comparison" not in made.sections and "latency" not in made.sections, "empty sections are left out")
+
+    # The server is down for 10 of the 30 calls, so their time has a star.
+    time = made.rows("results")[1][4]
+    unit = re.search(r"\((\w+)\)", markdown_tables(made.markdown)[0].headings[4])[1]
+    equal(made.stated("results")[:3], [("direct", "66.7"), ("queued", "100.0"), ("queued", time)], "senders stay apart")
+    check(f"{time} {unit} " in html_text(made.sections["results"]), "a sentence has the unit of the heading")
+
+    captions = [html_text(caption) for caption in re.findall("<figcaption><b>Figure.*?</b>(.*)", made.html)]
+    check(captions and all(f": {caption}]" in markdown_text(made.markdown) for caption in captions),
+          "the page has whole captions", captions)
+
+
+def users_text():
+    label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k"
+    scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
+    for question in "1. First?", "(a) Second?", ": Third?":
+        run(write("s.ini", f"# {question}\n" + scenario.replace(";", "\n")), "-j", 1, "--replications", 1)
+        tree = subprocess.run(["pandoc", "-t", "json"], input=report("md"), capture_output=True, encoding="utf-8",
+                              check=True).stdout
+        markup = re.findall(r'"t":"(Link|Raw\w+|Math|Code|Cite|Su\w+script|OrderedList|DefinitionList)"', tree)
+        check(not markup and all(json.dumps(part) in tree for part in f"{question} {label}".split()),
+              f"a label and the question '{question}' stay text", markup)
+
+
+sweep()
+churn()
+senders()
+users_text()
+end()
