@@ -61,7 +61,7 @@ Scale cell_scale(const Samples *samples, const char *metric)
 
     /* Counts that add up keep a decimal, so that the printed ones do too. */
     bool is_summand = metric_text(measure_find(metric), METRIC_PART_OF) != NULL;
-    scale.whole = is_summand || (!extent.has_fraction && !measure_is_pooled(metric));
+    scale.whole = is_summand || (!extent.has_fraction && !measure_is_pooled(metric) && !g_str_equal(total, WORK_RATE));
     return scale;
 }
 

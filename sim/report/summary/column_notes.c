@@ -14,7 +14,7 @@ guint marks_of_table(const Summary *summary, const GPtrArray *columns)
     return marks;
 }
 
-void columns_explain_words(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
+static void columns_explain_words(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
 {
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];

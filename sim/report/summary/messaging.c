@@ -17,6 +17,8 @@
 
 enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
 
+static const Scale COUNTS = { .factor = 1, .unit = "", .whole = true };
+
 typedef GPtrArray *SectionsOf(const Samples *samples, guint variant, guint point);
 
 /* A table under construction. */
@@ -27,9 +29,10 @@ typedef struct {
 
 /* ---- tables ---- */
 
-static Draft draft_new(const Summary *summary, const char *caption)
+static Draft draft_new(const Summary *summary, const char *subject, const char *caption)
 {
     SummaryTable *table = g_new0(SummaryTable, 1);
+    table->subject = subject;
     table->caption = caption;
     table->columns = g_ptr_array_new_with_free_func(column_free);
     table->footnotes = notices_new();
@@ -87,17 +90,12 @@ static SummaryColumn *add_count(const Draft *draft, const char *metric)
     return add_metric(draft, metric, 0);
 }
 
-/* `partial` explains the values that cover only some cases; NULL if the table can have none. */
-static void draft_end(const Draft *draft, Summary *summary, const char *partial)
+static void draft_end(const Draft *draft, Summary *summary)
 {
     SummaryTable *table = draft->table;
-    guint marks = marks_of_table(&draft->view, table->columns);
+    guint explained = 0;
     columns_omit_repeated_reasons(table->columns);
-    columns_explain_words(&draft->view, table->columns, table->footnotes);
-
-    marks_explain(summary->samples, marks & ~(guint)MARKS_PARTIAL, table->footnotes);
-    if (partial && marks & MARKS_PARTIAL)
-        notices_add(table->footnotes, NOTICE_FOOTNOTE, "%s", partial)->mark = summary_symbols(marks & MARKS_PARTIAL);
+    columns_explain(&draft->view, table->columns, &explained, table->footnotes);
     g_ptr_array_add(summary->tables, table);
 }
 
@@ -132,8 +130,10 @@ static void divide_by_sender(Draft *draft)
 static void add_plan(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
-    SummaryColumn *column = column_with_heading(NULL, "planned");
-    column->is_text = true;
+    const char *common = account_common_item(samples);
+    g_autofree char *heading = common ? g_strdup_printf("%ss planned", common) : g_strdup("planned");
+    SummaryColumn *column = column_with_heading(NULL, heading);
+    column->is_text = !common;
     g_ptr_array_add(draft->table->columns, column);
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
@@ -145,16 +145,16 @@ static void add_plan(const Draft *draft)
 
         double planned = work_planned(samples, row->variant, row->point, row->section);
         const char *item = account_item(samples, row->variant, row->point, row->section);
-        g_autofree char *count = measure_count(planned);
+        g_autofree char *count = value_text(planned, COUNTS);
         g_autofree char *text = g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s");
-        column_add_cell(column, text, 0, NULL);
+        column_add_cell(column, common ? count : text, 0, NULL);
     }
 }
 
 /* Adds a time that only some kinds of senders have.  The cells of the others stay blank. */
 static void add_own_time(const Draft *draft, const char *metric, const char *words)
 {
-    g_autoptr(SummaryColumn) column = column_of_metric(&draft->view, metric, COLUMN_DECIMALS);
+    g_autoptr(SummaryColumn) column = column_of_metric(&draft->view, metric, 0);
     bool has_value = false;
     for (guint i = 0; i < column->cells->len; i++) {
         const SummaryCell *cell = summary_cell(column, i);
@@ -198,7 +198,7 @@ static void add_active_time(const Draft *draft)
 static void add_senders(Summary *summary)
 {
     const Samples *samples = summary->samples;
-    Draft draft = draft_new(summary, "Completed work");
+    Draft draft = draft_new(summary, "completed", "Completed work");
     draft.table->is_headline = true;
     divide_by_sender(&draft);
     add_plan(&draft);
@@ -206,15 +206,15 @@ static void add_senders(Summary *summary)
     const char *const *leading = work_metrics(samples);
     for (const char *const *metric = leading; *metric; metric++)
         if (!g_str_equal(*metric, WORK_RATE))
-            add_metric(&draft, *metric, COLUMN_DECIMALS | (measure_is_share(*metric) ? COLUMN_INTERVALS : 0));
+            add_metric(&draft, *metric, measure_is_share(*metric) ? COLUMN_INTERVALS : 0);
     if (g_strv_contains(leading, WORK_RATE)) {
-        add_metric(&draft, WORK_RATE, COLUMN_DECIMALS);
+        add_metric(&draft, WORK_RATE, 0);
         add_active_time(&draft);
     }
     add_own_time(&draft, WORK_ECHO_TIME, "mean round trip");
 
     messaging_explain_headline(samples, draft.table->footnotes);
-    draft_end(&draft, summary, metric_cases(metric_of_model(WORK_TIME))->caveat);
+    draft_end(&draft, summary);
 }
 
 /* ---- final states ---- */
@@ -228,7 +228,7 @@ static void add_total(const Draft *draft)
     for (guint i = 0; i < draft->view.rows->len; i++) {
         const SummaryRow *row = summary_row(&draft->view, i);
         double total = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA);
-        g_autofree char *text = value_text(total, (Scale){ .factor = 1, .unit = "", .whole = true });
+        g_autofree char *text = value_text(total, COUNTS);
         column_add_cell(column, text, 0, NULL);
     }
 }
@@ -239,7 +239,7 @@ static void add_states(Summary *summary)
     if (states->len == 1)
         return;
 
-    Draft draft = draft_new(summary, "Final states");
+    Draft draft = draft_new(summary, "states", "Final states");
     divide_by_sender(&draft);
     for (guint i = 0; i < states->len; i++)
         add_count(&draft, states->pdata[i]);
@@ -248,7 +248,7 @@ static void add_states(Summary *summary)
         column_rename(add_count(&draft, ACCOUNT_EXTRA), NULL, "of these, beyond the plan");
 
     messaging_advise(summary->samples, draft.table->footnotes);
-    draft_end(&draft, summary, NULL);
+    draft_end(&draft, summary);
 }
 
 /* ---- consumers ---- */
@@ -283,7 +283,7 @@ static void add_consumers(Summary *summary)
     if (most_sections(summary, account_consumers) < 2)
         return;
 
-    Draft draft = draft_new(summary, "Messages of each consumer");
+    Draft draft = draft_new(summary, "consumers", "Messages of each consumer");
     divide_rows(&draft, account_consumers, "consumer", true);
     add_count(&draft, ACCOUNT_ADDRESSED);
     SummaryColumn *processed = add_count(&draft, ACCOUNT_PROCESSED);
@@ -293,12 +293,12 @@ static void add_consumers(Summary *summary)
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
                     "\"Received in all\" includes duplicates, and messages for other consumers, such as dead letters.");
     }
-    add_own_time(&draft, "consumer_latency_mean_ms", "mean time from sending to receipt");
+    add_own_time(&draft, "consumer_latency_mean_ms", "mean latency from sending to receipt");
 
     if (consumers_compete(summary))
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
                     "Where consumers share the work, a message is addressed to each, but only one has to process it.");
-    draft_end(&draft, summary, "The time covers only the messages that were received.");
+    draft_end(&draft, summary);
 }
 
 bool messaging_add_account(Summary *summary)
@@ -337,7 +337,7 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     if (!found->len)
         return;
 
-    Draft draft = draft_new(summary, "Drops, backlog and duplicates");
+    Draft draft = draft_new(summary, "drops", "Drops, backlog and duplicates");
     for (guint i = 0; i < found->len; i++)
         add_count(&draft, found->pdata[i]);
 
@@ -353,7 +353,7 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     }
     if (surplus)
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", surplus);
-    draft_end(&draft, summary, NULL);
+    draft_end(&draft, summary);
 }
 
 /* ---- for comparisons ---- */
