@@ -106,7 +106,7 @@ shows 0 'echo +send to the neighbors only' "list prints the protocol of a plug-i
 shows 0 'copies: copies per neighbor' "explain describes the protocol of a plug-in" "$BANYAN" explain echo --plugin echo.so
 shows 0 'banyan run star.ini --plugin .*echo.so' "check accepts a scenario with a plug-in" "$BANYAN" check star.ini --plugin echo.so
 sed 's/^kind = echo/kind = flood/; s/^copies.*//; $a [variant a]\nprotocol.kind = flood\n[variant b]\nprotocol.kind = echo' star.ini > two.ini
-shows 0 'b − a' "compare runs a scenario with a plug-in" "$BANYAN" compare two.ini --plugin echo.so
+shows 0 '^b,a,' "compare runs a scenario with a plug-in" "$BANYAN" compare two.ini --format csv --plugin echo.so
 for command in 'list protocols' 'explain echo' 'check star.ini' 'compare star.ini'; do
     shows 2 'cannot open shared object' "${command%% *} refuses a missing file" "$BANYAN" $command --plugin none.so
 done

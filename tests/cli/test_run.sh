@@ -90,10 +90,10 @@ sleep 0.3; kill -KILL $pid; wait $pid 2> /dev/null
     [ "$(sqlite3 cut/results.db "SELECT count(*) FROM run")" -ge "$kept" ]
 outcome $? "kill -9 leaves a valid database"
 
-shows 0 '30 % +[0-9.]+ +[0-9.]+ +\+[0-9.]+ +±[0-9.]+ +yes' "compare prints differences" "$BANYAN" compare j1 --metric delivery_ratio
-shows 0 '30 % +[0-9.]+ +[0-9.]+ +−[0-9.]+ +±[0-9.]+ +yes' "--against selects the variant to compare with" "$BANYAN" compare two.ini --against mesh --metric delivery_ratio
-shows 0 'Delivery ratio .*Latency .*Bytes' "compare prints delivery ratio, latency and cost by default" one_line "$BANYAN" compare j1
-shows 0 '^Inequality of load' "--metric all prints every metric" "$BANYAN" compare j1 --metric all
+shows 0 '30 % +[0-9.]+ +[0-9.]+ +\+[0-9.]+ +\+[0-9.]+ to \+[0-9.]+ +mesh' "compare prints differences" "$BANYAN" compare j1 --metric delivery_ratio
+shows 0 '30 % +[0-9.]+ +[0-9.]+ +−[0-9.]+ +−[0-9.]+ to −[0-9.]+ +mesh' "--against selects the variant to compare with" "$BANYAN" compare two.ini --against mesh --metric delivery_ratio
+shows 0 '-delivery-ratio.*-latency-.*-bytes-' "compare prints delivery ratio, latency and cost by default" one_line "$BANYAN" compare j1 --format latex
+shows 0 '^hops_max' "--metric all prints every metric" "$BANYAN" compare j1 --metric all
 shows 2 'did you mean .delivery_ratio' "an unknown metric is an error" "$BANYAN" compare j1/results.db --metric delivery_ration
 shows 2 'unknown variant' "an unknown variant is an error" "$BANYAN" compare j1 --against bush
 shows 2 'nothing to compare' "one variant cannot be compared" "$BANYAN" compare only

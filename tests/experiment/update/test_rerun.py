@@ -177,11 +177,11 @@ def unequal_numbers_of_runs() -> None:
     run(swept(1, 2), "r", "--replications", 6)
     run(swept(1, 2).replace("degree = 6", "degree = 4"), "r", "--replications", 2, "--update")
     for words in (), ("--format", "markdown"):
-        check("in 2 pairs of runs" in text("compare", "r", *words), f"compare counts the pairs, not the runs {words}")
+        check(re.search(r"\b2\sruns", text("compare", "r", *words)), f"compare counts the pairs, not the runs {words}")
 
     run(swept(1, 2), "s", "--replications", 6)
     run(swept(1, 3), "s", "--replications", 2, "--update")
-    check("in 2 to 6 pairs of runs" in text("compare", "s"), "and gives their range")
+    check("2 to 6 runs" in text("compare", "s"), "and gives their range")
 
 
 def edited_files():

@@ -6,12 +6,13 @@ import re
 import statistics
 
 from by_hand import scenario
+from document_reader import is_numeric, latex_rows, markdown_tables, terminal_rows
 from lab import SLOW, ask, check, end, equal, run, text
 from screen_reader import tables, words
 
 BASE = ("[scenario] replications = 4; [network] latency = uniform(10 ms, 100 ms); [overlay] kind = random-regular; "
         "nodes = 16; [workload w] publications = 3; [failure f] kind = crash; fraction = 25 %; at = 0 s; ")
-METRICS = {"Delivery ratio (%)": "delivery_ratio", "Latency p99 (ms)": "latency_p99_ms", "Bytes sent": "bytes_per_byte"}
+METRICS = "delivery_ratio", "latency_p99_ms", "bytes_per_byte"
 LONG = [f"a-variant-with-a-rather-long-name-{letter}" for letter in "abc"]
 TWO_KEYS = {"failure.f.fraction": [0, 40], "network.loss": [0, 10]}
 
@@ -30,68 +31,71 @@ def stored_runs(rows, variant, point, metric):
 
 
 def stored_values(rows, variants, point, metric):
-    """Costs are pooled.  Other metrics are means over the complete pairs."""
-    both = [stored_runs(rows, variant, point, metric) for variant in variants]
+    """Costs are pooled.  Other metrics are means over the runs that have a value."""
+    both = [stored_runs(rows, variant, point, metric).values() for variant in variants]
     if metric == "bytes_per_byte":
-        return [sum(one[1] for one in runs.values()) / sum(one[2] for one in runs.values()) for runs in both]
-
-    pairs = set.intersection(*({number for number in runs if runs[number][0] is not None} for runs in both))
-    return [statistics.mean(runs[number][0] for number in pairs) for runs in both]
+        return [sum(one[1] for one in runs) / sum(one[2] for one in runs) for runs in both]
+    return [statistics.mean(one[0] for one in runs if one[0] is not None) for runs in both]
 
 
-def is_rounded(cell, value, coarsest=0):
+def is_rounded(cell, value):
     """Shares and the ends of intervals are not always rounded to the nearest digit."""
-    digits = cell.strip("*±").replace("−", "-").replace(",", "")
-    return abs(float(digits) - value) < max(10 ** -len(digits.partition(".")[2]), coarsest)
+    digits = cell.strip("*").replace("−", "-").replace(",", "")
+    return abs(float(digits) - value) < 10 ** -len(digits.partition(".")[2])
 
 
 def check_row(rows, cells, found):
     """`cells` begin with the variant's own value; `found` is the same comparison in JSON."""
-    own, base, difference, interval, significant = cells
+    own, base, *change, verdict = cells
     metric, variants = found["metric"], (found["variant"], found["against"])
     factor = 100 if metric == "delivery_ratio" else 1
-    pooled = "pooled_" if "pooled" in found else ""
     values = [factor * value for value in stored_values(rows, variants, found["point"], metric)]
-    low, high = (factor * limit for limit in found[pooled + "ci95"])
-    coarsest = 10 if high - low >= 200 else 0      # a half-width has at most two digits
-
     assert is_rounded(own, values[0]) and is_rounded(base, values[1]), values
-    assert is_rounded(difference, values[0] - values[1], coarsest), values
-    assert significant == found[pooled + "significant"].replace("equal", "no"), found
-    if interval.startswith("±"):
-        assert is_rounded(interval, (high - low) / 2, coarsest), found
-    elif " to " in interval:
-        assert all(map(is_rounded, interval.split(" to "), (low, high), [coarsest] * 2)), found
-    else:
-        assert interval == "all 4 runs" and high - low < 1e-6, found
 
     ratios = stored_values(rows, variants, found["point"], "delivery_ratio")
-    marked = [ratio < 0.99 for ratio in ratios]
-    assert metric != "latency_p99_ms" or ["*" in cell for cell in cells[:3]] == [*marked, any(marked)], ratios
+    marked = [metric == "latency_p99_ms" and ratio < 0.99 for ratio in ratios]
+    assert ["*" in own, "*" in base] == marked, ratios
+    if any(marked):
+        assert not any(change) and verdict not in variants and found["difference"] is not None, cells
+        return
+
+    difference, interval = change
+    pooled = "pooled_" if "pooled" in found else ""
+    low, high = (factor * limit for limit in found[pooled + "ci95"])
+    assert is_rounded(difference, values[0] - values[1]), values
+    assert all(map(is_rounded, interval.split(" to "), (low, high))) if " to " in interval else high - low < 1e-6, found
+
+    best = max(values) if metric == "delivery_ratio" else min(values)
+    winners = [variants[values.index(best)]] if found[pooled + "significant"] == "yes" else []
+    assert [name for name in variants if name == verdict] == winners, found
+
+
+def markdown_rows(document):
+    return [row for table in markdown_tables(document) for row in table.rows]
+
+
+def numeric_cells(rows):
+    """Each format divides a wide table in its own way."""
+    return sorted(cell for row in rows for cell in row if is_numeric(cell))
 
 
 def check_screen(rows, screen, names, sweep):
     """The first name is the baseline."""
-    labels = len(sweep) + (len(names) > 2)
-    shown = tables(screen, labels)
+    shown = markdown_rows(text("compare", "out", "--against", names[0], "--format", "markdown"))
     records = ask("compare", "out", "--against", names[0])["comparisons"]
-    wanted = list(itertools.product(*sweep.values(), names[1:]))
-    assert max(map(len, screen.splitlines())) <= 80 and len(shown) == len(METRICS)
+    wanted = list(itertools.product(METRICS, *sweep.values(), names[1:]))
+    names_rows = len(names) > 2 or names[0] in LONG
+    assert max(map(len, screen.splitlines())) <= 80 and len(shown) == len(wanted)
+    assert numeric_cells(terminal_rows(screen)) == numeric_cells(shown)
 
-    for (title, table), (beginning, metric) in zip(shown.items(), METRICS.items()):
-        assert title.startswith(beginning) and len(table) == len(wanted), title
-        for row, (*percents, variant) in zip(table, wanted):
-            cells = list(row.values())
-            names_of_row = [cell.replace(" ", "") for cell in cells[:labels]]
-            assert names_of_row == [*(f"{percent}%" for percent in percents), variant][:labels], row
+    for row, (metric, *percents, variant) in zip(shown, wanted):
+        labels = [f"{percent} %" for percent in percents] + [variant] * names_rows
+        assert row[:len(labels)] == labels, row
 
-            point = {key: percent / 100 for key, percent in zip(sweep, percents)}
-            found, = (one for one in records
-                      if (one["metric"], one["variant"], one["point"]) == (metric, variant, point))
-            own, base = ("other variant", "baseline") if variant in LONG else (variant, names[0])
-            heading = base if variant in LONG else f"baseline ({base})"
-            values = [row["this variant"], row[heading]] if names[2:] else [row[own], row[base]]
-            check_row(rows, values + cells[-3:], found)
+        point = {key: percent / 100 for key, percent in zip(sweep, percents)}
+        found, = (one for one in records if (one["metric"], one["variant"], one["point"]) == (metric, variant, point))
+        first, second, *rest = row[len(labels) or 1:]
+        check_row(rows, [first, second, *rest] if names_rows else [second, first, *rest], found)
 
 
 def numbers(what, names, sweep, seed):
@@ -107,14 +111,12 @@ def numbers(what, names, sweep, seed):
 
 def exports():
     study("abc", TWO_KEYS)
-    screen = text("compare", "out")
-    shown = [re.findall(r"\d[\d,.]*", " ".join(row.values())) for table in tables(screen, 3).values() for row in table]
-    for form in "markdown", "latex":
+    shown = numeric_cells(terminal_rows(text("compare", "out")))
+    for form, read in ("markdown", markdown_rows), ("latex", latex_rows):
         document = text("compare", "out", "--format", form)
-        lines = [line for line in document.splitlines() if re.search(r"[|&] [bc] [|&]", line)]
-        equal([re.findall(r"\d[\d,.]*", line) for line in lines], shown, f"{form} has the numbers of the screen")
-        check("does not show which variant is better" in document and "--metric" not in document,
-              "it explains the mark, and gives no instructions", document)
+        equal(numeric_cells(read(document)), shown, f"{form} has the numbers of the screen")
+        check("deadline" in document and "spread" in document and "--all" not in document,
+              "it names the fair comparisons, and gives no instructions", document)
 
     everything = text("compare", "out", "--all")
     names = {one["metric"] for one in ask("compare", "out")["comparisons"]}
