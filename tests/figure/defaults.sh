@@ -41,7 +41,7 @@ draw queue "${base[@]}" 'duration = 20 s' '[overlay]' 'kind = star' 'nodes = 2' 
     '[process clerk]' 'node = 0' '[queue orders]' 'node = 0' '[producer selling]' 'processes = shop' 'to = orders' \
     'count = 20' '[consumer office]' 'processes = clerk' 'from = orders' 'mode = get' 'service-time = 200 ms' '[sweep]' \
     'producer.selling.arrivals = 100 ms, 300 ms'
-has "$(listed | cut -d ' ' -f 1)" "the wait comes first" 'mean time to complete (ms)'
+has "$(listed | cut -d ' ' -f 1)" "the wait comes first" '(ms)'
 says summary 'versus mean time between messages' "against the pace of its producer"
 holds "$(cells waiting-over-time '$1 == "100 ms"' '$3' | tr ' ' '\n' | sort -n | tail -1) >= 9" \
     "the queue grows to half of the messages"

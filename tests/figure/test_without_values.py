@@ -25,7 +25,8 @@ def plot(scenario: str, status: int, what: str) -> None:
 plot(NO_RECEIVER, 0, "no publication has a receiver during the failure")
 check(Path("out/plots/nodes-reached.svg").exists(), "the figure of the delivery ratio shows the whole stream")
 plot(NO_SERVER, 0, "no call completes, so there is no time to show")
-check(texts("summary")[-2:] == ["mean time to complete (ms)", "–"], "the empty panel has no scale", texts("summary"))
+title, value = texts("summary")[-2:]
+check(title.endswith("(ms)") and value == "–", "the empty panel has no scale", texts("summary"))
 plot(NO_SERVER + "[plot own]\ny = rpc_latency_mean_ms\n", 2, "a written figure without values is an error")
 
 plot(SOURCE_DOWN, 0, "the source is down during the failure")

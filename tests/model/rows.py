@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a messaging scenario, and returns its screen and its metrics."""
-from lab import banyan, query
+import re
+
+from document_reader import markdown_tables
+from lab import banyan, query, text
 
 Row = dict[str, float]
+LEADING = ["completed_ratio", "completed_per_s", "completion_mean_ms"]
 STATES = ("completed", "unattempted", "refused", "timed_out", "unavailable", "interrupted", "not_received",
           "consumer_crashed", "rejected", "unfinished")
 
@@ -15,6 +19,17 @@ def run(scenario: str, *words: object, replications: int = 1) -> tuple[str, list
     for number, name, value in query("out")("SELECT run, name, value FROM metric ORDER BY run"):
         rows.setdefault(number, {})[name] = value
     return " ".join((done.stdout + done.stderr).replace("─", "").split()), list(rows.values())
+
+
+def cells_of(*command: object) -> list[list[list[str]]]:
+    """Returns each table of a command as a list of rows, without the headings."""
+    return [table.rows for table in markdown_tables(text(*command, "--format", "markdown"))]
+
+
+def compared_metrics(results: str = "out") -> list[str]:
+    """Returns the metrics that `compare` shows, from the labels of its tables."""
+    labels = re.findall(r"\\label\{tab:[^}]*-compare-(\D[^}]*)\}", text("compare", results, "--format", "latex"))
+    return [label.replace("-", "_") for label in labels]
 
 
 def values(rows: list[Row], *metrics: str) -> list[object]:

@@ -1,18 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The screen of a messaging scenario accounts for every message, and ZeroMQ scenarios end as they do with libzmq."""
 import random
+import re
+from collections import Counter
 from pathlib import Path
 
 from lab import HERE, SLOW, banyan, check, end, equal, query, write
+from rows import STATES
 from screen_reader import fields, tables
 
 Row = dict[str, float]
 
-PARTS = {"dropped": "dropped", "queued": "queued at the end", "in_flight": "in flight at the end",
-         "returned": "returned", "expired": "expired", "dead_lettered": "dead-lettered"}
-STATES = {"completed": "completed", "unattempted": "never attempted", "refused": "refused", "timed_out": "timed out",
-          "unavailable": "server unavailable", "interrupted": "sender crashed", "not_received": "not received",
-          "consumer_crashed": "consumer crashed", "rejected": "rejected", "unfinished": "unfinished"}
+MODELS = "zmq", "amqp", "mq", "queue"
+BACKLOG = "queued", "in_flight", "returned", "expired", "dead_lettered"
 
 
 def run(scenario: str, *words: object) -> tuple[str, list[Row]]:
@@ -26,29 +26,39 @@ def run(scenario: str, *words: object) -> tuple[str, list[Row]]:
 
 
 def number(cell: str) -> float:
-    return float(cell.split()[0].replace(",", "")) if cell[:1].isdigit() else 0
+    digits = re.match(r"\d[\d,.]*", cell)
+    return float(digits[0].replace(",", "")) if digits else 0
+
+
+def column_sums(table: list[list[float]]) -> list[float]:
+    return [sum(column) for column in zip(*table)]
+
+
+def has_account(table: list[list[float]], counts: list[float]) -> bool:
+    """True if neighboring columns have these sums, and the last of them is the total in each row."""
+    parts = ([row[start:start + len(counts)] for row in table] for start in range(len(table[0])))
+    return any(column_sums(part) == counts and all(sum(row[:-1]) == row[-1] for row in part) for part in parts)
 
 
 def problems(screen: str, rows: list[Row]) -> list[str]:
-    shown = tables(screen)
-    work, states = shown.get("Completed work", shown.get("", [])), shown.get("Final states", [])
-    counters = shown.get("Drops, backlog and duplicates", []) + shown.get("The metrics that the scenario asks for", [])
+    shown = [[list(map(number, row.values())) for row in table] for table in tables(screen).values()]
+    stored: Counter[str] = Counter()
+    for row in rows:
+        stored.update({name: value for name, value in row.items() if value and "[" not in name})
 
-    def total(table: list[dict[str, str]], start: str) -> float:
-        return sum(number(cell) for row in table for heading, cell in row.items() if heading.startswith(start))
+    drops = [name for name in stored if name.startswith(tuple(f"{model}_dropped_" for model in MODELS))]
+    counters = ["work_planned", *drops, *(f"{model}_{part}" for model in MODELS for part in BACKLOG)]
+    wanted = Counter(stored[name] for name in counters if stored[name])
+    printed = Counter(total for table in shown for total in column_sums(table))
+    faults = [f"no column adds up to {count}" for count in wanted - printed]
+    if sum(stored[name] for name in drops) != sum(stored[f"{model}_dropped"] for model in MODELS):
+        faults.append("some drops have no reason")
 
-    def stored(*names: str) -> float:
-        return sum(row.get(name, 0) for row in rows for name in names)
-
-    pairs = {"plan": (total(work, "planned"), stored("work_planned")),
-             "total": (total(states, "total") or stored("work_completed"), stored("work_planned", "work_extra"))}
-    for state, heading in STATES.items() if states else ():
-        pairs[state] = total(states, heading), stored(f"work_{state}")
-    for i, row in enumerate(states):
-        pairs[f"row {i}"] = sum(total([row], heading) for heading in STATES.values()), number(row["total"])
-    for part, heading in {**PARTS, "dropped": "dropped ("}.items():
-        pairs[part] = total(counters, heading), stored(*(f"{model}_{part}" for model in ("zmq", "amqp", "mq", "queue")))
-    return [f"{what}: {printed} is not {wanted}" for what, (printed, wanted) in pairs.items() if printed != wanted]
+    others = [stored[f"work_{state}"] for state in STATES[1:] if stored[f"work_{state}"]]
+    counts = [stored["work_completed"], *others, stored["work_planned"] + stored["work_extra"]]
+    if counts[0] != counts[-1] and not any(has_account(table, counts) for table in shown):
+        faults.append(f"no table has the final states {counts}")
+    return faults
 
 
 def case(name: str, *metrics: str, options: tuple[str, ...] = ()) -> list[tuple[float, ...]]:
@@ -121,7 +131,7 @@ def random_scenarios() -> None:
         scenario = random_scenario(draw, number % 5)
         screen, (row,) = run(write("s.ini", scenario))
         one_each = "PUSH" not in scenario or row["producer_sent"] == row["consumer_taken"] + sum(
-            row.get(f"zmq_{part}", 0) for part in PARTS)
+            row.get(f"zmq_{part}", 0) for part in ("dropped", *BACKLOG))
         check(one_each and not problems(screen, [row]), f"random scenario {number} adds up",
               f"{problems(screen, [row])}\n{scenario}{screen}")
 

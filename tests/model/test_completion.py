@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """completed_ratio and completion_mean_ms against values computed by hand, and the places that show them."""
 import os
-import re
 import subprocess
 from pathlib import Path
 
 from lab import HERE, check, end, equal, text, write
-from rows import run, values
+from rows import LEADING, cells_of, compared_metrics, run, values
 
 HEAD = "[scenario]\ndefaults = 3\nduration = 20500 ms\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
        "[process a]\nnode = 1\n[process b]\nnode = 2\n"
@@ -106,25 +105,21 @@ def several_receivers() -> None:
 
 
 def comparison() -> None:
-    screen, _ = run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
-    check("completed (%)" in screen and "time to complete" in screen and "successful" not in screen,
-          "they lead", screen)
-    compared = " ".join(text("compare", "out").split())
-    check(re.search(r"Completed \(%\).* 100\.0 100\.0 0 all 5 runs.*per second.*time to complete.* \+", compared),
-          "compare shows them", compared)
+    run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
+    equal(compared_metrics(), LEADING, "they lead")
+    ratio, _, time = cells_of("compare", "out")[0]
+    check(ratio[1:4] == ["100.0", "100.0", "0"] and time[3].startswith("+"), "compare shows them", (ratio, time))
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
-    figure = Path("out/plots/summary.svg").read_text(encoding="utf-8")
-    check("completed (%)" in figure and "per second" in figure and "time to complete (ms)" in figure,
-          "it has all panels")
+    drawn = Path("out/plots/data/summary.tsv").read_text(encoding="utf-8")
+    check(all(metric in drawn for metric in LEADING), "it has all panels", drawn)
 
     screen, _ = run(write("s.ini", HEAD + QUEUE + "[variant get]\n[variant poll]\nconsumer.c.mode = poll\n"))
-    check("get 10 messages 100.0 1.00 110" in screen, "variants of one model have the same columns", screen)
+    check("get 10 100.0 110 1.00" in screen, "variants of one model have the same columns", screen)
 
     run(write("s.ini", HEAD + "[variant rpc]\nrpc.r.server = b\nrpc-client.c.processes = a\nrpc-client.c.rpc = r\n"
               "[variant socket]\nsocket-server.s.process = b\nsocket-client.c.processes = a\n"
               "socket-client.c.server = s\n"), replications=2)
-    compared = text("compare", "out")
-    check("Completed (%)" in compared and "no metric in common" not in compared, "so have calls and sockets", compared)
+    equal(compared_metrics(), LEADING, "so have calls and sockets")
 
 
 def own_names() -> None:
@@ -134,9 +129,10 @@ def own_names() -> None:
     equal([name for name in NEW_METRICS if name not in row], [], "this scenario has all new metrics")
 
     own = "".join(f"[metric {name}]\nof = rpc_calls\nper = rpc_calls\n" for name in NEW_METRICS)
-    screen, (row,) = run(write("own.ini", scenario + own), "--strict")
+    _, (row,) = run(write("own.ini", scenario + own), "--strict")
     equal([row[name] for name in NEW_METRICS], [1] * len(NEW_METRICS), "a section [metric] keeps its name")
-    check("Completed work" not in screen, "and does not take the place of the headline", screen)
+    senders = {row[0] for table in cells_of("run", "own.ini", "-o", "out", "--replications", 1) for row in table}
+    check(not {"c", "p"} & senders, "and does not take the place of the headline, with its row per sender", senders)
 
     write("own.c", '#include "metric/metric.h"\nBANYAN_PLUGIN\nstatic const MetricName names[] = { ' +
           "".join(f'{{ "{name}", "1", "own", BETTER_LOWER, 0, "seven" }}, ' for name in NEW_METRICS) +

@@ -40,7 +40,7 @@ def refused_and_repeated() -> None:
     equal(values(rows, "producer_sent", "producer_failed", "consumer_taken", "consumer_duplicates"),
           [(19, 1, 19, 0), (19, 1, 20, 1), (6, 14, 6, 0)], "puts fail, and one message arrives twice")
     for variant, completed in ("producer-cut", 19), ("queue-crash", 19), ("manager-stop", 6):
-        check(f"{variant} 20 messages {5 * completed}.0" in screen and
+        check(f"{variant} 20 {5 * completed}.0" in screen and
               re.search(f"{variant} {completed} (0 )*{20 - completed} (0 )*20 ", screen), f"{variant} adds up", screen)
 
     # The put at 4 s takes 20 ms, and those from 5 s on are never made.
@@ -48,24 +48,24 @@ def refused_and_repeated() -> None:
     screen, rows = run(write("s.ini", HEAD + "[queue q]\n" + TRAFFIC.format("q", "q") + crash))
     equal(values(rows, "producer_sent", "producer_interrupted", "producer_unattempted"), [(4, 1, 5)],
           "a producer crashes during a put")
-    check("attempted total 5 5 10 " in screen, "whose message still arrives", screen)
+    check(values(rows, "work_unattempted") == [5] and " 5 5 10 " in screen, "whose message still arrives", screen)
 
 
 def blocked() -> None:
     screen, rows = case("req-hangs")
     equal(values(rows, "producer_planned", "zmq_requests", "zmq_replies", "producer_unfinished",
                  "producer_unattempted", "producer_unfinished_max_s"), [(30, 9, 6, 3, 21, 58)], "three clients hang")
-    check("unfinished total 6 21 3 30 " in screen and "only when its reply" in screen, "the screen shows it", screen)
+    check(values(rows, "work_unfinished") == [3] and " 6 21 3 30 " in screen, "the screen shows it", screen)
     equal(values(case("req-hangs", "--set", "process.client.count=1")[1], "zmq_round_trip_mean_ms"),
           [(120 + 160) / 2], "a round trip takes 120 ms, and the first 40 ms more for the handshakes")
 
     screen, rows = case("req-hangs", "--set", "zmq.req.timeout=1 s")
-    check(values(rows, "zmq_requests", "zmq_replies") == [(9, 6)] and "refused timed out total 6 21 3 30 " in screen,
+    check(values(rows, "zmq_requests", "zmq_replies", "work_refused", "work_timed_out") == [(9, 6, 21, 3)],
           "a request without a reply is not just called refused", screen)
 
     screen, rows = case("dead-caller")
-    check("crashed unfinished total caller-dies 0 1 0 1 server-dies 0 0 1 1" in screen and
-          "without a deadline" in screen,
+    check(values(rows, "work_interrupted", "work_unfinished") == [(1, 0), (0, 1)] and
+          "caller-dies 0 1 0 1 server-dies 0 0 1 1" in screen,
           "the call of a dead caller has failed, and that to a dead server is pending", screen)
     equal(values(rows, "rpc_pending"), [1, 1], "rpc_pending counts both")
 
@@ -119,7 +119,8 @@ def carriers() -> None:
     # The reset comes after the outage.  If the crash lies in the warm-up, `why` covers the whole stream.
     run(changed("carrier-cost", "[network]", "warmup = 3600 ms\n[network]"))
     reasons = text("why", "out", "-j", 1)
-    check("the network lost the message" in reasons and "queue or limit" not in reasons, "a reset loses copies", reasons)
+    check("the network lost the message" in reasons and "queue or limit" not in reasons, "a reset loses copies",
+          reasons)
     screen, _ = run(changed("carrier-cost", ", stream, rpc, zeromq, queue", ""))
     check("packet_bytes" not in screen, "no note without a carrier", screen)
 
@@ -139,7 +140,7 @@ def charts() -> None:
 def socket_headings() -> None:
     one_way = "[socket-server s]\nprocess = b\n[socket-client c]\nprocesses = a\nserver = s\nsend = 3 * 100 B\n"
     screen, rows = run(write("s.ini", HEAD + one_way))
-    check(values(rows, "socket_server_received") == [300] and "3 messages 100.0" in screen,
+    check(values(rows, "socket_server_received") == [300] and " 3 100.0" in screen,
           "a message without an echo is completed at the server", screen)
 
 

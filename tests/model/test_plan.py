@@ -4,8 +4,9 @@ import gzip
 import re
 from pathlib import Path
 
+from document_reader import markdown_tables
 from lab import HERE, check, end, equal, text, write
-from rows import run, scenario, values
+from rows import cells_of, compared_metrics, run, scenario, values
 
 HEAD = """scenario: defaults = 3; duration = 60 s
           network: latency = 10 ms
@@ -67,7 +68,8 @@ def closed_loops() -> None:
     screen = expect("calls that fail at once do not enlarge the plan", *saturating, "rpc-client c: arrivals = 100 ms",
                     "rpc r: transport = stream", "failure f: kind = process-crash; target = b; at = 30 s",
                     rpc_planned=99, rpc_unattempted=0)
-    check("can exceed it" in screen and "beyond the" in screen, "and the screen counts them apart", screen)
+    (*_, total, extra), = cells_of("run", "s.ini", "-o", "out", "--replications", 1)[1]
+    check(int(total) - int(extra) == 99, "and the screen counts them apart", screen)
 
     _, (calm, hit) = study(CALLS, "rpc-client c: calls = 1000; arrivals = exponential(100 ms)", "process a: count = 3",
                            "rpc r: service-time = exponential(100 ms)", "variant calm:",
@@ -106,25 +108,26 @@ def sockets() -> None:
     """A connection takes 40 ms, so connection k is due at 1.04 (k - 1) s."""
     screen = expect("a blocked client owes its connections", SOCKETS, outage(1, "10300 ms", "45 s"), socket_planned=40,
                     socket_attempts=11, socket_unattempted=29)
-    check(re.search(r"attempted \D*total 10 (29 1|30) 40 ", screen), "the screen adds up", screen)
+    check(re.search(r" 10 (29 1|30) 40 ", screen), "the screen adds up", screen)
     endless = SOCKETS, "socket-client c: connections = 1000"
     expect("the end of the run limits the plan", *endless, socket_planned=58, socket_unattempted=0)
     expect("also that of a dead client", *endless, outage(0, "10300 ms"), socket_planned=58, socket_unattempted=48)
 
     screen = expect("a client that is never up attempts nothing", SOCKETS, outage(0, "0 s"), socket_unattempted=40)
-    check("attempted total 0 40 40 " in screen, "and the screen says so", screen)
+    check(" 0 40 40 " in screen, "and the screen says so", screen)
 
     study(SOCKETS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
-    screen = text("compare", "out")
-    check(re.search(r"Completed \(%\).*100\.0 +25\.0", screen, re.S), "the comparison has 10 of 40 messages", screen)
+    equal(cells_of("compare", "out")[0][0][1:3], ["100.0", "25.0"], "the comparison has 10 of 40 messages")
     drawn = text("plot", "out")
     check("connections-completed" in drawn.split()[0],
           "the list of figures begins with the completed connections", drawn)
 
 
 def screens() -> None:
-    screen, _ = study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
-    check("hit 40 calls 35.0" in screen and "16,091*" in screen, "ratio and time lead even with one model", screen)
+    # One of the 14 calls waits 45 s, and delays the four that follow it.
+    screen, rows = study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
+    check(f"hit 40 35.0 {20 + 45000 / 14:,.0f}*" in screen, "ratio and time lead even with one model", screen)
+    equal(round(rows[1]["due_to_done_mean_ms"]), 16091, "the time from due to done counts that delay five times")
 
     screen, _ = study(CALLS, QUEUE, outage(1, "10 s", "45 s"))
     check("35.0" in screen and "97.5" in screen,
@@ -132,7 +135,7 @@ def screens() -> None:
 
     both = variant("rpc", CALLS), variant("queue", QUEUE)
     screen, _ = study(*both, outage(1, "10 s", "45 s"))
-    check("rpc c 40 calls 35.0" in screen and "queue p 40 messages 97.5" in screen,
+    check("rpc 40 calls 35.0" in screen and "queue 40 messages 97.5" in screen,
           "after a long outage, the queue beats the calls", screen)
     check("loop = open" not in screen and "of 40" not in screen, "equal plans need no counts and no advice", screen)
 
@@ -157,14 +160,14 @@ def earlier_results() -> None:
     Path("old").mkdir()
     packed = Path(f"{HERE}/../released/1.0.0/calls/results.db.gz").read_bytes()
     Path("old/results.db").write_bytes(gzip.decompress(packed))
-    line = "left out the calls"
+    line = "--update"
     screen = " ".join(text("compare", "old").split())
-    check("Completion time" in screen and "to complete" not in screen, "results of 1.0.0 keep their time", screen)
+    equal(compared_metrics("old"), ["completed_ratio", "completion_mean_ms"], "results of 1.0.0 keep their time")
     check(line not in screen, "and need no line, because nothing has failed", screen)
     text("report", "old", "-o", "old.md")
     report = Path("old.md").read_text(encoding="utf-8")
-    check(all(words in report for words in ("completion time", "recorded no final states", "Workload")) and
-          "completed per second" not in report, "their report has the columns that they have", report)
+    headings = " ".join(heading for table in markdown_tables(report) for heading in table.headings)
+    check("(ms)" in headings and "(s)" not in headings, "their report has a time, but no period of a rate", report)
 
     study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
     screen = " ".join(text("compare", "out").split())

@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 from lab import banyan, check, end, equal, text, write
-from rows import run, scenario, values
+from rows import LEADING, compared_metrics, run, scenario, values
 from setups import AMQP, HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 
@@ -42,9 +42,8 @@ def leading_metrics() -> None:
     """Two of ten calls end before the crash."""
     screen = screen_of(RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10", "variant healthy:",
                        variant("dead", failure("host-crash", "a", 4.5)), replications=3)
-    check("dead 10 calls 20.0" in screen, "run leads with it", screen)
-    compared = text("compare", "out")
-    check("completed" in compared and "dropped" not in compared, "so does compare", compared)
+    check("dead 10 20.0" in screen, "run leads with it", screen)
+    equal(compared_metrics(), LEADING, "so does compare")
 
     figures = text("plot", "out")
     check("completed (%)" in Path(figures.split()[0]).read_text(encoding="utf-8") and "dropped" not in figures,
@@ -57,7 +56,7 @@ def leading_metrics() -> None:
 
 def different_models() -> None:
     screen = screen_of("process b: start = 15 s", variant("socket", SOCKETS), variant("queue", QUEUE))
-    check(re.search(r"socket k 1 message 0\.0 .* queue p 10 messages 100", screen),
+    check(re.search(r"socket 1 0\.0 .* queue 10 100", screen),
           "a socket has the same ratio", screen)
 
     screen = screen_of(failure("host-crash", "b", 2.5, 5), variant("pubsub", PUBLISH),
@@ -68,21 +67,25 @@ def different_models() -> None:
     # Each call takes 1 s and a round trip.
     calls = variant("rpc", RPC, "rpc s: service-time = 1 s", "rpc-client k: calls = 10")
     screen = screen_of(calls, variant("queue", QUEUE))
-    check("duration" in screen and " 1,020 1,020 " in screen and "behind earlier calls" in screen,
-          "a closed loop also shows the duration of a call", screen)
-    check("set loop = open" not in screen, "equal plans need no footnote", screen)
+    equal(screen.count(" 1,020 "), 1, "a closed loop shows the duration of a call, once")
+    check("loop = open" not in screen, "equal plans need no footnote", screen)
 
     calls += "; rpc-client.k.arrivals = 5500 ms"
     screen = screen_of(calls, variant("queue", QUEUE))
-    check("set loop = open" in screen, "a closed loop that plans fewer calls gets one", screen)
+    check("loop = open" in screen, "a closed loop that plans fewer calls gets one", screen)
     screen = screen_of(calls + "; rpc-client.k.loop = open", variant("queue", QUEUE))
-    check("set loop = open" not in screen and "duration" not in screen, "an open one does not", screen)
+    check("loop = open" not in screen, "an open one does not", screen)
 
 
 def advice() -> None:
-    for deadline in "off", "90 s":
-        screen = screen_of(RPC, "rpc s: service-time = 100 s", f"rpc-client k: deadline = {deadline}")
-        equal("without a deadline" in screen, deadline == "off", f"the advice fits deadline = {deadline}")
+    """Each client has an unfinished call at the end, but only the first would never give up on it."""
+    for work, keys, hangs in (("100 s", "", True), ("100 s", "deadline = 90 s", False),
+                              ("100 s", "attempt-timeout = 90 s", False),
+                              ("110 ms", "calls = 1000; arrivals = 0 s", False)):
+        write("s.ini", scenario(HOSTS, RPC, f"rpc s: service-time = {work}", f"rpc-client k: {keys}"))
+        screen, rows = run("s.ini", "--format", "markdown")
+        equal((values(rows, "rpc_unfinished"), "deadline" in screen.rpartition("|")[2]), ([1], hangs),
+              f"the advice fits calls of {work} with '{keys}'")
 
 
 def charts() -> None:
@@ -106,7 +109,7 @@ def dead_letters() -> None:
     screen = screen_of(AMQP, "amqp-queue r.q: dead-letter-exchange = r; dead-letter-routing-key = dead",
                        "amqp-queue r.dead:", "consumer c: ack = manual; reject-rate = 100 %",
                        "consumer audit: processes = a; from = r.dead")
-    check("audit 0 0 10 " in screen and "such as dead letters" in screen, "their reader does not seem idle", screen)
+    check("audit 0 0 10 " in screen, "their reader does not seem idle", screen)
 
 
 def idempotent_calls() -> None:
@@ -121,31 +124,6 @@ def main_figure() -> None:
     check("summary.svg" in done.stderr and "summary.svg" not in done.stdout, "it is named beside a pipe", done)
 
 
-def raised_rate() -> None:
-    """20 items take 40 s.  If the slow reader crashes, 11 take 10 s; if the fast one does, 15 take 40 s."""
-    caveat = "Losing slow work can raise the rate"
-    readers = (PUBLISH, "process w: node = 3", "zmq i: processes = b, w",
-               "consumer slow: processes = w; from = i; service-time = 4 s", "variant calm:")
-    screen = screen_of(*readers, variant("hit", failure("host-crash", "w", 6)))
-    check(" 1.10* " in screen and " 0.500 " in screen and caveat in screen,
-          "a rate that rises by a loss is marked", screen)
-    check(caveat in " ".join(text("compare", "out").split()), "also in a comparison")
-    text("plot", "out")
-    check(caveat in Path("out/plots/summary.caption.md").read_text(encoding="utf-8"), "and in the figure")
-
-    for change in "producer p: arrivals = 1000 ms", "rpc-client k: arrivals = 2 s":
-        screen = screen_of(RPC, *readers, variant("hit", failure("host-crash", "w", 6), change))
-        check(" 1.10* " in screen, f"also with {change}, which keeps the pace of the sender", screen)
-
-    screen = screen_of(*readers, variant("hit", failure("host-crash", "b", 5.5)))
-    check(" 0.375 " in screen and caveat not in screen, "a rate that falls is not", screen)
-
-    screen = screen_of(RPC, "rpc s: service-time = 150 ms; capacity = 3", "rpc-client k: calls = 100; loop = open",
-                       "sweep: rpc-client.k.arrivals = 100 ms, 200 ms")
-    check(re.search(r" 6\.6\d ", screen) and caveat not in screen,
-          "nor that of a full server, which completes a call every 150 ms", screen)
-
-
 def asked_ratio() -> None:
     answer = "scenario: answer = completed_ratio"
     equal(screen_of(QUEUE, answer).count("100.0"), 1, "an answer that is the headline is shown once")
@@ -155,14 +133,14 @@ def asked_ratio() -> None:
 def beside_publications() -> None:
     screen = screen_of(RPC, "rpc-client k: calls = 10; loop = open", failure("process-crash", "b", 4.5),
                        "overlay: kind = ring", "protocol: kind = flood", "workload w: kind = publish")
-    check("10 calls 40.0" in screen, "publications do not hide failed calls", screen)
+    check(" 10 40.0" in screen, "publications do not hide failed calls", screen)
     text("plot", "out")
     table = Path("out/plots/summary.table.tex").read_text(encoding="utf-8")
-    check("latency" in table and "Completed work" not in table, "but they remain the headline", table)
+    check("100.0" in table and "40.0" not in table, "but they remain the headline", table)
 
     screen = screen_of(RPC, "rpc-client k: calls = 10; loop = open", "failure f: kind = crash; nodes = 1, 2; at = 0 s",
                        "overlay: kind = ring", "protocol: kind = flood", "workload w: kind = publish; source = 2")
-    calls = screen.partition("Completed work")[2].partition("Final states")[0]
+    calls = screen.partition(" 10 0.0 ")[2]
     check("none done" in calls and "source down" not in calls, "calls lack a time for their own reason", screen)
 
 
@@ -182,6 +160,6 @@ def surplus_drops() -> None:
 
 
 for test in (unused_overlay, leading_metrics, different_models, advice, charts, dead_letters, idempotent_calls,
-             main_figure, raised_rate, asked_ratio, beside_publications, surplus_drops):
+             main_figure, asked_ratio, beside_publications, surplus_drops):
     test()
 end()

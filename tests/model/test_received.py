@@ -38,7 +38,7 @@ def expect(what: str, pairs: tuple[int, int], *lines: str) -> tuple[str, dict[st
 def sockets() -> None:
     screen, row = expect("each process has its own subscription", (30, 30), SOCKETS, "consumer k: service-time = 5 ms")
     equal(round(row["due_to_done_mean_ms"], 6), 15, "a pair is done when the consumer has finished it")
-    check("30 messages 100.0" in screen, "the screen counts these pairs", screen)
+    check(" 30 100.0" in screen, "the screen counts these pairs", screen)
 
     expect("a subscriber that is down misses messages", (23, 30), SOCKETS, OUTAGE.format(1))
     expect("so does one that has never started", (20, 30), SOCKETS, "process b: start = 60 s")
@@ -86,10 +86,10 @@ def socket_against_queue() -> None:
         "variant socket: zmq.out.process = a; zmq.out.type = PUB; zmq.out.bind = a.out; zmq.in.process = b; "
         "zmq.in.type = SUB; zmq.in.connect = a.out; consumer.k.from = in",
         "variant queue: queue.out.node = 4; consumer.k.ack = manual")))
-    check("socket 10 messages 30.0" in screen and "queue 10 messages 100.0" in screen,
+    check("socket 10 30.0" in screen and "queue 10 100.0" in screen,
           "one column compares a socket with a queue", screen)
     compared = " ".join(text("compare", "out").split())
-    check("Completed (%)" in compared and "+70" in compared, "compare subtracts the two", compared)
+    check(" 30.0 100.0 +70.0 " in compared, "compare subtracts the two", compared)
 
 
 def beside_other_work() -> None:
@@ -99,7 +99,7 @@ def beside_other_work() -> None:
     connections = "socket-server s: process = m", "socket-client u: processes = a; server = s; connections = 10"
     for what, lines, difference in ("calls", calls, "+100"), ("connections", connections, "+10"):
         screen, _ = run(write("s.ini", scenario(HEAD, SOCKETS, *lines, *variants)))
-        check(re.search(r"early p 30 messages 100\.0 [^u]* u 10 \w+ 0\.0", screen), f"the {what} have a row", screen)
+        check(re.search(r"early p 30 \D*100\.0 [^u]* u 10 \D*0\.0", screen), f"the {what} have a row", screen)
         compared = text("compare", "out")
         check(difference in compared, f"compare shows the failed {what}", compared)
 
