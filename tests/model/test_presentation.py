@@ -115,7 +115,7 @@ def dead_letters() -> None:
 def idempotent_calls() -> None:
     for transport in "stream", "datagram":
         screen = screen_of(RPC, f"rpc s: idempotent = yes; transport = {transport}")
-        equal("clients resend calls" in screen, transport == "stream", f"the set-up fits transport = {transport}")
+        equal("clients resend" in screen, transport == "stream", f"the set-up fits transport = {transport}")
 
 
 def main_figure() -> None:

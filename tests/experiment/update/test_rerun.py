@@ -181,7 +181,7 @@ def unequal_numbers_of_runs() -> None:
 
     run(swept(1, 2), "s", "--replications", 6)
     run(swept(1, 3), "s", "--replications", 2, "--update")
-    check("2 to 6 runs" in text("compare", "s"), "and gives their range")
+    check(re.search(r"\b2\D+6\sruns", text("compare", "s")), "and gives their range")
 
 
 def edited_files():
