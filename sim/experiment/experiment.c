@@ -377,7 +377,7 @@ static GHashTable *current_traces(const Course *course)
  * a comment. */
 static bool archive_outputs(const Course *course, GError **error)
 {
-    bool edited = store_updates(course->store) && store_is_edited(course->store);
+    bool edited = course->experiment->update && store_is_edited(course->store);
     if (!edited && !store_has_other_goals(course->store) && (!course->found || !adds_runs(course))) return true;
 
     course->outcome->changed = true;

@@ -294,11 +294,6 @@ bool store_is_mixed(const Store *store)
     return update_has_earlier_runs(store->writer.db);
 }
 
-bool store_updates(const Store *store)
-{
-    return store->options.update;
-}
-
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)
 {
     g_autoptr(sqlite3_stmt) row =

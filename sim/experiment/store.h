@@ -43,9 +43,6 @@ bool store_resume(Store *store, GError **error);
 /* True if the scenario or --set differ in any way from those of the last command.  Call it before store_resume(). */
 bool store_is_edited(const Store *store);
 
-/* True with StoreOptions.update, also if an edit has implied it. */
-bool store_updates(const Store *store);
-
 /* True if the [expect] sections differ from those of the last command. */
 bool store_has_other_goals(const Store *store);
 

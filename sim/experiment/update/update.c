@@ -32,7 +32,7 @@ bool update_follows_edit(sqlite3 *db, const Plan *plan)
     if (g_strcmp0(version, BANYAN_VERSION) != 0 || g_strcmp0(path, plan->path) != 0 || g_strcmp0(text, plan->text) == 0)
         return false;
 
-    return !update_has_earlier_runs(db);
+    return !meta_matches(db, plan) && !update_has_earlier_runs(db);
 }
 
 /* Opens an empty database next to the results, with the archived copy attached as `earlier`.  The file has no name, so

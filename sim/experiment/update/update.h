@@ -10,7 +10,7 @@
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool update_has_earlier_runs(sqlite3 *db);
 
-/* True if all stored runs are those of this version and of the plan's file, whose text has changed since. */
+/* True if all stored runs are those of this version and of the plan's file, but no longer match it after an edit. */
 bool update_follows_edit(sqlite3 *db, const Plan *plan);
 
 /* `overrides` has the values of --set, one per line.  Starts the writer, and prints a note. */

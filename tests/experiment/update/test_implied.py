@@ -39,6 +39,10 @@ for command in "run", "compare":
 text("run", "s.ini")
 equal(os.listdir(f"{PLACE}/earlier"), ["1"], "without another edit, nothing more is archived")
 
+restore(BASE + "# A comment changes no run.\n")
+text("run", "s.ini")
+check(Path(PLACE, "plots/summary.svg").exists(), "an edit that changes no run leaves the figures in place")
+
 restore()
 for option in (("-o", PLACE), ("--seed", 2), ("--replications", 4), ("--set", "overlay.nodes=50"),
                ("--only", "mesh:0:0")):
