@@ -45,7 +45,7 @@ static void add_noted_table(Document *document, const char *note)
     document_table(document, NULL, table);
 }
 
-static void next_note_explains_a_mark(void)
+static void latest_note_explains_a_mark(void)
 {
     g_autoptr(Document) document = document_new();
     add_noted_table(document, "A.");
@@ -54,8 +54,8 @@ static void next_note_explains_a_mark(void)
     add_noted_table(document, "A.");
 
     assert_prints(document, 40,
-                  "n\n─\n1\n\n"
                   "n\n─\n1\n\n* A. Act.\n\n"
+                  "n\n─\n1\n\n"
                   "n\n─\n1\n\n* B. Act.\n\n"
                   "n\n─\n1\n\n* A. Act.\n");
 }
@@ -201,7 +201,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/screen/parts-have-their-order", parts_have_their_order);
-    g_test_add_func("/screen/next-note-explains-a-mark", next_note_explains_a_mark);
+    g_test_add_func("/screen/latest-note-explains-a-mark", latest_note_explains_a_mark);
     g_test_add_func("/screen/advice-stays-on-the-terminal", advice_stays_on_the_terminal);
     g_test_add_func("/screen/numbers-align-beside-marks", numbers_align_beside_marks);
     g_test_add_func("/screen/wide-table-continues-below", wide_table_continues_below);

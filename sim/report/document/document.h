@@ -50,7 +50,7 @@ void document_line(Document *document, const char *format, ...) G_GNUC_PRINTF(2,
 void document_code(Document *document, const char *lines);
 
 /* Adds a table with its notes, and takes it over.  `title` may be NULL.  The terminal prints a note that several tables
- * share below the last of them, and it alone prints the advice of a note. */
+ * share below the first of them, and it alone prints the advice of a note. */
 void document_table(Document *document, const char *title, Table *table);
 
 /* Adds sentences to the title of the table that was added last. */

@@ -123,17 +123,42 @@ static bool explains_mark(const GPtrArray *notes, const char *mark)
     return false;
 }
 
-/* True if the reader finds this note below block `index` anyway, and before any other note on its mark. */
-static bool follows_later(const DocumentSection *section, guint index, const ResultNotice *note)
+/* True if a table above block `index` has this note, and none in between gives its mark another meaning. */
+static bool stands_above(const DocumentSection *section, guint index, const ResultNotice *note)
 {
-    for (guint i = index + 1; i < section->blocks->len; i++) {
-        const Table *table = ((const Block *)section->blocks->pdata[i])->table;
+    for (guint i = index; i > 0; i--) {
+        const Table *table = ((const Block *)section->blocks->pdata[i - 1])->table;
         if (table && notices_find(table_notes(table), note->mark, note->text))
             return true;
         if (table && explains_mark(table_notes(table), note->mark))
             return false;
     }
-    return notices_find(section->notes, note->mark, note->text) != NULL;
+    return false;
+}
+
+/* If a mark has a new meaning here, its other meanings are repeated. */
+static bool is_needed(const DocumentSection *section, guint index, const GPtrArray *notes, const ResultNotice *note)
+{
+    for (guint i = 0; i < notes->len; i++) {
+        const ResultNotice *other = notes->pdata[i];
+        bool is_related = other == note || (*note->mark && g_str_equal(other->mark, note->mark));
+        if (is_related && !stands_above(section, index, other))
+            return true;
+    }
+    return false;
+}
+
+static void write_notes(GString *out, const DocumentSection *section, guint index, const GPtrArray *notes, guint width)
+{
+    guint written = 0;
+    for (guint i = 0; i < notes->len; i++) {
+        if (!is_needed(section, index, notes, notes->pdata[i]))
+            continue;
+
+        if (written++ == 0)
+            begin_block(out);
+        write_note(out, notes->pdata[i], width);
+    }
 }
 
 /* ---- sections ---- */
@@ -155,14 +180,7 @@ static void write_table(GString *out, const DocumentSection *section, guint inde
 
     begin_block(out);
     table_write_screen(block->table, width, out);
-
-    const GPtrArray *notes = table_notes(block->table);
-    g_autoptr(GString) below = g_string_new("");
-    for (guint i = 0; i < notes->len; i++)
-        if (!follows_later(section, index, notes->pdata[i]))
-            write_note(below, notes->pdata[i], text_width);
-    if (below->len)
-        g_string_append_printf(out, "\n%s", below->str);
+    write_notes(out, section, index, table_notes(block->table), text_width);
 }
 
 static void write_blocks(GString *out, const DocumentSection *section, guint width)
@@ -193,7 +211,7 @@ static void write_blocks(GString *out, const DocumentSection *section, guint wid
             write_table(out, section, i, width);
             break;
         case BLOCK_PASSAGE:
-    case BLOCK_HTML:
+        case BLOCK_HTML:
             break;
         }
     }
@@ -206,11 +224,7 @@ static void write_section(GString *out, const DocumentSection *section, guint wi
     if (section->title)
         write_title(out, section->title, text_width);
     write_blocks(out, section, width);
-
-    if (section->notes->len)
-        begin_block(out);
-    for (guint i = 0; i < section->notes->len; i++)
-        write_note(out, section->notes->pdata[i], text_width);
+    write_notes(out, section, section->blocks->len, section->notes, text_width);
 }
 
 /* ---- the end ---- */
