@@ -19,6 +19,8 @@ static const GridSpacing spacings[] = {
     { .gap = 2, .heading_width = 0 },
 };
 
+enum { READABLE_SPACINGS = 3 }; /* the first ones are better than wrapped cells */
+
 /* ---- measuring ---- */
 
 /* Returns the width of the decimal point and the digits after it: 3 for "7.25".  Returns -1 if the text does not end
@@ -243,6 +245,20 @@ static void fit_parts(Grid *grid, guint width)
             narrow(&grid->columns[c], part_width(grid, c, c + 1) - width, MIN_LABEL_WIDTH);
 }
 
+/* Each column of a group that must be divided can end up alone below its heading. */
+static void widen_divided_groups(Grid *grid, guint width)
+{
+    for (guint first = grid->labels; first < grid->count; first = grid_group_end(grid, first)) {
+        guint end = grid_group_end(grid, first);
+        if (!grid->columns[first].group || part_width(grid, first, end) <= width)
+            continue;
+
+        guint needed = heading_width(grid->columns[first].group, 1, grid->spacing);
+        for (guint c = first; c < end; c++)
+            grid->columns[c].width = MAX(grid->columns[c].width, needed);
+    }
+}
+
 /* Returns the column after the part that begins at `first`.  Only a group that is too wide by itself is divided. */
 static guint part_end(const Grid *grid, guint first, guint width)
 {
@@ -272,10 +288,10 @@ static void add_part(GArray *parts, const Grid *grid, guint first, guint end)
     g_array_append_val(parts, part);
 }
 
-static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, guint width)
+static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, guint width, bool wraps_prose)
 {
     g_auto(Grid) grid = grid_measure(table, spacing);
-    if (!fit_whole(&grid, width))
+    if (wraps_prose ? !fit_whole(&grid, width) : grid_width(&grid) > width)
         return false;
 
     add_part(parts, &grid, grid.labels, grid.count);
@@ -287,14 +303,19 @@ GArray *grid_parts(const Table *table, guint width)
     g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
     GArray *parts = g_array_new(FALSE, FALSE, sizeof(Grid));
     g_array_set_clear_func(parts, (GDestroyNotify)grid_clear);
+
+    for (size_t i = 0; i < READABLE_SPACINGS; i++)
+        if (add_whole(parts, table, spacings[i], width, false))
+            return parts;
     for (size_t i = 0; i < G_N_ELEMENTS(spacings); i++)
-        if (add_whole(parts, table, spacings[i], width))
+        if (add_whole(parts, table, spacings[i], width, true))
             return parts;
 
     GridSpacing spacing = spacings[0];
     spacing.word_width = width / 4;
     g_auto(Grid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);
+    widen_divided_groups(&grid, width);
     for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width))
         add_part(parts, &grid, first, part_end(&grid, first, width));
     return parts;
