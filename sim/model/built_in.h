@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What the account of the items (model/completion.h) needs from the run, besides model/model.h. */
+/* What the built-in models need from the run, besides model/model.h. */
 #pragma once
 #include "model/model.h"
 
@@ -10,6 +10,10 @@ const void *model_with_failures(const ModelScope *scope);
 /* Call it after model_without_failures().  Returns the time at which that run has stopped; this is before model_end() only
  * if the run was too large. */
 SimTime model_plan_horizon(const ModelScope *scope);
+
+/* For build(): numbers a client, from 0, among those in all sections of this kind that have the same `servers`.  *number
+ * is set before the processes start. */
+void model_take_turn(ModelScope *scope, const char *servers, uint32_t *number);
 
 typedef enum { MODEL_OF_SECTION, MODEL_OF_RUN } ModelLevel;
 

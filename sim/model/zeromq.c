@@ -429,7 +429,8 @@ static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
                  .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor",
                  .note = "unlike in libzmq, inproc also connects two processes of one node, and checks the types of "
-                         "the sockets",
+                         "the sockets.  As in libzmq, each PUSH, DEALER or REQ socket begins at its first peer, so "
+                         "senders with equal timing all load the same peer at a time",
                  .params = zmq_params, .config_size = sizeof(ZmqConfig), .check = zmq_check_keys },
     .check = zmq_check, .build = build_sockets, .report = report,
 };

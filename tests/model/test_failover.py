@@ -33,8 +33,8 @@ def measure(metrics, *lines):
 def failover():
     calls = "rpc-client c: calls = 30\nsweep: rpc-client.c.loop = open, closed"
     equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, RETRIES, calls), [(20, 20)] * 4, "retries stay at their server")
-    equal(measure("rpc_ok rpc_retries", BOTH, REFUSING, FAILOVER, calls), [(30, 10)] * 4,
-          "failover completes all calls")
+    equal(measure("rpc_ok", BOTH, REFUSING, FAILOVER, calls), [30] * 4, "failover completes all calls")
+    equal(measure("rpc_retries", REFUSING, FAILOVER, calls), [10] * 2, "with datagrams, a dead server keeps its turn")
     equal(measure("rpc_unavailable rpc_retries", BOTH, REFUSING, FAILOVER, "failure f: target = replica"), [(1, 2)] * 2,
           "unless all servers are down")
     equal(measure("rpc_ok", REFUSING, FAILOVER, "failure f: target = replica[2]", "rpc-client c: calls = 3"), [3],
@@ -87,7 +87,7 @@ def restarts():
 
 def described_behavior():
     equal(measure("rpc_blocked_s", STREAM, SILENT, "scenario: duration = 200 s"), [127], "connecting fails after 127 s")
-    for words in "127 s", "20 s", "at the same server", "retransmissions belong to one attempt":
+    for words in "127 s", " 20 s", "120 s", "at the same server", "retransmissions belong to one attempt":
         says(0, words, f"explain says '{words}'", "explain", "rpc-client")
 
     for words, keys in (("(not counting retransmissions)", RETRIES), ("at the same server", RETRIES),

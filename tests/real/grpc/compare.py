@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""gRPC and Banyan complete equally many calls if servers crash; usage: compare.py BANYAN DIRECTORY"""
+"""gRPC and Banyan complete equally many calls if servers crash, and spread them alike.
+
+usage: compare.py BANYAN DIRECTORY"""
 import json
+import queue
 import subprocess
 import sys
 import time
+from collections import Counter
 from contextlib import ExitStack
 
 import grpc
@@ -11,6 +15,7 @@ import grpc
 BANYAN, DIRECTORY = sys.argv[1:]
 CALLS = 30
 CALLS_BEFORE = 6
+SHARED_CALLS = 600
 
 FAILOVER = {
     "loadBalancingConfig": [{"round_robin": {}}],
@@ -41,16 +46,20 @@ class Server:
         self.process.wait()
 
 
-def connect(stack, servers, config):
+def connect(stack, servers, config, on_state=None):
     """Returns the method to call, as soon as each server has answered."""
     target = "ipv4:" + ",".join(f"127.0.0.1:{server.port}" for server in servers)
     options = [("grpc.service_config", json.dumps(config)), ("grpc.enable_http_proxy", 0)]
-    put = stack.enter_context(grpc.insecure_channel(target, options)).unary_unary("/store/put")
+    channel = stack.enter_context(grpc.insecure_channel(target, options))
+    put = channel.unary_unary("/store/put")
 
     answered = set()
     deadline = time.monotonic() + 60
     while len(answered) < len(servers):
         answered.add(put(b"0", timeout=deadline - time.monotonic(), wait_for_ready=True))
+
+    if on_state:
+        channel.subscribe(on_state)
     return put
 
 
@@ -81,27 +90,58 @@ def restart_between_calls():
     with ExitStack() as stack:
         server = Server(stack).listen()
         successor = Server(stack)
-        put = connect(stack, [server], {})
+        states = queue.SimpleQueue()
+        put = connect(stack, [server], {}, states.put)
         before = completed(put, CALLS_BEFORE)
         server.crash()
         successor.listen(server.port)
-        time.sleep(0.3)
+        while states.get(timeout=60) == grpc.ChannelConnectivity.READY:
+            pass  # until the client has noticed the crash
         return before + completed(put, CALLS - CALLS_BEFORE)
+
+
+def shares_after_crash():
+    """Returns the number of calls that each of the three live servers answers."""
+    with ExitStack() as stack:
+        servers = [Server(stack).listen() for _ in range(4)]
+        put = connect(stack, servers, FAILOVER)
+        servers[0].crash()
+        answers = Counter(int(put(b"0", timeout=60)) for _ in range(SHARED_CALLS))
+        return [answers[server.port] for server in servers[1:]]
+
+
+def means(sections):
+    path = f"{DIRECTORY}/calls.ini"
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("[scenario]\ndefaults = 3\nduration = 60 s\n[network]\nlatency = 50 us\n[overlay]\nnodes = 5\n"
+                   f"[process client]\nnode = 0\n{sections}")
+
+    command = [BANYAN, "run", path, "-o", f"{DIRECTORY}/results", "--fresh", "-j", "1", "--format", "json"]
+    metrics = json.loads(subprocess.check_output(command))["variants"][0]["metrics"]
+    return {name: metric["mean"] for name, metric in metrics.items()}
 
 
 def simulated(servers, client_keys, crashes, times):
     """Call number n begins at n seconds, and takes 100 ms."""
-    path = f"{DIRECTORY}/calls.ini"
-    with open(path, "w", encoding="utf-8") as file:
-        file.write("[scenario]\ndefaults = 3\nduration = 60 s\n[network]\nlatency = 50 us\n[overlay]\nnodes = 4\n"
-                   f"[process client]\nnode = 0\n[process replica]\ncount = {servers}\nnode = 1..{servers}\n"
-                   "[rpc store]\nserver = replica\ntransport = stream\nservice-time = 100 ms\n"
-                   f"[rpc-client puts]\nprocesses = client\nrpc = store\ncalls = {CALLS}\nloop = open\n{client_keys}\n")
-        for i in range(crashes):
-            file.write(f"[failure f{i}]\nkind = process-crash\ntarget = replica[{i}]\n{times}\n")
+    failures = "".join(f"[failure f{i}]\nkind = process-crash\ntarget = replica[{i}]\n{times}\n"
+                       for i in range(crashes))
+    return means(f"[process replica]\ncount = {servers}\nnode = 1..{servers}\n"
+                 "[rpc store]\nserver = replica\ntransport = stream\nservice-time = 100 ms\n"
+                 f"[rpc-client puts]\nprocesses = client\nrpc = store\ncalls = {CALLS}\nloop = open\n{client_keys}\n"
+                 + failures)["rpc_ok"]
 
-    command = [BANYAN, "run", path, "-o", f"{DIRECTORY}/results", "--fresh", "-j", "1", "--format", "json"]
-    return json.loads(subprocess.check_output(command))["variants"][0]["metrics"]["rpc_ok"]["mean"]
+
+def simulated_shares():
+    servers = "".join(f"[rpc r{i}]\nserver = replica[{i}]\ntransport = stream\n" for i in range(4))
+    found = means(f"[process replica]\ncount = 4\nnode = 1..4\n{servers}"
+                  f"[rpc-client puts]\nprocesses = client\nrpc = r0, r1, r2, r3\ncalls = {SHARED_CALLS}\n"
+                  f"arrivals = 1 ms\n{FAILOVER_KEYS}\n[failure f]\nkind = process-crash\ntarget = replica[0]\n")
+    return [found[f"rpc_executions[r{i}]"] for i in (1, 2, 3)]
+
+
+def are_even(shares):
+    """Each try to reconnect can shift a call, and a busy machine has time for more tries."""
+    return all(abs(share - SHARED_CALLS / 3) <= 15 for share in shares)
 
 
 rows = [(f"{crashes} of 3 servers crash between calls", crash_between_calls(crashes),
@@ -112,6 +152,11 @@ rows.append(("the only server restarts; no retries", restart_between_calls(),
 
 for what, real, model in rows:
     print(f"{what}: gRPC completes {real} of {CALLS} calls, Banyan {model:g}")
-agreeing = sum(real == model for _, real, model in rows)
-print(f"gRPC {grpc.__version__}: {agreeing} of {len(rows)} rows agree")
-sys.exit(agreeing != len(rows))
+verdicts = [real == model for _, real, model in rows]
+
+real, model = shares_after_crash(), simulated_shares()
+print(f"1 of 4 servers is dead: the others get {real} calls from gRPC, and {model} from Banyan")
+verdicts.append(are_even(real) and are_even(model))
+
+print(f"gRPC {grpc.__version__}: {sum(verdicts)} of {len(verdicts)} rows agree")
+sys.exit(not all(verdicts))

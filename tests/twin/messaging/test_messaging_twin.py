@@ -4,7 +4,7 @@
     BANYAN=./banyan PYTHONPATH=tests python3 tests/twin/messaging/test_messaging_twin.py [SEED COUNT [FIRST]]
 
 Times are drawn so that events rarely coincide.  The model follows the manual; rules that were taken from Banyan are
-marked.  It has no sockets, loss, bandwidth, crash of a queue, or failure of RPC over a stream."""
+marked.  It has no sockets, loss, bandwidth, crash of a queue, or RPC connection that breaks."""
 import math
 import random
 import sys
@@ -13,9 +13,11 @@ import lab
 from calls import draw_rpc, model_rpc
 from groups import draw_groups, model_groups
 from queues import draw_queue, model_queue
+from replicas import draw_replicas, model_replicas
 from zeromq import draw_zmq, model_zmq
 
-FAMILIES = (draw_rpc, model_rpc), (draw_queue, model_queue), (draw_zmq, model_zmq), (draw_groups, model_groups)
+FAMILIES = ((draw_rpc, model_rpc), (draw_queue, model_queue), (draw_zmq, model_zmq), (draw_groups, model_groups),
+            (draw_replicas, model_replicas))
 
 
 def same(a, b):
@@ -29,7 +31,7 @@ def differences(case, model):
             for name, value in model(case, rows).items() if not same(value, stored.get(name))]
 
 
-def compare(seed=1207, count=400 if lab.SLOW else 40, first=0):
+def compare(seed=1207, count=500 if lab.SLOW else 50, first=0):
     for number in range(first, first + count):
         draw, model = FAMILIES[number % len(FAMILIES)]
         case = draw(random.Random(f"{seed} {number}"))
