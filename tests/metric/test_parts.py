@@ -31,6 +31,15 @@ for protocol in ("tree; recover = yes; [network] loss = 10 %", "rumour", "manage
 found = metrics(MESH + "[overlay] degree = 20; [protocol] kind = gossipsub")
 check(0 < found["control_messages[workload.w]"] <= found["control_messages"], "it pays for IHAVE", found)
 
+# ---- messages with publications of two workloads ----
+
+BATCH = ("[overlay] nodes = 2; [protocol] kind = gossip; mode = pull; round-bytes = 3000 B; "
+         "[workload w] publications = 1; [workload x] kind = publish; publications = 1; ")
+for first, second in (1000, 2000), (2000, 1000), (0, 2000), (0, 0):
+    found = metrics(BATCH + f"size = {second} B; [workload w] size = {first} B")
+    equal((found["payload_messages"], found["bytes[workload.w]"], found["bytes[workload.x]"]), (1, first, second),
+          f"publications of {first} and {second} B in one message pay their own bytes")
+
 # ---- the cost window ----
 
 LATE = ("[protocol] kind = tree; repair = grandparent; recover = yes; [workload w] publications = 3; "

@@ -39,6 +39,19 @@ uint32_t batch_publication(const Message *batch, uint32_t i);
 void batch_use(struct World *world, const Message *message);
 void batch_release(struct World *world, const Message *message);
 
+/* The bytes of a batch are divided among its publications in proportion to their sizes; equally if all are empty. */
+typedef struct {
+    uint64_t total;
+    bool are_equal;
+} BatchWeights;
+
+BatchWeights batch_weights(const struct World *world, const Message *batch);
+
+static inline uint64_t batch_weight(BatchWeights weights, uint32_t size)
+{
+    return weights.are_equal ? 1 : size;
+}
+
 /* Adds to the counts of the publications; `bytes` is the size of all copies together. */
 void batch_count_sent(struct World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
 void batch_count_arrived(struct World *world, NodeId to, const Message *message);

@@ -149,9 +149,7 @@ static Place place_of(const World *world, const Message *message)
 static bool batch_add(const World *world, const Message *batch, Place place, const CostCounts *all)
 {
     uint32_t count = batch_length(batch);
-    double total = 0;
-    for (uint32_t i = 0; i < count; i++)
-        total += world->publications[batch_publication(batch, i)].public.size + 1.0;
+    BatchWeights weights = batch_weights(world, batch);
 
     bool counts = false;
     for (uint32_t i = 0; i < count; i++) {
@@ -159,9 +157,10 @@ static bool batch_add(const World *world, const Message *batch, Place place, con
         if (!publication->counted)
             continue;
 
+        double weight = (double)batch_weight(weights, publication->public.size);
         CostCounts share = { 0 };
         share.sent[1] = share.payload = counts ? 0 : all->sent[1];
-        share.bytes[1] = (uint64_t)llround((double)(int64_t)all->bytes[1] * (publication->public.size + 1.0) / total);
+        share.bytes[1] = (uint64_t)llround((double)(int64_t)all->bytes[1] * weight / (double)weights.total);
         cell_add(world, publication, place, &share);
         counts = true;
     }
@@ -176,13 +175,13 @@ static double warmup_share(const World *world, const Message *message)
     if (message->publication != PUBLICATION_NONE)
         return !world->publications[message->publication].counted;
 
-    double early = 0, total = 0;
+    BatchWeights weights = batch_weights(world, message);
+    uint64_t early = 0;
     for (uint32_t i = 0, count = batch_length(message); i < count; i++) {
         const PublicationState *publication = &world->publications[batch_publication(message, i)];
-        total += publication->public.size + 1.0;
-        early += publication->counted ? 0 : publication->public.size + 1.0;
+        early += publication->counted ? 0 : batch_weight(weights, publication->public.size);
     }
-    return total > 0 ? early / total : 0;
+    return (double)early / (double)weights.total;
 }
 
 /* `bytes` is negative for a message that is taken back. */
