@@ -40,6 +40,9 @@ equal(cost(FORGETS + "5 s; ", 60), cost(FORGETS + "5 s; ", 120), "a shorter one 
 
 check(is_lower_bound(GOSSIP + "rounds = 40; [scenario] duration = 30 s"), "a run that ends first gives a lower bound")
 check(not is_lower_bound(GOSSIP + "rounds = 20; [scenario] duration = 30 s"), "one that is long enough does not")
+check(is_lower_bound(GOSSIP + "[scenario] duration = 60 s"), "endless rounds give one in any run")
+check(is_lower_bound(FORGETS + "5 s; [scenario] duration = 60 s"), "also if a short memory causes them")
+check(not is_lower_bound(GOSSIP + "mode = pull; [scenario] duration = 60 s"), "endless requests do not")
 equal(metrics(GOSSIP + "rounds = 400")["messages"], metrics(GOSSIP)["messages"], "the run does not wait for the rounds")
 
 RESTART = "[scenario] duration = 90 s; [failure f] kind = crash; nodes = 3; recover-after = 1 s; at = "
