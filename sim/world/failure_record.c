@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/failure_record.h"
 
+#include "core/hash.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 #include "world/changes.h"
@@ -100,39 +101,60 @@ static bool any_hits_overlay(const World *world)
     return false;
 }
 
-/* The counters do not tell which section has dropped a message. */
-static bool may_have_dropped_outside(const World *world)
+static uint64_t pair_key(NodeId a, NodeId b)
 {
-    const uint64_t *dropped = world->counters.dropped;
-    for (guint i = 0; i < world->scenario->failures->len; i++) {
-        const FailureRecord *record = failure_record(world, i);
-        if (!is_outside_overlay(world, record))
+    return (uint64_t)MIN(a, b) << 32 | MAX(a, b);
+}
+
+static void index_outside_cuts(World *world)
+{
+    Changes *changes = world->changes;
+    changes->outside_cuts = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    for (guint i = 0; i < changes_count(changes); i++) {
+        const Change *change = change_at(changes, i);
+        if (change->type != CHANGE_LINK || change->up || !is_outside_overlay(world, record_of_change(world, change)))
             continue;
-        if ((record->cuts_links && dropped[DROP_LINK_CUT]) || (record->loses_on_link && dropped[DROP_LOSS]))
-            return true;
+
+        uint64_t key = pair_key(change->node, change->other);
+        if (!g_hash_table_contains(changes->outside_cuts, &key))
+            g_hash_table_insert(changes->outside_cuts, g_memdup2(&key, sizeof key), g_ptr_array_new());
+        g_ptr_array_add(g_hash_table_lookup(changes->outside_cuts, &key), &changes->records[change->section]);
     }
-    return false;
+}
+
+void failure_records_drop_at_cut(const World *world, NodeId from, NodeId to)
+{
+    GHashTable *cuts = world->changes->outside_cuts;
+    uint64_t key = pair_key(from, to);
+    const GPtrArray *records = cuts ? g_hash_table_lookup(cuts, &key) : NULL;
+    for (guint i = 0; records && i < records->len; i++) {
+        FailureRecord *record = records->pdata[i];
+        if (record->first_hit <= world->now && world->now < record->period.end)
+            failure_record_drop(record);
+    }
 }
 
 bool failure_was_idle(const World *world, const FailureRecord *record)
 {
-    return is_surely_idle(world, record) || (is_outside_overlay(world, record) && !may_have_dropped_outside(world));
+    return is_surely_idle(world, record) || (is_outside_overlay(world, record) && !record->has_dropped);
 }
 
 bool failure_may_be_idle(const World *world, const FailureRecord *record)
 {
-    return record->counts && is_outside_overlay(world, record) && any_hits_overlay(world);
+    return record->counts && is_outside_overlay(world, record);
 }
 
-bool failure_records_conclude(World *world)
+void failure_records_conclude(World *world)
 {
-    if (may_have_dropped_outside(world))
-        return true;
+    guint sections = world->scenario->failures->len;
+    FailureRecord *records = world->changes->records;
+    bool any_has_effect = any_hits_overlay(world);
+    for (guint i = 0; i < sections; i++)
+        any_has_effect |= failure_may_be_idle(world, &records[i]) && !failure_was_idle(world, &records[i]);
 
-    for (guint i = 0; i < world->scenario->failures->len; i++)
-        if (failure_may_be_idle(world, failure_record(world, i)))
-            world->changes->records[i].counts = false;
-    return false;
+    for (guint i = 0; i < sections && any_has_effect; i++)
+        if (failure_was_idle(world, &records[i]))
+            records[i].counts = false;
 }
 
 /* ---- filling ---- */
@@ -206,6 +228,9 @@ void failure_records_complete(World *world)
             record->period.end = record->until;
         }
     }
+
+    if (world->cuts.links)
+        index_outside_cuts(world);
 }
 
 /* ---- reading ---- */

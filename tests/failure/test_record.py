@@ -44,6 +44,21 @@ DIRECT = STREAM + ("[overlay] nodes = 4; [protocol] kind = unicast; [failure rea
 expect("nor has a cut that no message meets", DIRECT + "1-3", delivery_ratio_failure=2 / 3)
 expect("but one that drops messages has", DIRECT + "0-3", delivery_ratio_failure=(45 - 5 - 15) / 45)
 
+# Node 3 is slow, so the latency shows whether publications outside the period from 10 to 15 s count.
+SLOW_NODE = STREAM + ("[overlay] nodes = 4; [protocol] kind = unicast; [link 0-3] latency = 90 ms; "
+                      "[failure real] at = 10 s; until = 15 s; kind = ")
+for real in "link-cut; links = 0-3", "link-loss; target = 0-3; value = 100 %":
+    for idle in "link-cut; links = 1-3", "link-loss; target = 1-3; value = 50 %":
+        expect(f"the drops of {real} are not those of {idle}",
+               f"{SLOW_NODE}{real}; [failure idle] at = 2 s; kind = {idle}", tolerance=0.01,
+               delivery_ratio_failure=2 / 3, latency_failure_p99_ms=10)
+
+LOSSY_TREE = CRASH + ("; [network] loss = 2 %; [overlay] kind = kary-tree; arity = 2; nodes = 15; "
+                      "[protocol] kind = tree; repair = grandparent; ")
+expect("nor are the losses of the network",
+       LOSSY_TREE + "[failure idle] kind = link-loss; target = 7-14; value = 50 %; at = 2 s",
+       delivery_ratio_failure=metrics(LOSSY_TREE)["delivery_ratio_failure"])
+
 expect("alone, a section with 0 % keeps its values", STREAM + "[failure f] kind = mute; fraction = 0 %; at = 1 s",
        recovery_ms=0, recovered_share=1, delivery_gap_max_ms=20, delivery_ratio_failure=1)
 expect("alone, churn keeps its period in a run that it spares",

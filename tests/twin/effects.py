@@ -127,15 +127,17 @@ def is_inside(failure, world):
     return hits_some and not (failure.kind == "partition" and inside.issubset(failure.nodes))
 
 
-def counted_failures(world):
-    """Leaves out the failures outside the overlay, if there are others (details/failures.md)."""
-    failures = world.scenario.failures
-    if not any(is_inside(one, world) and has_effect(one, world) and one.begin <= world.end for one in failures):
-        return failures
+def has_dropped(failure, world):
+    return failure.kind == "cut" and any(
+        message.fate == "dropped_link_cut" and failure.begin <= message.ended < failure.until
+        and tuple(sorted((message.sender, message.receiver))) in failure.links for message in world.messages)
 
-    may_use_any_link = "repair" in world.scenario.protocol
-    all_cuts_count = may_use_any_link and any(message.fate == "dropped_link_cut" for message in world.messages)
-    return [one for one in failures if is_inside(one, world) or (one.kind == "cut" and all_cuts_count)]
+
+def counted_failures(world):
+    """Leaves out the failures outside the overlay that drop nothing, if there are others (details/failures.md)."""
+    failures = world.scenario.failures
+    counted = [one for one in failures if is_inside(one, world) or has_dropped(one, world)]
+    return counted if any(has_effect(one, world) and one.begin <= world.end for one in counted) else failures
 
 
 def phase_of(time, windows):

@@ -10,6 +10,7 @@ typedef struct {
     uint64_t *nodes;            /* one bit per node: set if the node is affected; NULL: all nodes are affected */
     GHashTable *losses;         /* state of the burst-loss model per pair of nodes; NULL without bursts */
     const char *failure;        /* name of its section */
+    FailureRecord *record;      /* of that section */
     bool scales_once;           /* what.factor applies once, also between two affected nodes */
 } ActiveDisturbance;
 
