@@ -3,7 +3,9 @@
 
 Each scenario has a seed whose ten runs show no such event.  With "-m slow", 200 experiments measure the coverage."""
 import contextlib
+import itertools
 import json
+import math
 import shutil
 import sqlite3
 from pathlib import Path
@@ -16,6 +18,13 @@ CALLS = ("duration = 7 s; [network]; latency = 10 ms; [overlay]; nodes = 10; [pr
          "calls = 500; arrivals = 10 ms; loop = open; deadline = 500 ms; [failure f]; kind = crash; at = 105 ms; ")
 STAR = ("[overlay]; kind = star; nodes = 3; [protocol]; kind = flood; [workload w]; kind = publish; "
         "publications = 1000; [network]; latency = 10 ms; ")
+CLIENT = ("[overlay]; nodes = 20; [process client]; node = 0; [process server]; node = 1; [rpc-client puts]; "
+          "processes = client; rpc = store; ")
+STORE = "[rpc store]; server = server"
+STREAM = "[workload w]; kind = publish; interval = 100 ms; publications = "
+CLIQUES = "[overlay]; kind = file; path = two.edges; [protocol]; kind = flood; [network]; latency = 20 ms; "
+write("two.edges", "9 10\n" + "".join(f"{a + k} {b + k}\n" for k in (0, 10)
+                                      for a, b in itertools.combinations(range(10), 2)))
 CASES = {  # the seed, the metric, its true mean, and the scenario
     "a lost copy costs its subtree": (
         2, "delivery_ratio", sum(2 ** depth * 0.999 ** depth for depth in range(1, 7)) / 126,
@@ -44,6 +53,29 @@ CASES = {  # the seed, the metric, its true mean, and the scenario
         1, "atomic_ratio", 1 - 0.03 * 0.97 / (1 - 0.03 ** 2),  # without a receiver, a run has no value
         "[network]; latency = 10 ms; [overlay]; kind = chain; nodes = 3; [protocol]; kind = flood; [workload w]; "
         "kind = publish; publications = 100; [failure f]; kind = crash; probability = 3 %"),
+    "a random member can be below a fixed crash": (
+        1, "atomic_ratio", math.comb(125, 4) / math.comb(127, 4),
+        "[network]; latency = 10 ms; [overlay]; kind = kary-tree; arity = 2; nodes = 127; [protocol]; kind = tree; "
+        f"[group g]; members = random(4); {STREAM}100; group = g; [failure f]; kind = crash; nodes = 40"),
+    "a random place can be in a fixed region": (
+        1, "completed_ratio", 1 - 0.91 * (1 - (1 - math.pi * 0.1 ** 2) ** 2),
+        f"duration = 12 s; [network]; latency = euclidean(100 ms); {CLIENT}calls = 100; arrivals = 100 ms; "
+        f"loop = open; deadline = 1 s; {STORE}; [failure f]; kind = region; x = 50; y = 50; distance = 10; at = 1 s"),
+    "one lost packet blocks a closed loop": (
+        2, "completed_ratio", sum(0.999 ** (2 * k) for k in range(1, 31)) / 30,
+        f"duration = 40 s; [network]; latency = 10 ms; loss = 0.1 %; {CLIENT}calls = 30; {STORE}; semantics = maybe"),
+    "a slow link misses the deadline of all calls": (
+        1, "completed_ratio", 0.95,
+        f"duration = 40 s; [network]; latency = uniform(0 ms, 100 ms); {CLIENT}calls = 30; deadline = 190 ms; {STORE}"),
+    "a copy that is lost on a bridge costs a cluster": (
+        4, "delivery_ratio", 1 - 0.01 * 10 / 19, f"{CLIQUES}loss = 1 %; {STREAM}10"),
+    "also in a single publication": (1, "delivery_ratio", 1 - 0.08 * 10 / 19, f"{CLIQUES}loss = 8 %; {ONE}"),
+    "so does a crash at its ends": (
+        2, "delivery_ratio", 1 - (10 + 9) / 18 / 19, f"{CLIQUES}{ONE}; [failure f]; kind = crash; count = 1"),
+    "a random overlay can isolate a node": (
+        5, "atomic_ratio", 0.85 ** 3 + 3 * 0.85 ** 2 * 0.15,
+        "[network]; latency = 10 ms; [overlay]; kind = erdos-renyi; nodes = 3; degree = 1.7; "
+        f"[protocol]; kind = flood; {STREAM}100"),
 }
 
 
@@ -105,6 +137,13 @@ check(covers(found, 0.99) and 0.002 < width(found) < 0.005, "20,000 independent 
 if SLOW:
     covered = sum(covers(one, 0.99) and width(one) < 0.02 for one in experiments("delivery_ratio") if one["n"] == 10)
     check(covered >= 180, f"{covered} of 200 narrow intervals contain 0.99")
+
+IDLE_KEYS = ("", "overlay.join = 0 s", "protocol.buffer = 64", "failure.f.kind = loss; failure.f.loss = 0 %",
+             "failure.f.kind = crash; failure.f.count = 1; failure.f.at = 1 h")
+use("drain = 1 s; [network]; latency = 10 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 13; "
+    f"[protocol]; kind = tree; {STREAM}200" + "".join(f"; [variant v{i}]; {keys}" for i, keys in enumerate(IDLE_KEYS)))
+intervals = [row["metrics"]["delivery_ratio"]["ci95"] for row in ask("run", "s.ini", "--fresh", "-j", 1)["variants"]]
+check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults and idle failures change no interval", intervals)
 
 for what, (seed, metric, truth, scenario) in CASES.items():
     use(scenario)

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/drawn_values.h"
+
+#include <math.h>
+
+#include "scenario/look.h"
+
+double value_constant(const char *text)
+{
+    if (!text)
+        return NAN;
+
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    double number;
+    Unit unit;
+    return look_value(g_strcmp0(function, "constant") == 0 ? inner : text, &number, &unit) ? number : NAN;
+}
+
+bool value_is_default(const Param *param, const char *text)
+{
+    if (!param->fallback)
+        return false;
+
+    bool given;
+    bool usual;
+    if (param->type == PARAM_BOOL && parse_bool(text, &given, NULL) && parse_bool(param->fallback, &usual, NULL))
+        return given == usual;
+    return g_ascii_strcasecmp(text, param->fallback) == 0 || value_constant(text) == value_constant(param->fallback);
+}
+
+bool value_is_looked_up(const char *text)
+{
+    static const char *const lookups[] = { "column", "link", "table", "where", NULL };
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    return function && g_strv_contains(lookups, function);
+}
+
+/* Names of nodes need a node table to be read, but draw nothing.  A group or set is judged by its own section. */
+static bool nodes_are_drawn(ParamType type, const char *text)
+{
+    Nodes nodes = { 0 };
+    if (!(type == PARAM_MEMBERS ? nodes_parse_members : nodes_parse)(text, &nodes, NULL))
+        return false;
+
+    bool is_named = nodes.kind == NODES_LISTED || nodes.kind == NODES_MEMBERS || nodes.kind == NODES_SET;
+    bool is_all_or_none =
+        nodes.kind == NODES_ALL || (nodes.kind == NODES_SHARE && (nodes.share == 0 || nodes.share == 1));
+    nodes_clear(&nodes);
+    return !is_named && !is_all_or_none;
+}
+
+/* Such as euclidean(100 ms) or after(exponential(2 s)), but not after(2 s). */
+static bool calls_random_function(const char *text)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    return function && isnan(value_constant(g_str_equal(function, "after") ? inner : text));
+}
+
+bool value_is_drawn(const Param *param, const char *text)
+{
+    double number = value_constant(text);
+    switch (param->type) {
+    case PARAM_COUNT:
+    case PARAM_WHOLE:
+    case PARAM_NUMBER:
+    case PARAM_BOOL:
+    case PARAM_DURATION:
+    case PARAM_SIZE:
+    case PARAM_FILE:
+    case PARAM_CHOICE:
+        return false;
+    case PARAM_SHARE:
+    case PARAM_LOSS:
+        return number != 0 && number != 1;
+    case PARAM_NODES:
+    case PARAM_MEMBERS:
+        return nodes_are_drawn(param->type, text);
+    case PARAM_TEXT:
+    case PARAM_DURATION_LAW:
+    case PARAM_SIZE_LAW:
+    case PARAM_BANDWIDTH_LAW:
+        return !value_is_looked_up(text) && calls_random_function(text);
+    default:
+        return true;
+    }
+}
