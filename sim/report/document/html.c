@@ -70,7 +70,7 @@ static void write_figure(Writer *writer, const Block *block)
 {
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "<figure id=\"figure-%u\" class=\"%s\" data-name=\"%s\">\n%s", number,
-                           block->is_wide ? "whole" : "half", block->name, block->html);
+                           block->is_wide ? "full-width" : "half-width", block->name, block->html);
     write_caption(writer, "Figure", number, block);
     g_string_append(writer->out, "</figure>\n");
 }

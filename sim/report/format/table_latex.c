@@ -147,7 +147,7 @@ static bool write_group_headings(GString *out, const Grid *part)
     }
 
     if (rules->len)
-        g_string_append_printf(out, "%s \\\\\n%s\n", row->str, rules->str);
+        g_string_append_printf(out, "%s \\\\[.2ex]\n%s\\noalign{\\kern.5ex}\n", row->str, rules->str);
     return rules->len > 0;
 }
 

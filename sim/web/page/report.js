@@ -2,6 +2,7 @@
 "use strict";
 const data = JSON.parse($("#data").textContent), { variants, axis, combos, metric } = data, MOST_COMBOS = 5;
 const runs = data.runs > 1 ? `${metric.runs} Dots are single runs.` : "One run.";
+const tableNotes = new Set([...document.querySelectorAll("#section-results .note")].map((p) => p.textContent));
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
 
 /* ---- curves: one per variant; with only one variant, one per value of the second swept key ---- */
@@ -80,7 +81,7 @@ function makeHero() {
 
     const spec = { lines: curves(), unit: metric.unit, scale: metric.scale, title: `${title}: the tables have the numbers`, runs: runsOf };
     $("#hero-title").textContent = title, $("#hero-note").textContent = runs + leftOut(metric);
-    $("#hero-marks").textContent = metric.notes.join(" ");
+    $("#hero-marks").textContent = metric.notes.filter((note) => !tableNotes.has(note)).join(" ");
     addChartSaving($(".hero"), title);
     if (kind === "sweep") {
         makeSlider();

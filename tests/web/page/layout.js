@@ -20,6 +20,9 @@ for (const e of document.querySelectorAll("h1, h2, h3, p, li, dt, dd, label, but
 for (const e of document.querySelectorAll("button, h3, .heads b"))
     if (shown(e) && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).overflow === "visible") found.push(`${name(e)} is wider than its element`);
 
+for (const e of document.querySelectorAll("figure[id]"))
+    if (shown(e) && e.scrollHeight > e.clientHeight + 8) found.push(`${e.id} extends over what follows it`);
+
 /* Labels of one figure.  Two pixels of a box are the space above small letters. */
 for (const figure of document.querySelectorAll("svg, #axis")) {
     const texts = [...figure.querySelectorAll("text, span")].filter(shown).map((e) => [e, boxOf(e)]);

@@ -159,7 +159,7 @@ async function group() {
 }
 
 async function hostile() {
-    const cells = new Set(await browser.run(`return [...document.querySelectorAll("td, th")].map((cell) => cell.textContent)`));
+    const cells = new Set(await browser.run(`return [...document.querySelectorAll("td, th")].map((cell) => cell.textContent.replaceAll("\u00a0%", " %"))`));
     const lost = labels.filter((label) => !cells.has(label));
     result(labels.length >= 30 && !lost.length, `${labels.length} labels appear unchanged in the tables`, lost.join("\n"));
     const made = await browser.run(`return [document.querySelectorAll("script").length, document.querySelectorAll("img, iframe, object, td b").length, typeof window.pwned]`);
