@@ -94,6 +94,8 @@ static GArray *fitting_parts(const Table *table)
 
 /* ---- writing ---- */
 
+enum { SUBHEADING_WIDTH = 70 }; /* characters */
+
 static void write_text(GString *out, const char *text)
 {
     g_autofree char *safe = table_markup(text, TABLE_LATEX);
@@ -231,8 +233,17 @@ static bool begins_group(const Grid *part, guint row)
     return !grid_repeated_labels(part, row) && (follows_group || rows_with_label(part, row, 0) > 1);
 }
 
-/* Takes the rows from *row on that fit on a page, and advances *row. */
-static Tabular next_tabular(const Grid *part, guint *row)
+static void write_subheading(GString *out, const Grid *part, const char *text, bool is_first)
+{
+    g_string_append(out, is_first ? "" : "\\noalign{\\kern.6ex}\n");
+    g_string_append_printf(out, "\\multicolumn{%u}{l}{\\itshape ", part->count);
+    (void)write_wrapped(out, text, SUBHEADING_WIDTH, 'l', 't');
+    g_string_append(out, "} \\\\\n");
+}
+
+/* Takes the rows from *row on that fit on a page, and advances *row.  If `whole` is not NULL, the part lacks the first
+ * column of that table, whose texts then stand above their rows. */
+static Tabular next_tabular(const Grid *part, const Table *whole, guint *row)
 {
     GString *out = g_string_new("");
     write_headings(out, part);
@@ -243,6 +254,10 @@ static Tabular next_tabular(const Grid *part, guint *row)
             g_string_append(out, "\\banyanrule{.05em}\n");
         else if (begins_group(part, *row))
             g_string_append(out, "\\noalign{\\kern.6ex}\n");
+
+        const char *label = whole ? table_cell(whole, *row, 0)->unbroken : NULL;
+        if (label && (!lines || !g_str_equal(label, table_cell(whole, *row - 1, 0)->unbroken)))
+            write_subheading(out, part, label, lines++ == 0);
         lines += write_row(out, part, *row, lines);
     }
 
@@ -255,17 +270,42 @@ static void tabular_clear(gpointer tabular)
     g_free(((Tabular *)tabular)->latex);
 }
 
+static void add_tabulars(GArray *tabulars, const Grid *part, const Table *whole)
+{
+    for (guint row = 1; row <= table_rows(part->table);) {
+        Tabular tabular = next_tabular(part, whole, &row);
+        g_array_append_val(tabulars, tabular);
+    }
+}
+
+/* Turns a first column of prose into subheadings.  Returns false if the rest would still have to be divided. */
+static bool add_with_subheadings(GArray *tabulars, const Table *table)
+{
+    if (!table_column_at(table, 0)->is_prose)
+        return false;
+
+    g_autoptr(GArray) columns = g_array_remove_index(g_array_copy(table->columns), 0);
+    g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(TableCell)); /* borrowed */
+    for (guint row = 0; row <= table_rows(table); row++)
+        g_array_append_vals(cells, table_cell(table, row, 1), columns->len);
+
+    Table rest = { .columns = columns, .cells = cells, .first_total = table->first_total };
+    g_autoptr(GArray) parts = fitting_parts(&rest);
+    if (parts->len == 1)
+        add_tabulars(tabulars, &g_array_index(parts, Grid, 0), table);
+    return parts->len == 1;
+}
+
 GArray *table_tabulars(const Table *table)
 {
     GArray *tabulars = g_array_new(FALSE, FALSE, sizeof(Tabular));
     g_array_set_clear_func(tabulars, tabular_clear);
 
     g_autoptr(GArray) parts = fitting_parts(table);
-    for (guint i = 0; i < parts->len; i++) {
-        for (guint row = 1; row <= table_rows(table);) {
-            Tabular tabular = next_tabular(&g_array_index(parts, Grid, i), &row);
-            g_array_append_val(tabulars, tabular);
-        }
-    }
+    if (parts->len > 1 && add_with_subheadings(tabulars, table))
+        return tabulars;
+
+    for (guint i = 0; i < parts->len; i++)
+        add_tabulars(tabulars, &g_array_index(parts, Grid, i), NULL);
     return tabulars;
 }

@@ -31,7 +31,8 @@ static void append_sentence(ResultNotice *note, const char *sentence)
 static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
     append_sentence(note,
-                    "Fair comparisons of speed are the figure \"spread\", and the delivery ratio within a deadline.");
+                    "Fair comparisons of speed are the latency CDF (figure \"spread\"), and the delivery ratio "
+                    "within a deadline.");
 
     const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
     if (!note->advice && (!deadline || g_str_equal(deadline, "off")))

@@ -43,7 +43,7 @@ static void add_tables(const Page *page)
 static void add_command(const Page *page)
 {
     g_autofree char *command = repeat_command(page->samples);
-    document_paragraph(page->document, "Save the scenario below as %s.ini, and run this command:", page->samples->stem);
+    document_paragraph(page->document, "This command runs the scenario file that is printed below:");
     document_code(page->document, command);
 
     g_autofree char *caveat = repeat_caveat(page->samples);

@@ -21,7 +21,7 @@ MULTICAST = ("[scenario];defaults = 3;replications = 6;[network];latency = unifo
              "[variant tree];overlay.kind = kary-tree;overlay.arity = 3;protocol.kind = tree;"
              "[variant mesh];overlay.kind = random-regular;overlay.degree = 4;protocol.kind = flood;")
 SWEEP = MULTICAST + "[failure f];kind = crash;at = 0 s;[sweep];failure.f.fraction = 0 %, 20 %, 40 %"
-CHURN = (MULTICAST + "[variant direct];overlay.kind = star;protocol.kind = flood;"
+CHURN = (MULTICAST + "[variant direct-from-source];overlay.kind = star;protocol.kind = flood;"
          "[failure comings];kind = churn;at = 2 s;session = exponential(10 s);downtime = exponential(2 s)")
 SENDERS = ("[scenario];defaults = 3;replications = 2;duration = 60 s;[network];latency = 10 ms;[overlay];nodes = 3;"
            "[process client];node = 0;[process server];node = 1;[rpc desk];server = server;"
@@ -132,10 +132,12 @@ def churn():
     made.check_formats()
     made.check_chart(1)
     check(not any("comings" in row for row in html_rows(made.html)), "there is no log of failure events")
+    comparison = re.search(r"tab:s-compare.*?\\end{table", made.latex, re.S)[0]
+    equal(comparison.count(r"\banyantable"), 1, "a long name does not part the differences from their intervals")
 
     first = printed("compare")
     equal(values(made.rows("comparison")[:len(first)]), values(first), "all variants are compared with the first")
-    second = [row for row in printed("compare", "--against", "mesh") if "direct" in row[:2]]
+    second = [row for row in printed("compare", "--against", "mesh") if "direct-from-source" in row[:2]]
     equal(sorted(values(made.rows("comparison")[len(first):])), sorted(values(second)), "and the third with the second")
 
 
