@@ -13,7 +13,8 @@ NUMBER = r"[+−]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?"
 VALUE = re.compile(rf"(?P<bound>>?)(?P<number>{NUMBER})(?P<marks>[*#!]*)")
 INTERVAL = re.compile(rf"({NUMBER}) to ({NUMBER})")
 LATEX_SYMBOLS = {r"\textgreater": ">", r"\textless": "<", r"\ensuremath{-}": "−", r"\ensuremath{\geq}": "≥",
-                 r"\ensuremath{\leq}": "≤", "``": '"', "''": '"', "~": " ", "\\\\": " ", "\\ ": " "}
+                 r"\ensuremath{\leq}": "≤", "``": '"', "''": '"', "~": " ", "\\\\": " ", "\\ ": " ",
+                 r"\textasciigrave": "`", r"\ldots": "…"}
 
 
 def one_line(text):
@@ -32,7 +33,7 @@ def is_numeric(cell):
 
 
 def markdown_text(markup):
-    return one_line(html.unescape(re.sub(r"\\(.)|\*\*", r"\1", markup)))
+    return one_line(html.unescape(re.sub(r"\\(.)|\*", r"\1", markup)))
 
 
 def markdown_tables(document):

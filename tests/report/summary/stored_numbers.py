@@ -1,24 +1,39 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares the tables of a screen or document with summary.csv.  A difference raises an AssertionError."""
+"""Compares printed tables with summary.csv.  A difference raises an AssertionError.
+
+Of a heading, only the unit is read.  The columns must have the values of the expected metrics, in their order."""
+import contextlib
 import csv
 import json
+import math
 import re
+import sqlite3
 
+from document_reader import INTERVAL, VALUE, Table, number
 from screen_reader import tables
 
-TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
+TARGETS = [50, 90, 95, 99, 99.9, 100]       # a percentage is never rounded up to these
+FACTORS = {"%": 100, "µs": 1e3, "s": 1e-3, "min": 1 / 60e3, "kB": 1e-3, "MB": 1e-6}
 COSTS = ["all_messages_per_delivery", "bytes_per_byte"]
-REASONS = ["", "source down", "no receiver", "no delivery", "no phase", "no failure"]
-MAIN_TITLES = ("Delivery ratio", "All publications", "Publications sent during")
-OF_FAILURE = {"delivery_ratio": "delivery_ratio_failure", "latency_p99_ms": "latency_failure_p99_ms"}
-METRICS = {"delivery ratio": "delivery_ratio", "latency p50": "latency_p50_ms", "latency p99": "latency_p99_ms",
-           "latency max": "latency_max_ms", "maximum latency": "latency_max_ms",
-           "cost of a delivery messages": COSTS[0], "all messages per delivery": COSTS[0],
-           "cost of a delivery bytes/byte": COSTS[1], "bytes per byte delivered": COSTS[1],
-           "delivery ratio before failure": "delivery_ratio_before",
-           "delivery ratio during failure": "delivery_ratio_failure",
-           "delivery ratio after failure": "delivery_ratio_after", "delivery ratio at the end": "delivery_ratio_end",
-           "latency p99 during failure": "latency_failure_p99_ms", "runs": None, "longest drop": None}
+RUNS, DIP = "runs", "delivery_drop_ms"
+
+# The columns of the leading tables.  "?" marks those that depend on the scenario.
+COST_COLUMNS = f"{COSTS[0]} {COSTS[1]}?"
+WHOLE_STREAM = [f"delivery_ratio {RUNS}? latency_p50_ms latency_p99_ms latency_max_ms? {COST_COLUMNS}"]
+IN_MID_STREAM = [f"delivery_ratio_failure {RUNS}? latency_failure_p99_ms? {DIP}?",
+                 "delivery_ratio delivery_ratio_before? delivery_ratio_after? delivery_ratio_end? latency_p50_ms "
+                 f"latency_p99_ms? {COST_COLUMNS}"]
+
+
+def median_dips(directory):
+    """The upper median of each row.  A dip without an end is the longest."""
+    dips = {}
+    with contextlib.closing(sqlite3.connect(f"{directory}/results.db")) as db:
+        for *row, dip in db.execute("SELECT point, variant, (SELECT value FROM metric WHERE run = id AND name = ?) "
+                                    "FROM run JOIN metric ON run = id WHERE name = 'delivery_recovered' "
+                                    "AND value IS NOT NULL", (DIP,)):
+            dips.setdefault(tuple(row), []).append(math.inf if dip is None else dip)
+    return {row: sorted(values)[len(values) // 2] for row, values in dips.items()}
 
 
 def stored_rows(directory="r"):
@@ -28,6 +43,11 @@ def stored_rows(directory="r"):
         for row in csv.DictReader(file):
             if row["mean"]:
                 points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
+
+    for (point, variant), median in median_dips(directory).items():
+        points[point][variant].pop(DIP, None)
+        if median < math.inf:
+            points[point][variant][DIP] = {"mean": median, "pooled": "", "ci_low": ""}
     return [row for variants in points.values() for row in variants.values()]
 
 
@@ -36,72 +56,107 @@ def label_count(stored):
     return len(json.loads(events[0]["point"])) + (len({row["variant"] for row in events}) > 1)
 
 
-def check_mean(cell, name, row, factor):
-    digits = cell.strip(">*#!").replace(",", "")
-    if digits in REASONS:
-        assert name not in row or (digits == "source down" and "delivery_ratio_failure" not in row), (cell, name)
-        return
+def factor_of(heading, name):
+    unit = re.search(r"\((\S+)\)(?::|$)", heading)
+    return FACTORS.get(unit[1], 1) * (1e3 if name.partition("[")[0].endswith("_s") else 1) if unit else 1
 
-    step = 10 ** -len(digits.partition(".")[2])
-    mean = factor * float(row[name]["pooled" if name in COSTS else "mean"])
-    tolerance, fault = 0.5001 * step, f"{cell} differs from {row[name]}"
-    if name.startswith("delivery_ratio"):
-        tolerance = step if round(float(digits) + step, 2) in TARGETS else tolerance
-        assert step <= 0.1 and not any(mean + 1e-6 < target <= float(digits) for target in TARGETS), fault
-    else:
-        assert len(digits.replace(".", "").lstrip("0")) >= 3, fault
-    assert abs(float(digits) - mean) <= tolerance, fault
+
+def is_rounded(cell, value, is_share):
+    """True if the cell has this value, with enough digits."""
+    parts = VALUE.fullmatch(cell)
+    shown, step = number(parts["number"])
+    is_precise = step <= 0.1 if is_share else abs(shown) >= 99.5 * step or math.isclose(shown, value)
+    if is_share and any(value + 1e-6 < target <= shown for target in TARGETS):
+        return False
+
+    error = (value - shown) / step
+    stays_below = parts["bound"] or (is_share and round(shown + step, 6) in TARGETS)
+    return is_precise and (-1e-5 if parts["bound"] else -0.5001) <= error <= (1 if stays_below else 0.5001)
+
+
+def has_right_star(cell, name, row):
+    if not name.startswith(("delivery_ratio", "latency_", *COSTS)) or "[" in name:
+        return True
 
     ratio = "delivery_ratio_failure" if "failure" in name else "delivery_ratio"
     omits = row[name]["n"] != row["events"]["n"] or (name.startswith("latency") and float(row[ratio]["mean"]) < 0.99)
     may_omit = name.startswith("delivery_ratio") and float(row["publications_skipped"]["mean"]) > 0
     if name in COSTS:       # a pooled cost also has the messages of the runs without a delivery
         omits, may_omit = False, omits
-    assert omits <= ("*" in cell) <= (omits or may_omit), fault
+    return omits <= ("*" in cell) <= (omits or may_omit)
 
 
-def check_interval(cell, stored, factor):
-    if not stored or not stored["ci_low"]:
-        assert cell == "", cell
-        return
+def has_value(cell, name, row, factor):
+    if name == RUNS:
+        return cell in [row.get(ratio, {"n": "0"})["n"] for ratio in ("delivery_ratio", "delivery_ratio_failure")]
+    if not VALUE.fullmatch(cell):
+        hides_failure = name == "delivery_ratio" and "delivery_ratio_failure" not in row
+        return name not in row or hides_failure or (name == DIP and not cell)
+    if name not in row:
+        return False
 
-    low, high = (factor * float(stored[end]) for end in ("ci_low", "ci_high"))
-    if stored["min"] == stored["max"]:
-        assert cell == f"all {stored['n']} runs" or (cell == "exact" and low == high), (cell, stored)
-    elif cell.startswith("±"):      # it has at least two digits
-        assert abs(2 * float(cell[1:].replace(",", "")) / (high - low) - 1) <= 0.05, (cell, stored)
+    value = factor * float(row[name]["pooled" if name in COSTS else "mean"])
+    return is_rounded(cell, value, factor == 100) and has_right_star(cell, name, row)
+
+
+def has_interval(cell, mean, stored, factor):
+    ends = INTERVAL.fullmatch(cell)
+    if not stored or not stored["ci_low"] or mean.startswith(">"):
+        return cell == ""
+    if not ends or stored["min"] == stored["max"]:
+        return bool(cell) and not re.search(r"\d", cell) and math.isclose(float(stored["min"]), float(stored["max"]))
+
+    step = 0.1 if factor == 100 else number(VALUE.fullmatch(mean)["number"])[1]
+    low, high = (max(0, factor * float(stored[end])) for end in ("ci_low", "ci_high"))
+    return -1e-6 <= low - number(ends[1])[0] < step and -1e-6 <= number(ends[2])[0] - high < step
+
+
+def match_columns(columns, names, stored):
+    """Returns the cells of each metric, or None if the columns are not those of `names`."""
+    if not columns or not names:
+        return {} if not columns and all(name.endswith("?") for name in names) else None
+
+    (heading, *cells), *rest = columns
+    name = names[0].rstrip("?")
+    factor = factor_of(heading, name)
+    if all(has_value(cell, name, row, factor) for cell, row in zip(cells, stored)):
+        choices = [rest]
+        if rest and all(has_interval(*pair, row.get(name), factor) for *pair, row in zip(rest[0][1:], cells, stored)):
+            choices.insert(0, rest[1:])
+        for remaining in choices:
+            if (found := match_columns(remaining, names[1:], stored)) is not None:
+                return {name: cells, **found}
+    return match_columns(columns, names[1:], stored) if names[0].endswith("?") else None
+
+
+def match_table(table, names, stored):
+    assert len(table.rows) == len(stored), table
+    labels = label_count(stored)
+    if len({row["events"]["variant"] for row in stored}) > 1:
+        assert all(cells[labels - 1].startswith(row["events"]["variant"]) for cells, row in zip(table.rows, stored))
+    return match_columns(list(zip(table.headings, *table.rows))[labels:], names.split(), stored)
+
+
+def check_tables(printed, directory="r"):
+    """Checks the tables on delivery ratio, latency and cost.  Returns the cells of each metric."""
+    stored = stored_rows(directory)
+    for layout in WHOLE_STREAM, IN_MID_STREAM:
+        matches = [match_table(table, names, stored) for table, names in zip(printed, layout)]
+        if len(matches) == len(layout) and all(matches):
+            break
     else:
-        ends = [float(end) for end in cell.split("-")]
-        assert -1e-6 <= low - ends[0] < 0.1 and -1e-6 <= ends[1] - high < 0.1, (cell, stored)
+        raise AssertionError(printed)
+
+    cells = {name: column for match in matches for name, column in match.items()}
+    cells.setdefault(COSTS[1], cells[COSTS[0]])
+    assert all(has_value(cell, COSTS[1], row, 1) for cell, row in zip(cells[COSTS[1]], stored)), printed
+    return cells
 
 
-def check_row(cells, row, of_failure=False):
-    """`cells` are pairs of heading and text.  Returns the metrics that they show."""
-    shown, name, factor = set(), None, 1
-    for heading, cell in cells:
-        if heading.endswith("95 % CI"):
-            check_interval(cell, row.get(name), factor)
-            continue
-
-        name = METRICS[re.sub(r" \(.*?\)|, if published|: mean|:", "", heading)]
-        name = OF_FAILURE.get(name, name) if of_failure else name
-        factor = 100 if "(%)" in heading else 1e-3 if "(s)" in heading else 1
-        if name:
-            check_mean(cell, name, row, factor)
-            shown.add(name)
-    return shown
+def screen_tables(screen, directory="r"):
+    found = tables(screen, label_count(stored_rows(directory))).values()
+    return [Table(list(rows[0]), [list(row.values()) for row in rows]) for rows in found]
 
 
 def check_screen(screen, directory="r"):
-    """Checks the tables on delivery ratio, latency and cost."""
-    stored, shown = stored_rows(directory), set()
-    labels = label_count(stored)
-    for title, rows in tables(screen, labels).items():
-        if title and not title.startswith(MAIN_TITLES):
-            continue
-
-        assert len(rows) == len(stored), screen
-        for printed, row in zip(rows, stored):
-            assert printed.get("variant", row["events"]["variant"]).startswith(row["events"]["variant"]), screen
-            shown |= check_row(list(printed.items())[labels:], row, title.startswith("Publications"))
-    assert shown >= {"delivery_ratio", "latency_p50_ms", "latency_p99_ms", *COSTS}, screen
+    return check_tables(screen_tables(screen, directory), directory)
