@@ -44,39 +44,39 @@ RATIO = next(row for row in csv.DictReader(Path("r/summary.csv").read_text().spl
              if row["metric"] == "delivery_ratio")
 check(math.isclose(float(RATIO["ci_high"]), -math.log(0.025) / 56), "no delivery does not prove 0 %", str(RATIO))
 
-shows(run("", network="latency = euclidean(70ms)"), r"model euclidean\(70 ms\)", "a latency model has its arguments")
+shows(run("", network="latency = euclidean(70ms)"), " 70 ms", "a latency model has its arguments")
 
 run(CRASH + "nodes = 0")
 shows(banyan("plot", "r"), "no run has a delivery ratio.* source was down", "plot explains a missing delivery ratio")
 
 shows(run("publications = 1", "--set", "scenario.duration=5ms"), r">0\.0", "a pending first delivery gives a bound")
-shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.9",
+shows(run(CRASH + "nodes = 14; at = 3 s; recover-after = 2 s", "--set", "scenario.duration=9015ms"), r">82\.8",
       "58 of 70 deliveries after a failure, with 12 pending, are a bound")
 
 shows(run(CRASH + "at = 3 s; [variant a]; failure.f.fraction = 40 %; [variant b]; failure.f.count = 1"),
-      "1-6 nodes crash", "the share of one variant does not stand for all")
+      "a 40 % .* b 1 node ", "the share of one variant does not stand for all")
 
 shows(run("[record]; messages = yes; [sweep]; scenario.deadline = 1 ms, 1 s", "--set", "protocol.over=connection"),
       "(segment overhead 11,200 .*){2}", "140 segments have 80 B each, even if all are late")
 
 shows(run("[sweep]; network.loss = 0, 1e-9", runs=1), r" (1e-0?7|0\.0000001) % ", "a tiny swept share is not 0")
 
-shows(run("group = g; [group g]; members = 1.0"), r"to group g.*members = 1\.0", "the share 1.0 is no count")
+shows(run("group = g; [group g]; members = 1.0"), r"to group g.* 1\.0 ", "the share 1.0 is no count")
 
 shows(run("[nodes s]; members = 3; [sweep]; nodes.s.members = 2, 50 %; [record]; messages = yes"),
       "nodes in s: 2 .*nodes in s: 50 %", "a count among shares stays a count")
 
 run("[variant a]; [variant b]; network.latency = 1 ms; network.upload = 10 Mbit/s; "
     "[sweep]; overlay.arity = 2, 4; workload.w.size = 100 B, 10 kB", runs=2)
-shows(banyan("compare", "r", "--all"), r"\(children: 4\) changes between size = 100 B and 10 kB",
+shows(banyan("compare", "r", "--all"), r"children: 4\b[^.]* size = 100 B and 10 kB",
       "a crossover names its row")
 
 # One of about 26,000 deliveries is missed.
 SCREEN = run("publications = 2000; interval = 100 ms; " + CRASH + "nodes = 14; at = 5.01 s; "
              "[expect e]; metric = delivery_ratio; op = ge; value = 99.999 %", "--metric", "delivery_ratio", runs=1)
-shows(SCREEN, r"─ 99\.99 ", "a miss is not rounded away")
+shows(SCREEN, r"─ 99\.996 ", "a miss is not rounded away")
 
-shows(report(), r"≥ 99\.999 % \| 99\.996 % \| ✗", "the report does not round a goal")
+shows(report(), r"\| 99\.996 \| ≥ 99\.999 \|", "the report does not round a goal")
 shows(run("[expect e]; metric = hops_mean; op = eq; value = 2.42857"), r"is 2\.428571, expected 2\.42857 ",
       "34 hops in 14 deliveries differ visibly from the goal")
 

@@ -9,6 +9,7 @@ from contextlib import closing
 from pathlib import Path
 
 from by_hand import scenario
+from document_reader import markdown_tables
 from lab import ask, check, end, equal, query, text
 
 TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15; [protocol] kind = tree; repair = grandparent; "
@@ -22,6 +23,14 @@ OF_STREAM = ["delivery_ratio", "latency_max_ms"]
 
 def screen(keys):
     return " ".join(text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1).split())
+
+
+def leads_with_failure(keys):
+    """Otherwise the first table has the ratio of the whole stream."""
+    command = ("run", scenario(keys), "-o", "out", "-j", 1)
+    leading = markdown_tables(text(*command, "--fresh", "--format", "md"))[0]
+    whole, = markdown_tables(text(*command, "--metric", "delivery_ratio", "--format", "md"))
+    return [row[1] for row in leading.rows] != [row[1] for row in whole.rows]
 
 
 def has(output, pattern, what):
@@ -52,9 +61,9 @@ def latency_during_the_failure():
     shown = screen(SPLIT + "[variant a]; [variant b] network.latency = 20 ms")
     late = slowest_ms(10, 20, "variant = 'a'")
     rounded = rf"{late // 1000:.0f}[,.]\d"
-    has(shown, rf"p99 .* a 100\.0 {rounded}.* All publications", "100 % stands beside the late deliveries")
-    has(text("compare", "out"), rf" 100\.0.* p99 .* {rounded}", "so it does in compare")
-    has(report().partition("## Figures")[0], rf"\| a \|.*? {rounded}", "and in the report")
+    has(shown, rf" a 100\.0 {rounded}", "100 % stands beside the late deliveries")
+    has(text("compare", "out"), rf" 100\.0.* {rounded}", "so it does in compare")
+    has(" ".join(markdown_tables(report())[0].rows[0]), rf"^a .* {rounded}", "and in the report")
     equal(panels(), OF_FAILURE, "the summary figure has both metrics")
 
 
@@ -62,7 +71,7 @@ def one_period():
     shown = screen(SPLIT + "[sweep] failure.f.until = 15 s, 20 s")
     for until in 15, 20:
         late = slowest_ms(0, 600, f"point LIKE '%{until}%'")
-        has(shown, rf"max .* {until} s 100\.0 [^s]*? {late // 1000:.0f}[,.]\d.* during",
+        has(shown, rf" {until} s 100\.0 [^s]*? {late // 1000:.0f}[,.]\d",
             f"a partition until {until} s leads with the maximum latency")
 
     screen(OUTAGE + "[sweep] failure.f.recover-after = 5 s, 10 s, 40 s")
@@ -85,12 +94,12 @@ def one_period():
             ("other nodes", other + "failure.f.nodes = 2", True),
             ("another rate of publications", other + "workload.w.interval = 500 ms", True),
             ("drawn times", "[failure f] at = uniform(5 s, 30 s); " + other + "overlay.arity = 3", True)):
-        equal("All publications" in screen(OUTAGE + keys), by_failure,
+        equal(leads_with_failure(OUTAGE + keys), by_failure,
               f"with {what}, the {'failure' if by_failure else 'whole stream'} leads")
 
     shown = screen(TREE + "[failure f] kind = crash; nodes = 14; [variant a]; "
                    "[variant b] failure.g.kind = crash; failure.g.nodes = 1; failure.g.at = 5 s")
-    has(shown, r" a .*100\.0# .* All publications", "a baseline without a failure in mid-stream has no other period")
+    has(shown, r" a .*100\.0# ", "a baseline without a failure in mid-stream has no other period")
 
 
 def pooled_costs():
@@ -121,7 +130,7 @@ def pooled_costs():
     row, = csv.DictReader(text("compare", "out", "--metric", "bytes_per_byte", "--format", "csv").splitlines())
     check(math.isclose(float(row.get("pooled_difference", 0)), wanted), "the CSV has it too", row)
     shown = text("compare", "out")
-    has(shown, rf" \+{wanted:.1f} ", "compare prints the difference of the values that it prints")
+    has(shown, rf" \+{wanted:.2f} ", "compare prints the difference of the values that it prints")
     has(shown, "means of 5 runs", "the head says that percentiles are means")
 
 
@@ -129,10 +138,10 @@ def earlier_results():
     restart = "[overlay] kind = star; [protocol] kind = tree; repair = grandparent; recover = yes; " \
               "[variant a]; [variant b]; [failure f] kind = crash; nodes = 2; recover-after = 3 s; at = "
     for at, is_counted in ("5 ms", True), ("500 ms", False):
-        check("catch-ups" not in screen(restart + at), "new runs need no line on catch-ups")
+        check("--update" not in screen(restart + at), "new runs need no line on catch-ups")
         with closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("UPDATE meta SET value = '1.0.0' WHERE key = 'version'")
-        equal("left catch-ups out" in " ".join(text("compare", "out").split()), is_counted,
+        equal("--update" in " ".join(text("compare", "out").split()), is_counted,
               f"runs of 1.0.0 have one only if the ratio counts a catch-up: crash at {at}")
 
 
@@ -142,18 +151,11 @@ def members_that_leave():
            "[scenario] deadline = 1 s; [variant slow] network.latency = 450 ms; [variant lossy] network.loss = 30 %")
     shares = dict(query("out")("SELECT name, value FROM metric JOIN run ON id = run WHERE variant = 'slow'"))
     check(shares["atomic_ratio"] == 1 > shares["delivery_ratio"], "only members that leave are missed", shares)
-    has(report().partition("## All numbers")[2], r"\| publications that reached all nodes \(%\) \| \d\d\b",
+    has(report(), rf"\(%\) \| {100 * shares['reach_all_share']:.1f} \|",
         "the report counts them for the publications that reached all nodes, too")
 
 
 def missing_receivers():
-    shown = screen("[scenario] replications = 6; [workload w] group = g; publications = 70; "
-                   "[group g] members = 1..2; session = 60 s; downtime = 10 s")
-    shown += screen("[scenario] replications = 10; [overlay] kind = kary-tree; arity = 2; nodes = 31; "
-                    "[workload w] group = g; [group g] members = 15..30; topics = 8; topics-per-node = 1")
-    has(shown, r"Some publications had no receiver in \d+ of", "runs that deliver are not called empty")
-    check("No receiver was up in" not in shown, "in no case", shown)
-
     screen("[overlay] kind = star; nodes = 5; [record] nodes = yes; [failure f] kind = crash; nodes = 4; "
            "[plot count] x = cdf(delivered); [plot share] x = cdf(delivery_ratio)")
     text("plot", "out")

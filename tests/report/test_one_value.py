@@ -4,6 +4,7 @@ import json
 import re
 from math import isclose
 
+from document_reader import figures
 from lab import ask, banyan, check, end, equal, query, text, write
 
 TREE = """[scenario]\ndefaults = 3\nreplications = 10\n[network]\nlatency = 10 ms
@@ -52,10 +53,10 @@ def unequal_numbers_of_runs():
         check(all(isclose(one["mean_against"] + one["difference"], one["mean"]) for one in found),
               f"baseline plus difference is the variant, for {len(found) + 1} variants", found)
 
-    (paired,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree' AND "
-                            "replication IN (SELECT replication FROM run WHERE variant = 'mesh')")
-    shown = re.search(r"^ *tree .*\n─+\n *([\d.]+) ", text("compare", "r"), re.M)
-    check(abs(float(shown[1]) - 100 * paired) < 0.1, "the screen shows that baseline", shown.string)
+    (mean,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree'")
+    shown = figures(text("compare", "r"))
+    check(abs(float(re.search(r"\d+\.\d+", shown)[0]) - 100 * mean) <= 0.0501,
+          "the screen shows the mean of all runs, like `run`", (mean, shown))
 
 
 def differences():

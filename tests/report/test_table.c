@@ -34,6 +34,12 @@ static void markdown_from_names_stays_text(void)
     }
 }
 
+static void latex_has_typographic_quotes(void)
+{
+    g_autofree char *text = table_markup("in \"tree\", 5 %", TABLE_LATEX);
+    g_assert_cmpstr(text, ==, "in ``tree'', 5~\\%");
+}
+
 static void fixed_columns_move_the_rest_of_a_row(void)
 {
     Table *table = table_new("");
@@ -62,6 +68,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/table/tables_align_and_escape", tables_align_and_escape);
     g_test_add_func("/table/markdown_from_names_stays_text", markdown_from_names_stays_text);
+    g_test_add_func("/table/latex_has_typographic_quotes", latex_has_typographic_quotes);
     g_test_add_func("/table/fixed_columns_move_the_rest_of_a_row", fixed_columns_move_the_rest_of_a_row);
     g_test_add_func("/table/long_marks_keep_the_digits_aligned", long_marks_keep_the_digits_aligned);
     return g_test_run();

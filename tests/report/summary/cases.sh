@@ -14,31 +14,29 @@ document() { "$BANYAN" report "$1" -o page.html > /dev/null && cat page.html; }
 says() { shows 0 "$2" "$3" joined run "$cases/$1.ini" -j 1 "${@:4}"; }
 lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
-says after-is-during 'before .* 100\.0 .* to the end ' "two failures at different times are described together"
-says all-nodes-again 'before .* after .* 99\.2 +49\.[^ ]+ +99\.2 ' "8 of 999 nodes are deaf after a partition"
+says after-is-during ' to the end .* 100\.0 ' "two failures at different times are described together"
+says all-nodes-again ' 49\.[0-9] .* 99\.2 +99\.2 ' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up ' 98\.6 ' "14 of 1,000 nodes are deaf"
 says number-as-percent 'fanout .* 0\.5 +\?? +[0-9].* 1 +\?? +[0-9]' "a number below 1 is no share"
-says duplicates-sentence ' 3 messages +33\.3 .*duplicates .*received +3 +8 ' "one message comes nine times"
+says duplicates-sentence ' 3 +33\.3 .* 3 +8 ' "one message comes nine times"
 says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
-lacks 'All publications' "crashes at the start have no phases"
-says cheapest-leaves-out-control 'all.* messages' "control messages count"
-survivors='Latency covers successful deliveries only: [0-9]+ % for tree'
-says latency-of-survivors 'tree [^a-z]*[0-9]\* .*\* Over 1 % of the deliveries' "the latency of few nodes has a mark" --set overlay.nodes=200
-shows 0 '[0-9]\* .*\* Over 1 % of the deliveries' "also in compare" joined compare results/latency-of-survivors
-shows 0 "$survivors" "also on the page" document results/latency-of-survivors
-says recovery-time-omits-never 'counts only the failures with a recovery: [0-9]+ %' \
+lacks '\(%\).*\(%\)' "crashes at the start have no phases"
+says latency-of-survivors 'tree [0-9. to]*[0-9]\* .* \* ' "the latency of few nodes has a mark" --set overlay.nodes=200
+shows 0 '[0-9]\* .* \* ' "also in compare" joined compare results/latency-of-survivors
+shows 0 '>\* ' "also on the page" document results/latency-of-survivors
+says recovery-time-omits-never '[0-9]\* .* \* ' \
     "a time that many runs never reach has a caveat" --metric recovery_ms
-says detector-results-not-printed 'positives +default .* [1-9][0-9]+ +patient .* 0 +(Notes|The results)' "detectors are compared"
-says variants-hide-received 'hwm-1 +58 .*conflate +58 .*dropped .*conflate +530 ' "equal counts stay in the table"
+says detector-results-not-printed 'default .* [1-9][0-9.]+ +patient .* 0 +[^ 0-9]' "detectors are compared"
+says variants-hide-received 'hwm-1 +58 .*conflate +58 .*conflate +530 ' "equal counts stay in the table"
 says metric-needs-section-name 'consumer_last_s\[work\]' "--metric finds the sections" --metric consumer_last_s
 
 two_variants 'replications = 3' > two.ini
 "$BANYAN" run two.ini -o r --format none
 two_variants 'replications = 3' 'answer = hops_mean, bytes' > two.ini
-shows 0 ' hops .*\(kB\).* mean +95 % CI' "answer adds a table, and repeats no run" joined run two.ini -o r
+shows 0 '\(kB\).* [0-9.]+ to [0-9.]+ ' "answer adds a table, and repeats no run" joined run two.ini -o r
 shows 0 'hops.svg.*bytes-sent.svg' "and the figures" joined plot r
-shows 0 '>hops</th><th class=.r.>95 % CI' "and the page" document r
+shows 0 'colspan=.2.>[^<]*\(kB\)' "and the page" document r
 shows 0 'maximum +hop' "--set changes the answer" joined run two.ini -o r --set scenario.answer=hops_max
 two_variants 'answer = hops_mean, delivery_ration' > wrong.ini
 shows 2 "wrong.ini:2: .*did you mean 'delivery_ratio'" "an unknown metric is an error" "$BANYAN" check wrong.ini
@@ -46,8 +44,8 @@ two_variants 'replications = 3' 'answer = repair_ms' > two.ini
 shows 0 'repair .* not measured' "a metric without a value is named" joined run two.ini -o r
 
 { two_variants 'replications = 2'; echo 'network.loss = 0 % .. 20 % step 1 %'; } > many.ini
-"$BANYAN" compare many.ini > out
-[ "$(grep -cE ' % .* (yes|no|unknown|no pair)$' out)" = $((3 * 42)) ]; outcome $? "compare has all rows of two swept keys"
+"$BANYAN" compare many.ini --format md > out
+[ "$(grep -cE '^\| [0-9]' out)" = $((3 * 42)) ]; outcome $? "compare has all rows of two swept keys"
 printf '%s\n' '[scenario]' 'drain = 100 ms' '[network]' 'latency = 20 ms' '[overlay]' 'kind = ring' 'nodes = 4' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1' 'start = 0 s' > small.ini
 for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2"; do
@@ -58,10 +56,12 @@ for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2
     "$BANYAN" "${words[@]}" json 2> /dev/null > out
     [ "$(sqlite3 :memory: "SELECT DISTINCT value ->> 'metric' FROM json_each(CAST(readfile('out') AS TEXT), '$.comparisons')")" = hops_mean ]
     outcome $? "${words[0]}: JSON"
-    markdown='\| hops ' latex='( hops|\}hops\\end\{tabular\}) & '
-    if [ "${words[0]}" = compare ]; then markdown=' Hops, [^|]*\| ' latex=' Hops, .*\\begin\{tabular\}'; fi
-    shows 0 "$markdown" "${words[0]}: Markdown" one_line "$BANYAN" "${words[@]}" markdown
-    shows 0 "$latex" "${words[0]}: LaTeX" one_line "$BANYAN" "${words[@]}" latex
+    for format in markdown md; do
+        shows 0 '\| [0-9]\.[0-9]{2} \|' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
+    done
+    for format in latex tex; do
+        shows 0 '& [0-9]\.[0-9]{2} &' "${words[0]}: $format" "$BANYAN" "${words[@]}" $format
+    done
     shows 2 "did you mean 'csv'" "${words[0]}: an unknown format" "$BANYAN" "${words[@]}" csw
 done
 
@@ -72,6 +72,6 @@ for source in 0 1 2; do printf '[workload w%s]\nkind = publish\npublications = 1
 "$BANYAN" run chain.ini --replications 1 --format csv > out
 [ "$(grep ',reach_all_' out | cut -d , -f 3,4 | xargs)" = "reach_all_p50_ms,30 reach_all_max_ms,40 reach_all_share,1" ]
 outcome $? "the median and the largest time until all nodes have a publication"
-shows 0 'time to reach all nodes counts only the publications that got so far: 33 %' "with a deadline of 25 ms, one of three" \
-    joined run chain.ini --replications 1 --fresh --set scenario.deadline=25ms --metric reach_all_max_ms
+shows 0 ' 20\.0\* .* 33\.3 ' "with a deadline of 25 ms, one of three" \
+    joined run chain.ini --replications 1 --fresh --set scenario.deadline=25ms --metric reach_all_max_ms,reach_all_share
 echo "1..$n"

@@ -6,7 +6,7 @@ BANYAN=$(realpath "${BANYAN:-./banyan}")
 . "$(dirname "$0")/../../cli/functions"
 export COLUMNS=80
 
-joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g; s/─//g'; return "${PIPESTATUS[0]}"; }
+joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g; s/─//g; s/ exact / /g; s/  */ /g'; return "${PIPESTATUS[0]}"; }
 has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 base=('[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish')
 
@@ -21,7 +21,7 @@ printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = reach_all_m
     '[variant full]' 'overlay.kind = star' '[variant line]' 'overlay.kind = chain' '[variant ring]' \
     'overlay.kind = ring' '[sweep]' 'overlay.nodes = 10, 100, 300, 1200' > sizes.ini
 shows 0 '10-1,200 nodes' "the set-up has the smallest and the largest size" joined run sizes.ini
-has ' 10 +full +10 +line +90 +ring +50 +100 +full +10 +line +990 +ring +500 .* 1,200 +full +10 +line +11,990 +ring +6,000 ' \
+has ' 10 full 10.0 line 90.0 ring 50.0 100 full 10.0 line 990 ring 500 .* 1,200 full 10.0 line 11,990 ring 6,000 ' \
     "a row for each size, in the unit of the smallest value"
 
 variants() {

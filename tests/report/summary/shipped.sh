@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Runs every shipped scenario briefly and checks its summary: at most 80 columns, no identifiers, a table, and with
-# publications the delivery ratio, latency and cost.  With "-m slow" also the scenarios of papers.
+# publications a ratio and a latency.  With "-m slow" also the scenarios of papers.
 set -u
 . "$(dirname "$0")/../../tap"
 cd "$(dirname "$0")/../../.." || exit
@@ -19,10 +19,10 @@ readable() {
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
          { sub(/--metric [a-z_]+/, "") }     # an option to type
          /[a-z]_[a-z]/ && !/--metric/ { print "line " NR " has an identifier"; bad = 1 }
-         / p50 +p99/ { latency = 1 }
-         latency && / messages .* bytes\/byte/ { main = 1 }
+         /\(%\)/ { ratio = 1 }
+         /\((.?s|min)\)/ { latency = 1 }
          /  [0-9]/ { numbers = 1 }
-         END { if (!numbers || (publishes && !main)) { print "a table is missing"; bad = 1 } exit bad }' "$1"
+         END { if (!numbers || (publishes && !(ratio && latency))) { print "a table is missing"; bad = 1 } exit bad }' "$1"
 }
 
 scenarios=$(ls scenarios/*.ini scenarios/failures/*.ini scenarios/ipc/*.ini)

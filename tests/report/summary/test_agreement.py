@@ -4,7 +4,6 @@
 There are 7 random scenarios, or 40 with "-m slow"."""
 import collections
 import csv
-import html
 import json
 import math
 import random
@@ -13,22 +12,12 @@ import shutil
 import sys
 from pathlib import Path
 
+from document_reader import html_rows, is_numeric, markdown_tables
 from lab import SLOW, banyan, check, end, query, text, write
-from screen_reader import tables
+from stored_numbers import check_screen, screen_tables
 
-MAIN = ["delivery_ratio", "latency_p50_ms", "latency_p99_ms", "all_messages_per_delivery", "bytes_per_byte"]
+COST = "bytes_per_byte"
 LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_failure": "latency_failure_p99_ms"}
-HEADLINES = ("delivery ratio during failure (%)", "delivery ratio (%)")
-COLUMNS = {"during failure": ("delivery_ratio_failure", "mean"), HEADLINES[0]: ("delivery_ratio_failure", "mean"),
-           "delivery ratio (%), if published: before failure": ("delivery_ratio_before", "mean"),
-           "after failure": ("delivery_ratio_after", "mean"), "at the end": ("delivery_ratio_end", "mean"),
-           "longest drop (s)": ("delivery_drop_ms", None),
-           "delivery ratio (%)": (MAIN[0], "mean"), "latency p50 (ms)": (MAIN[1], "mean"),
-           "latency p99 (ms)": (MAIN[2], "mean"), "all messages per delivery": (MAIN[3], "pooled"),
-           "bytes per byte delivered": (MAIN[4], "pooled"), "maximum latency (ms)": ("latency_max_ms", "mean"),
-           "latency p99 during failure (ms)": ("latency_failure_p99_ms", "mean"),
-           "delivery ratio, nodes that stayed up (%)": ("delivery_ratio_stayed", "mean")}
-COLUMNS.update({heading.replace("(ms)", "(s)"): column for heading, column in COLUMNS.items()})
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
             "flood": f"{MESH};protocol.kind = flood", "plum": f"{MESH};protocol.kind = plumtree",
@@ -38,7 +27,7 @@ FAILURES = ["crash;fraction = 30 %;spare = source", "crash;count = 2;at = 2 s;sp
             "partition;at = 2 s;until = 3 s",
             "churn;session = exponential(20 s);downtime = 1 s;at = 1 s;spare = source"]
 
-Row = collections.namedtuple("Row", "variant upload marks cells")      # cells: pairs of heading and text
+Row = collections.namedtuple("Row", "variant upload marks cells")      # cells: the text of each metric
 seen = collections.Counter()
 
 
@@ -55,88 +44,30 @@ def scenario(seed):
     return lines.replace(";", "\n") + "\n"
 
 
-def words_of(markup):
-    return " ".join(html.unescape(re.sub(r"<[^>]*>", "", markup)).split())
-
-
-def page_rows():
-    """Joins the tables of the report's summary."""
-    page = Path(text("report", "out").strip()).read_text()
-    section = re.search(r'</header>\s*<section id="summary".*?</section>', page, re.S)[0]
-    assert section.index('data-name="summary"') < section.index("<table"), "the page opens with the figure"
-
-    rows = {}
-    for table in re.findall(r"<table.*?</table>", section, re.S):
-        headings, *lines = [[words_of(cell) for cell in re.findall(r"<t[dh]\b[^>]*>(.*?)</t[dh]>", line)]
-                            for line in re.findall(r"<tr.*?</tr>", table, re.S)]
-        for upload, name, *cells in lines:
-            variant, _, marks = name.partition(" ")
-            rows.setdefault((upload, name), Row(variant, upload, marks, [])).cells.extend(zip(headings[2:], cells))
-    return list(rows.values())
-
-
-def terminal_rows(output, count):
-    """Returns the variant, marks and all cells of each of `count` rows."""
-    lines = re.findall(rf"^(?:\d+ kbit/s)? *({'|'.join(VARIANTS)}) +(!?) *((?:[-+−>\dn]|to the end|unfinished).*)",
-                       output.partition("\n\n")[2], re.M)
-    return [(*lines[i][:2], " ".join(line[2] for line in lines[i::count]).split()) for i in range(count)]
-
-
 def screen_rows(output):
-    """Joins the tables of `run`.  Returns the labels and the cells of each row."""
-    return [(list(parts[0].values())[:2], [cell for part in parts for cell in list(part.values())[2:]])
-            for parts in zip(*tables(output, 2).values())]
+    cells = check_screen(output, "out")
+    rows = []
+    for i, (upload, name, *_) in enumerate(screen_tables(output, "out")[0].rows):
+        variant, _, marks = name.partition(" ")
+        rows.append(Row(variant, upload, marks, {metric: column[i] for metric, column in cells.items()}))
+    return rows
+
+
+def check_page(output):
+    page = Path(text("report", "out").strip()).read_text()
+    assert page.index('data-name="summary"') < page.index("<table"), "the page opens with the figure"
+
+    printed = [row for table in screen_tables(output, "out") for row in table.rows]
+    assert html_rows(page)[:len(printed)] == printed, output
 
 
 def is_at(row, entry):
     return entry["variant"] == row.variant and entry["point"]["network.upload"] == row.upload
 
 
-def headline_of(row):
-    return next(COLUMNS[heading][0] for heading, _ in row.cells if heading in HEADLINES)
-
-
 def leading(row):
-    return [headline_of(row), LATENCY_OF[headline_of(row)], MAIN[4]]
-
-
-def cells_of(row):
-    return {COLUMNS[heading][0]: cell for heading, cell in row.cells if heading in COLUMNS}
-
-
-def median_drop(row):
-    with open("out/runs.csv", newline="") as file:
-        drops = sorted(float(run["delivery_drop_ms"] or math.inf) for run in csv.DictReader(file)
-                       if (run["variant"], run["network.upload"]) == row[:2] and run["delivery_recovered"])
-    if not drops:
-        return ""
-    median = drops[len(drops) // 2]
-    return {0: "none", math.inf: "to the end"}.get(median, f"{median / 1000:.3g}")
-
-
-def check_json(row, metrics):
-    unit = None     # the first column of a group has it for all
-    for heading, cell in row.cells:
-        unit = next(iter(re.findall(r"\((m?s)\)", heading)), unit)
-        if heading == "95 % CI":
-            continue
-        name, field = COLUMNS[heading]
-        if cell in ("", "no phase", "no delivery") and name != "delivery_drop_ms":
-            assert name not in metrics, (row, name)
-            continue
-
-        if name == "delivery_drop_ms":
-            assert cell == median_drop(row), (row, name)
-            continue
-
-        digits = cell.strip(">*+").replace(",", "")
-        is_share = name.startswith("delivery_ratio")       # a share may be rounded down
-        in_seconds = name.startswith("latency") and unit == "s"
-        error = metrics[name][field] * (100 if is_share else 1e-3 if in_seconds else 1) - float(digits)
-        assert -0.501 <= error * 10 ** len(digits.partition(".")[2]) <= (1 if is_share else 0.501), (row, metrics[name])
-        ratio = metrics["delivery_ratio_failure" if "failure" in name else MAIN[0]]["mean"]
-        assert ("*" in cell) == (name.startswith("latency") and ratio < 0.99), (row, name)
-        seen.update(set(cell) & set(">*+"))
+    headline = next(iter(row.cells))
+    return [headline, LATENCY_OF[headline], COST]
 
 
 def is_overloaded(directory, row):
@@ -160,9 +91,9 @@ def check_figure(row, metrics):
                  if mark["variant"] == row.variant and row.upload.split()[0] in mark["sweep point"]]
     assert [mark["metric"] for mark in marks if mark["metric"] != "delivery_ratio_after"] == leading(row), marks
 
-    cells = cells_of(row)
+    cells = row.cells
     for mark in marks:
-        field = "pooled" if mark["metric"] == MAIN[4] else "mean"
+        field = "pooled" if mark["metric"] == COST else "mean"
         cell, factor = cells[mark["metric"]], {"%": 100, "s": 1e-3}.get(mark["unit"], 1)
         assert math.isclose(float(mark["mean"]), factor * metrics[mark["metric"]][field], rel_tol=1e-6), mark
         assert mark["rounded"].strip(">") == cell.strip(">*+"), (mark, row)
@@ -176,15 +107,14 @@ def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     others = [row for row in rows if row.variant != rows[0].variant]
     has_names = len({row.variant for row in others}) > 1
-    shown = tables(text("compare", "out"), 1 + has_names)
+    shown = markdown_tables(text("compare", "out", "--format", "md"))
 
-    for table, name in zip(shown.values(), leading(rows[0]), strict=True):
-        for line, row in zip(table, others, strict=True):
-            first, second, difference = list(line.values())[1 + has_names:][:3]
+    for table, name in zip(shown, leading(rows[0]), strict=True):
+        for line, row in zip(table.rows, others, strict=True):
+            first, second, *rest = line[1 + has_names:]
             cells = [first, second] if has_names else [second, first]
-            assert cells == [cells_of(each)[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
-            assert (difference == "unfinished") == (">" in first + second), line
-            assert difference == "unfinished" or ("*" in difference) == ("*" in first + second), line
+            assert cells == [each.cells[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
+            assert any(map(is_numeric, rest)) == (not re.search("[>*]", first + second)), line
 
 
 def check_files(summary):
@@ -197,7 +127,7 @@ def check_files(summary):
             assert fields == [cell["mean"], *(cell["ci95"] or [None, None]), cell["n"]], (line, cell)
 
     goal, = summary["expectations"]
-    assert goal["observed"] == cells[goal["variant"], goal["point"]["network.upload"]][MAIN[0]]["mean"], goal
+    assert goal["observed"] == cells[goal["variant"], goal["point"]["network.upload"]]["delivery_ratio"]["mean"]
 
     for found in json.loads(text("compare", "out", "--format", "json"))["comparisons"]:
         for side, field in ("variant", "mean"), ("against", "mean_against"):
@@ -226,20 +156,18 @@ def check_tune(rows):
 
 def check_scenario(source):
     done = banyan("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1)
-    rows = page_rows()
+    rows = screen_rows(done.stdout)
     summary = json.loads(Path("out/summary.json").read_text())
     entries = summary["variants"]
     assert len(rows) == len(entries) > 0, rows
     text("plot", "out")
 
-    assert screen_rows(done.stdout) == [([row.upload, f"{row.variant} {row.marks}".strip()],
-                                         [cell for _, cell in row.cells]) for row in rows], (done.stdout, rows)
+    check_page(done.stdout)
     for row in rows:
         metrics, = [entry["metrics"] for entry in entries if is_at(row, {**entry, "variant": entry["name"]})]
-        check_json(row, metrics)
         check_figure(row, metrics)
         assert ("!" in row.marks) == is_overloaded("out", row), row
-        seen.update(row.marks)
+        seen.update(row.marks + "".join(row.cells.values()))
 
     assert done.stderr.count("overloaded: ") == any("!" in row.marks for row in rows), done.stderr
     check_files(summary)

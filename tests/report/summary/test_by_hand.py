@@ -4,6 +4,7 @@ import contextlib
 import re
 import sqlite3
 
+from document_reader import figures
 from lab import check, end, equal, run, text, write
 
 CHAIN = ("[network]\nlatency = 10 ms\nupload = 1 Gbit/s\n[overlay]\nkind = chain\nnodes = 11\n"
@@ -25,7 +26,7 @@ def store(metric, **variants):
 
 
 def summary():
-    return " ".join(text("run", "s.ini", "-o", "out").split())
+    return figures(text("run", "s.ini", "-o", "out"))
 
 
 def correction_for_all_comparisons():
@@ -43,14 +44,14 @@ def overload_is_judged_per_run():
     store("overloaded_nodes", a=[1, 0, 0])
     store("overflowing_nodes", a=[0, 1, 0])
     store("upload_use_max", b=[9, 1.5, 1.5], c=[1.6, 1.6, 0])
-    equal(re.findall(r" (\w) ! ", summary()), ["a", "c"], "a row is overloaded if most runs are, for whatever reason")
+    equal(re.findall(r"(\w) ! ", summary()), ["a", "c"], "a row is overloaded if most runs are, for whatever reason")
 
 
 def unit_of_an_interval():
     """The standard deviation is 1 kB, and Student's quantile 4.303: the half-width is 4.303 / sqrt(3) kB."""
     run(write("s.ini", CHAIN + "answer = bytes\n"))
     store("bytes", default=[51000, 52000, 53000])
-    check(" 52 ±2.48 " in (shown := summary()), "an interval has the unit of its mean", shown)
+    check(" 52.0 49.5 to 54.5" in (shown := summary()), "an interval has the unit of its mean", shown)
 
 
 def runs_without_a_value():
@@ -73,7 +74,7 @@ def results_without_phases():
         store(metric, default=[None] * 3)
 
     shown = summary()
-    check(" 75.0 " in shown and "before" not in shown, "earlier results have no failure table", shown)
+    check(shown.startswith("75.0 ") and "|" not in shown, "earlier results have no failure table", shown)
 
 
 correction_for_all_comparisons()

@@ -5,10 +5,16 @@ import re
 import shutil
 from pathlib import Path
 
+from document_reader import figures
 from lab import HERE, banyan, check, end, equal, query, text, write
 from screen_reader import words
+from stored_numbers import check_screen, stored_rows
 
 ROOT = Path(HERE).parents[2]
+OF_FAILURE = {"before": ("delivery_ratio_before", 100), "during": ("delivery_ratio_failure", 100),
+              "after": ("delivery_ratio_after", 100), "end": ("delivery_ratio_end", 100),
+              "overall": ("delivery_ratio", 100), "p99": ("latency_failure_p99_ms", 1),
+              "dip": ("delivery_drop_ms", 1e-3)}
 
 
 def screen(scenario, *options):
@@ -24,28 +30,45 @@ def has(output, pattern, what):
     check(re.search(pattern, words(output)), what, output)
 
 
+def of_failure(name):
+    case(name)
+    rows = []
+    for row in json.loads(Path("out/summary.json").read_text())["variants"]:
+        means = {metric: values["mean"] for metric, values in row["metrics"].items() if values["n"]}
+        rows.append({column: round(factor * means[metric], 1) if metric in means else None
+                     for column, (metric, factor) in OF_FAILURE.items()})
+    return rows
+
+
+def expect(name, what, *rows):
+    found = of_failure(name)
+    equal([{column: row[column] for column in wanted} for row, wanted in zip(found, rows)], list(rows),
+          f"{name}: {what}")
+    return found
+
+
 def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
-    repair = r"[234](?:\.\d+)? "      # the timeout of 2.5 to 3.5 s, and up to an interval
-    for name, pattern, what in [
-        ("gap-favours-dead-tree",
-         r"static 68.4 exact 30.0\* recover 100.0 all 2 runs [23]\S+ .* static 100.0 68.4 68.4 to the end "
-         r"recover 100.0 100.0 100.0 none .* recover (\S+ ){3}[23],\d{3}", "26 of 38"),
-        ("outage-erased-by-deadline",
-         r"1 s (66.7 exact 30.0\* )30 s \1.* 1 s (100.0 66.7 100.0 100.0 4 )30 s \2.* 1 s 86.7\b.* 30 s 86.7 ",
-         "26 of 39"),
-        ("outage-of-two-failures", r" 66.7 exact 30.0\* .* 66.7 100.0 100.0 5 .* 94.4 ",
-         "the time between them does not count"),
-        ("outage-with-background-loss", rf"0 % 100.0 \S+ \S+ ({repair})0.5 % [-\d.* ]+ \1", "the same repair"),
-        ("phase-since-drops-the-loss", r" 100.0 29.9 ", "the next burst comes after 30 s"),
-        ("phases-short-failure", r"tree 38.9 exact .* tree 100.0 38.9 100.0 100.0 2 .* tree 99.8 ", "7 of 18"),
-        ("recovery-threshold", r"chain 99.5 exact .* chain 100.0 99.5 99.5 none .* chain 99.7 ",
-         "one of 198 is cut off for good"),
-        ("restart-stretches-outage", rf"stays-down (?:\S+ ){{2}}no phase \S+ ({repair})returns (\S+ ){{4}}\1",
-         "the same drop"),
-        ("phases-figure-differs", r"tree 100.0 38.9 100.0 100.0 2 ", "7 of 18"),
-    ]:
-        has(case(name), pattern, f"{name}: {what}")
+    _, recover = expect("gap-favours-dead-tree", "26 of 38", dict(before=100, during=68.4, end=68.4, p99=30, dip=None),
+                        dict(before=100, during=100, end=100, dip=0))
+    check(2000 <= recover["p99"] < 4000, "the recovered publications are late", recover)
+
+    outage = dict(before=100, during=66.7, after=100, end=100, overall=86.7, p99=30, dip=4)
+    expect("outage-erased-by-deadline", "26 of 39", outage, outage)
+    expect("outage-of-two-failures", "the time between them does not count", {**outage, "dip": 5, "overall": 94.4})
+    expect("phase-since-drops-the-loss", "the next burst comes after 30 s", dict(end=100, dip=29.9))
+    expect("recovery-threshold", "one of 198 is cut off for good",
+           dict(before=100, during=99.5, end=99.5, dip=0, overall=99.7))
+
+    for name in "outage-with-background-loss", "restart-stretches-outage":
+        case(name)
+        first, second, *_ = [row["delivery_drop_ms"]["mean"] for row in stored_rows("out")]
+        check(first == second and 2000 <= first < 5000,
+              f"{name}: both rows need the timeout of 2.5 to 3.5 s, and up to an interval", (first, second))
+
+    short = dict(before=100, during=38.9, after=100, end=100, dip=2)
+    expect("phases-short-failure", "7 of 18", {**short, "overall": 99.8})
+    expect("phases-figure-differs", "7 of 18", short)
 
     if shutil.which("gnuplot"):
         text("plot", "out")
@@ -54,7 +77,7 @@ def failure_tables():
               [100, round(700 / 18, 6), 100], "the figure has the same phases")
 
     has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
-        r"static >2\.00 (all 2 runs )?not measured recover [23]\.\d\d (±\S+ )?[23]\.\d\d ",
+        r"static >2\.00 not measured recover [23]\.\d\d (\S+ to \S+|\D+) [23]\.\d\d ",
         "answer shows the gap and the time to repair")
     has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
         r"outage_ms: .*99 % \(m?s\).* recovery_ms: .*99 % \(m?s\)", "the labels name the threshold")
@@ -68,10 +91,10 @@ def costs():
               for row in rows for cost in ("all_messages_per_delivery", "bytes_per_byte")]
     check(len(errors) == 12 and max(errors) < 0.05,
           f"the demo's tree costs 1 / (1 - p), within {max(errors, default=1):.1%}", shown)
-    has(text("compare", "out"), "Bytes sent per ", "compare has the bytes")
-    case("p99-is-mean-of-runs")
-    has(Path(text("report", "out").strip()).read_text(), "Latencies are means over runs. Costs are pooled",
-        "the report names its method")
+    check("latency_failure_p99_ms" in check_screen(case("p99-is-mean-of-runs"), "out"),
+          "a percentile is the mean of the runs")
+    check("all_messages_per_delivery" in check_screen(case("cheapest-leaves-out-control"), "out"),
+          "control messages count")
 
 
 def notes():
@@ -110,13 +133,12 @@ def warnings_in_json():
 
 
 def messaging():
-    has(case("all-dropped-not-shown"), r"not received total 0 10 10 .*no matching queue\) 10 ",
-        "all are dropped")
+    has(figures(case("all-dropped-not-shown")), r"\| 0 10 10 \| .*10", "all are dropped")
 
     note = "prefetch has no effect.*mode = push.*ack = manual"
     push, manual = "--set=consumer.sink.mode=push", "--set=consumer.sink.ack=manual"
     shown = case("prefetch-without-effect", "--strict")
-    has(shown, r"1,000 messages 100\.0 .*19\.[56] ", "requests of 51 ms give the rate")
+    has(shown, r"1,000 100\.0 .*19\.[56] ", "requests of 51 ms give the rate")
     has(shown, "note: .*" + note, "prefetch does not limit get")
     has(case("prefetch-without-effect", push), note, "nor push without acknowledgements")
     check("no effect" not in case("prefetch-without-effect", push, manual), "the advice removes the note")

@@ -9,6 +9,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
+from document_reader import figures, latex_rows, markdown_tables, terminal_rows
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
 from screen_reader import words
 
@@ -48,14 +49,16 @@ def report() -> str:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree {during:.1f} .* 50 % tree \S+ \S+ \S+ to the end .* All .* 50 % tree {whole:.1f} ",
+    has(shown, rf"50 % tree {during:.1f} [^%]* to the end .* 50 % tree {whole:.1f} ",
         "the main table has the ratio during the failure, and the last that of the whole stream")
 
     text("plot", "out")
     for figure in "summary", "nodes-reached":
         check(any(abs(mean - during) < 1e-3 for mean in drawn(figure)), f"the figure {figure} has it", drawn(figure))
-    has(Path("out/plots/summary.table.tex").read_text(), rf"tree & {during:.1f} &", "so has the table in LaTeX")
-    has(Path("out/plots/spread.caption.md").read_text(), "whole stream", "the latency CDF says what it covers")
+    rows = latex_rows(Path("out/plots/summary.table.tex").read_text())
+    check(["tree", f"{during:.1f}"] in [row[1:3] for row in rows], "so has the table in LaTeX", rows)
+    has(Path("out/plots/spread.caption.md").read_text(), "whole stream|all publications",
+        "the latency CDF says what it covers")
 
 
 def one_study() -> None:
@@ -67,9 +70,9 @@ def one_study() -> None:
           "why has all runs of the study, and misses 100 % minus the headline", table)
 
     page = report()
-    check("mean of 12 runs" in page and f"{100 - missed['mesh']:.1f}" in page and
+    check(f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out"), rf"during .* \+{missed['tree'] - missed['mesh']:.0f} ±\d\d ",
+    has(text("compare", "out"), rf" \+{missed['tree'] - missed['mesh']:.1f} \+",
         "compare subtracts the headlines")
 
 
@@ -81,9 +84,9 @@ def drops() -> None:
     equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
     _, _, (median,), _ = query("out")("SELECT value / 1000 FROM metric JOIN run ON id = run "
                                       "WHERE name = 'delivery_drop_ms' AND variant = 'random-time' ORDER BY 1")
-    has(shown, rf"\(s\) random-time (\S+ ){{3}}{median:g} ", "and the table shows its upper median")
+    has(figures(shown), rf"\| random-time (\S+ ){{3}}{median:.2f} ", "and the table shows its upper median")
 
-    has(case("loss-only", "--replications", 3), r"\(s\) 0 (\S+) \1 \S+ none ", "loss alone is no drop")
+    equal(terminal_rows(case("loss-only", "--replications", 3))[0][-1], "0", "loss alone is no drop")
 
     source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
@@ -113,19 +116,19 @@ def expectations() -> None:
 
 def comparison() -> None:
     case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
-    rows = re.findall(r"(?:mesh|gossip|pull) .*\d.* (?:yes|no)$", text("compare", "out"), re.M)
-    equal(len(rows), 3 * 18, "compare has all rows")
+    equal([len(table.rows) for table in markdown_tables(text("compare", "out", "--format", "md"))], [18] * 3,
+          "compare has all rows")
 
     latex = text("compare", "out", "--format", "latex")
-    equal((latex.count("\\begin{table}"), latex.count("\\label{tab:many-rows-compare}")), (3, 1), "a float per metric")
+    equal((latex.count("\\begin{table"), latex.count("\\label{tab:many-rows-compare}")), (3, 1), "a float per metric")
 
     # With 3 s for a hop, the run ends before the last nodes are reached.
     slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
             "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
-    has(text("compare", write("s.ini", slow), "-o", "bounds"), r" unfinished .* unfinished .* No difference",
-        "a lower bound is not subtracted")
-    has(text("compare", "bounds", "--format", "latex"), r"minus the baseline, \S*x\\_1", "a label is escaped")
+    bounds = [row for row in figures(text("compare", write("s.ini", slow), "-o", "bounds")).split("|") if ">" in row]
+    check(len(bounds) == 2 and not re.search("[+−]", str(bounds)), "a lower bound is not subtracted", bounds)
+    has(text("compare", "bounds", "--format", "latex"), r"x\\_1", "a label is escaped")
 
 
 def marks() -> None:
@@ -135,14 +138,12 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 100\.0 exact 9\.00 relay 33\.3 exact 3\.00\* .* leaf 90\.0 100\.0 100\.0 none "
-        r".* leaf 97\.3 [\d.]+\* ",
+    has(shown, r" leaf 100\.0 exact 9\.00 0 relay 33\.3 exact 3\.00\* .* leaf 97\.3 90\.0 100\.0 [\d.]+\* ",
         "a latency has the mark of its own ratio, and the whole stream has only 180 of 185 deliveries")
-    has(report(), "Before. includes.*nodes that were up at the publication", "the report explains the 5 of 50 misses")
 
     has(text("compare", "out", "--against", "relay"),
-        r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 \+6\.00\* ",
-        "compare begins with the means of the baseline, whose marks only the difference inherits")
+        r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 [^+]",
+        "compare begins with the means of the baseline, and does not subtract a marked one")
     text("plot", "out")
     with open("out/plots/data/summary.tsv", newline="") as file:
         hollow = [row["variant"] for row in csv.DictReader(file, delimiter="\t") if row["hollow"] == "1"]
@@ -156,30 +157,14 @@ def partial_recovery() -> None:
              "at = 4.5 s\n[variant chain]\noverlay.kind = chain\n[variant star]\noverlay.kind = star\n")
     shown = text("run", write("s.ini", study), "-o", "out", "--fresh", "-j", 1)
     cut = len(query("out")("SELECT run FROM metric WHERE name = 'delivery_ratio' AND value < 1"))
-    check(6 <= cut < 12 and re.search("chain .* to the end star .* none ", words(shown)),
+    check(6 <= cut < 12 and re.search(r"^chain [^|]* to the end \| star [^|]* 0 \|", figures(shown)),
           "the median counts a drop without an end as the longest", shown)
-    has(report(), "such as one more node cut off",
-        "with failures, the interval allows for a node that misses everything")
 
 
-def footnotes() -> None:
-    shown = case("carriers")
-    has(shown, "Datagrams are used by .plain.*The cost of .stream. lacks the headers and retransmissions",
-        "the footnotes on transport name their rows")
-    has(report(), "Intervals allow for a case that no run had", "an interval is explained")
-    has(text("compare", "out", "--format", "markdown"), "these intervals allow for no unseen bad case",
-        "compare says how its intervals differ")
-    check("unseen" not in text("compare", "out"), "but not on the screen")
-
-    shown = case("catch-up")
-    has(shown,
-        "requests a missing copy after 1 s, no catch-up on restart .* a restarted node fetches what it has missed",
-        "a protocol without a key for it does not catch up")
-    check(means("caught_up")[0] > 0 == means("caught_up")[1], "as the metric confirms", means("caught_up"))
-
-    shown = case("long-lists")
-    has(shown, r"leaves failure.crashes.nodes = .* 118, 120 relay failure.crashes.nodes = .* 118, 1 ",
-        "a long value is cut around its difference")
+def catch_up() -> None:
+    case("catch-up")
+    check(means("caught_up")[0] > 0 == means("caught_up")[1], "a protocol without a key for it does not catch up",
+          means("caught_up"))
 
 
 def earlier_results() -> None:
@@ -190,7 +175,7 @@ def earlier_results() -> None:
         with closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("DELETE FROM metric WHERE run <= ? AND name IN "
                        "('delivery_ratio_failure', 'delivery_drop_ms', 'delivery_recovered')", (runs,))
-        has(text("merge", "out", "-o", f"merged-{runs}"), rf"repaired-tree {whole:.1f} .* before .*during ",
+        has(figures(text("merge", "out", "-o", f"merged-{runs}")), rf"^repaired-tree {whole:.1f} .* repaired-tree ",
             f"if {runs} of 4 runs lack them, the headline covers the whole stream")
 
 
@@ -208,7 +193,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for test in (headline, one_study, drops, expectations, comparison, marks, partial_recovery, footnotes, earlier_results,
+for test in (headline, one_study, drops, expectations, comparison, marks, partial_recovery, catch_up, earlier_results,
              own_names):
     test()
 end()

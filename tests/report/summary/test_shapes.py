@@ -8,6 +8,7 @@ import pty
 import struct
 import subprocess
 import termios
+import traceback
 
 from lab import BANYAN, check, end, write
 from screen_reader import rows_of, tables
@@ -50,7 +51,7 @@ def check_chosen_metrics():
     for title, rows in found.items():
         assert len(rows) == len(stored), rows
         for printed, row in zip(rows, stored):
-            digits = printed["mean"].strip("*")
+            digits = list(printed.values())[label_count(stored)].strip("*")
             error = float(digits) - float(row[title.partition(":")[0]]["mean"])
             assert abs(error) <= 0.5001 * 10 ** -len(digits.partition(".")[2]), (title, printed)
 
@@ -71,8 +72,8 @@ for shape, failure in itertools.product(SHAPES, FAILURES):
     write("s.ini", f"{BASE}; [failure f]; kind = crash; {FAILURES[failure]}; {SHAPES[shape]}\n".replace("; ", "\n"))
     try:
         check_shape(shape)
-    except AssertionError as fault:
-        check(False, f"{shape} with {failure}", fault)
+    except AssertionError:
+        check(False, f"{shape} with {failure}", traceback.format_exc())
     else:
         check(True, f"{shape} with {failure}")
 end()

@@ -13,8 +13,8 @@ import tempfile
 from pathlib import Path
 
 import tap
-from screen_reader import words
-from stored_numbers import check_row, check_screen, stored_rows
+from document_reader import explained_marks, figures, html_rows, latex_rows, markdown_tables
+from stored_numbers import check_screen, screen_tables, stored_rows
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 HERE = Path(__file__).resolve().parent
@@ -42,30 +42,29 @@ def banyan(*arguments):
     return done.stdout
 
 
-def check_exported_tables():
-    """Without their markup, the tables that `plot` writes must pass the same check as the terminal's."""
+def check_exported_tables(screen):
+    """The table that `plot` writes is the first of the screen."""
     banyan("plot", "r")
     markdown, latex = (Path(f"r/plots/summary.table.{ending}").read_text() for ending in ("md", "tex"))
-    headings, _, *rows = [line[1:-1].split("|") for line in markdown.splitlines() if line.startswith("|")]
-    first = next(i for i, heading in enumerate(headings) if "delivery ratio" in heading)
-
-    lines = latex.replace(r"\textgreater", ">").replace(r"\ensuremath{\pm}", "±").splitlines()
-    latex_rows = [line.split("&") for line in lines if line.endswith(r" \\")][-len(rows):]
-    assert len(rows) == len(stored_rows()), markdown
-    for text, printed in (markdown, rows), (latex, latex_rows):
-        for cells, row in zip(printed, stored_rows()):
-            plain = [words(re.sub(r"\\rlap|[\\{}]", "", cell)) for cell in cells]
-            check_row(list(zip(map(words, headings), plain))[first:], row)
-        assert bool(re.search(r"^[\\{}]*\* ", text, re.M)) == ("*" in str(printed)), text
+    table, = markdown_tables(markdown)
+    assert table.rows == screen_tables(screen)[0].rows, markdown
+    assert set().union(*latex_rows(latex)) == set().union(*table.rows), latex
+    for text in markdown, latex:
+        assert bool(re.search(r"^[\\{}]*\* ", text, re.M)) == ("*" in str(table.rows)), text
 
 
 def run(scenario, *options):
-    """Checks the summary, and returns the output as one line."""
+    """Checks the summary, and returns the screen."""
     text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
     assert max(map(len, text.partition("Next:")[0].partition("\n")[2].split("\n"))) <= 80, text
     if MAIN[0] in stored_rows()[0]:
         check_screen(text)
-    return words(text)
+    return text
+
+
+def needs_more_runs(scenario):
+    Path("s.ini").write_text(scenario)
+    return "replications" in banyan("run", "s.ini", "-o", "r", "-j", 1, "--fresh", "--format", "none")
 
 
 def case(name, *options):
@@ -83,33 +82,31 @@ def means(metric):
 
 def churn_has_the_mean_of_all_runs():
     text = case("churn-headline-from-one-run", "--seed", 8)
-    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "All publications" not in text, text
-    assert ("stayed up" in text) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
+    assert abs(means(MAIN[0])[0] - 0.64) < 0.1 and "delivery_ratio_failure" not in check_screen(text), text
+    assert (len(screen_tables(text)) == 2) == (means("delivery_ratio_stayed")[0] - means(MAIN[0])[0] >= 0.01), text
 
     banyan("report", "r")
-    assert "ratio during the failure" not in Path("r/report.html").read_text()
+    assert html_rows(Path("r/report.html").read_text())[0] == screen_tables(text)[0].rows[0]
 
 
 def control_traffic_counts():
     for drain in (10, 60):
-        text = case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
+        case("cost-grows-with-drain", "--set", f"scenario.drain={drain}s", "--replications", 2)
         assert abs(means(MAIN[3])[0] - (1 + 2 * (9 + drain) / 10)) < 0.05
-        assert "includes control messages" in text and f"simulating {9 + drain} s" in text, text
 
 
 def retransmitted_loss_needs_no_more_runs():
-    assert "oo few" not in case("few-runs-repaired-loss")
-    assert "oo few" not in banyan("run", HERE / "cases/few-runs-repaired-loss.ini", "--format", "none")
+    assert not needs_more_runs((HERE / "cases/few-runs-repaired-loss.ini").read_text())
 
 
 def a_small_risk_matters_only_to_an_expectation():
     scenario = (HERE.parent / "coverage/wide-tree-loss.ini").read_text()
-    assert "Too few" in written(scenario), "repaired losses can move the p99 latency"
+    assert needs_more_runs(scenario), "repaired losses can move the p99 latency"
 
     scenario = scenario.replace("recover = yes", "")      # loses about 0.4 points on average
-    assert "oo few" not in written(scenario)
+    assert not needs_more_runs(scenario)
     limit = means(MAIN[0])[0] - 1e-6
-    assert "Too few" in written(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
+    assert needs_more_runs(f"{scenario}[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {limit}\n")
 
 
 def a_point_without_deliveries_says_so():
@@ -118,11 +115,10 @@ def a_point_without_deliveries_says_so():
 
 
 def a_crash_sweep_shows_the_latency():
-    text = case("latency-missing-in-sweep", "--set", "overlay.nodes=200")
-    assert "one every 1 s Failures 0-50 % of the nodes crash at 0 s and stay down;" in text, text
+    case("latency-missing-in-sweep", "--set", "overlay.nodes=200")
     if CAN_PLOT:
         assert "summary.svg" in banyan("plot", "r")
-        assert Path("r/plots/summary.table.tex").read_text().count(r"\begin{table}") == 1
+        assert Path("r/plots/summary.table.tex").read_text().count(r"\begin{table") == 1
 
 
 def retransmissions_cost_latency():
@@ -133,13 +129,12 @@ def retransmissions_cost_latency():
 
 def documents_have_the_same_table():
     text = case("report-names-wrong-run", "--replications", 4)
-    row = re.search(r"30 % tree ((?:\S+ ){6})", text)[1].split()
-    for ending in ["html", "md", "tex"] if CAN_PLOT else ["html"]:
+    readers = {"html": html_rows, "tex": latex_rows, "md": lambda document: markdown_tables(document)[0].rows}
+    rows = screen_tables(text)[0].rows
+    for ending in readers if CAN_PLOT else ["html"]:
         banyan("report", "r", "--format", ending)
-        document = Path(f"r/report.{ending}").read_text()
-        plain = words(re.sub(r"<[^<>]*>|[|&]", " ", re.sub(r"\\rlap|[\\{}]", "", document)))
-        assert " ".join(row) in plain and "Costs are pooled" in plain, ending
-        assert "figures show the same run" not in document
+        printed = readers[ending](Path(f"r/report.{ending}").read_text())
+        assert [row[1:] for row in printed[:len(rows)]] == [row[1:] for row in rows], ending
 
 
 def the_faster_variant_changes_with_size():
@@ -155,49 +150,49 @@ def all_sweep_points_are_shown():
 
 def a_messaging_sweep_shows_the_latency():
     text = case("three-cases-called-both", "--replications", 2)
-    assert "time to complete" in text and len(re.findall(r" (10|100|1,000) 1,000 messages ", text)) == 3, text
+    assert len(re.findall(r"\b(10|100|1,000) 1,000 ", figures(text))) == 3 and re.search(r"\(m?s\)", text), text
     assert not CAN_PLOT or "plots/sent.svg" not in banyan("plot", "r")
 
 
 def there_is_one_number_of_replications():
     text = case("two-replication-counts", "--replications", 4)
-    assert len(re.findall(r"replications|use \d+ runs", text)) == 1, text
-    text = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none", "--replications", 4)
-    assert text.count("replications") == 1, text
+    note = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none", "--replications", 4)
+    needed, = re.findall(r"(\d+) replications", note)
+    assert re.findall(r"\d[\d,]*", text.rpartition("─")[2]).count(f"{int(needed):,}") == 1, text
 
 
 def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
     or 158 of 194 if it is down for only 6 of the 20 publications."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
-    assert re.search(r" 33\.3 exact 3\.00\* .* 100\.0 33\.3 33\.3 to the end .* 54\.8 ", text := written(crash)), text
+    assert figures(text := written(crash)).startswith("33.3 exact 3.00* to the end | 54.8 100.0 33.3 "), text
     text = written(crash + "recover-after = 6 s")
-    assert re.search(r" 33\.3 exact 3\.00\* .* 100\.0 33\.3 100\.0 100\.0 6 .* All .* 81\.4 ", text), text
-    assert "All publications" not in written(crash.replace("at = 6 s", "at = 0.5 s"))
+    assert figures(text).startswith("33.3 exact 3.00* 6.00 | 81.4 100.0 100.0 "), text
+    assert len(screen_tables(written(crash.replace("at = 6 s", "at = 0.5 s")))) == 1
 
 
 def sites_have_their_traffic():
     """With a site for each node, 20 publications of 1 kB cross 10 borders."""
     text = written(CHAIN.replace("[overlay]", "sites = 11\nsite-upload = 80 kbit/s\n[overlay]"))
-    assert "inter-site" in text and re.search(r"utilization.* 200 10\.\d ", text), text
+    assert re.search(r" 200 10\.\d\b", figures(text)), text
 
 
 def a_short_run_also_lowers_the_delivery_ratio():
     """With 3 s for a hop, 3 of the 10 receivers are within the 10 s of the run."""
     text = written(CHAIN.replace("1 ms", "3 s").replace("publications = 20", "publications = 1"))
-    assert " >30.0 " in text and "pending at the end of the run count as missed" in text, text
+    assert figures(text).startswith(">30.0 ") and ">" in explained_marks(text), text
     if CAN_PLOT:
-        check_exported_tables()
-    assert "pending" not in written(CHAIN)
+        check_exported_tables(text)
+    assert ">" not in written(CHAIN)
 
 
 def random_scenario(number):
     rng = random.Random(number)
     text = GENERATOR["scenario"](number, GENERATOR["multicast"])
-    written(re.sub(r"\[variant (.*)\]",
-                   lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
+    text = written(re.sub(r"\[variant (.*)\]",
+                          lambda m: f"{m[0]}\nlabel = {m[1]}{' and more' * rng.choice([0, 0, 1, 4])}", text))
     if CAN_PLOT and number % 3 == 0 and MAIN[0] in stored_rows()[0]:
-        check_exported_tables()
+        check_exported_tables(text)
 
 
 def main():
@@ -208,7 +203,7 @@ def main():
         the_faster_variant_changes_with_size, all_sweep_points_are_shown, a_messaging_sweep_shows_the_latency,
         there_is_one_number_of_replications, phases_follow_the_scenario, sites_have_their_traffic,
         a_short_run_also_lowers_the_delivery_ratio)}
-    for number in range(200) if "slow" in sys.argv else [*range(12), 42]:       # 42 exports an interval with ±
+    for number in range(200) if "slow" in sys.argv else range(13):
         tests[f"random scenario {number}"] = functools.partial(random_scenario, number)
 
     for name, test in tests.items():

@@ -36,7 +36,7 @@ case("words/compare-root", says, scenario("tree ring", fail=ROOT), "compare", mu
 case("words/why-root", says, scenario(fail=ROOT), "why", must=DOWN, allowed=(0, 2))
 case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 2))
 case("words/exact", says, scenario(fail=INNER), must="exact")
-case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="ignificant")
+case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="unclear")
 case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="add replications")
 case("words/expect-exact", says, expecting(count=1), never="too few|not proven")
 case("words/no-workload", says, re.sub(r"\[workload w\][^[]*", "", scenario()), "check", must=r"\[workload",
@@ -47,9 +47,9 @@ case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"),
 # Node 1 is down for 6 of 20 publications: (6 * 7 + 14 * 14) / (6 * 13 + 14 * 14) = 86.9 %.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
                                           more="[sweep]; failure.f0.at = 0 s, 0.5 s"),
-     must=r"max .* 0 s 86\.9 exact .* during .* 53\.8 ")
+     must=r" 0 s 86\.9 exact .* 53\.8 ")
 case("words/earlier-root", earlier_release, ROOT, must="0.9.0.*--update", never="to 9 s")
-case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 +all 2 runs", never="exact|source was down")
+case("words/earlier-inner", earlier_release, INNER, must=r"53\.8 [a-z]", never="exact|source was down")
 case("words/nothing-fails", says, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.count = 0, 1"),
      never=r"\d#")
 case("words/compare-root-at-0", says, scenario("tree ring", fail="crash; nodes = 0"), "compare", must=DOWN)
