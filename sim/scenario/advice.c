@@ -32,6 +32,22 @@ Layer advice_layer(const Layers *layers, const Edit *edit)
     return ini_section(layers->file, section_kind("variant"), layers->variants[0]) ? LAYER_VARIANT : LAYER_FILE;
 }
 
+bool advice_is_overridden(const Layers *layers, uint32_t variant, const Edit *edit)
+{
+    Layer layer = advice_layer(layers, edit);
+    if (layer != LAYER_VARIANT)
+        return layer != LAYER_FILE;
+    if (index_in(layers->of_variants->pdata[variant], edit) >= 0)
+        return true;
+
+    /* A section with another kind than that of the variant refuses the key. */
+    const Section *own = ini_section(layers->file, section_kind(edit->section), edit->name);
+    Vocabulary words = own ? section_vocabulary(own) : (Vocabulary){ 0 };
+    Edit kind = { .section = edit->section, .name = edit->name, .key = "kind" };
+    return words.variant && !vocabulary_find(&words, edit->key) &&
+           index_in(layers->of_variants->pdata[variant], &kind) >= 0;
+}
+
 char *advice_place(Layer layer, const char *variant, const Edit *edit)
 {
     if (layer == LAYER_SET)
@@ -52,6 +68,12 @@ char *advice_path(const Edit *edit)
     return g_strjoin(".", edit->section, edit->key, NULL);
 }
 
+char *advice_override(const Edit *edit)
+{
+    g_autofree char *path = advice_path(edit);
+    return g_strconcat(path, "=", edit->value, NULL);
+}
+
 /* Keys that change together need equal numbers of values, so such a key keeps those of the other points. */
 static char *swept_values(const Plan *plan, uint32_t point, const Edit *edit)
 {
@@ -67,9 +89,9 @@ static char *swept_values(const Plan *plan, uint32_t point, const Edit *edit)
     return g_string_free(list, FALSE);
 }
 
-static char *option_text(const char *path, const char *value)
+static char *option_text(const Edit *edit)
 {
-    g_autofree char *setting = g_strconcat(path, "=", value, NULL);
+    g_autofree char *setting = advice_override(edit);
     bool is_plain = !setting[strspn(setting, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS ".-=")];
     g_autofree char *quoted = is_plain ? g_strdup(setting) : g_shell_quote(setting);
     return g_strconcat("--set ", quoted, NULL);
@@ -80,7 +102,7 @@ char *advice_line(const Plan *plan, uint32_t point, const Edit *edit)
     Layer layer = advice_layer(plan->layers, edit);
     g_autofree char *path = advice_path(edit);
     if (layer == LAYER_SET)
-        return option_text(path, edit->value);
+        return option_text(edit);
 
     g_autofree char *value = layer == LAYER_SWEEP ? swept_values(plan, point, edit) : g_strdup(edit->value);
     return g_strconcat(layer == LAYER_FILE ? edit->key : path, " = ", value, NULL);

@@ -10,11 +10,17 @@ bool edits_have_same_key(const Edit *one, const Edit *other);
 
 Layer advice_layer(const Layers *layers, const Edit *edit);
 
+/* True if a line in the key's own section would not reach the variant. */
+bool advice_is_overridden(const Layers *layers, uint32_t variant, const Edit *edit);
+
 /* Returns "in [variant tree]", "in [sweep]", "with --set" or "in [protocol]".  Free it, like the texts below. */
 char *advice_place(Layer layer, const char *variant, const Edit *edit);
 
 /* Returns the name of the key outside its own section, such as "failure.storm.at". */
 char *advice_path(const Edit *edit);
+
+/* Returns the edit as a value for --set: "overlay.degree=6". */
+char *advice_override(const Edit *edit);
 
 /* Returns what to write there: "protocol.fanout = 4", "--set protocol.fanout=4" or "fanout = 4". */
 char *advice_line(const Plan *plan, uint32_t point, const Edit *edit);

@@ -55,9 +55,6 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
 
 /* ---- remedy_text.c ---- */
 
-/* Returns a line as for --set: "overlay.degree=6".  Free it. */
-char *remedy_setting(const Edit *line);
-
 void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question);
 
 /* Adds the remedies that have several lines, or else the others. */

@@ -178,12 +178,6 @@ void remedies_add(Document *document, const MissTable *table, const WhyQuestion 
 
 /* ---- JSON ---- */
 
-char *remedy_setting(const Edit *line)
-{
-    g_autofree char *path = advice_path(line);
-    return g_strconcat(path, "=", line->value, NULL);
-}
-
 /* Returns, for example, "raise degree". */
 static char *advice_words(const Remedy *remedy)
 {
@@ -211,7 +205,7 @@ void remedies_json(JsonBuilder *json, const MissColumn *column, bool combined)
         json_add(json, "{ mechanism: %s, advice: %s", miss_kind_name(miss_column_main_kind(column)), words);
         json_add(json, combined ? "sets: [" : "set:");
         for (guint k = 0; k < remedy->lines->len; k++) {
-            g_autofree char *setting = remedy_setting(&g_array_index(remedy->lines, Edit, k));
+            g_autofree char *setting = advice_override(&g_array_index(remedy->lines, Edit, k));
             json_add(json, "%s", setting);
         }
         if (combined)

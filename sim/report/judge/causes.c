@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "report/judge/advised_keys.h"
 #include "report/judge/overload.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"
@@ -27,7 +28,8 @@ typedef struct {
 } Remark;
 
 typedef struct {
-    char *text; /* NULL: none */
+    char *text;        /* NULL: none */
+    const char *topic; /* interned */
     guint variant, point;
     guint rank; /* a remark with a lower rank replaces this one */
     bool has_label;
@@ -95,8 +97,12 @@ static void quote_if_better(Quotation *quotation, const Remark *remark, guint ra
         return;
 
     g_free(quotation->text);
-    *quotation =
-        (Quotation){ g_utf8_make_valid(remark->text, -1), remark->variant, remark->point, rank, remark->has_label };
+    *quotation = (Quotation){ g_utf8_make_valid(remark->text, -1),
+                              g_intern_string(remark->topic),
+                              remark->variant,
+                              remark->point,
+                              rank,
+                              remark->has_label };
 }
 
 /* The remarks of one run must be added one after the other. */
@@ -337,6 +343,12 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
     g_autofree char *setting = cause_setting_text(samples, variant, point);
     g_autofree char *advice_setting = cause_setting_text(samples, advised, -1);
     add_notice(notices, cause, scope->str, setting, advice_setting);
+
+    ResultNotice *notice = notices->pdata[notices->len - 1];
+    g_autofree char *remark = notice->text;
+    g_autofree char *places =
+        advised_keys_text(samples, cause->advice.text ? cause->advice.topic : cause->quoted.topic, cause->runs);
+    notice->text = g_strconcat(remark, places, NULL);
 }
 
 void causes_of_results(const Samples *samples, const char *except, GPtrArray *notices)

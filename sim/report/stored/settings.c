@@ -190,6 +190,11 @@ const char *settings_of_experiment(const Samples *samples, const char *key)
     return settings_value(settings, "scenario", key);
 }
 
+const Layers *settings_layers(const Samples *samples)
+{
+    return samples->settings->layers;
+}
+
 const Ini *settings_file(const Samples *samples)
 {
     return samples->settings->layers->file;

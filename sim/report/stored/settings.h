@@ -22,6 +22,9 @@ const Ini *settings_of_variant(const Samples *samples, guint variant);
 /* The file as it is written.  Use it only for sections that are not merged: [plot], [expect], [variant], [sweep]. */
 const Ini *settings_file(const Samples *samples);
 
+/* Tells in which layer each key was written (scenario/layers.h). */
+const struct Layers *settings_layers(const Samples *samples);
+
 /* A key of [scenario] that applies to the whole experiment, such as `answer`; NULL if it is not set. */
 const char *settings_of_experiment(const Samples *samples, const char *key);
 

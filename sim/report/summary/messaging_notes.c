@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes of the tables of a messaging scenario. */
 #include "core/units.h"
+#include "report/judge/advised_keys.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
@@ -98,7 +99,8 @@ static void explain_loop(const Samples *samples, GPtrArray *footnotes)
     } else if (account_occurs(samples, "producer_planned") && work_plans_differ(samples, *work_metrics(samples))) {
         ResultNotice *note = add_note(footnotes, "A caller that waits for each reply can plan fewer calls than a "
                                                  "producer plans messages.");
-        note->advice = g_strdup("For the same load, set loop = open in [rpc-client].");
+        g_autofree char *places = advised_keys_text(samples, ADVISED_OPEN_LOOP, NULL);
+        note->advice = g_strconcat("For the same load, set loop = open in [rpc-client].", places, NULL);
     }
 }
 

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/advised_keys.h"
+
+#include "core/error.h"
+#include "report/format/layout.h"
+#include "report/stored/settings.h"
+#include "scenario/advice.h"
+#include "scenario/layers.h"
+#include "world/features/note_topics.h"
+
+enum { PLACES_MOST = 8 };
+
+/* The keys that the remarks advise.  Results store only a remark's topic and text. */
+static const struct {
+    const char *topic, *section, *keys;
+} advised[] = {
+    { "stages", "protocol", "over" },
+    { "optimistic", "protocol", "over over-parallel" },
+    { REMARK_NOTE "over-congestion", "protocol", "over-congestion" },
+    { REMARK_NOTE "over-idle", "protocol", "over-idle" },
+    { REMARK_NOTE "suspicions", "protocol", "timeout suspect-busy" },
+    { REMARK_LATE_REPAIR, "protocol", "heartbeat" },
+    { REMARK_NOTE "timeout", "protocol", "timeout" },
+    { REMARK_NOTE "send-window", "protocol", "timeout" },
+    { REMARK_NOTE "degree", "protocol", "max-degree" },
+    { REMARK_CROWDED, "protocol", "max-degree" },
+    { REMARK_NOTE "new-root", "protocol", "new-root" },
+    { REMARK_NOTE "out-degree", "protocol", "out-degree" },
+    { REMARK_NOTE "max-size", "protocol", "max-size" },
+    { REMARK_NOTE "udp-buffer-size", "protocol", "udp-buffer-size" },
+    { REMARK_NOTE "ways", "overlay", "ways" },
+    { REMARK_NOTE "buckets", "overlay", "kind" },
+    { REMARK_NOTE "unused-nodes", "overlay", "nodes" },
+    { REMARK_NOTE "uploads", "network", "upload" },
+    { REMARK_NOTE "members apart", "group", "overlay" },
+    { REMARK_END, "scenario", "drain duration" },
+    { REMARK_HELD, "scenario", "drain duration" },
+    { REMARK_ROUNDS_LEFT, "scenario", "drain duration" },
+    { REMARK_NOTE "drain", "scenario", "drain" },
+    { REMARK_RESTART_CUTS_COST, "scenario", "cost-window" },
+    { REMARK_NOTE "first floods", "scenario", "warmup" },
+    { REMARK_NOTE "contact", "scenario", "settle" },
+    { REMARK_FORMING, "scenario", "settle" },
+    { REMARK_FORMING, "workload", "start" },
+    { REMARK_NOTE REMARK_FORMING, "scenario", "settle" },
+    { REMARK_NOTE REMARK_FORMING, "workload", "start" },
+    { ADVISED_OPEN_LOOP, "rpc-client", "loop" },
+};
+
+/* `variants` is an array of uint32_t. */
+static void append_key(GString *text, const Layers *layers, const GArray *variants, const Edit *key)
+{
+    Layer layer = advice_layer(layers, key);
+    g_autoptr(GPtrArray) places = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < variants->len && (layer == LAYER_VARIANT || !places->len); i++) {
+        uint32_t variant = g_array_index(variants, uint32_t, i);
+        if (advice_is_overridden(layers, variant, key))
+            g_ptr_array_add(places, advice_place(layer, layers->variants[variant], key));
+    }
+    if (!places->len)
+        return;
+
+    g_autofree char *path = advice_path(key);
+    g_autofree char *list = places->len > PLACES_MOST ? g_strdup("in each [variant]") : layout_list(places);
+    g_string_append_printf(text, " In this scenario, change %s %s, which overrides [%s].", path, list, key->section);
+}
+
+static void append_section(GString *text, const Layers *layers, const GArray *variants, const char *kind,
+                           const char *key)
+{
+    if (!section_kind(kind)->named) {
+        append_key(text, layers, variants, &(Edit){ .section = kind, .key = key });
+        return;
+    }
+
+    for (guint i = 0; i < layers->of_runs->len; i++) {
+        const Section *section = layers->of_runs->pdata[i];
+        if (g_str_equal(section->kind, kind))
+            append_key(text, layers, variants, &(Edit){ .section = kind, .name = section->name, .key = key });
+    }
+}
+
+static void append_topic(GString *text, const Layers *layers, const GArray *variants, const char *topic)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(advised); i++) {
+        if (!g_str_equal(advised[i].topic, topic))
+            continue;
+
+        g_auto(GStrv) keys = g_strsplit(advised[i].keys, " ", -1);
+        for (char **key = keys; *key; key++)
+            append_section(text, layers, variants, advised[i].section, *key);
+    }
+}
+
+char *advised_keys_text(const Samples *samples, const char *topic, const guint *runs)
+{
+    const Layers *layers = settings_layers(samples);
+    g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    for (uint32_t v = 0; layers->variants[v]; v++) {
+        int stored = samples_find(samples->variants, layers->variants[v]);
+        if (stored >= 0 && (!runs || runs[stored]))
+            g_array_append_val(variants, v);
+    }
+
+    g_autoptr(GString) text = g_string_new("");
+    append_topic(text, layers, variants, topic);
+    return error_text(text->str);
+}
+
+void advised_keys_of_run(const Plan *plan, uint32_t variant, const RunResult *result, GPtrArray *texts)
+{
+    g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof variant);
+    g_array_append_val(variants, variant);
+
+    g_autoptr(GString) text = g_string_new("");
+    for (guint i = 0; i < result->remarks->len; i++)
+        append_topic(text, plan->layers, variants, g_array_index(result->remarks, RemarkRow, i).topic);
+    if (text->len)
+        g_ptr_array_add(texts, error_text(text->str + 1));
+}
