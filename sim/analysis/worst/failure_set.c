@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "scenario/edit.h"
+#include "scenario/advice.h"
 #include "scenario/node_names.h"
 
 #define DELIVERIES_MOST 2e6 /* a larger run records the deliveries of one publication only */
@@ -67,6 +67,23 @@ char *failure_set_section(const SearchSpace *target, const GraphElement *spots)
     for (int i = 0; i < ADDED_KEYS; i++)
         g_string_append_printf(text, "%s = %s\n", added.keys[i].key, added.keys[i].value);
     return g_string_free(text, FALSE);
+}
+
+char **failure_set_overrides(const SearchSpace *target, const GraphElement *spots)
+{
+    const Plan *plan = target->plan;
+    g_auto(AddedFailure) added = added_of(target, spots);
+    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+        g_autoptr(Edited) edited =
+            plan_edit(plan, i / plan->point_count, i % plan->point_count, added.keys, ADDED_KEYS);
+        if (!edited->scenario)
+            return NULL;
+    }
+
+    char **overrides = g_new0(char *, ADDED_KEYS + 1);
+    for (int i = 0; i < ADDED_KEYS; i++)
+        overrides[i] = advice_override(&added.keys[i]);
+    return overrides;
 }
 
 /* ---- the nodes or links that carry most ---- */

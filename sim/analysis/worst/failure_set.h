@@ -42,3 +42,6 @@ RunResult *failure_set_record(const SearchSpace *target, const GraphElement *spo
 
 /* Returns the section [failure] that a failure set adds to the scenario.  Free it. */
 char *failure_set_section(const SearchSpace *target, const GraphElement *spots);
+
+/* Returns its lines as values for --set; NULL if another variant or sweep point refuses them.  Free them. */
+char **failure_set_overrides(const SearchSpace *target, const GraphElement *spots);

@@ -6,7 +6,8 @@
 #include "analysis/plan_fields.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
-#include "report/format/rounding.h"
+#include "report/format/value.h"
+#include "report/stored/headline.h"
 #include "scenario/label.h"
 #include "scenario/node_names.h"
 
@@ -115,7 +116,7 @@ static void add_ratio_column(Table *table, const WorstAnswer *answer, const char
 
 static void add_ratio(Table *table, double ratio)
 {
-    table_take(table, isnan(ratio) ? g_strdup("no value") : rounded_percentage(ratio));
+    table_take(table, isnan(ratio) ? g_strdup("no value") : value_text(ratio, measure_scale("delivery_ratio", 1)));
 }
 
 static void add_findings(Document *document, const WorstAnswer *answer)
@@ -168,19 +169,53 @@ static void add_repetitions(Document *document, const WorstAnswer *answer)
                   "A worst case is a weak spot if it still does more harm than random failures with the new seeds.");
 }
 
-static void add_sections(Document *document, const WorstAnswer *answer)
+/* Only one run has the overlay of the search.  The command works with and without the section in the file. */
+static char *repeat_command(const WorstAnswer *answer, uint32_t variant)
 {
     const Plan *plan = answer->plan;
-    for (uint32_t v = 0; v < plan->variant_count; v++) {
-        if (is_harmless(&answer->found[v]))
-            continue;
+    const Worst *worst = &answer->found[variant];
+    g_autofree char *run = g_strdup_printf("%s:%u:%u", plan->variants[variant], answer->point, answer->replication);
+    g_autofree char *only = layout_shell(run);
+    GString *text = g_string_new("");
+    g_string_printf(text, "banyan run %s --only %s", answer->arguments, only);
 
-        if (plan->variant_count > 1)
-            document_title(document, "To repeat the worst case of \"%s\", add this to the scenario", plan->variants[v]);
-        else
-            document_title(document, "To repeat the worst case, add this to the scenario");
-        document_code(document, answer->found[v].section);
+    for (char **override = worst->overrides; *override; override++) {
+        g_autofree char *quoted = layout_shell(*override);
+        g_string_append_printf(text, " --set %s", quoted);
     }
+    if (answer->replication < plan->first_replication ||
+        answer->replication - plan->first_replication >= plan->replications)
+        g_string_append_printf(text, " --set scenario.first-replication=%u", answer->replication);
+    if (headline_differs_in_run(worst->result))
+        g_string_append(text, " --metric delivery_ratio");
+
+    g_autofree char *directory = g_build_filename(answer->directory, "repeated", NULL);
+    g_autofree char *place = layout_shell_path(directory);
+    g_string_append_printf(text, " -o %s --fresh", place);
+    return g_string_free(text, FALSE);
+}
+
+static void add_section(Document *document, const WorstAnswer *answer, uint32_t variant)
+{
+    const Plan *plan = answer->plan;
+    g_autofree char *name =
+        plan->variant_count > 1 ? g_strdup_printf(" of \"%s\"", plan_variant_label(plan, variant)) : g_strdup("");
+    document_title(document, "The worst case%s, as a section for the scenario", name);
+    document_code(document, answer->found[variant].section);
+    document_note(document, "", "The result holds for replication %u. In others, the same failures can do less harm.",
+                  answer->replication);
+
+    if (!answer->found[variant].overrides) {
+        document_paragraph(document,
+                           "This section does not fit all variants and sweep points. To repeat the run, remove the "
+                           "others, and set first-replication = %u and replications = 1 in [scenario].",
+                           answer->replication);
+        return;
+    }
+
+    g_autofree char *purpose = g_strconcat("repeat the worst case", name, NULL);
+    g_autofree char *command = repeat_command(answer, variant);
+    document_command(document, purpose, "%s", command);
 }
 
 static void explain_search(Document *document, const WorstAnswer *answer)
@@ -213,7 +248,9 @@ Document *worst_screen(const WorstAnswer *answer)
     add_findings(document, answer);
     explain_search(document, answer);
     add_repetitions(document, answer);
-    add_sections(document, answer);
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++)
+        if (!is_harmless(&answer->found[v]))
+            add_section(document, answer, v);
     return document;
 }
 

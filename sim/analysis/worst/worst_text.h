@@ -8,9 +8,11 @@
 typedef struct {
     const Plan *plan;
     uint32_t point, replication;
-    bool links;         /* links were cut; otherwise nodes crashed */
-    uint32_t size;      /* number of failures */
-    const Worst *found; /* one for each variant */
+    bool links;            /* links were cut; otherwise nodes crashed */
+    uint32_t size;         /* number of failures */
+    const Worst *found;    /* one for each variant */
+    const char *arguments; /* the file and the options that `run` needs, for a shell */
+    const char *directory; /* of the outputs */
 } WorstAnswer;
 
 /* The answer, without its closing lines. */
