@@ -32,8 +32,7 @@ typedef struct {
 
 /* ---- judging one setting ---- */
 
-/* Finds the row of a setting in the results.  Returns false if it has no finished run. */
-static bool find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
+bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
 {
     int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
     int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
@@ -49,7 +48,7 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
     GoalRuns runs = { .own = g_array_new(FALSE, FALSE, sizeof(Sample)) };
     int m = samples_find(samples->metrics, goal->metric);
     guint v, p;
-    if (m < 0 || !find_row(tuning, setting, &v, &p) || expectation_subtracts_bound(goal, samples, v, p))
+    if (m < 0 || !tuning_find_row(tuning, setting, &v, &p) || expectation_subtracts_bound(goal, samples, v, p))
         return runs;
 
     g_autoptr(GArray) stored = samples_runs(samples, v, p, (guint)m);
@@ -186,6 +185,23 @@ static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
 
+static void judge_cost(const Tuning *tuning, Candidate *setting)
+{
+    setting->mean_cost = cost_of(tuning, setting);
+    setting->cost = setting->mean_cost;
+    setting->cost_is_bound = false;
+
+    guint v, p;
+    if (tuning->of_key || isnan(setting->cost.value) || !tuning_find_row(tuning, setting, &v, &p))
+        return;
+
+    Expect cost = { .metric = (char *)tuning->metric, .pooled = measure_is_pooled(tuning->metric) };
+    JudgedCell cell = cell_judge(tuning->samples, v, p, tuning->metric);
+    setting->cost = estimate_of(tuning, setting, &cost, SAMPLES_CONFIDENCE);
+    setting->cost.cut = cell.estimate.cut;
+    setting->cost_is_bound = cell_is_lower_bound(cell);
+}
+
 /* True if a goal allows overloaded or overflowing nodes. */
 static bool accepts_overload(const Plan *plan, const Candidate *setting)
 {
@@ -210,32 +226,36 @@ static bool falls_behind(const Tuning *tuning, const Candidate *setting)
     return !metric_is_added(nodes.metric) && overload_is_usual(overloaded, setting->runs);
 }
 
+static bool may_meet(const Candidate *setting)
+{
+    return setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS ||
+           setting->state == CANDIDATE_UNPROVEN;
+}
+
 static void judge_load(const Tuning *tuning, Candidate *setting)
 {
     const Plan *plan = tuning->plan;
     guint v, p;
-    setting->overloaded = find_row(tuning, setting, &v, &p) &&
+    setting->overloaded = tuning_find_row(tuning, setting, &v, &p) &&
                           overload_of_runs(tuning->samples, v, p, plan->first_replication, setting->runs);
     if (!setting->overloaded || accepts_overload(plan, setting))
         return;
 
-    bool may_meet =
-        setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS || setting->state == CANDIDATE_UNPROVEN;
-    if (falls_behind(tuning, setting) || (may_meet && !tuning->allows_overload))
+    if (falls_behind(tuning, setting) || (may_meet(setting) && !tuning->allows_overload))
         setting->state = CANDIDATE_OVERLOADED;
 }
 
 static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
 {
     guint v, p;
-    return setting->state == CANDIDATE_UNPROVEN && find_row(tuning, setting, &v, &p) &&
+    return setting->state == CANDIDATE_UNPROVEN && tuning_find_row(tuning, setting, &v, &p) &&
            validity_lacks_crashes(tuning->samples, v, p);
 }
 
 static const char *absence_of(const Tuning *tuning, const Candidate *setting)
 {
     guint v, p;
-    if (!find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
+    if (!tuning_find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
         return NULL;
 
     const char *metric = setting->goal->metric;
@@ -247,14 +267,14 @@ static const char *absence_of(const Tuning *tuning, const Candidate *setting)
 static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
     guint v, p;
-    return find_row(tuning, setting, &v, &p) && expectation_rests_on_bound(goal, tuning->samples, v, p);
+    return tuning_find_row(tuning, setting, &v, &p) && expectation_rests_on_bound(goal, tuning->samples, v, p);
 }
 
 /* A difference is no lower bound if the value that it subtracts is one. */
 static bool is_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
     guint v, p;
-    if (!find_row(tuning, setting, &v, &p) || !expectation_rests_on_bound(goal, tuning->samples, v, p))
+    if (!tuning_find_row(tuning, setting, &v, &p) || !cell_judge(tuning->samples, v, p, goal->metric).estimate.cut)
         return false;
 
     int against = goal->against ? samples_find(tuning->samples->variants, goal->against) : -1;
@@ -264,7 +284,7 @@ static bool is_lower_bound(const Tuning *tuning, const Candidate *setting, const
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
-    setting->cost = cost_of(tuner->tuning, setting);
+    judge_cost(tuner->tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
     setting->unprovable = false;
     setting->needs_bound = false;
@@ -340,9 +360,28 @@ static void want_more(Tuner *tuner, Candidate *setting)
     want(tuner, setting, setting->unseen + MIN(MAX(judged + FIRST_RUNS, judged * 3 / 2), most));
 }
 
-static bool can_win(const Candidate *setting)
+static bool can_be_ranked(const Tuning *tuning, const Candidate *setting)
 {
-    return (setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS) && !isnan(setting->cost.value);
+    return !isnan(setting->cost.value) && (!setting->cost_is_bound || tuning->allows_bounds);
+}
+
+static bool can_win(const Tuning *tuning, const Candidate *setting)
+{
+    return (setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS) && can_be_ranked(tuning, setting);
+}
+
+bool tuning_cost_is_open(const Candidate *setting)
+{
+    return setting->cost_is_bound && may_meet(setting);
+}
+
+const Candidate *tuning_open_cost(const Tuning *tuning)
+{
+    const Candidate *end = tuning->best ? tuning->best + 1 : tuning->settings + tuning->count;
+    for (const Candidate *s = tuning->settings; s < end; s++)
+        if (tuning_cost_is_open(s))
+            return s;
+    return NULL;
 }
 
 /* Gives a costlier setting more runs if its cost may in truth be lower than that of the best, and is less well known. */
@@ -352,7 +391,8 @@ static bool check_rivals(Tuner *tuner, const Candidate *best)
     const Tuning *tuning = tuner->tuning;
     for (Candidate *rival = tuning->settings + (best - tuning->settings) + 1; rival < tuning->settings + tuning->count;
          rival++) {
-        if (!can_win(rival) || !(rival->cost.low < best->cost.high) || rival->runs >= MIN(best->runs, tuner->most))
+        if (!can_win(tuning, rival) || !(rival->cost.low < best->cost.high) ||
+            rival->runs >= MIN(best->runs, tuner->most))
             continue;
         want_more(tuner, rival);
         more = true;
@@ -371,9 +411,9 @@ static bool plan_round(Tuner *tuner)
     for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
         if (open + (meeting[0] != NULL) == at_once)
             break;
-        if (s->state == CANDIDATE_UNPROVEN && !isnan(s->cost.value) && !tuning->unproven && !meeting[0])
+        if (s->state == CANDIDATE_UNPROVEN && can_be_ranked(tuning, s) && !tuning->unproven && !meeting[0])
             tuning->unproven = s;
-        if (!can_win(s) || (s->unprovable && (tuning->unproven || meeting[0])))
+        if (!can_win(tuning, s) || (s->unprovable && (tuning->unproven || meeting[0])))
             continue;
         if (s->state == CANDIDATE_MEETS) {
             meeting[meeting[0] != NULL] = s;
@@ -549,6 +589,10 @@ static bool has_last_resort(const Tuning *tuning)
 /* Lowers the demands after a search without a winner.  Returns false if this cannot help. */
 static bool relax(Tuning *tuning)
 {
+    if (!tuning->allows_bounds && tuning_open_cost(tuning)) {
+        tuning->allows_bounds = true;
+        return true;
+    }
     if (!tuning->allows_overload && has_last_resort(tuning)) {
         tuning->allows_overload = true;
         return true;

@@ -27,9 +27,11 @@ typedef enum {
 typedef struct {
     uint32_t variant, point;
     CandidateState state;
-    uint32_t runs;   /* its replications 0 to runs - 1 are judged, counted from first-replication */
-    uint32_t unseen; /* the replications from this one on confirm it; 0: it is not being confirmed */
-    Estimate cost;
+    uint32_t runs;           /* its replications 0 to runs - 1 are judged, counted from first-replication */
+    uint32_t unseen;         /* the replications from this one on confirm it; 0: it is not being confirmed */
+    Estimate cost;           /* as `run` shows it: a cost per delivery is pooled */
+    Estimate mean_cost;      /* the mean over the runs */
+    bool cost_is_bound;      /* see cell_is_lower_bound() */
     const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;          /* its value for that goal, in all its runs */
     Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;
@@ -56,6 +58,7 @@ typedef struct {
     double best_at;            /* the cost of `best`; for a key, in the unit of its axis in a figure */
     bool lenient;              /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
     bool allows_overload;      /* no setting met the goals without overload, so overloaded ones could win */
+    bool allows_bounds;        /* the same for settings whose cost is only a lower bound */
     uint64_t runs;
     Samples *samples;
 } Tuning;
@@ -67,6 +70,15 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
 /* Returns the swept key that is the cost, and its value in a setting.  They need `of_key` and `samples`. */
 const SweepKey *tuning_key(const Tuning *tuning);
 const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *setting);
+
+/* Finds the row of a setting in the results.  Returns false if it has no finished run. */
+bool tuning_find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point);
+
+/* True if a setting may meet the goals, but its cost is only a lower bound. */
+bool tuning_cost_is_open(const Candidate *setting);
+
+/* Returns the first such setting up to the best one, which is then not proven to be the cheapest; else NULL. */
+const Candidate *tuning_open_cost(const Tuning *tuning);
 
 void tuning_clear(Tuning *tuning);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)

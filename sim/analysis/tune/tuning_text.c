@@ -3,15 +3,14 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/cells.h"
 #include "core/metric_text.h"
 #include "experiment/store.h"
 #include "report/judge/cell.h"
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
-#include "report/format/rounding.h"
 #include "report/judge/overload.h"
-#include "report/judge/survivor_bias.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
 #include "report/summary/blocks.h"
@@ -78,8 +77,22 @@ static char *cost_label(const Tuning *tuning)
 
 static char *cost_text(const Tuning *tuning, const Candidate *setting)
 {
-    return tuning->of_key ? table_clean(tuning_key_value(tuning, setting)->text)
-                          : measure_text(tuning->metric, &setting->cost);
+    if (tuning->of_key)
+        return table_clean(tuning_key_value(tuning, setting)->text);
+
+    Scale scale = cell_scale(tuning->samples, tuning->metric);
+    g_auto(CellText) cell = value_cell(&setting->cost, scale, "");
+    return value_with_unit(cell.value, scale);
+}
+
+static void add_open_cost(GString *text, const Tuning *tuning)
+{
+    const Candidate *open = tuning_open_cost(tuning);
+    if (!open || !tuning->best)
+        return;
+
+    g_autofree char *name = name_of(tuning, open);
+    g_string_append_printf(text, "  The winner is not proven, because the cost of %s is only a lower bound.", name);
 }
 
 static void add_unproven(GString *text, const Tuning *tuning)
@@ -115,8 +128,9 @@ static void add_headline(GString *text, const Tuning *tuning)
 
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
-        g_string_append_printf(text, "%s is the cheapest setting %s %s%s.  Its %scost (%s) is %s.", name,
-                               winning_words(tuning), goals, lenient, tuning->of_key ? "" : "mean ", cost, value);
+        g_string_append_printf(text, "%s %s the cheapest setting %s %s%s.  Its cost (%s) is %s.", name,
+                               tuning_open_cost(tuning) ? "may be" : "is", winning_words(tuning), goals, lenient, cost,
+                               value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
@@ -137,6 +151,7 @@ static void add_headline(GString *text, const Tuning *tuning)
     }
     if (tuning->unproven)
         add_unproven(text, tuning);
+    add_open_cost(text, tuning);
 
     if (close)
         g_string_append_printf(text,
@@ -170,6 +185,8 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
         return "runs lack a value";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count)
         return "too few cases";
+    if (tuning_cost_is_open(setting))
+        return "cost incomplete";
     if (setting == tuning->best && setting != tuning->unproven)
         return "best";
     return setting == tuning->second ? "runner-up" : words[setting->state];
@@ -181,61 +198,44 @@ static char *with_unit(const char *words, const Expect *goal)
     return *goal_unit(goal) ? g_strdup_printf("%s (%s)", words, goal_unit(goal)) : g_strdup(words);
 }
 
-/* Returns false if the results have no run of the setting. */
-static bool find_row(const Tuning *tuning, const Candidate *setting, guint *variant, guint *point)
-{
-    int v = samples_find(tuning->samples->variants, tuning->plan->variants[setting->variant]);
-    int p = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
-    *variant = (guint)v;
-    *point = (guint)p;
-    return v >= 0 && p >= 0;
-}
-
-/* Returns "*", and adds its note, if the metric leaves out cases in this setting; else "". */
-static const char *mark_partial(Document *document, const Tuning *tuning, const Candidate *setting, const char *metric)
+/* Adds an estimate with the marks that `run` gives to this metric of the setting. */
+static void add_cell(Table *table, const Tuning *tuning, const Candidate *setting, const char *metric, CellText *cell)
 {
     guint variant, point;
-    if (!find_row(tuning, setting, &variant, &point) || !caveat_is_partial(tuning->samples, variant, point, metric))
-        return "";
+    guint marks = 0;
+    if (tuning_find_row(tuning, setting, &variant, &point))
+        marks = cell_judge(tuning->samples, variant, point, metric).marks;
 
-    document_note(document, "*", "%s",
-                  caveat_sentence(metric) ? caveat_sentence(metric) : mark_meaning(tuning->samples, MARK_PARTIAL));
-    return "*";
+    cell->mark = summary_symbols(marks & MARKS_AFTER_NUMBER);
+    table_add_value(table, cell, false);
+    table_explain_symbols(table, tuning->samples, marks);
 }
 
-static void add_equal_runs(Document *document, Table *table, size_t count)
+/* Adds the value for a goal and its interval, in the unit of the goal. */
+static void add_value(Table *table, const Tuning *tuning, const Candidate *setting)
 {
-    table_add(table, equal_runs_text(count));
-    document_note(document, "", "A number of runs in place of a CI means that all these runs gave the same value.");
-}
-
-/* Adds the value for a goal and its interval, with enough digits to see on which side of the goal they lie. */
-static void add_value(Document *document, Table *table, const Tuning *tuning, const Candidate *setting)
-{
-    const Estimate *value = &setting->value;
-    if (!setting->goal || !value->count) {
+    Estimate value = setting->value;
+    if (!setting->goal || !value.count) {
         table_row(table, setting->goal ? "no value" : "", "", NULL);
         return;
     }
 
-    bool is_share = measure_is_share(setting->goal->metric);
-    Estimate scaled = digits_scaled(*value, is_share ? 100 : 1);
-    g_auto(Printed) printed = is_share ? digits_share(&scaled) : digits_printed(&scaled);
-    g_autofree char *number = rounded_with_commas(printed.number);
-    table_add_marked(table, number, mark_partial(document, tuning, setting, setting->goal->metric));
+    if (cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
+        value.low = value.value;
+        value.high = value.value;
+    }
 
-    if (value->exact && !value->cut)
-        table_add(table, "exact");
-    else if (value->count > 1 && value->least == value->most)
-        add_equal_runs(document, table, value->count);
-    else
-        table_take(table, rounded_with_commas(g_strstrip(g_strdelimit(printed.range, "()", ' '))));
+    const Expect *goal = setting->goal;
+    Scale scale = { .factor = measure_is_share(goal->metric) ? 100 : 1, .unit = goal_unit(goal) };
+    g_auto(CellText) cell = value_cell(&value, scale, "");
+    add_cell(table, tuning, setting, goal->metric, &cell);
+    table_add(table, cell.interval ? cell.interval : "");
 }
 
 static const char *why_no_cost(const Tuning *tuning, const Candidate *setting)
 {
     guint variant, point;
-    if (!find_row(tuning, setting, &variant, &point))
+    if (!tuning_find_row(tuning, setting, &variant, &point))
         return "no run";
     return cell_why_empty(tuning->samples, variant, point, tuning->metric);
 }
@@ -263,21 +263,21 @@ static Table *table_with_headings(const Tuning *tuning, Scale scale)
     return table;
 }
 
-static void add_row(Document *document, Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
+static void add_row(Table *table, const Tuning *tuning, const Candidate *setting, Scale scale)
 {
-    g_auto(Printed) cost = measure_printed(&setting->cost, scale, -1);
+    g_auto(CellText) cost = value_cell(&setting->cost, scale, "");
     table_take(table, name_of(tuning, setting));
     if (tuning->of_key)
         table_take(table, cost_text(tuning, setting));
     else if (isnan(setting->cost.value))
         table_add(table, why_no_cost(tuning, setting));
     else
-        table_add_marked(table, cost.number, mark_partial(document, tuning, setting, tuning->metric));
+        add_cell(table, tuning, setting, tuning->metric, &cost);
     table_take(table, g_strconcat(verdict_of(tuning, setting), is_marked(setting) ? " !" : "", NULL));
 
     if (tuning->plan->expects->len > 1)
         table_take(table, setting->goal ? with_unit(setting->goal->name, setting->goal) : g_strdup(""));
-    add_value(document, table, tuning, setting);
+    add_value(table, tuning, setting);
     table_take(table, measure_count(setting->runs));
 }
 
@@ -285,7 +285,7 @@ static void explain_row(Document *document, const Candidate *setting)
 {
     if (is_marked(setting) || setting->state == CANDIDATE_OVERLOADED)
         document_note(document, is_marked(setting) ? "!" : "", "%s", "Overloaded: " OVERLOAD_MEANING ".");
-    if (setting->absence || isnan(setting->cost.value))
+    if (setting->absence || isnan(setting->cost.value) || tuning_cost_is_open(setting))
         return;
 
     if (setting->state == CANDIDATE_OPEN)
@@ -307,14 +307,10 @@ static void add_table(Document *document, const Tuning *tuning)
     uint32_t above = MIN(center, rows / 2);
     const Candidate *shown = tuning->settings + MIN(center - above, tuning->count - rows);
 
-    double largest = 0;
-    for (uint32_t i = 0; i < rows; i++)
-        largest = fmax(largest, fabs(shown[i].cost.value));
-    Scale scale = measure_scale(tuning->metric, largest);
-
+    Scale scale = cell_scale(tuning->samples, tuning->metric);
     Table *table = table_with_headings(tuning, scale);
     for (uint32_t i = 0; i < rows; i++) {
-        add_row(document, table, tuning, &shown[i], scale);
+        add_row(table, tuning, &shown[i], scale);
         explain_row(document, &shown[i]);
         if (shown[i].runs != shown->runs)
             document_note(document, "",
@@ -424,7 +420,7 @@ Document *tuning_screen(const Tuning *tuning)
     add_headline(headline, tuning);
     document_paragraph(document, "%s", headline->str);
 
-    document_note(document, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval (CI) does.");
+    document_note(document, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval does.");
     if (!tuning->of_key && g_str_equal(tuning->metric, "messages"))
         document_note(document, "", "The cost is the number of messages that all nodes together send in one run.");
     add_table(document, tuning);
@@ -480,7 +476,7 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
     if (details) {
         json_add(json, "verdict: %s, runs: %d, confirming_runs: %d, cost:", states[setting->state], setting->runs,
                  setting->unseen ? setting->runs - setting->unseen : 0);
-        add_estimate(json, &setting->cost);
+        add_estimate(json, &setting->mean_cost);
         if (setting->goal) {
             json_add(json, "goal: %s, value:", setting->goal->name);
             add_estimate(json, &setting->value);
@@ -495,6 +491,10 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         }
         if (setting->few_crashes) {
             json_add(json, "too_few_crashes:");
+            json_builder_add_boolean_value(json, true);
+        }
+        if (setting->cost_is_bound) {
+            json_add(json, "cost_is_bound:");
             json_builder_add_boolean_value(json, true);
         }
         if (setting->overloaded) {
@@ -519,7 +519,7 @@ char *tuning_json(const Tuning *tuning)
     for (uint32_t i = 0; i < tuning->count; i++)
         add_setting(json, tuning, &tuning->settings[i], true);
     json_add(json, "], proven:");
-    json_builder_add_boolean_value(json, tuning->best && tuning->best != tuning->unproven);
+    json_builder_add_boolean_value(json, tuning->best && tuning->best != tuning->unproven && !tuning_open_cost(tuning));
     json_add(json, "}");
     return json_end(json);
 }

@@ -46,6 +46,12 @@ typedef struct JudgedCell {
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);
 
+/* True if the whole value is at least as high: the end of the run has cut it off, or a restart the cost window. */
+static inline bool cell_is_lower_bound(JudgedCell cell)
+{
+    return cell.estimate.cut || cell.marks & 1U << MARK_UNTIL_RESTART;
+}
+
 /* Returns static words that say why a cell has no number, such as "no delivery". */
 const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
 

@@ -31,7 +31,7 @@ bool expectation_has_upper_limit(const Expect *expect);
 /* True if a value in this row is a lower bound, and the true one could miss the expectation. */
 bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
-#define ONLY_LOWER_BOUND "is only a lower bound, because the run ended first"
+#define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
 
 /* Returns the warnings of all [expect] sections, as "FILE:LINE: …". */
 GPtrArray *expectation_warnings(const Plan *plan, const Samples *samples);
