@@ -8,6 +8,7 @@
 #include "analysis/choose/limit.h"
 #include "analysis/choose/search.h"
 #include "report/document/document.h"
+#include "report/judge/cell.h"
 
 #define CHOICE_COST "bytes_per_byte"
 #define CHOICE_LATENCY "latency_p99_ms"
@@ -56,6 +57,13 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Choice, choice_clear)
 
 /* Returns the mean over the runs of a standing that have the metric; NaN if none has, or if it needs all runs. */
 double standing_mean(const Standing *standing, const char *metric);
+
+/* Returns that mean with the marks of `run`.  As there, a cost per delivery is pooled. */
+JudgedCell standing_cell(const Standing *standing, const char *metric);
+
+/* Returns a standing that meets the goals, and whose cost is a lower bound that does not exceed the winner's cost.  The
+ * winner is then not proven.  NULL if there is none. */
+const Standing *choice_open_cost(const Choice *choice);
 
 /* Returns the physical limit of a metric; NaN if none is known, or if a protocol could beat it. */
 double choice_limit(const Choice *choice, const char *metric);

@@ -54,6 +54,13 @@ static void add_edits(GArray *edits, const Ini *keys)
     }
 }
 
+GArray *setup_lines(const Setup *setup)
+{
+    GArray *lines = g_array_new(FALSE, FALSE, sizeof(Edit));
+    add_edits(lines, setup->keys);
+    return lines;
+}
+
 /* Returns the scenario of a contender.  `keys` is NULL for a variant of the user; `workload` may be NULL. */
 static Edited *edited_with(const Contender *contender, const Ini *keys, const Ini *workload)
 {

@@ -60,6 +60,9 @@ Setup *contender_setup(Contender *contender, const Picks *picks);
  * such stream, if it does not fit the setting, or if `setup` has a longer stream itself. */
 Setup *contender_longer(const Contender *contender, Setup *setup, const LongerStream *stream);
 
+/* Returns Setup.keys as an array of Edit.  Free it. */
+GArray *setup_lines(const Setup *setup);
+
 /* ---- values.c ---- */
 
 /* Adds the dimensions of the family, and those that all families share, and sets the start. */

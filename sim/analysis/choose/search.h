@@ -28,6 +28,7 @@ typedef struct {
     ChoiceVerdict verdict;
     Setup *setup;           /* its best setting */
     GPtrArray *runs;        /* array of MeasuredRun *: its last confirmation or search */
+    Samples *samples;       /* these runs as results; the caller sets and frees it */
     double shortfall;       /* of these runs */
     bool too_few_runs;      /* it meets the goals, but a rare failure could turn this */
     GoalJudgement unproven; /* then the result of goals_unproven() */

@@ -3,12 +3,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/cells.h"
 #include "analysis/choose/choice.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/plan_fields.h"
-#include "core/declared.h"
-#include "report/judge/survivor_bias.h"
 #include "scenario/sites.h"
 
 static const Standing *standings_end(const Choice *choice)
@@ -23,22 +22,34 @@ static char *name_of(const Choice *choice, const Standing *standing)
     return layout_variant(standing->contender->name, (guint)(standing - choice->standings));
 }
 
-/* Costs near 1 byte per byte differ only in their second decimal. */
-static char *cost_text(const char *metric, double cost)
+static Scale scale_of(const Choice *choice, const char *metric)
 {
-    return strcmp(metric, CHOICE_COST) == 0 ? digits_fixed(cost, 2) : measure_value(metric, cost);
+    double best = standing_mean(choice->standings, metric);
+    return measure_scale(metric, isnan(best) ? 1 : fabs(best));
 }
 
 static void add_cost(GString *text, const Choice *choice)
 {
     const Standing *best = choice->standings, *second = best + 1;
-    double cost = standing_mean(best, choice->metric);
-    g_autofree char *label = measure_label(choice->metric), *value = cost_text(choice->metric, cost);
-    g_string_append_printf(text, "  Its mean cost (%s) is %s.", label, value);
+    Estimate estimate = standing_cell(best, choice->metric).estimate;
+    Scale scale = scale_of(choice, choice->metric);
+    g_auto(CellText) cell = value_cell(&estimate, scale, "");
+    g_autofree char *label = measure_label(choice->metric);
+    g_autofree char *value = value_with_unit(cell.value, scale);
+    g_string_append_printf(text, "  Its cost (%s) is %s.", label, value);
     if (choice->meeting < 2)
         return;
 
-    double other = standing_mean(second, choice->metric);
+    const Standing *open = choice_open_cost(choice);
+    if (open) {
+        g_autofree char *rival = name_of(choice, open);
+        g_string_append_printf(text, "  The winner is not proven, because the cost of \"%s\" is only a lower bound.",
+                               rival);
+        return;
+    }
+
+    double cost = estimate.value;
+    double other = standing_cell(second, choice->metric).estimate.value;
     if (!(other <= cost + CHOICE_TIE * fabs(cost)))
         return;
     g_autofree char *name = name_of(choice, second);
@@ -61,7 +72,8 @@ static void add_headline(GString *text, const Choice *choice)
     if (choice->meeting == 1)
         g_string_append_printf(text, "\"%s\" is the only protocol found to meet %s.", name, goals);
     else
-        g_string_append_printf(text, "\"%s\" is the best of %u protocols that meet %s.", name, choice->meeting, goals);
+        g_string_append_printf(text, "\"%s\" %s the best of %u protocols that meet %s.", name,
+                               choice_open_cost(choice) ? "may be" : "is", choice->meeting, goals);
     add_cost(text, choice);
     if (choice->standings->unproven.runs_needed > 0) {
         g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
@@ -81,11 +93,6 @@ static void column_add(GPtrArray *columns, const Choice *choice, const char *met
 }
 
 static const char *const utilizations[] = { CHOICE_UPLOAD, CHOICE_SITE_UPLOAD, CHOICE_SITE_DOWNLOAD, NULL };
-
-static bool is_utilization(const char *metric)
-{
-    return g_strv_contains(utilizations, metric);
-}
 
 /* The table shows one utilization: the highest of the first row. */
 static const char *busiest_link(const Choice *choice)
@@ -115,21 +122,6 @@ static GPtrArray *columns_of(const Choice *choice)
     return columns;
 }
 
-/* Shares of nodes are rounded down, so that 99.996 % does not look like all. */
-static char *cell_text(const Choice *choice, const char *metric, double value, Scale scale)
-{
-    if (isnan(value))
-        return g_strdup("no value");
-    if (strcmp(metric, choice->question->reach->metric) == 0)
-        return digits_fixed(floor(1e4 * value + 1e-6) / 100, 2);
-    if (is_utilization(metric))
-        return digits_fixed(100 * value, 0);
-    if (strcmp(metric, CHOICE_COST) == 0)
-        return cost_text(metric, value);
-    double shown = value * scale.factor;
-    return shown >= 10 && !measure_is_share(metric) ? measure_count(round(shown)) : measure_number(value, scale);
-}
-
 static void add_heading(Table *table, const Choice *choice, const char *metric, Scale scale)
 {
     g_autofree char *words = strcmp(metric, CHOICE_UPLOAD) == 0 ? g_strdup("load of the busiest uplink (%)")
@@ -153,35 +145,31 @@ static double goal_value(const Choice *choice, const Standing *standing, guint i
     return goals_value(choice->question->base->expects, index, (const MeasuredRun *const *)runs->pdata, runs->len);
 }
 
-/* The column of a pooled goal shows the value that was judged. */
+/* The column of a goal shows the value that was judged. */
 static double cell_value(const Choice *choice, const Standing *standing, const char *metric)
 {
     const GPtrArray *goals = choice->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
-        if (goal->pooled && strcmp(goal->metric, metric) == 0)
+        if ((goal->pooled || measure_is_pooled(metric)) && strcmp(goal->metric, metric) == 0)
             return goal_value(choice, standing, i);
     }
-    return standing_mean(standing, metric);
+    return standing_cell(standing, metric).estimate.value;
 }
 
-static Scale scale_of(const Choice *choice, const char *metric)
+static void add_cell(Table *table, const Choice *choice, const Standing *standing, const char *metric)
 {
-    double best = standing_mean(choice->standings, metric);
-    return measure_scale(metric, isnan(best) ? 1 : fabs(best));
-}
+    JudgedCell cell = standing_cell(standing, metric);
+    cell.estimate.value = cell_value(choice, standing, metric);
+    if (isnan(cell.estimate.value)) {
+        table_add(table, "no value");
+        return;
+    }
 
-static void add_cell(Document *document, Table *table, const Choice *choice, const Standing *standing,
-                     const char *metric)
-{
-    double value = cell_value(choice, standing, metric);
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    bool is_partial = cases && !isnan(value) && standing_mean(standing, cases->share) < CAVEAT_FULL_COVERAGE;
-
-    g_autofree char *text = cell_text(choice, metric, value, scale_of(choice, metric));
-    table_add_marked(table, text, is_partial ? "*" : "");
-    if (is_partial)
-        document_note(document, "*", "%s", cases->caveat);
+    g_auto(CellText) text =
+        value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_AFTER_NUMBER));
+    table_add_value(table, &text, false);
+    table_explain_symbols(table, standing->samples, cell.marks);
 }
 
 static void add_table(Document *document, const Choice *choice)
@@ -197,7 +185,7 @@ static void add_table(Document *document, const Choice *choice)
         table_take(table, name_of(choice, one));
         table_add(table, verdict_text(one));
         for (guint c = 0; c < columns->len; c++)
-            add_cell(document, table, choice, one, columns->pdata[c]);
+            add_cell(table, choice, one, columns->pdata[c]);
     }
 
     table_begin_totals(table);
@@ -205,8 +193,7 @@ static void add_table(Document *document, const Choice *choice)
     for (guint c = 0; c < columns->len; c++) {
         const char *metric = columns->pdata[c];
         double limit = choice_limit(choice, metric);
-        table_take(table,
-                   isnan(limit) ? g_strdup("unknown") : cell_text(choice, metric, limit, scale_of(choice, metric)));
+        table_take(table, isnan(limit) ? g_strdup("unknown") : value_text(limit, scale_of(choice, metric)));
     }
     document_table(document, "Each protocol with the best setting that was found for it", table);
 }
@@ -237,7 +224,7 @@ static void explain_winner(Document *document, const Choice *choice)
     if (winner->further_runs->len) {
         const char *metric = choice->question->reach->metric;
         double mean = standing_mean(&(Standing){ .runs = winner->further_runs }, metric);
-        g_autofree char *ratio = cell_text(choice, metric, mean, measure_scale(metric, 1));
+        g_autofree char *ratio = value_text(mean, measure_scale(metric, 1));
         g_autofree char *label = measure_label(metric);
         document_note(document, "", "The winner got %u further runs, in which its %s was %s" NO_BREAK "%%.",
                       winner->further_runs->len, label, ratio);
@@ -357,6 +344,10 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     }
     if (standing->unproven.runs_needed > 0)
         add_member(json, "runs_needed", standing->unproven.runs_needed);
+    if (cell_is_lower_bound(standing_cell(standing, choice->metric))) {
+        json_add(json, "cost_is_bound:");
+        json_builder_add_boolean_value(json, true);
+    }
     json_add(json, "}");
 }
 
