@@ -3,12 +3,15 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/sensitivity/sensitivity_runs.h"
 #include "core/declared.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
 #include "analysis/plan_fields.h"
+#include "report/format/value.h"
 #include "report/judge/survivor_bias.h"
+#include "scenario/advice.h"
 #include "scenario/label.h"
 
 enum {
@@ -32,8 +35,9 @@ char *sensitivity_value(const char *metric, Reading reading)
     if (isnan(reading.value))
         return g_strdup(sensitivity_is_time(metric) ? "never" : "no" NO_BREAK "value");
 
-    g_autofree char *number = measure_value(metric, reading.value);
-    return g_strconcat(reading.is_bound ? ">" : "", number, NULL);
+    Scale scale = measure_scale(metric, fabs(reading.value));
+    g_auto(CellText) cell = value_cell(&(Estimate){ .value = reading.value, .cut = reading.is_bound }, scale, "");
+    return value_with_unit(cell.value, scale);
 }
 
 static char *name_of(const Sensitivity *sensitivity, uint32_t variant)
@@ -234,6 +238,21 @@ static void explain_rows(Document *document, const Sensitivity *sensitivity)
                   unwritten->len == 1 ? "its default matches" : "their defaults match");
 }
 
+/* Says where a changed line takes effect, unless that is its own section. */
+static void explain_places(Document *document, const Sensitivity *answer)
+{
+    const Plan *plan = answer->plan;
+    for (guint i = 0; i < answer->found->len; i++) {
+        const Effect *effect = effect_at(answer, i);
+        const Edit *key = &effect->variation->edit;
+        if (!advice_is_overridden(plan->layers, effect->variant, key))
+            continue;
+
+        g_autofree char *place = advice_place(advice_layer(plan->layers, key), plan->variants[effect->variant], key);
+        document_note(document, "", "To change %s, set it %s.", effect->variation->key, place);
+    }
+}
+
 static void explain_omissions(Document *document, const Sensitivity *sensitivity)
 {
     if (sensitivity->proportional->len) {
@@ -272,6 +291,7 @@ Document *sensitivity_screen(const Sensitivity *sensitivity)
     bool has_bounds = false;
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
         add_answer(document, answer);
+        explain_places(document, answer);
         has_bounds |= answer->has_bounds;
 
         /* Without a share of the cases, no single value has a mark. */
@@ -281,7 +301,10 @@ Document *sensitivity_screen(const Sensitivity *sensitivity)
 
     explain_rows(document, sensitivity);
     explain_omissions(document, sensitivity);
-    document_note(document, "", "These runs have other random seeds than \"banyan run\", so its values can differ.");
+    document_note(document, "",
+                  "These runs have other random seeds than \"banyan run\", so its values can differ. "
+                  "They are the replications from %u on.",
+                  sensitivity->plan->first_replication + NEW_SEEDS_FROM);
     if (has_bounds)
         document_note(document, "",
                       "Some runs ended before all deliveries, so their times are lower bounds (>), which can "

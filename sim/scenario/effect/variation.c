@@ -380,6 +380,10 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
     Variation *variation = proposal->variation;
     VariedScenario *varied = &variation->of[key->variant];
 
+    variation->edit = (Edit){ .section = g_intern_string(key->section->kind),
+                              .name = g_intern_string(key->section->name),
+                              .key = g_intern_string(key->name) };
+
     /* A default that a later set replaces is always tried, so that the answer names it. */
     bool is_poor_default = variation->ideal && !varied->written && key_default(key->param, DEFAULTS_NEWEST);
     if (!is_poor_default && gives_other_variant(builder, proposal))

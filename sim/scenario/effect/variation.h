@@ -4,7 +4,7 @@
  * A quantity is halved and doubled, a switch is flipped, a choice gets its other values.  The facts beside a key
  * (core/facts.h) say if it is left alone, and which value to try if it is 0, off or unlimited. */
 #pragma once
-#include "scenario/ini.h"
+#include "scenario/edit.h"
 
 enum { VARIATIONS_MOST = 5000 }; /* limit for the changes of all variants together */
 
@@ -19,6 +19,7 @@ typedef struct {
 
 typedef struct {
     char *key;          /* such as "workload.news.size" */
+    Edit edit;          /* the same in parts, which are interned; without a value */
     char *how;          /* "halved", "doubled", "another node", or the new value */
     double factor;      /* 0: the key is not scaled */
     bool assumption;    /* the key is declared as one */
