@@ -41,11 +41,11 @@ sed 's/^publications.*/publications = 20\ninterval = 15 ms/; s/^latency.*/&\nlos
 printf '%s\n' '[record]' 'guarantees = yes' 'deliveries = yes' >> lossy.ini
 results() { "$BANYAN" run lossy.ini --plugin "$1" --fresh -o out --format none && rows out; }
 in_c=$(results answer.so)
-why_in_c=$("$BANYAN" why out --plugin answer.so)
+why_in_c=$("$BANYAN" why out --plugin answer.so --format json)
 shows 0 'delivery_ratio\[protocol.mine\]\|0\.' "answers are made, and some are lost" cat <<< "$in_c"
 answers 'self.new_publication(size=20)'
 same "the rows of C" "$in_c" "$(results mine.py)"
-same "the causes of C" "$why_in_c" "$("$BANYAN" why out --plugin mine.py)"
+same "the causes of C" "$why_in_c" "$("$BANYAN" why out --plugin mine.py --format json)"
 answers 'self.kept = self.new_publication(20, 0); assert self.has(self.kept) and self.kept.source == self.id'
 same "also if the node keeps it" "$in_c" "$(results mine.py)"
 

@@ -106,7 +106,7 @@ def overload() -> None:
 
     done = banyan("why", "out", "-j", 1)
     said = " ".join((done.stdout + done.stderr).split())
-    check("no copy waits for an uplink" in said and "drain" not in said and "node 0 needs 2 Mbit/s" in said,
+    check("upload = unlimited" in said and "drain" not in said and "node 0 needs 2 Mbit/s" in said,
           "why names the link, and does not advise a longer drain", said)
     check(re.search(r"from a longer run, which delivers [\d,]+ more", said), "it says where its times are from", said)
 
@@ -116,7 +116,7 @@ def overload() -> None:
 
     said = banyan("why", scenario("overlay.nodes = 7; overlay.kind = chain; protocol.kind = flood",
                                   "workload.w.publications = 1; network.latency = 7 s; scenario.drain = 10 s"))
-    check("the run lasts longer" in said.stdout, "without an overload, it advises a longer drain", said.stdout)
+    check("drain =" in " ".join(said.stdout.split()), "without an overload, it advises a longer drain", said.stdout)
 
 
 def signs() -> None:

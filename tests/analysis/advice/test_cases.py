@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Advice works when it is followed to the letter.  Separate runs of `run` give the expected numbers."""
+import json
+import re
+from pathlib import Path
+
+from follow import (ask, changed, commands_of, follow_remedies, near, parse, repeated_ratio, run, save, screen_of)
+from lab import HERE, banyan, check, end, equal, says
+
+
+def case(name):
+    return parse(Path(f"{HERE}/{name}.ini").read_text(encoding="utf-8"))
+
+
+def remedies(s, what, *options):
+    """Returns the cells of each change, after following it."""
+    return {"; ".join(lines): cells for lines, cells in follow_remedies(s, what, options=options)[1][1:]}
+
+
+def places():
+    s = case("variant-overrides")
+    equal(list(remedies(s, "variant")), ["protocol.fanout = 4"], "a variant's key is changed in the variant")
+    equal(list(remedies(s, "--set", "--set=protocol.fanout=3")), ["--set protocol.fanout=6"], "that of --set there")
+    s["sweep"] = {"protocol.fanout": "2, 5"}
+    equal(list(remedies(s, "sweep")), ["[sweep] protocol.fanout = 4"], "a swept key in [sweep]")
+    s["sweep"].update({"network.latency": "10 ms, 20 ms", "zip": "yes"})
+    equal(list(remedies(s, "zip")), ["[sweep] protocol.fanout = 4, 5"], "a zipped key keeps its other values")
+    check("[nodes slow]" in str(remedies(case("slow-set"), "node set")), "the line for a node set is printed")
+
+
+def prices():
+    found = remedies(case("costly-fanout"), "price")
+    check("!" in str(found.get("[protocol] fanout = 4")), "a remedy that overloads uplinks is marked", found)
+    check("[network] upload = unlimited" in remedies(case("churn"), "churn"), "no single run rejects a remedy")
+    check("timeout1" in str(remedies(case("slow-timer"), "timer")), "a timer that is blamed is shortened")
+
+
+def causes():
+    for name, key, value in ("busy-tree", "protocol.heartbeat", "250 ms"), ("derived-timers", "network.upload", None):
+        late = ask("why", case(name), "--only", "default:0:0")["late"]
+        real = run(changed(case(name), {key: value, "record.deliveries": "yes"}), 0, 1).slowest(late["deliveries"])
+        promised = [round(c["without_ms"]) for c in late["causes"] if (c["name"], c["node"]) == (key, None)]
+        equal(promised, [round(real)] if real < late["latency_ms"] else [], f"{key} is tried as if it were written")
+
+
+def words():
+    says(0, "(2 s to 8 s)", "a failure without an effect does not give the period", "why", save(case("idle-cut")))
+    screen = screen_of("why", save(case("labels")))
+    check('"Slow server"' in screen and not re.search('"[ab]"', screen), "variants have their labels", screen)
+
+
+def points():
+    s = case("sweep")
+    calls = {**case("labels"), "sweep": {"failure.outage.recover-after": "1 s, 3 s"}}
+    for source in save(s), run(s).place:
+        for point, fraction in enumerate([0, .3]):
+            answer = json.loads(screen_of("why", source, "--point", point, "--format", "json") or "{}")
+            equal(answer.get("point"), {"failure.crashes.fraction": fraction}, f"{source} --point {point}")
+    says(2, "use 0 to 1", "a point that does not exist", "why", save(s), "--point", 2)
+    says(2, "remove one of them", "--point with --only", "why", save(s), "--point", 0, "--only", "default:1:0")
+    for source in save(calls), run(calls).place:
+        says(0, "recover-after = 1 s", f"--point for calls, from {source}", "why", source, "--point", 0)
+
+
+def cut_costs():
+    s = case("cut-cost")
+    whole = run(changed(s, {"scenario.cost-window": "run"}))
+    cheapest = whole.sql("SELECT variant FROM outcome WHERE metric = 'bytes_per_byte' ORDER BY value")[0]
+    answer = ask("tune", s, "--minimize", "bytes_per_byte")
+    equal((answer["best"]["variant"], answer["proven"]), (cheapest, False), "a cut cost neither wins nor proves")
+    screen = screen_of("tune", save(s), "--minimize", "bytes_per_byte")
+    check(re.search(r"^gossip +[\d.]+\*", screen, re.M), "tune marks it", screen)
+    bounds = {one["family"]: one.get("cost_is_bound") for one in ask("choose", s)["families"]}
+    equal((bounds["gossip-own"], bounds["flood-own"]), (True, None), "so does choose")
+
+    del s["variant flood"]
+    answer = ask("tune", s, "--minimize", "bytes_per_byte", "--fresh")
+    equal((answer["best"]["variant"], answer["proven"]), ("gossip", False), "without a rival, it is still the answer")
+    s["expect goal"] = {"metric": "bytes_per_byte", "op": "le", "value": 12}
+    check("not proven" in run(s).said, "nor does it prove an upper limit", run(s).said)
+
+
+def worst():
+    for more in [], ["--replication", 12, "--seed", 5]:
+        options = "--crash", 3, "--runs", 40, *more
+        found, = ask("worst", case("random-mesh"), *options)["variants"]
+        commands = commands_of(screen_of("worst", "q.ini", *options))
+        for section in "", found["section"]:
+            save({**case("random-mesh"), **parse(section)})
+            check(commands and near(repeated_ratio(commands[0]), found["delivery_ratio"], 1e-6),
+                  f"the command repeats the worst case {more}, {'with' if section else 'without'} its section")
+
+
+def notes():
+    s = {**changed(case("random-mesh"), {"scenario.replications": 1}),
+         "variant short": {"scenario.drain": "100 ms"}, "variant long": {"scenario.drain": "5 s"}}
+    for command in "run", "why":
+        done = banyan(command, save(s))
+        equal(re.findall(r"scenario.drain in \[(.*?)\]", " ".join((done.stdout + done.stderr).split())),
+              ["variant short"], f"{command}: a warning names the variant that overrides its advice")
+    check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
+
+
+for test in places, prices, causes, words, points, cut_costs, worst, notes:
+    test()
+end()
