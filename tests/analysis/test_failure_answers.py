@@ -105,7 +105,7 @@ def remedies() -> None:
     rows = run(short, "--set", pair[0], "--set", pair[1])
     equal(rows("SELECT min(value) FROM metric WHERE name = 'delivery_ratio'"), [(1,)], "which prevent all misses")
     screen = text("why", short).replace("\u00a0", " ")
-    check(re.search(r"(?s)no change.*repair = grandparent.*with.*recover = yes", screen), "the screen says so", screen)
+    check(re.search(r"(?s)none.*repair = grandparent.*with.*recover = yes", screen), "the screen says so", screen)
 
 
 for test in strict, silenced_source, drop_as_goal, whole_stream, remedies:

@@ -38,7 +38,7 @@ def test_why():
     for what, failures in (("to the end", "[failure p] kind = pause; nodes = 0; at = 4.5 s"),
                            ("until it crashes", crash + "[failure p] kind = pause; nodes = 0; at = 4.5 s")):
         answer = text("why", scenario(failures), "--variant", "default", "-j", 1)
-        check("a node held the copy back" in answer and "was not used" not in answer,
+        check("a node held the message back" in answer and "was not used" not in answer,
               f"a source that is paused {what} holds its publications back", answer)
 
 

@@ -73,7 +73,7 @@ file = case("why-false-suspicion")
 equal(ask("why", file).get("miss_causes", [None])[0],
       {"name": "protocol.timeout", "changed_to": "880 ms",
        "missed": misses(file, "--replications", 1, "--set", "protocol.timeout=880ms")}, "a short timeout is a cause")
-says(0, "is [protocol] timeout. With the value 880 ms", "which the text names", "why", file, "--variant=default")
+says(0, "is [protocol] timeout. With timeout = 880 ms", "which the text names", "why", file, "--variant=default")
 
 file = case("why-overlay-forming")
 done = banyan("why", file, "--format", "json")

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice works when it is followed to the letter.  Separate runs of `run` give the expected numbers."""
+import gzip
 import json
 import re
 from pathlib import Path
 
-from follow import (ask, changed, commands_of, follow_remedies, near, parse, repeated_ratio, run, save, screen_of)
+from follow import ask, changed, commands_of, follow_remedies, near, parse, repeated_ratio, run, save, screen_of
 from lab import HERE, banyan, check, end, equal, says
 
 
@@ -33,6 +34,11 @@ def prices():
     check("!" in str(found.get("[protocol] fanout = 4")), "a remedy that overloads uplinks is marked", found)
     check("[network] upload = unlimited" in remedies(case("churn"), "churn"), "no single run rejects a remedy")
     check("timeout1" in str(remedies(case("slow-timer"), "timer")), "a timer that is blamed is shortened")
+
+
+def released():
+    Path("old.db").write_bytes(gzip.decompress(Path(f"{HERE}/../../released/1.2.0/sweep/results.db.gz").read_bytes()))
+    check(follow_remedies(case("../../released/1.2.0/sweep"), "1.2.0", "old.db")[1], "results of 1.2.0 get remedies")
 
 
 def causes():
@@ -101,6 +107,6 @@ def notes():
     check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
 
 
-for test in places, prices, causes, words, points, cut_costs, worst, notes:
+for test in places, prices, released, causes, words, points, cut_costs, worst, notes:
     test()
 end()
