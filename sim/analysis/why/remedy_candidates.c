@@ -5,7 +5,6 @@
 #include "analysis/why/why_text.h"
 #include "scenario/effect/effects.h"
 #include "scenario/groups.h"
-#include "world/why/suspects.h"
 
 enum { LIMITS_MOST = 8 };
 

@@ -52,6 +52,3 @@ const Downtime *downtime_last_pause(const World *world, const Suspects *all, Nod
 
 /* The edit that removes the loss of a link; that of [network] if `rule` is NULL or has no loss of its own. */
 Edit suspect_lossless(const NetworkSettings *network, const LinkRule *rule);
-
-/* Returns the edit that lifts the bandwidth of a link; if [network] sets it, that of all links. */
-Edit suspect_unlimited(const NetworkSettings *network, const LinkRule *rule);

@@ -143,5 +143,7 @@ answers = []
 for more in (), (RELEASED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
     answers.append(re.findall(r'"without_ms":([0-9.]+)', text("why", "out", "--format", "json")))
-check(answers[0] and answers[0] == answers[1], "the trials of why keep the supplied values", answers)
+(derived, *others), (written, *same) = answers
+check(float(derived) < float(written) and others == same,
+      "a trial of why without the upload limit shortens the supplied timers, but not written ones", answers)
 end()
