@@ -5,6 +5,7 @@
 
 #include "core/units.h"
 #include "figure/font.h"
+#include "report/format/value.h"
 
 #define LARGE 10.5 /* sizes of the texts, px */
 #define SMALL 9.0
@@ -58,14 +59,9 @@ static double x_of(const Drawing *drawing, double value)
     return drawing->left + value / drawing->longest * (drawing->right - drawing->left);
 }
 
-/* Keeps all digits before the decimal point, and at most four after it. */
-static char *value_text(const StackedBars *chart, double value)
+static char *number_of(const StackedBars *chart, double value)
 {
-    enum { PLACES_MAX = 4 };
-    double shown = value / chart->unit;
-    double places = shown > 0 ? chart->digits - 1 - floor(log10(shown)) : 0;
-    double factor = pow(10, CLAMP(places, 0, PLACES_MAX));
-    return format_number(round(shown * factor) / factor);
+    return value_text(value, (Scale){ .factor = 1 / chart->unit, .unit = chart->has_shares ? "%" : "" });
 }
 
 static bool is_visible(const Drawing *drawing, guint part)
@@ -132,7 +128,7 @@ static void bar_draw(const Drawing *drawing, const StackedBar *bar, double middl
     const StackedBars *chart = drawing->chart;
     CanvasFont font = { .size = LARGE, .colour = bar->colour ? bar->colour : INK, .anchor = CANVAS_RIGHT };
     g_autofree char *name = font_shorten(bar->name, drawing->left - 5, LARGE, false);
-    g_autofree char *total = value_text(chart, total_of(chart, bar));
+    g_autofree char *total = number_of(chart, total_of(chart, bar));
     canvas_text(drawing->canvas, drawing->left - 4, middle + 3.5, &font, name);
     font.colour = INK;
     canvas_text(drawing->canvas, BARS_WIDTH - 2, middle + 3.5, &font, total);
@@ -146,7 +142,7 @@ static void bar_draw(const Drawing *drawing, const StackedBar *bar, double middl
             continue;
 
         box(drawing->canvas, part->fill, left, middle - 0.32 * ROW, right, middle + 0.32 * ROW);
-        g_autofree char *value = value_text(chart, bar->parts[i]);
+        g_autofree char *value = number_of(chart, bar->parts[i]);
         CanvasFont inside = { .size = SMALL, .colour = part->dark ? "#ffffff" : INK, .anchor = CANVAS_CENTER };
         if (font_width(value, SMALL, false) + 1 < right - left)
             canvas_text(drawing->canvas, (left + right) / 2, middle + 3, &inside, value);

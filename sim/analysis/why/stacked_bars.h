@@ -23,7 +23,7 @@ typedef struct {
     guint part_count;
     GArray *bars; /* array of StackedBar, from stacked_bars_new() */
     double unit;  /* the value that is 1 on the axis */
-    int digits;   /* significant digits of the numbers */
+    bool has_shares;
 } StackedBars;
 
 GArray *stacked_bars_new(void);
