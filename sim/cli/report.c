@@ -95,9 +95,9 @@ const Command command_report = {
         "With a SCENARIO, the report shows its stored results with the file's current labels, colours and [plot] "
         "sections. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
         "The HTML page is a single file and makes no network requests, so you can send, print and archive it. Use the "
-        "slider or the arrow keys to choose the variant or sweep point that the page shows. The first comment of the "
+        "slider or the arrow keys to choose the variant or sweep point that its replay shows. The first comment of the "
         "scenario appears as a question at the top.\n\n"
         "The formats md and tex are for the appendix of a paper. Their figures are written into plots/ next to the "
-        "report. Compile report.tex with pdflatex, or load it with \\input.",
+        "report. Compile report.tex with pdflatex, or load it with \\input. For Word, convert report.md with pandoc.",
     .options = options, .least = 1, .most = 1, .run = run,
 };
