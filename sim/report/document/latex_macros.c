@@ -27,7 +27,7 @@ const char latex_table_macros[] =
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2.5pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"
     "\\edef\\banyanwidth{\\the\\wd0}\\noindent\\usebox0\\par\\smallskip}%\n"
-    "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<36em\\dimen0=36em\\fi\n"
+    "\\long\\def\\banyannotes#1{\\dimen0=\\banyanwidth\\relax\\ifdim\\dimen0<36em \\dimen0=36em\\relax\\fi\n"
     "\\ifdim\\dimen0>\\linewidth\\dimen0=\\linewidth\\fi\n"
     "\\nobreak\\noindent\\parbox{\\dimen0}{\\footnotesize\\raggedright#1}\\par}%\n";
 
