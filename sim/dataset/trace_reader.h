@@ -81,6 +81,7 @@ typedef struct {
     bool splits_days;           /* some time that has been read was not a whole day */
     bool splits_hours;          /* the same for an hour */
     SimTime latest;             /* of the times that have been read */
+    double latest_hour;         /* of the numbers that have been read in the column `hour` */
 } TimeColumn;
 
 /* Describes the column of the times or starts.  If it is empty, the column `spare` shows the unit. */

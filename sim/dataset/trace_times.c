@@ -245,7 +245,7 @@ static bool read_cell(TimeColumn *times, guint row, SimTime *time)
 }
 
 /* Adds the hour of the row, such as 3, 3.5 or 03:30, to its date. */
-static bool add_hour(const TimeColumn *times, guint row, SimTime *time)
+static bool add_hour(TimeColumn *times, guint row, SimTime *time)
 {
     Sheet *table = times->table;
     GError **error = times->draft->error;
@@ -254,6 +254,7 @@ static bool add_hour(const TimeColumn *times, guint row, SimTime *time)
     if (cell_is_quantity(cell)) {
         if (!sheet_quantity_in(table, row, times->hour, UNIT_TIME, "h", &ns, error))
             return false;
+        times->latest_hour = fmax(times->latest_hour, ns / (3600.0 * SIM_S));
     } else {
         SimTime clock;
         if (!sheet_date(table, row, times->hour, &clock, error))
@@ -316,7 +317,11 @@ static void note_unused(const TimeColumn *times, const char *key, guint column)
 
 void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count)
 {
-    const Sheet *table = times->table;
+    Sheet *table = times->table;
+    if (times->latest_hour > 0 && times->latest_hour < 1)
+        sheet_note(table, "all hours are below 1; if they are a spreadsheet's fractions of a day, save them as times "
+                          "such as 03:30");
+
     for (guint column = 0; table->titles && column < table->width; column++) {
         bool is_used = false;
         for (guint i = 0; i < count; i++)

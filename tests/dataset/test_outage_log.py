@@ -34,6 +34,7 @@ for lines, choices in (
 for lines, choices, advice in (
         (LOG, "start = date", "hour = hour"),
         (LOG, "start = date", "outage_start"),
+        ((LOG[0], "46023,0.125,a,60", "46024,0.75,b,60"), "start = date, hour = hour", "fractions of a day"),
         (LOG, "start = hour", "start = date, hour = hour"),
         (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host", "hour = hour"),
         (("start,end,end_hour,host", "2026-01-01,2026-01-02,5,a", "2026-01-01,2026-01-03,5,b"), "node = host",
