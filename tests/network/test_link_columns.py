@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Columns of loss and bandwidth in the overlay's file give the results of [link] sections."""
-import json
 import re
 from pathlib import Path
 
 import networkx as nx
 from by_hand import expect, metrics, scenario
-from lab import HERE, banyan, check, end, equal, run, says, write
+from lab import HERE, ask, banyan, check, end, equal, run, says, write
 
 LINKS = [(0, 1, 10, 1), (1, 2, 25, 2), (0, 2, 50, 0.5), (2, 3, 5, 4)]      # with loss (%) and Mbit/s
 COLUMNS = "loss = link(loss, %); link-bandwidth = link(bw, Mbit/s); "
@@ -34,7 +33,10 @@ def files(links):
     yield write("g.csv", "source,target,loss,bw\n" + lines("{},{},{},{}"))
     yield write("comma.csv", "My links\n\nsource;target;loss;bw\n" + lines("{};{};{} %;{} Mbps").replace(".", ","))
     yield write("g.dot", "graph {\n" + lines("{} -- {} [loss={}, bw={}]") + "}\n")
-    yield write("g.json", json.dumps([dict(zip(("source", "target", "loss", "bw"), link)) for link in links]))
+    yield write("g.json", '{"graph": {}, "note": "}{", "links": [\n' +
+                lines('{{"source": {}, "target": {}, "loss": {}, "bw": {}}},')[:-2] + "]}")
+    yield write("block.yaml", "usual: &u\n  x: 1\n  y: 2\nlinks:\n" +
+                lines("- loss: {2}\n  <<: *u\n  source: {0}\n  target: {1}\n  bw: {3}"))
     yield write("g.yaml", "links:\n" + lines("  - {{source: {}, target: {}, loss: {}, bw: {}}}"))
 
 
@@ -43,6 +45,13 @@ paths = list(files(LINKS))
 wanted = results(on("g.csv", SECTIONS))
 for path in paths:
     equal(results(on(path, COLUMNS)), wanted, f"{path} gives the results of sections")
+
+
+def summary(keys):
+    return ask("run", scenario(on("g.csv", keys)), "--fresh", "--replications", 5, "--metric", "delivery_ratio")
+
+
+equal(summary(COLUMNS), summary(SECTIONS), "and their interval")
 for keys in "[protocol] over = connection", "[overlay] kind = shortest-path-tree; mesh = file; [protocol] kind = tree":
     equal(results(on("g.csv", COLUMNS + keys)), results(on("g.csv", SECTIONS + keys)), f"also with {keys}")
 
@@ -52,7 +61,7 @@ for path in files(LINKS[:3] + [(2, 3, -77, 4)]):
     cell = content.index("-77")
     begin = max(content.rfind("<edge ", 0, cell), content.rfind("edge [", 0, cell))
     line = content.count("\n", 0, begin if begin > 0 else cell) + 1
-    place = path if path in ("g.json", "g.yaml") else f"{path}:{line}"
+    place = f"{path}:{line}"
     check(f"{place}: " in said and "from 2 to 3" in said, f"a negative loss is found in {place}", said)
 
 # The other formats have fixed attributes.  NetworkX reads their values from a converted copy.

@@ -52,6 +52,7 @@ void draft_free(Draft *draft)
     g_ptr_array_unref(draft->details);
     g_array_unref(draft->lines);
     g_clear_pointer(&draft->link_lines, g_array_unref);
+    g_clear_pointer(&draft->object_lines, g_hash_table_unref);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
     g_free(draft);

@@ -48,7 +48,8 @@ typedef struct {
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
     GPtrArray *details;         /* like `attributes`, but they never give names or coordinates */
     GArray *lines;              /* array of unsigned: the line in which each node was added */
-    GArray *link_lines;         /* the same for the links, as far as it is known; NULL without GraphOptions.quantity */
+    GArray *link_lines;         /* the same for the links, or 0 if unknown; NULL without GraphOptions.quantity */
+    GHashTable *object_lines;   /* with `link_lines`, in JSON and YAML: see json_load_lines(); else NULL */
     const TableSource *source;  /* the columns that the user has chosen; may be NULL */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */

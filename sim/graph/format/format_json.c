@@ -103,6 +103,16 @@ static void set_link_value(Draft *draft, JsonNode *value, const char *name)
     draft_text(draft, false, name, weight);
 }
 
+/* `attributes` may be NULL; then the line of the link is unknown. */
+static void add_link(Draft *draft, NodeId a, NodeId b, JsonObject *attributes)
+{
+    if (draft->object_lines) {
+        gpointer line = g_hash_table_lookup(draft->object_lines, attributes);
+        draft_link_line(draft, draft->links.count, GPOINTER_TO_UINT(line));
+    }
+    draft_link(draft, a, b);
+}
+
 static void find_ends(const Draft *draft, JsonObject *link, JsonNode *ends[2])
 {
     if (!has_chosen_ends(draft)) {
@@ -143,7 +153,7 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     }
     if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
-    draft_link(draft, a, b);
+    add_link(draft, a, b, length ? item(list, length - 1) : object);
     json_read_link_way(draft, object);
     set_texts(draft, object, false);
     if (length > 3 && !i && !json_map(json_array_get_element(list, length - 1)))
@@ -168,7 +178,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
         JsonNode *value = json_member(json_map(neighbors), name->data);
         g_autofree char *id = g_utf8_make_valid(name->data, -1);
         if (json_node_is_null(value) && strcmp(number, "weight") == 0) continue;        /* a gap in a matrix */
-        draft_link(draft, a, draft_mention(draft, id));
+        add_link(draft, a, draft_mention(draft, id), json_map(value));
         set_link_value(draft, value, number);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
@@ -177,7 +187,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
         if (!id) return draft_fault(draft, "a neighbor of node %u has no id", a);
         if (!find_end(draft, id, naming, &b)) return false;
         if (once && b < a) continue;                    /* the list of node b has the same link */
-        draft_link(draft, a, b);
+        add_link(draft, a, b, item(list, i));
         set_texts(draft, item(list, i), false);
     }
     return true;
@@ -337,7 +347,7 @@ static void read_adjacency_matrix(Draft *draft, JsonArray *rows)
         for (NodeId b = 0; b < draft->ids->len; b++) {
             double weight = json_number_at(json_array_get_array_element(rows, a), b);
             if (!(weight > 0)) continue;
-            draft_link(draft, a, b);
+            add_link(draft, a, b, NULL);
             draft_value(weights, weight);
         }
 }
@@ -476,7 +486,8 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
 
 bool format_json(Draft *draft)
 {
-    g_autoptr(JsonNode) root = json_load(draft->text, draft->error);
+    if (draft->link_lines) draft->object_lines = g_hash_table_new(NULL, NULL);
+    g_autoptr(JsonNode) root = json_load_lines(draft->text, draft->object_lines, draft->error);
     if (!root) return false;
 
     draft->directed = draft->follows_arrows;
@@ -485,4 +496,9 @@ bool format_json(Draft *draft)
     return format_csv(draft);           /* it takes any table */
 }
 
-bool format_yaml(Draft *draft) { return text_yaml_to_json(draft->text, draft->error) && format_json(draft); }
+bool format_yaml(Draft *draft)
+{
+    bool is_json = draft->link_lines ? text_yaml_to_json_lines(draft->text, draft->error)
+                                     : text_yaml_to_json(draft->text, draft->error);
+    return is_json && format_json(draft);
+}
