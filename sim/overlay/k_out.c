@@ -20,7 +20,7 @@ static const Param params[] = {
     { "degree", PARAM_COUNT, FIELD(degree), NULL, 1, 1e9,
       "number of peers that each node picks; others pick it too, so it has about twice as many neighbors", NULL },
     { "nearest", PARAM_COUNT, FIELD(nearest), "0", 0, 1e9,
-      "number of these picks that go to the nodes with the lowest latency; the others are random; "
+      "number of peers that a node picks by lowest latency; the others are random; "
       "for up to " G_STRINGIFY(NEAREST_NODES_MAX) " nodes",
       NULL },
     PARAM_END
