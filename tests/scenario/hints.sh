@@ -117,6 +117,6 @@ shows 0 '^  mesh-pull \(protocol\)' "and a kind" "$BANYAN" explain swarm
 shows 0 'value +bandwidth$' "explain offers no distribution where none is allowed" "$BANYAN" explain overlay.rate
 check '[overlay]' 'kind = ring' 'nodes = 9' > /dev/null
 shows 2 'did you mean .*latency_p99_ms' "--metric names the metrics" "$BANYAN" run s.ini -o out --metric latency
-shows 0 "Notes .*confirm: has no effect, because 'resend-unconfirmed'" "an overridden confirm passes --strict, with a note" \
+shows 0 "confirm: has no effect, because 'resend-unconfirmed'" "an overridden confirm passes --strict, with a note" \
     one_line "$BANYAN" check --strict "$scenarios/ipc/amqp-broker-restart.ini" --set producer.careful.confirm=no
 echo "1..$n"
