@@ -80,6 +80,8 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
     if (has_unit_of(param, text))
         return NULL;
 
+    if (g_str_has_prefix(text, "column(") && (param->type == PARAM_LOSS || strcmp(param->name, "link-bandwidth") == 0))
+        return g_strdup("column() reads the node table; for a column of the links, write link(COLUMN) in [network]");
     if (g_str_has_prefix(text, "column("))
         return g_strdup("column() is not supported here; select nodes with where(COLUMN = VALUE), and give them their "
                         "own keys in a section [nodes NAME]");

@@ -115,6 +115,7 @@ says(2, "p.net:4: ", "a missing weight is no loss of 100 %", "check",
      scenario(on(write("p.net", "*Vertices 3\n*Edges\n1 2 0.1\n2 3\n"), "loss = link(weight)")))
 says(0, "50 %", "a note says how bare losses are read", "check", scenario(on(table("a,b,0.5,1"), "loss = link(loss)")))
 says(2, "mean 'loss'", "an unknown column gets a hint", "check", scenario(on("t.csv", "loss = link(los)")))
+says(2, "link(COLUMN)", "column() leads to link()", "check", scenario(on("t.csv", "loss = column(loss)")))
 says(2, "kind = file", "a generated overlay has no columns", "check", scenario("[network] loss = link(loss)"))
 
 run(scenario(on(table(*CHAIN), BARE)))
