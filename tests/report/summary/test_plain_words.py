@@ -28,6 +28,8 @@ field_has(MATRIX + "; placement = in-order", "Network", "in order", "so is a wri
 write("links.csv", "source,target,delay,bandwidth,loss\na,b,10,1 Mbit/s,10 %\n")
 LINKS = "[overlay]; kind = file; path = links.csv; [protocol]; kind = flood; [network]; latency = link(delay, ms)"
 field_has(LINKS, "Network", "unlimited bandwidth, no loss", "unused columns of a file limit nothing")
+field_has(LINKS + "; loss = link(loss); link-bandwidth = link(bandwidth)", "Network",
+          'bandwidth from "bandwidth".*loss from "loss"', "used columns are named")
 
 field_has(STAR + "[network]; latency = normal(9 ms, 2 ms); header = 40 B", "Network", "9 ms.*2 ms.*bytes added.*40 B",
           "distributions and keys without a phrase are in words")

@@ -44,7 +44,7 @@ describes("warning: cut: the failure 'f' changed nothing: its nodes are not neig
 describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 
 lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
-check("losses" in lossy and "failures" not in lossy, "without failures, the runs lack rare losses", lossy)
+check(re.search(r"\bloss\b", lossy) and "failures" not in lossy, "without failures, rare losses are lacking", lossy)
 
 TWO_REASONS = screen(head="defaults = 3; duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
                      "failure.f.fraction = 1 %, 30 %; failure.f.at = 1.5 s, 20 s, 30 s")
