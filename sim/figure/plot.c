@@ -103,8 +103,6 @@ static const char *topic_of(const PlotAsk *ask, const PlotSheet *sheet)
         return "animation of how one publication spreads";
     if (ask->make == plot_overlay)
         return sheet->is_map ? "map of the nodes and links" : "how one publication spreads, and which nodes it misses";
-    if (ask->make == plot_sequence)
-        return "sequence chart of the messages in one run";
     return sheet->topic ? sheet->topic : ask->name;
 }
 

@@ -158,7 +158,7 @@ void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
 
     for (guint i = 0; i < roles->cells->len; i++)
         if (plot_cell(roles, i)->is_reference)
-            plot_sheet_explain(sheet, "The swept parameter does not affect a reference line.");
+            plot_sheet_explain(sheet, "A reference line is a variant that the parameter does not affect.");
 
     if (roles->thinned)
         plot_sheet_explain(sheet, "%s", roles->thinned);

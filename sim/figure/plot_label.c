@@ -43,6 +43,14 @@ static GPtrArray *variant_comments(Samples *samples, const PlotAsk *ask)
     return comments;
 }
 
+static void add_own_paragraphs(GStrvBuilder *paragraphs, const PlotAsk *ask, const PlotSheet *sheet)
+{
+    add(paragraphs, ask->about ? ask->about : "");
+    add(paragraphs, sheet->key->str);
+    add(paragraphs, sheet->statistics->str);
+    add(paragraphs, sheet->caveats->str);
+}
+
 char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
 {
     g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
@@ -50,40 +58,26 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
     g_autoptr(GPtrArray) comments = variant_comments(samples, ask);
     g_autofree char *setup = setup_caption(samples, shown, sheet->points, comments);
-    add(paragraphs, ask->about ? ask->about : "");
-    add(paragraphs, sheet->key->str);
+    add_own_paragraphs(paragraphs, ask, sheet);
     add(paragraphs, setup);
-    add(paragraphs, sheet->statistics->str);
+    add(paragraphs, sheet->context->str);
     return g_strv_builder_end(paragraphs);
-}
-
-static char *join_caption(const PlotAsk *ask, const char *key, const char *statistics)
-{
-    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-    add(builder, ask->about ? ask->about : "");
-    add(builder, key);
-    add(builder, statistics);
-
-    g_auto(GStrv) paragraphs = g_strv_builder_end(builder);
-    return g_strjoinv(" ", paragraphs);
 }
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet)
 {
-    g_autoptr(GString) notes = g_string_new(sheet->key->str);
-    if (sheet->subject)
-        g_string_replace(notes, sheet->subject, "", 1);
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    add_own_paragraphs(builder, ask, sheet);
+    g_auto(GStrv) paragraphs = g_strv_builder_end(builder);
 
     ReportCaption *caption = g_new(ReportCaption, 1);
-    caption->text = join_caption(ask, sheet->key->str, sheet->statistics->str);
-    caption->brief = join_caption(ask, g_strstrip(notes->str), ask->make == plot_summary ? sheet->statistics->str : "");
+    caption->text = g_strjoinv(" ", paragraphs);
     return caption;
 }
 
 void report_caption_free(ReportCaption *caption)
 {
     g_free(caption->text);
-    g_free(caption->brief);
     g_free(caption);
 }
 

@@ -66,14 +66,13 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
 
 /* ---- the caption (plot_label.c) ---- */
 
-/* Returns the caption of a figure as paragraphs: the author's comment, what the sheet shows, the set-up, and
- * the statistics.  Free with g_strfreev(). */
+/* Returns the caption of a figure as paragraphs: the author's comment, what the sheet shows, its statistics and
+ * caveats, and the set-up.  Free with g_strfreev(). */
 char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
 
 /* A caption without the set-up, which a report states once at its top. */
 typedef struct {
     char *text;
-    char *brief; /* without what the axes say, and without the statistics unless the figure is the summary */
 } ReportCaption;
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet);

@@ -210,9 +210,19 @@ static void add_rows(Canvas *canvas, const ChartPlan *plan)
 }
 
 /* Returns the part of the caption that explains the marks in this chart. */
-static GString *key_of(const ChartPlan *plan)
+static GString *key_of(const ChartPlan *plan, const char *run)
 {
-    GString *key = g_string_new("The messages of one run.  Time runs downwards, not to scale.");
+    GString *key = g_string_new("");
+    g_string_printf(key, "The messages of %s.  Each vertical line is a node, and each arrow a message.  Time runs "
+                    "downwards, not to scale.", run);
+    bool has_loss = false;
+    for (guint i = 0; i < plan->chart->rows->len; i++) {
+        const ChartRow *row = chart_row(plan->chart, i);
+        has_loss |= row->fate == CHART_LOST && !row->tail && row->from != row->to;
+    }
+    if (has_loss)
+        g_string_append(key, "  A cross marks a lost message.");
+
     bool cut = false, has[CHART_LINE + 1] = { false };
     for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
     for (guint i = 0; i < plan->chart->marks->len; i++) has[chart_mark(plan->chart, i)->kind] = true;
@@ -224,8 +234,8 @@ static GString *key_of(const ChartPlan *plan)
                                plan->chart->columns->len, plan->chart->nodes);
     if (plan->chart->calls_omitted) g_string_append(key, "  Each process shows only its first socket calls of a kind.");
     if (cut) g_string_append(key, "  Two short lines mark where idle time is left out.");
-    if (has[CHART_WAITS]) g_string_append(key, "  White bar: blocked, waiting.");
-    if (has[CHART_WORKS]) g_string_append(key, "  Dark bar: executing a call.");
+    if (has[CHART_WAITS]) g_string_append(key, "  During a white bar, a process waits.");
+    if (has[CHART_WORKS]) g_string_append(key, "  During a dark bar, a server executes a call.");
     return key;
 }
 
@@ -271,6 +281,19 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
     return plot_sequence_of(samples, ask, ask->of ? (guint)samples_find(samples->variants, ask->of) : 0, point);
 }
 
+/* Returns, for example, `one run of "tcp" with 5 % of the messages lost`.  Free the text. */
+static char *run_words(const Samples *samples, guint variant, guint point)
+{
+    GString *text = g_string_new("one run");
+    if (samples->variants->len > 1)
+        g_string_append_printf(text, " of \"%s\"", samples_label(samples, variant));
+
+    g_autofree char *setting = sweep_phrase(samples, point);
+    if (*setting)
+        g_string_append_printf(text, " with %s", setting);
+    return g_string_free(text, FALSE);
+}
+
 PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant, guint point)
 {
     gint64 run = plot_recorded_run(samples, variant, point, "packet");
@@ -286,10 +309,8 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     CanvasFont font = { .size = BIG, .colour = ink, .anchor = CANVAS_CENTER };
     for (guint i = 0; title[i]; i++, top += 13) canvas_text(canvas, width / 2, top + 11, &font, title[i]);
     g_autoptr(ChartPlan) plan = chart_plan_new(chart, width, top, widest_time(chart, &clock));
-    g_autoptr(GString) key = key_of(plan);
-    g_autofree char *setting = sweep_label(samples, point, G_MAXUINT, G_MAXUINT);
-    if (samples->variants->len > 1) g_string_append_printf(key, "  Variant: %s.", samples_label(samples, variant));
-    if (*setting) g_string_append_printf(key, "  Setting: %s.", setting);
+    g_autofree char *which = run_words(samples, variant, point);
+    g_autoptr(GString) key = key_of(plan, which);
     add_heads(canvas, plan, top, key);
     add_outages(canvas, plan);
     add_lifelines(canvas, plan, top);
@@ -300,5 +321,9 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     add_rows(canvas, plan);
     PlotAsk own = *ask;
     own.of = samples_variant(samples, variant);
-    return plot_caption_sheet(canvas, samples, &own, key->str, width, plan->depth);
+    PlotSheet *sheet = plot_caption_sheet(canvas, samples, &own, key->str, width, plan->depth);
+    g_autofree char *topic = g_strconcat("sequence chart of the messages in ", which, NULL);
+    sheet->topic = g_intern_string(topic);
+    g_array_append_val(sheet->points, point);
+    return sheet;
 }

@@ -24,6 +24,8 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->labels = g_string_new(NULL);
     sheet->key = g_string_new(NULL);
     sheet->statistics = g_string_new(NULL);
+    sheet->caveats = g_string_new(NULL);
+    sheet->context = g_string_new(NULL);
     g_string_append_c(sheet->data, '\n');
     return sheet;
 }
@@ -32,6 +34,8 @@ static void sheet_clear(gpointer data)
 {
     PlotSheet *sheet = data;
     g_string_free(sheet->statistics, TRUE);
+    g_string_free(sheet->caveats, TRUE);
+    g_string_free(sheet->context, TRUE);
     g_string_free(sheet->data, TRUE);
     g_string_free(sheet->labels, TRUE);
     g_string_free(sheet->key, TRUE);
@@ -97,24 +101,43 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...)
     sheet->block_empty = false;
 }
 
+static void G_GNUC_PRINTF(2, 0) add_once(GString *text, const char *format, va_list values)
+{
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
+    if (!strstr(text->str, sentence))
+        g_string_append_printf(text, "%s%s", text->len ? " " : "", sentence);
+}
+
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    g_autofree char *sentence = g_strdup_vprintf(format, values);
+    add_once(sheet->omitted, format, values);
     va_end(values);
-    if (!strstr(sheet->omitted->str, sentence))
-        g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", sentence);
 }
 
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    g_autofree char *sentence = g_strdup_vprintf(format, values);
+    add_once(sheet->key, format, values);
     va_end(values);
-    if (!strstr(sheet->key->str, sentence))
-        g_string_append_printf(sheet->key, "%s%s", sheet->key->len ? " " : "", sentence);
+}
+
+void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    add_once(sheet->caveats, format, values);
+    va_end(values);
+}
+
+void plot_sheet_context(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    add_once(sheet->context, format, values);
+    va_end(values);
 }
 
 void plot_sheet_advise(PlotSheet *sheet, const char *format, ...)

@@ -21,14 +21,16 @@ typedef struct {
     GString *layout;            /* positions of texts and panels; plots/frame.gp describes the format */
     double width, height;       /* size on paper, mm; height 0: as high as the content needs */
     GString *key;               /* what the figure shows and how to read it, in sentences; a part of its caption */
-    const char *subject;        /* interned: the sentences of `key` that name the axes; NULL if it has none */
     const char *topic;          /* interned: a few words on what it shows, for a list of figures; may be NULL */
-    GString *statistics;        /* the last part of the caption, such as "Means of 5 runs." */
+    GString *statistics;        /* follows `key`, such as "Means of 5 runs." */
+    GString *caveats;           /* follow these: what limits the values in this figure */
+    GString *context;           /* what holds for the whole study; a report says it once, a caption file at its end */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     GArray *points;             /* the sweep points that it shows (guint); empty: not known */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
+    bool shows_misses;          /* it has the logarithmic axis of misses */
     int looks;                  /* number of calls of frame_look() */
     guint blocks;               /* number of calls of plot_sheet_block() */
     /* A figure can have several parts below each other, each with its own axes. */
@@ -54,6 +56,10 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...);
 
 /* Adds a sentence on how to read the figure, unless the caption has it already. */
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/* The same for its `caveats` and its `context`. */
+void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
+void plot_sheet_context(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Adds a sentence to the lines that are drawn below the figure, unless they have it already. */
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);

@@ -30,17 +30,17 @@ lacks "$plots/o.caption.md" partitioned "a partition after the message is not to
 # After node 4 of the chain has crashed, 3 of the other 8 receivers have a path.  One sample of the series straddles the crash.
 draw since 'kind = chain' "${overlay[@]}" '[failure f]' 'kind = crash' 'nodes = 4' 'at = 5.1 s'
 has "$plots/o.svg" '37\.5 % reached \(mean 37\.5 %\)' "a map has the mean during the failure"
-has "$plots/o.caption.md" 'mean covers only publications sent during' "as its caption says"
+has "$plots/o.caption.md" 'covers only publications sent during' "as its caption says"
 lacks "$plots/o.caption.md" representative "a typical publication has no warning"
 
 # The only receiver gets a publication or not, so none is near the mean of about 50 %.
 draw coin 'kind = chain' "${overlay[@]}" '[variant sure]' '[variant coin]' 'overlay.nodes = 2' 'network.loss = 50 %'
 has "$plots/o.caption.md" 'not representative[^.]*\(coin\)' "an atypical publication has one"
-lacks "$plots/o.caption.md" 'mean covers' "without a failure, the mean covers all publications"
+lacks "$plots/o.caption.md" 'covers only pub' "without a failure, the mean covers all publications"
 
 # Nine hops of 2 s take longer than the 10 s that follow the last publication.
 draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'workload.w.size = 1 kB, 2 kB, 3 kB, 4 kB, 5 kB'
-has "$plots/summary.caption.md" 'Size: 5 kB\. Only 2 of the 10 sweep points' "the summary says that it omits sweep points"
+has "$plots/summary.caption.md" 'Size: 5 kB\. Only 2 of the 10 ' "the summary says that it omits sweep points"
 has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s\)' "a footnote names the parameter of a value"
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
@@ -52,7 +52,7 @@ ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xarg
 [ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"
 
 draw live 'kind = hyparview' "${overlay[@]}"
-has "$plots/o.caption.md" 'Bars are first copies' "a live overlay gets a cascade, which needs no links"
+has "$plots/o.caption.md" 'Each bar' "a live overlay gets a cascade, which needs no links"
 
 draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], delivery_ratio[group.g], fifo_violations' \
     '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \
@@ -71,4 +71,9 @@ has said 'note: [^ ]* \[metric m\] has no value.* deliveries\[group.unknown\]; t
     "a [metric] without a value says why"
 has said '\[expect e\] has no value.* events\[nodes.a\]; the runs have events' "and so does an [expect]"
 lacks said 'metric fine' "one with a value has no note"
+
+draw charts 'kind = ring' '[record]' 'sequence = yes' '[variant 快速]' '[variant 缓慢]' \
+    '[plot a]' 'x = sequence' '[plot b]' 'x = sequence' 'of = 缓慢'
+has said 'a.svg [^.]*快速.*b.svg [^.]*缓慢' "the list of figures names the variant of a sequence chart"
+lacks "$plots/a.caption.md" 'cross|white bar' "whose caption explains no mark that it lacks"
 echo "1..$n"

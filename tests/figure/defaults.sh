@@ -20,7 +20,7 @@ readable
 
 draw sets "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 10' '[nodes home]' 'members = 7..9'
 grep -q sets.svg list; outcome $? "sets are compared"
-says sets 'Median of home: 80.0 ms; p99: 90.0 ms' "without a free corner, the caption has their numbers"
+says sets 'Median of home: 80.0 ms;.* 90.0 ms' "without a free corner, the caption has their numbers"
 
 draw late "${base[@]}" 'deadline = 55 ms' "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' '[sweep]' \
     'overlay.nodes = 4, 11'
@@ -41,7 +41,7 @@ draw queue "${base[@]}" 'duration = 20 s' '[overlay]' 'kind = star' 'nodes = 2' 
     '[process clerk]' 'node = 0' '[queue orders]' 'node = 0' '[producer selling]' 'processes = shop' 'to = orders' \
     'count = 20' '[consumer office]' 'processes = clerk' 'from = orders' 'mode = get' 'service-time = 200 ms' '[sweep]' \
     'producer.selling.arrivals = 100 ms, 300 ms'
-has "$(listed | cut -d ' ' -f 1)" "the wait comes first" '(ms)'
+texts "$(listed | cut -d ' ' -f 1)" | grep -qF '(ms)'; outcome $? "the wait comes first"
 says summary 'versus mean time between messages' "against the pace of its producer"
 holds "$(cells waiting-over-time '$1 == "100 ms"' '$3' | tr ' ' '\n' | sort -n | tail -1) >= 9" \
     "the queue grows to half of the messages"

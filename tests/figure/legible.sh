@@ -30,7 +30,7 @@ equals "$(grep -c 'blocked/.*\.svg' said) $(grep -c '3 figures in all could not 
 draw churned '[scenario]' 'replications = 1' 'duration = 300 s' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' \
     'nodes = 5' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'duration = 60 s' '[failure c]' 'kind = churn' \
     'session = uniform(20 s, 30 s)' 'downtime = 2 s' 'begin = up' 'spare = source' '[plot t]' 'x = time'
-says t 'During the whole time: churn' "churn does not begin with its first departure"
+says t 'whole time: churn' "churn does not begin with its first departure"
 
 # A star delivers what is not lost: about 99.98 % and 90 %.
 draw shares '[scenario]' 'replications = 1' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 1001' \

@@ -32,7 +32,7 @@ equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 40 4 60 3 100 
 
 draw grid "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 10 ms, 20 ms, 40 ms, 50 ms, 30 ms'
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 60 4 90" "the first swept key, at the last value of the second"
-says summary 'Latency: 30 ms\. Only 2 of the 10 sweep points are shown\.' "which the caption names"
+says summary 'Latency: 30 ms\. Only 2 of the 10 ' "which the caption names"
 equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has no caveat"
 grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
 
@@ -40,7 +40,7 @@ grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
 draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 9' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 90' '[variant a]' 'network.loss = 10 %' '[variant b]' \
     'network.loss = 15 %' '[variant c]' 'network.loss = 20 %' '[plot t]' 'x = time'
-says t 'Grey: the curves of the other panels' "noisy curves whose bands overlap get a panel each"
+says t 'the other panels' "noisy curves whose bands overlap get a panel each"
 says t 'allow for no unseen case\. Each step is a mean over up to [345](\.[0-9]+)? s\.' "the caption explains bands and steps"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'

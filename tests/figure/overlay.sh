@@ -78,7 +78,7 @@ draw many '[overlay]' 'kind = random-regular' 'nodes = 100' 'degree = 4' '[proto
 sed -n 's/.*<svg[^>]* width="\([0-9.]*\)mm" height="\([0-9.]*\)mm".*/\1 \2/p' "$svg" | awk '{ exit !($1 == 85 && $2 <= 210) }'
 outcome $? "eight panels fit one column of a page"
 
-shows 0 'West–East, West–North' "worst names both links" "$BANYAN" worst towns.ini --cut 2
+shows 0 'West–East, West–North' "worst names both links" one_line "$BANYAN" worst towns.ini --cut 2
 svg=results/towns-worst/worst.svg
 says "worst" '0 % reached' 'not reached' 'cut link'
 echo "1..$n"

@@ -7,6 +7,7 @@ import statistics
 import sys
 from pathlib import Path
 
+from document_reader import terminal_rows
 from drawn import caption, data, failures, page, page_rows, points, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
@@ -73,7 +74,7 @@ def failure_bands():
 
     draw("workload w.publications=60; failure f.kind=churn; failure f.session=exponential(300 s)",
          "failure f.downtime=2 s; plot t.x=time")
-    check("During the whole time: churn" in caption("t"), "light churn has no band", caption("t"))
+    check("whole time: churn" in caption("t"), "light churn has no band", caption("t"))
 
     variants = [f"{OUTAGE}; failure f.at={at} s".replace("failure f", f"variant at{at}.failure.f") for at in (10, 40)]
     draw("workload w.publications=60; variant healthy.label=healthy", *variants,
@@ -97,10 +98,9 @@ def judged_values():
     check(5 <= endless < 10 and "to the end" in texts("drop"), "an endless drop is not averaged away", texts("drop"))
     check(any("to the end" in row and not row[3] for row in page_rows("comparison")), "nor on the page",
           page_rows("comparison"))
-    check("beside a median" in text("compare", "out") and ", median" in text("compare", "out", "--all"),
-          "compare tells medians from means")
+    check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])), "compare tells medians from means")
     check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
-    check("Too few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))
+    check("few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))
 
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",
@@ -108,9 +108,8 @@ def judged_values():
     check("unfinished" in texts("d") and "lower bound" in caption("d"), "a lower bound has no difference", texts("d"))
     bounded = [row for row in page_rows("comparison") if row[2].startswith(">")]
     check(bounded and not any(re.search(r"\d", row[3]) for row in bounded), "nor on the page", bounded)
-    for command in (["compare", "out", "--all"], ["run", "s.ini", "-o", "out", "--format", "markdown"]):
-        check(re.search(r"(latency p99|Latency p99[^─]*─+\n).*unfinished", text(*command)),
-              f"nor in the long table of {command[0]}")
+    shown = terminal_rows(text("compare", "out", "--metric", "latency_p99_ms"))
+    check(shown and not re.search(r"[+−]\d", str(shown)), "nor in compare", shown)
     compared = json.loads(text("run", "s.ini", "-o", "out", "--format", "json"))["comparisons"]
     equal([row["difference"] for row in compared if row["metric"] == "latency_p99_ms"], [None], "nor in JSON")
 
@@ -150,7 +149,7 @@ def identities():
 
     draw("scenario.replications=2; variant a.label=a; variant b.overlay.arity=3; sweep.zip=yes",
          "sweep.overlay.nodes=20, 20, 40, 40; sweep.network.loss=0 %, 10 %, 0 %, 20 %")
-    check("Only 1 of the 4 sweep points" in caption("summary"), "the caption counts the points that are drawn")
+    check("Only 1 of the 4 " in caption("summary"), "the caption counts the points that are drawn")
     check(any(row[0] == "line" and row[1] == row[3] for row in table("summary.layout")), "a lone point has a bar")
 
 

@@ -86,8 +86,8 @@ for sweep in KINDS + LATENCIES, LATENCIES + KINDS:
     listed = draw(CHAIN + "[sweep]\n" + sweep)
     equal([(row[0], row[1], round(float(row[2]))) for row in table("summary") if row[8] == "latency_p99_ms"],
           [("chain", "10", 40), ("chain", "30", 120), ("ring", "10", 20), ("ring", "30", 60)], "a curve for each name")
-check("sweep points" not in caption("summary") and "latency-p99" not in listed, "no sweep point is left out")
-check(re.search("all expected deliveries.*a percentile can differ from its mean", caption("spread")),
+check("Only" not in caption("summary") and "latency-p99" not in listed, "no sweep point is left out")
+check(re.search("all expected deliveries.*can differ from its mean", caption("spread")),
       "the CDF says why it can differ from the table", caption("spread"))
 
 # ---- lower bounds, colours, and the ticks of a logarithmic axis ----

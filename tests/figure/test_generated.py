@@ -30,9 +30,9 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "p99 during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
+    "latency during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
     "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
-    "p99": "latency_p99_ms", "p50": "latency_p50_ms", "longest drop": "delivery_drop_ms",
+    "99th": "latency_p99_ms", "median latency": "latency_p50_ms", "longest dip": "delivery_drop_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
     "payload messages per": "messages_per_delivery", "control messages per node": "control_per_node_s",
     "all nodes": "reach_all_share", "maximum latency": "latency_max_ms", "every node": "atomic_ratio",
@@ -143,8 +143,8 @@ class Results:
         for row, point in zip(data(figure), swept, strict=True):
             base, other = (self.of_runs((variant, *point), metric) for variant in VARIANTS)
             mean = factor * statistics.fmean(other[r] - base[r] for r in base if r in other)
-            is_bound = any(">" in self.marks[(variant, *point)][metric] for variant in VARIANTS)
-            same(row["value"], None if is_bound else mean, "difference", point)
+            is_marked = any({">", "*"} & set(self.marks[(variant, *point)][metric]) for variant in VARIANTS)
+            same(row["value"], None if is_marked else mean, "difference", point)
 
     def curves(self, figure):
         where = re.search(r"Messages lost: [^.]*", caption(figure))[0]

@@ -103,7 +103,7 @@ check("nodes in the overlay" in texts("summary"), "the axis says whose nodes the
 
 RING = BASE.replace("nodes = 40", "kind = ring\nnodes = 40")
 study(RING + "[sweep]\nprotocol.kind = flood, unicast\n" + ONLY_SUMMARY)
-check("by kind of the protocol" in texts("summary"), "so does the heading of rows", texts("summary"))
+check("by protocol" in texts("summary"), "so does the heading of rows", texts("summary"))
 
 STREAM = RING.replace("publications = 1", "publications = 40\ninterval = 100 ms\ngroup = g") + \
     "[protocol]\nkind = flood\n" + ONLY_SUMMARY + "[group g]\nmembers = 1..39\n"
@@ -117,6 +117,6 @@ example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]
 study(example)
 for figure in sorted(path.stem for path in Path("out/plots").glob("*.svg")):
     words = caption(figure)
-    check(len(words.split()) <= 80 and "1,000 nodes" in words and "4-ary tree" in words,
-          f"{figure}: the caption of the README's example stands alone in 80 words", words)
+    check(len(words.partition("Set-up")[0].split()) <= 80 and "1,000 nodes" in words and "4 children" in words,
+          f"{figure}: the caption of the README's example has 80 words and the set-up", words)
 end()

@@ -66,7 +66,7 @@ def every_kind():
     run(write("a.ini", BASE + SWEEP + sections), "-j", 1)
     text("plot", "out")
 
-    for figure in PLOTS:
+    for figure in sorted(set(PLOTS) - {"gap"}):
         check("delivery ratio below 99 %" in words(figure).lower(), f"{figure} explains its marks", words(figure))
     for figure in COMPLETE:
         check("below 99" not in words(figure) and not starred(figure), f"{figure} has none", words(figure))
@@ -81,13 +81,12 @@ def every_kind():
     equal(starred("bars"), [10], "a bar has a star")
     equal(starred("box"), [10, 10], "so have both numbers of a box")
     equal(sorted(starred("heat")), [10, 10, 50, 50], "and the cells of a heat map")
-    equal(starred("gap"), [20, -20], "and a difference from such a value")
     check(hollow("course") and all(name == "chain" and time >= 4.5 for name, time in hollow("course")),
           "over time, only the steps after the crash are hollow", hollow("course"))
 
-    check("ring higher" in words("gap") and "worse" not in words("gap") and "better" not in words("gap"),
-          "such a difference gets no verdict", words("gap"))
-    check("ring better" in words("whole-gap"), "one of complete values does", words("whole-gap"))
+    equal([row["value"] for row in data("gap")], ["NaN", "NaN", "-20"], "such a value gets no difference")
+    check("leaves out" in words("gap"), "and the figure says why", words("gap"))
+    check("ring better" in words("whole-gap"), "complete values get a verdict", words("whole-gap"))
 
 
 def report():

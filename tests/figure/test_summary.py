@@ -129,7 +129,8 @@ def check_summary(text, results):
         else:
             below_target = False
             assert len(rounded.replace(".", "").lstrip("0")) >= 3, fault
-        assert abs(float(rounded) - mean) <= step * (1 if below_target else 0.5001), fault
+        may_round_down = below_target or "lower bound" in (results / "plots/summary.caption.md").read_text("utf-8")
+        assert -0.5001 * step <= mean - float(rounded) <= step * (1 if may_round_down else 0.5001), fault
         if mark["low"] != mark["high"]:
             low, high = pooled_interval(row, results) if is_cost else (float(row["ci_low"]), float(row["ci_high"]))
             assert math.isclose(float(mark["low"]), max(factor * low, 0), rel_tol=1e-6), fault
@@ -140,7 +141,7 @@ def check_summary(text, results):
 
 
 def check_completed(results):
-    shown = "completed_ratio", "completed_per_s", "due_to_done_mean_ms"
+    shown = "completed_ratio", "completed_per_s", "completion_mean_ms"
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = [(row["metric"], float(row["mean"]) / FACTORS[row["unit"]])
                  for row in csv.DictReader(file, delimiter="\t")]

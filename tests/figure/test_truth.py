@@ -29,11 +29,10 @@ FILES = {
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A released file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"during failure": "delivery_ratio_failure", "longest drop": "delivery_drop_ms"}
+TITLES = {"during failure": "delivery_ratio_failure", "longest dip": "delivery_drop_ms"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
-STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
 seen = collections.Counter()
 
 
@@ -175,26 +174,22 @@ class Figure:
                 elif abs(x - left + 1.5) < 0.01 and top - 0.01 <= y <= top + height + 0.01:
                     self.explain(text, abs(self.place("y", value) - 1 + (y - top) / height) < 0.002, "tick")
 
-    def check_words(self, row, mean, values):
-        """The words right of a row are its mean, and its interval if they have one."""
+    def check_words(self, row, mean):
+        """The words right of a row are its mean.  The data has the interval of a difference in words."""
         _, _, top, _, height, *_ = next(item for item in self.layout if item[0] == "panel")
         step = height / (self.labels["ymax"] - 0.5)
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( sig\.)?", " ".join(lines).replace("*", ""))
-        true = agrees(found[1], mean)
+        true = agrees(" ".join(lines), mean)
         if self.name.endswith("-difference"):
             excludes_zero = float(row[3]) * float(row[4]) > 0
-            true &= bool(found[5]) == excludes_zero or (excludes_zero and "exclude 0 by chance" in self.caption)
-        if found[2]:
-            half = STUDENT * statistics.stdev(values) / 2 if len(values) == 4 and not self.share else None
-            half = half or (float(row[4]) - float(row[3])) / 2
-            true &= agrees(found[2], half) or half < last_digit(found[2]) == float(found[2])
-        if found[3]:
-            low, high = (float(text.replace("−", "-").replace(",", "")) for text in (found[3], found[4]))
-            true &= -1e-6 < float(row[3]) - low < last_digit(found[3])
-            true &= -1e-6 < high - float(row[4]) < last_digit(found[4])
+            is_filled = not [item[2] for item in self.layout if item[0] == "block"][self.rows.index(row)]
+            true &= is_filled == excludes_zero or (excludes_zero and "exclude 0 by chance" in self.caption)
+            if found := re.search(r"\((\S+) to (\S+)\)", row[7]):
+                low, high = (float(text.replace("−", "-").replace(",", "")) for text in found.groups())
+                true &= -1e-6 < float(row[3]) - low < last_digit(found[1])
+                true &= -1e-6 < high - float(row[4]) < last_digit(found[2])
         for line in lines:
             self.explain(line, true, "row")
 
@@ -204,15 +199,14 @@ class Figure:
         for line in list(self.open):
             if found := re.search(r"(?:the |^(?=.{1,4}% level))(\d+) %", line):
                 self.explain(line, found[1] == "5", "setting")
-            elif found := re.search(r"(\d+) comparisons", line):
-                self.explain(line, int(found[1]) == tests, "setting")
+        assert all(int(count) == tests for count in re.findall(r"(\d+) comparisons", self.caption)), self.caption
 
     def check_means(self):
         difference = self.name.endswith("-difference")
         if difference:
             self.check_legend()
         title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
-        title = re.split(r"Hollow: |\* [A-Z]", title)[0]
+        title = re.split(r"Hollow: |Not comparable: |\* [A-Z]", title)[0]
         usual = FILES[self.name.removesuffix("-difference")]
         metric = next((TITLES[words] for words in TITLES if words in title), usual)
         unit = re.search(r"\((%|ms|s|thousand)\)", title)
@@ -231,6 +225,11 @@ class Figure:
             if metric == "delivery_drop_ms" and not difference:
                 endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
                 values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
+            if difference and row[7] == "not comparable":
+                ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
+                          for ratio in ("delivery_ratio", "delivery_ratio_failure")]
+                assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
+                continue
             if not values or (difference and row[7] == "unfinished" and "No difference is given" in self.caption):
                 continue
             is_pooled = metric in POOLED and not difference
@@ -239,7 +238,7 @@ class Figure:
             seen["mean"] += 1
             shares.append(100 - mean if missed else mean)
             if in_rows:
-                self.check_words(row, mean, values)
+                self.check_words(row, mean)
         if self.share and not difference and shares:
             self.check_height("x" if in_rows else "y", shares)
 
@@ -290,7 +289,7 @@ class Figure:
         assert len(rows) == len(means), f"{rows} are drawn for {means}"
         for row, mean in zip(rows, means):
             assert math.isclose(float(row[2]), mean), f"{row} is drawn, but the mean is {mean}"
-            self.check_words(row, mean, [])
+            self.check_words(row, mean)
 
     def explain_any(self, values, kind):
         for text in list(self.open):

@@ -298,8 +298,8 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
     draw_notes(&chart);
 
     return plot_caption_sheet(canvas, samples, ask,
-                              "The keys that decide the answer, changed one at a time. Dot: as "
-                              "written; arrow: after the change. Means of 5 or 20 runs with new seeds.",
+                              "Effect of changing one parameter at a time. An arrow leads from the result of the "
+                              "scenario (dot) to that after the change. Means of 5 or 20 runs with new seeds.",
                               width, chart.y + 2);
 }
 

@@ -10,6 +10,7 @@ typedef struct {
     const char *range_key; /* "x-range" or "y-range"; NULL: no range is given */
     LookRange range;
     enum { AXIS_AUTO, AXIS_LINEAR, AXIS_LOG } scale;
+    bool of_misses; /* y-scale = misses; `scale` is then AXIS_AUTO */
 } AxisWish;
 
 typedef struct {
@@ -71,7 +72,7 @@ double axis_round_down(double value);
 /* ---- shares near 0 or 100 % (shares.c) ---- */
 
 /* If the `shares` (an array of double, from 0 to 1) of a metric differ only in their nines, and the scenario says
- * nothing about the axis, turns it into an axis of the share missed and returns true. */
+ * nothing about the axis, turns it into an axis of the share missed and returns true.  Also does so on request. */
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares);
 
 /* Returns what the axis shows of a mean: the mean itself, or the share missed. */
@@ -81,9 +82,6 @@ Estimate axis_estimate(const PlotAxis *axis, Estimate share);
  * ends.  `bands` includes the means and their intervals. */
 void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
                     Samples *samples);
-
-/* The number of decimal places that distinguishes shares whose marks are visibly apart on this axis. */
-int axis_places(const PlotAxis *axis);
 
 /* ---- positions and ticks ---- */
 

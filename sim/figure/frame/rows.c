@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/rows.h"
 
+#include "report/format/value.h"
+
 enum { SPACIOUS = 6 }; /* up to this number, rows are further apart */
 
 /* Shares of the paper's width.  Longer texts are wrapped, so that the panel keeps about a third. */
@@ -108,15 +110,9 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
 /* Writes its length into each part of a bar that has room for it. */
 static void name_parts(PlotSheet *sheet, const FrameRows *rows, const FrameRow *row, const FrameBox *line)
 {
-    int places = 2;
-    if (rows->axis.high > 50)
-        places = 0;
-    else if (rows->axis.high > 1)
-        places = 1;
-
     double start = 0;
     for (guint k = 0; k < part_count(rows); k++) {
-        g_autofree char *text = digits_fixed(row->parts[k], places);
+        g_autofree char *text = value_text(row->parts[k] / rows->axis.scale.factor, rows->axis.scale);
         double left = fmax(x_of(rows, line, start), line->left);
         double right = fmin(x_of(rows, line, start + row->parts[k]), line->left + line->width);
         if (right - left >= FRAME_SMALL * frame_width(text) + TEXT_PADDING && line->height > LABELLED_ROW_MIN)

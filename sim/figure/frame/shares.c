@@ -22,7 +22,9 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 {
     const MetricName *known = measure_find(metric);
     const AxisWish *wish = &axis->wish;
-    if (!axis->is_share || !known || known->better != BETTER_HIGHER || wish->label || wish->range_key || wish->scale)
+    if (!axis->is_share || !known || known->better != BETTER_HIGHER)
+        return false;
+    if (!wish->of_misses && (wish->label || wish->range_key || wish->scale))
         return false;
 
     Extent missed = EXTENT_EMPTY;
@@ -40,7 +42,7 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 
     double ratio = missed.most / missed.least;
     bool needs_log = missed.most <= TINY_SHORTFALL && ratio >= TINY_RATIO;
-    if (none > some || !needs_log)
+    if (wish->of_misses ? some == 0 : none > some || !needs_log)
         return false;
 
     const char *rest = metric_complement_label(known);
@@ -73,6 +75,8 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
         axis->high = power * 2;
     else
         axis->high = power * (factor <= 5 ? 5 : 10);
+    axis->high = fmin(axis->high, 100);
+    axis->low = fmin(axis->low, 10);
 
     axis->zero = means->least <= 0;
     if (axis->zero)
@@ -80,10 +84,11 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
     if (!sheet)
         return;
 
+    sheet->shows_misses = true;
     plot_sheet_explain(sheet, "The axis shows the shortfall from 100\u00a0%% on a logarithmic scale%s.",
                        axis->zero ? ", with 0 at its end" : "");
     if (!axis->zero && bands->least < axis->low)
-        plot_sheet_explain(sheet, "An interval that reaches the end of the axis extends beyond it.");
+        plot_sheet_explain(sheet, "Intervals are cut at the end of the axis.");
 }
 
 /* Sets round ends around shares near 100 %, and returns the step between ticks.  The upper end is 100 unless the shares
@@ -131,10 +136,4 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
     } else {
         axis_fit(axis, bands, prefers_log, sheet, samples);
     }
-}
-
-int axis_places(const PlotAxis *axis)
-{
-    double range = axis->high - axis->low;
-    return axis->is_share && !axis->log && range <= 20 ? (int)fmin(ceil(log10(20.01 / range)), 6) : 0;
 }

@@ -3,10 +3,8 @@
 #include <math.h>
 
 #include "figure/font.h"
-#include "report/format/rounding.h"
 #include "figure/spread/spread_private.h"
-
-#define SHARE_MIN 0.001 /* the smallest share that one decimal of a percentage can show */
+#include "report/format/value.h"
 
 enum { MAP_NODES_MOST = 2000 }; /* more could not be told apart */
 enum { NAME_LINES_MOST = 3 };
@@ -16,7 +14,7 @@ static char *percent_of(double share)
 {
     if (share >= 1 || share <= 0)
         return g_strdup(share > 0 ? "100" : "0");
-    return rounded_percentage(fmax(share, SHARE_MIN));
+    return value_text(share, measure_scale("delivery_ratio", 1));
 }
 
 static char *counts_of(const Picture *picture)

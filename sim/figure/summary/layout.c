@@ -49,7 +49,7 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
     g_autofree char *point = sweep_label(chart->samples, cell->point, G_MAXUINT, G_MAXUINT);
 
     plot_sheet_row(chart->sheet, "snnnnnsssss", *name ? name : "-", place, value->mean, value->low, value->high,
-                   (double)value->hollow, value->text, panel->axis.scale.unit, plot_cell_name(cell, panel->metric),
+                   (double)value->hollow, value->text + strspn(value->text, ">"), panel->axis.scale.unit, plot_cell_name(cell, panel->metric),
                    samples_variant(chart->samples, cell->variant), point);
 }
 
@@ -311,13 +311,6 @@ static void write_names(const SummaryChart *chart, double top, const double *mid
     }
 }
 
-/* The number to the right of a row.  It is interned. */
-static const char *number_of(const PanelValue *value)
-{
-    g_autofree char *text = g_strconcat(value->bound ? ">" : "", value->text, NULL);
-    return g_intern_string(text);
-}
-
 /* The width of the numbers right of a panel.  It is the same for all panels. */
 static double numbers_width(const SummaryChart *chart)
 {
@@ -325,7 +318,7 @@ static double numbers_width(const SummaryChart *chart)
     for (guint p = 0; p < chart->panel_count; p++)
         for (guint i = 0; i < chart->roles->cells->len; i++)
             if (!isnan(chart->panels[p].values[i].mean)) /* words can use the empty row */
-                widest = fmax(widest, frame_width(number_of(&chart->panels[p].values[i])));
+                widest = fmax(widest, frame_width(chart->panels[p].values[i].text));
     return widest;
 }
 
@@ -352,7 +345,7 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
     guint first_block = sheet->blocks + 1;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         frame_word(sheet, area->left + area->width, box.top + middles[i], FRAME_RIGHT, FRAME_INK,
-                   number_of(&panel->values[i]));
+                   panel->values[i].text);
         if (isnan(panel->values[i].mean))
             continue;
 

@@ -49,7 +49,9 @@ static PlotSheet *plot_states(Samples *samples, const PlotAsk *ask)
     axis_fit(&rows.frame.axis, &rows.extent, false, rows.sheet, samples);
 
     view_describe(rows.sheet, "final states of the calls or messages", NULL, rows.roles, NULL);
-    plot_sheet_explain(rows.sheet, "Each ends in exactly one state. A message counts once for each receiver.");
+    plot_sheet_explain(
+        rows.sheet,
+        "A bar divides them by their state at the end of the run; a message counts once for each receiver.");
     if (account_occurs(samples, ACCOUNT_EXTRA))
         plot_sheet_explain(rows.sheet, "The total includes the attempts beyond the plan.");
     view_statistics(rows.sheet, view_runs(rows.roles, ACCOUNT_PLANNED), NULL);

@@ -84,8 +84,9 @@ static void explain_lowest_ratio(const Rows *rows)
     if (!worst || rows->roles->cells->len < 2)
         return;
 
-    g_autofree char *name = plot_picture_name(rows->roles, worst), *share = measure_value("delivery_ratio", least);
-    plot_sheet_explain(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
+    g_autofree char *name = plot_picture_name(rows->roles, worst);
+    const char *share = view_quantity("delivery_ratio", &(Estimate){ .value = least });
+    plot_sheet_caveat(rows->sheet, "The delivery ratio is lowest for %s: %s.", name, share);
 }
 
 PlotSheet *rows_of_parts(Rows *rows)
@@ -108,7 +109,6 @@ PlotSheet *rows_of_parts(Rows *rows)
     if (total->label)
         axis_rename(axis, total->label);
 
-    int places = measure_places((const Estimate *)(void *)means->data, count, axis->scale);
     double widest = 0;
     for (guint i = 0; i < count; i++) {
         Estimate mean = g_array_index(means, Estimate, i);
@@ -119,8 +119,7 @@ PlotSheet *rows_of_parts(Rows *rows)
             row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
 
         widest = fmax(widest, estimate_half_width(&mean) / mean.value);
-        mean.low = mean.high = NAN;
-        row.words = rows_keep(rows, rows_text(axis, &mean, places));
+        row.words = rows_keep(rows, view_number(&mean, axis->scale));
         rows_add(rows, row);
     }
 
@@ -140,8 +139,8 @@ PlotSheet *rows_of_parts(Rows *rows)
     view_statistics(rows->sheet, view_runs(rows->roles, total->metric), NULL);
     if (widest > 0)
         g_string_append_printf(rows->sheet->statistics,
-                               " The 95\u00a0%% confidence intervals of the totals are within "
-                               "±\u00a0%.0f\u00a0%%.",
+                               " The 95\u00a0%% confidence intervals of the totals lie within "
+                               "%.0f\u00a0%% of their means.",
                                ceil(100 * widest));
     return rows_end(rows);
 }

@@ -78,12 +78,13 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < spreads->len; i++) {
         const double *value = &values[(size_t)i * QUANTILES];
         FrameRow row = rows_start(&rows, i);
-        const char *sign = view_is_bound(samples, plot_cell(rows.roles, i), quantity.p99) ? ">" : "";
-        g_autofree char *median = measure_number(value[MEDIAN], scale), *high = measure_number(value[HIGH], scale);
+        bool is_bound = view_is_bound(samples, plot_cell(rows.roles, i), quantity.p99);
+        g_autofree char *median = view_number(&(Estimate){ .value = value[MEDIAN], .cut = is_bound }, scale);
+        g_autofree char *high = view_number(&(Estimate){ .value = value[HIGH], .cut = is_bound }, scale);
         bool is_partial =
             view_mark_partial(rows.sheet, PARTIAL_STAR, samples, plot_cell(rows.roles, i), quantity_metric(&quantity));
-        row.more = rows_keep(&rows, g_strconcat(sign, median, is_partial ? "*" : "", NULL));
-        row.words = rows_keep(&rows, g_strconcat(sign, high, is_partial ? "*" : "", NULL));
+        row.more = rows_keep(&rows, g_strconcat(median, is_partial ? "*" : "", NULL));
+        row.words = rows_keep(&rows, g_strconcat(high, is_partial ? "*" : "", NULL));
 
         row.value = scale.factor * value[MEDIAN];
         row.low = scale.factor * fmin(value[LOW], value[MEDIAN]); /* bins are rounded up, and metrics are not */
@@ -98,8 +99,10 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     rows.frame.heads[1] = all ? "largest" : "p99";
 
     view_describe(rows.sheet, quantity.label, NULL, rows.roles, NULL);
-    plot_sheet_explain(rows.sheet, "Box: the interquartile range of the %s; black line: the median; whiskers: %s.",
-                       quantity_population(&quantity), all ? "minimum to maximum" : "1st to 99th percentile");
+    plot_sheet_explain(
+        rows.sheet,
+        "A box holds the middle half of the %s, and its black line is the median. Whiskers reach from the %s.",
+        quantity_population(&quantity), all ? "minimum to the maximum" : "1st to the 99th percentile");
     empirical_explain(rows.sheet, samples, &quantity);
     if (quantity.per == PER_DELIVERY)
         view_caveat(rows.sheet, rows.roles, quantity_metric(&quantity));

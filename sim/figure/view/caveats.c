@@ -23,7 +23,7 @@ void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAs
         has_cost |= measure_is_pooled(*metric) || (ask->bars && metric_parts(*metric) && metric_parts(*metric)->per);
 
     if (has_cost && samples->replications > 1)
-        g_string_append(sheet->statistics, " Costs are pooled.");
+        plot_sheet_context(sheet, "A cost is the total of all runs, divided by all that they delivered.");
 }
 
 /* ---- caveats of some rows; a row is a variant at a sweep point ---- */
@@ -124,9 +124,9 @@ static char *rows_text(const Samples *samples, const GPtrArray *rows, SummaryMar
 static void add_caveat(PlotSheet *sheet, const char *sentence, char *rows)
 {
     if (rows && *rows)
-        plot_sheet_explain(sheet, "%.*s (%s).", (int)strlen(sentence) - 1, sentence, rows);
+        plot_sheet_caveat(sheet, "%.*s (%s).", (int)strlen(sentence) - 1, sentence, rows);
     else if (rows)
-        plot_sheet_explain(sheet, "%s", sentence);
+        plot_sheet_caveat(sheet, "%s", sentence);
     g_free(rows);
 }
 
@@ -170,11 +170,11 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     const char *omits = marks & MARKS_PARTIAL ? caveat_sentence(metric) : caveat_of(samples, metric);
     g_autofree char *absence = marks & 1U << MARK_ABSENCE ? absence_sentence(samples) : NULL;
     if (omits)
-        plot_sheet_explain(sheet, "%s", omits);
+        plot_sheet_caveat(sheet, "%s", omits);
     if (absence)
-        plot_sheet_explain(sheet, "%s", absence);
+        plot_sheet_caveat(sheet, "%s", absence);
     if (view_misses_leavers(roles, metric))
-        plot_sheet_explain(sheet, VIEW_LEAVERS);
+        plot_sheet_caveat(sheet, VIEW_LEAVERS);
 
     /* view_row_caveats() names the runs that ended before their deliveries. */
     marks &= ~(MARKS_PARTIAL | 1U << MARK_ABSENCE | 1U << MARK_NO_VALUE);
@@ -205,12 +205,24 @@ static const char *early_end_metric(const char *const *shown)
     return found;
 }
 
+/* A mark without a symbol is a doubt about the study, and not about a value in the figure. */
+static void explain_row_mark(PlotSheet *sheet, const Samples *samples, const GPtrArray *rows, SummaryMark mark)
+{
+    g_autofree char *named = rows_text(samples, rows, mark, NULL);
+    if (*summary_symbols(1U << mark))
+        add_caveat(sheet, mark_meaning(samples, mark), g_steal_pointer(&named));
+    else if (named && *named)
+        plot_sheet_context(sheet, "%s This concerns: %s.", mark_meaning(samples, mark), named);
+    else if (named)
+        plot_sheet_context(sheet, "%s", mark_meaning(samples, mark));
+}
+
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown)
 {
     g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(shown));
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         if (!mark_warning(mark)) /* the set-up has these */
-            add_caveat(sheet, mark_meaning(roles->samples, mark), rows_text(roles->samples, rows, mark, NULL));
+            explain_row_mark(sheet, roles->samples, rows, mark);
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
                rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }
@@ -235,8 +247,14 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
     return marks & 1U << MARK_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
 }
 
+void view_explain_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)
+{
+    plot_sheet_caveat(sheet, "%s means: %s.", symbol == PARTIAL_HOLLOW ? "A hollow mark" : "A star", reason);
+}
+
 void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)
 {
+    view_explain_partial(sheet, symbol, reason);
     if (symbol == PARTIAL_HOLLOW)
         plot_sheet_remark(sheet, "Hollow: %s.", reason);
     else

@@ -236,7 +236,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
         plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     g_autofree char *with_key = g_strconcat(heading, *heading ? "; " : "", "grey: other curves", NULL);
     if (chart->split && chart->kind != CURVES_HISTOGRAM) {
-        plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
+        plot_sheet_explain(sheet, "The grey curves are those of the other panels.");
         writer.grid.where = with_key;
     }
 

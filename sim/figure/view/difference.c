@@ -4,14 +4,14 @@
 
 #include "report/judge/comparison.h"
 #include "figure/view/rows.h"
+#include "report/judge/winner.h"
 
 enum { FEW_ROWS = 12 }; /* up to this number of comparisons, all sweep points are shown */
 
 #define AXIS_MARGIN 0.08 /* of the range, at each end */
 
-/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse".  A mean that leaves
- * out cases is neither: a tree that loses its far nodes has a lower latency. */
-static void name_difference(Rows *rows, bool is_partial)
+/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
+static void name_difference(Rows *rows)
 {
     static const char *const words[][2] = {
         [BETTER_NEITHER] = { "lower", "higher" },
@@ -20,7 +20,7 @@ static void name_difference(Rows *rows, bool is_partial)
     };
     const PlotRoles *roles = rows->roles;
     const MetricName *metric = measure_find(rows->ask->y);
-    const char *const *sides = words[metric && !is_partial ? metric->better : BETTER_NEITHER];
+    const char *const *sides = words[metric ? metric->better : BETTER_NEITHER];
     guint variant = plot_cell(roles, 0)->variant;
     bool two = true;
     for (guint i = 0; i < roles->cells->len; i++)
@@ -36,17 +36,33 @@ static void name_difference(Rows *rows, bool is_partial)
                                           : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
-/* Formats a difference as "+4.0 ± 3.5 sig.", or with a range if `range` is true.  Free the text. */
-static char *difference_text(const Finding *finding, double factor, bool range, bool is_partial)
+/* The line shows the interval, so only the data file has its text. */
+static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Finding *finding)
 {
-    if (finding->is_void)
-        return g_strdup(CELL_UNFINISHED);
+    const char *metric = plot_cell_metric(rows->roles, cell);
+    double value = cell_judge(rows->samples, cell->variant, cell->point, metric).estimate.value;
+    double base = cell_judge(rows->samples, rows->roles->first, cell->point, metric).estimate.value;
 
-    Estimate mean = digits_scaled(finding->paired.difference, factor);
-    bool exact = mean.count && !(estimate_half_width(&mean) > 0) && mean.value != round(mean.value);
-    g_auto(Printed) printed = digits_signed(&mean, exact ? MAX(2 - (int)floor(log10(fabs(mean.value))), 0) : -1);
-    g_autofree char *text = printed_text(&printed, range);
-    return g_strconcat(text, is_partial ? "*" : "", *finding_mark(finding) ? " " : "", finding_mark(finding), NULL);
+    g_auto(CellText) text = value_difference(&finding->paired.difference, value, base, rows->frame.axis.scale);
+    row->words = rows_keep(rows, g_strdup(text.value));
+    row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
+}
+
+/* Returns the words in place of a difference, and explains them. */
+static const char *explain_obstacle(const Rows *rows, Obstacle obstacle)
+{
+    if (obstacle == OBSTACLE_NO_PAIR)
+        return "–";
+    if (obstacle == OBSTACLE_UNFINISHED) {
+        plot_sheet_caveat(rows->sheet, "%s", mark_meaning(rows->samples, MARK_NO_DIFFERENCE));
+        return CELL_UNFINISHED;
+    }
+
+    const char *reason = obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
+                                                   : "the variant with the higher rate completes less";
+    plot_sheet_caveat(rows->sheet, "\"Not comparable\" means that %s.", reason);
+    plot_sheet_remark(rows->sheet, "Not comparable: %s.", reason);
+    return "not comparable";
 }
 
 /* Returns the finding of each cell; its metric is NULL if the results lack it.  Free the array. */
@@ -72,48 +88,34 @@ static Finding *findings_of_cells(const Rows *rows)
     return of_cells;
 }
 
-/* True if one of the two means of difference number `i` leaves out cases. */
-static bool mark_partial(const Rows *rows, guint i)
-{
-    const PlotCell *cell = plot_cell(rows->roles, i);
-    PlotCell base = *cell;
-    base.variant = rows->roles->first;
-
-    return view_mark_partial(rows->sheet, PARTIAL_STAR, rows->samples, cell, rows->ask->y) ||
-           view_mark_partial(rows->sheet, PARTIAL_STAR, rows->samples, &base, rows->ask->y);
-}
-
 /* Adds a row for each difference.  Returns true if one may be due to chance, although its interval excludes 0. */
-static bool add_rows(Rows *rows, RunCount *pairs, bool *has_partial)
+static bool add_rows(Rows *rows, RunCount *pairs)
 {
     g_autofree Finding *findings = findings_of_cells(rows);
-    double factor = rows->frame.axis.scale.factor;
-    bool doubtful = false, range = false;
-    for (guint i = 0; i < rows->roles->cells->len; i++) {
-        Estimate mean = digits_scaled(findings[i].paired.difference, factor);
-        g_auto(Printed) printed = digits_signed(&mean, -1);
-        range |= !printed.around;
-        doubtful |= finding_may_be_chance(&findings[i]);
-    }
-
+    bool doubtful = false;
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         if (!findings[i].metric)
             continue;
 
-        Estimate mean = digits_scaled(findings[i].paired.difference, factor);
-        bool is_partial = !findings[i].is_void && mean.count && mark_partial(rows, i);
-        *has_partial |= is_partial;
-
         FrameRow row = rows_start(rows, i);
+        Obstacle obstacle = finding_obstacle(rows->samples, &findings[i]);
+        if (obstacle != OBSTACLE_NONE) {
+            row.value = row.low = row.high = NAN;
+            row.words = explain_obstacle(rows, obstacle);
+            rows_add(rows, row);
+            continue;
+        }
+
+        Estimate mean = digits_scaled(findings[i].paired.difference, rows->frame.axis.scale.factor);
         row.value = mean.value;
         row.low = mean.low;
         row.high = mean.high;
         row.hollow = finding_kind(&findings[i]) != FINDING_DIFFERENT;
-        row.words = rows_keep(rows, difference_text(&findings[i], factor, range, is_partial));
+        set_texts(rows, &row, plot_cell(rows->roles, i), &findings[i]);
         rows_add(rows, row);
+
         run_count_include(pairs, (guint)mean.count);
-        if (findings[i].is_void)
-            plot_sheet_explain(rows->sheet, "%s", mark_meaning(rows->roles->samples, MARK_NO_DIFFERENCE));
+        doubtful |= finding_may_be_chance(&findings[i]);
     }
     return doubtful;
 }
@@ -121,9 +123,11 @@ static bool add_rows(Rows *rows, RunCount *pairs, bool *has_partial)
 static void explain_significance(PlotSheet *sheet, guint tests)
 {
     g_autofree char *correction = g_strdup_printf(", after Holm's correction for up to %u comparisons", tests);
-    plot_sheet_remark(sheet, "Filled mark, sig.: significant at the 5\u00a0%% level%s.", tests > 1 ? correction : "");
+    plot_sheet_remark(sheet, "Filled mark: significant at the 5\u00a0%% level.");
+    plot_sheet_explain(sheet, "A mark is filled if the difference is significant at the 5\u00a0%% level%s.",
+                       tests > 1 ? correction : "");
     if (tests > 1)
-        g_string_append(sheet->statistics, " Intervals are not Holm-corrected.");
+        g_string_append(sheet->statistics, " The intervals have no such correction.");
 }
 
 PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
@@ -139,9 +143,8 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (cell_is_median(samples, ask->y)) /* differences are means, run by run */
         axis_rename(&rows.frame.axis, measure_find(ask->y)->label);
     RunCount pairs = { 0 };
-    bool has_partial = false;
-    bool doubtful = add_rows(&rows, &pairs, &has_partial);
-    name_difference(&rows, has_partial);
+    bool doubtful = add_rows(&rows, &pairs);
+    name_difference(&rows);
 
     /* The caveats of the baseline also qualify the differences. */
     for (guint i = 0, drawn = rows.roles->cells->len; i < drawn; i++) {
@@ -150,17 +153,18 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
         g_array_append_val(rows.roles->cells, base);
     }
 
-    g_autofree char *what =
-        g_strdup_printf("difference to %s in %s", samples_label(samples, rows.roles->first), rows.frame.axis.noun);
+    g_autofree char *what = g_strdup_printf("difference in %s from \"%s\"", rows.frame.axis.noun,
+                                            samples_label(samples, rows.roles->first));
     view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     view_caveat(rows.sheet, rows.roles, ask->y);
     if (pairs.most)
-        view_statistics(rows.sheet, pairs, "lines");
+        view_statistics(rows.sheet, pairs, "horizontal lines");
 
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
 
-    explain_significance(rows.sheet, tests);
+    if (pairs.most > 1)
+        explain_significance(rows.sheet, tests);
     if (doubtful)
         plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
 

@@ -178,17 +178,17 @@ static void add_band(PlotCurves *chart, PlotSheet *sheet, const Band *band)
     bool goes_on = failure.until > chart->x.high;
 
     if (failure.until < chart->x.low)
-        plot_sheet_explain(sheet, "Before the time shown, at %s%s: %s.", when,
+        plot_sheet_explain(sheet, "A failure precedes the time shown, at %s%s: %s.", when,
                            band->is_shared ? "" : ", in some panels", band->text);
     if (failure.from > chart->x.high || failure.until < chart->x.low)
         return;
 
     if (!*span->kind && goes_on && band->is_shared && axis_share(&chart->x, failure.from) < NEAR_START) {
-        plot_sheet_explain(sheet, "During the whole time: %s.", band->text);
+        plot_sheet_explain(sheet, "A failure lasts for the whole time: %s.", band->text);
         return;
     }
 
-    plot_sheet_explain(sheet, "Red: failures.");
+    plot_sheet_explain(sheet, "Failures are marked in red.");
     if (span->is_scattered)
         plot_sheet_explain(sheet, "Their times differ between the runs; a red band covers all of them.");
     if (goes_on && isfinite(span->until)) {

@@ -190,7 +190,7 @@ static void write_point(Front *front, const FrontPoint *point, double ceiling)
     plot_sheet_row(front->sheet, "snnnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
                    (double)(point->hollow || point->why_partial), (double)look);
 
-    g_autofree char *value = measure_value(front->ask->y, point->y.value);
+    const char *value = view_quantity(front->ask->y, &(Estimate){ .value = point->y.value });
     g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
     if (beyond)
         plot_sheet_explain(front->sheet, "The mark of %s lies beyond the axis.", point->name);
@@ -243,9 +243,10 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
 
-    g_autofree char *first =
-        g_strdup_printf("%c%s versus %s%s%s. The grey steps are the Pareto front.%s", g_ascii_toupper(*front->y.noun),
-                        front->y.noun + 1, front->x.noun, *where ? "; " : "", where, sheet->key->len ? " " : "");
+    g_autofree char *first = g_strdup_printf(
+        "%c%s versus %s%s%s. The grey steps join the marks that no other beats on both axes (Pareto front).%s",
+        g_ascii_toupper(*front->y.noun), front->y.noun + 1, front->x.noun, *where ? "; " : "", where,
+        sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
 
     g_autofree char *topic = g_strdup_printf("%s versus %s", front->y.noun, front->x.noun);
@@ -264,10 +265,8 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     frame_block(sheet, FRAME_SOFT, false);
     write_stairs(front);
 
-    if (hollow) {
-        plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
+    if (hollow)
         view_remark_partial(sheet, PARTIAL_HOLLOW, hollow_means);
-    }
     if (bound)
         plot_sheet_remark(sheet, "Arrow: lower bound.");
 
@@ -339,7 +338,7 @@ const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
 
 void plot_front_explain_winner(PlotSheet *sheet, const char *name)
 {
-    plot_sheet_explain(sheet, "Ring: %s, the best choice for the goal.", name);
+    plot_sheet_explain(sheet, "The ring marks %s, the best choice for the goal.", name);
     plot_sheet_remark(sheet, "Ring: the best choice for the goal.");
 }
 

@@ -36,7 +36,6 @@ typedef struct {
     bool classes;             /* shares have one of a few colours */
     bool has_wide;            /* some cells have a wide confidence interval */
     PlotAxis value;           /* the colours */
-    int places;               /* decimal places of all cells */
     double text;              /* width of the widest text in a cell or below it, mm */
     guint x_stride, y_stride; /* texts stand only in every so many columns and rows */
 } Heat;
@@ -65,8 +64,7 @@ static bool has_wide_interval(const Heat *heat, const PlotCell *cell)
 static char *text_of(const Heat *heat, const PlotCell *cell)
 {
     Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
-    mean.low = mean.high = NAN;
-    g_autofree char *interval = NULL, *number = measure_aligned(&mean, heat->value.scale, heat->places, &interval);
+    g_autofree char *number = view_number(&mean, heat->value.scale);
     bool is_partial = view_why_partial(heat->samples, cell, heat->roles->metrics[cell->y]);
     return g_strconcat(number, is_partial ? "*" : "", has_wide_interval(heat, cell) ? "?" : "", NULL);
 }
@@ -180,16 +178,13 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     frame_foot(sheet, x_label, (left + sheet->width) / 2, top + down * (over + box.height + FRAME_TICKS));
 }
 
-/* Chooses the colours, and the digits of the cells. */
+/* Chooses the colours. */
 static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
 {
     const PlotRoles *roles = heat->roles;
-    g_autofree Estimate *means = g_new(Estimate, roles->cells->len);
     Extent raw = EXTENT_EMPTY;
-    for (guint i = 0; i < roles->cells->len; i++) {
-        means[i] = plot_cell_mean(heat->samples, roles, plot_cell(roles, i));
-        extent_add(&raw, means[i].value);
-    }
+    for (guint i = 0; i < roles->cells->len; i++)
+        extent_add(&raw, plot_cell_mean(heat->samples, roles, plot_cell(roles, i)).value);
 
     AxisWish wish = { .range_key = ask->y_axis.range_key, .range = ask->y_axis.range };
     PlotAxis *value = &heat->value;
@@ -204,8 +199,6 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
     const MetricName *known = measure_find(ask->y);
     heat->classes = value->is_share && known && known->better == BETTER_HIGHER && !wish.range_key && !ask->stacked &&
                     class_of(shown.most) > MAX(class_of(shown.least), 1);
-    heat->places =
-        value->is_share ? MAX(axis_places(value), 1) : measure_places(means, roles->cells->len, value->scale);
 
     for (guint i = 0; heat->classes && i < G_N_ELEMENTS(classes); i++) {
         plot_sheet_number(sheet, "class", class_starts[i]);
@@ -259,8 +252,9 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     view_caveat(sheet, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);
     if (heat.has_wide) {
-        plot_sheet_explain(sheet,
-                           "A question mark indicates a 95\u00a0%% confidence interval wider than ±\u00a05 points.");
+        plot_sheet_explain(
+            sheet,
+            "A question mark means that the 95\u00a0%% confidence interval reaches over 5 percentage points from the mean.");
         plot_sheet_remark(sheet, "?\u00a0The confidence interval is wide.");
     }
 

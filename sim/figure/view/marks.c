@@ -219,8 +219,9 @@ void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const P
         double share = axis_share(guide->vertical ? x : y, guide->at);
         bool inside = share >= -1e-9 && share <= 1 + 1e-9;
         const char *style = guide->floor ? " (grey line)" : " (dashed line)";
-        plot_sheet_explain(sheet, "%c%s%s.", g_ascii_toupper(*guide->text), guide->text + 1,
-                           inside ? style : " (outside the axis)");
+        if (inside || guide->asked || guide->about)
+            plot_sheet_explain(sheet, "%c%s%s.", g_ascii_toupper(*guide->text), guide->text + 1,
+                               inside ? style : " (outside the axis)");
         if (guide->about)
             plot_sheet_explain(sheet, "%s", guide->about);
 

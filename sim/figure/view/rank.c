@@ -124,11 +124,12 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
 
-    g_autofree char *what = g_strdup_printf("%s, with the %s in descending order%s", quantity.label,
-                                            quantity_population(&quantity), *chart.roles->by ? "," : "");
+    g_autofree char *what = g_strdup_printf("%s of the %s, sorted from the highest to the lowest", quantity.label,
+                                            quantity_population(&quantity));
     view_describe(sheet, what, NULL, chart.roles, NULL);
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
-    empirical_explain(sheet, samples, &quantity);
+    if (!(quantity.limit > 0) || values.most > quantity.limit * chart.y.scale.factor)
+        empirical_explain(sheet, samples, &quantity);
     plot_sheet_explain(sheet, "A mark shows the highest value.");
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
@@ -139,7 +140,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     RunCount runs = view_runs(chart.roles, NULL);
     g_string_assign(sheet->statistics, "One run.");
     if (runs.most > 1)
-        g_string_printf(sheet->statistics, "Means of %s, rank by rank.", run_count_text(runs));
+        g_string_printf(sheet->statistics, "Means of %s, each sorted separately.", run_count_text(runs));
 
     curves_finish(&chart, sheet);
     return sheet;

@@ -111,19 +111,6 @@ PlotSheet *rows_end(Rows *rows)
 
 /* ---- means ---- */
 
-/* For the share that is missed: "0.02", not "<0.1". */
-static Scale text_scale(const PlotAxis *axis)
-{
-    return axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;
-}
-
-char *rows_text(const PlotAxis *axis, const Estimate *mean, int places)
-{
-    g_auto(Printed) printed = measure_printed(mean, text_scale(axis), axis->missed ? -1 : places);
-    g_autofree char *text = printed_text(&printed, false);
-    return *text == '-' ? g_strconcat("−", text + 1, NULL) : g_steal_pointer(&text);
-}
-
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, unless a run is negative.
  * An interval of length 0, or around a lower bound, is not drawn at all. */
 static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
@@ -148,20 +135,7 @@ static bool mark_partial(const Rows *rows, const PlotCell *cell, const char *met
     return view_mark_partial(rows->sheet, rows->ask->bars ? PARTIAL_STAR : PARTIAL_HOLLOW, rows->samples, cell, metric);
 }
 
-/* True if two means that differ have the same text with so many decimal places. */
-static bool looks_equal(const GArray *means, const PlotAxis *axis, int places)
-{
-    double f = axis->scale.factor * pow(10, places);
-    for (guint a = 0; a < means->len; a++)
-        for (guint b = 0; b < a; b++) {
-            double x = g_array_index(means, Estimate, a).value, y = g_array_index(means, Estimate, b).value;
-            if (fabs(x - y) > 1e-9 && round(f * x) == round(f * y))
-                return true;
-        }
-    return false;
-}
-
-/* Sets the ends of the axis, and writes the `means` of the rows with the same decimal places. */
+/* Sets the ends of the axis, and writes the `means` of the rows. */
 static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
 {
     PlotAxis *axis = &rows->frame.axis;
@@ -172,7 +146,8 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
 
     for (char **metric = rows->roles->metrics; *metric; metric++)
         view_caveat(rows->sheet, rows->roles, *metric);
-    view_statistics(rows->sheet, view_runs(rows->roles, rows->roles->metrics[0]), rows->interval ? "lines" : NULL);
+    view_statistics(rows->sheet, view_runs(rows->roles, rows->roles->metrics[0]),
+                    rows->interval ? "horizontal lines" : NULL);
 
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
     if (!axis->wish.range_key)
@@ -183,9 +158,8 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
 
-    int places = measure_places(mean, means->len, axis->scale);
-    if (looks_equal(means, axis, places))
-        places = MAX(places, axis_places(axis));
+    /* On a logarithmic axis, 0.05 % and 0.14 % are far apart, so they need significant digits. */
+    Scale scale = axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
         if (!row->words)
@@ -194,26 +168,10 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         /* The line shows the interval. */
         Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN, .cut = row->bound };
         if (!*row->words)
-            row->words = rows_keep(rows, rows_text(axis, &alone, places));
+            row->words = rows_keep(rows, view_number(&alone, scale));
         if (row->hollow && rows->ask->bars)
             row->words = rows_keep(rows, g_strconcat(row->words, "*", NULL));
     }
-}
-
-/* Returns for each cell the text of its mean in a sentence that compares the rows of its group. */
-static GPtrArray *printed_of(const Rows *rows, const GArray *means)
-{
-    GPtrArray *texts = g_ptr_array_new();
-    for (guint first = 0, end = 0; first < means->len; first = end) {
-        const PlotCell *cell = plot_cell(rows->roles, first);
-        while (end < means->len && plot_cell(rows->roles, end)->panel == cell->panel)
-            end++;
-        g_auto(GStrv) group =
-            measure_texts(rows->roles->metrics[cell->y], &g_array_index(means, Estimate, first), end - first);
-        for (char **text = group; *text; text++)
-            g_ptr_array_add(texts, (gpointer)g_intern_string(*text));
-    }
-    return texts;
 }
 
 /* In a figure of received messages, draws a line at the number of sent messages.  Draws no line if this number differs
@@ -233,7 +191,7 @@ static void add_sent(Rows *rows)
     if (!(first > 0))
         return;
 
-    g_autofree char *number = measure_number(first, rows->frame.axis.scale);
+    g_autofree char *number = value_text(first, rows->frame.axis.scale);
     FrameGuide sent = { .at = first * rows->frame.axis.scale.factor,
                         .vertical = true,
                         .asked = true,
@@ -255,13 +213,12 @@ static PlotSheet *draw_means(Rows *rows)
     if (!rows->ask->bars)
         view_show_missed(&rows->frame.axis, rows->roles, shares);
 
-    g_autoptr(GPtrArray) printed = printed_of(rows, means);
     for (guint i = 0; i < means->len; i++) {
         Estimate *mean = &g_array_index(means, Estimate, i);
         FrameRow row = rows_start(rows, i);
         const PlotCell *cell = plot_cell(rows->roles, i);
         row.words = plot_cell_judge(rows->samples, cell, rows->roles->metrics[cell->y]).missing;
-        row.printed = row.words ? row.words : printed->pdata[i];
+        row.printed = row.words ? row.words : view_quantity(rows->roles->metrics[cell->y], mean);
         row.hollow = mark_partial(rows, cell, rows->roles->metrics[cell->y]);
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);

@@ -31,9 +31,6 @@ AxisWish rows_axis_options(Rows *rows, bool by_x);
 GArray *rows_means(const Rows *rows);                /* an Estimate for each cell */
 void rows_set_axis(Rows *rows, const GArray *means); /* makes the axis of the metrics, in a unit that suits these */
 
-/* Formats a mean as "45 ± 6", with `places` decimal places or, for -1, as many as suit it.  Free the text. */
-char *rows_text(const PlotAxis *axis, const Estimate *mean, int places);
-
 /* Starts the row of cell number `i`, after the title of its group if it is the first of the group. */
 FrameRow rows_start(Rows *rows, guint i);
 void rows_add(Rows *rows, FrameRow row);

@@ -22,19 +22,6 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
     axis_fit_key(&chart->x, &x, sheet, chart->samples);
 }
 
-/* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may
- * print. */
-static const char *words_of(const char *metric, const Estimate *mean, const PlotCurvePoint *point)
-{
-    g_autofree char *text = measure_text(metric, mean);
-    if (!measure_is_share(metric) || point->low < point->high || !(mean->low < mean->high) || !isfinite(mean->low))
-        return g_intern_string(text);
-
-    g_autofree char *low = digits_format("%.4f", 100 * mean->low), *high = digits_format("%.4f", 100 * mean->high);
-    g_autofree char *whole = g_strdup_printf("%s; interval: %s to %s", text, low, high);
-    return g_intern_string(whole);
-}
-
 /* Makes the points hollow that leave out cases of y, or of the metric `x` unless that is NULL. */
 static void mark_partial(PlotCurves *chart, PlotSheet *sheet, const char *x)
 {
@@ -82,7 +69,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
         double x = sweep_value(samples, cell->point, (guint)key)->at;
         PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
-        point->printed = words_of(chart.roles->metrics[cell->y], &mean, point);
+        point->printed = view_quantity(chart.roles->metrics[cell->y], &mean);
     }
 
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
@@ -187,7 +174,9 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("labels: ", key, NULL) : NULL;
-    view_describe(sheet, what, key, chart.roles, NULL);
+    view_describe(sheet, what, NULL, chart.roles, NULL);
+    if (key)
+        plot_sheet_explain(sheet, "Each mark stands for one value of \"%s\".", key);
     view_caveat(sheet, chart.roles, ask->x);
     mark_partial(&chart, sheet, ask->x);
     if (winner)

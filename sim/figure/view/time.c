@@ -368,8 +368,8 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     const TimeSeries *series = &binning->series;
     const char *metric = series->label || series->kind == SERIES_COUNTED ? NULL : view_only_metric(chart->roles);
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
-    view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "publication time" : NULL, chart->roles,
-                  series->kind == SERIES_BY_SENDING ? metric : NULL);
+    view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
+                  chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
     if (series->about)
         plot_sheet_explain(sheet, "%s", series->about);
 
@@ -380,15 +380,14 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     if (binning->joined > 1)
         g_string_printf(steps, " Each step is a mean over up to %s.", longest);
     else
-        g_string_printf(steps, " Time steps of %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
+        g_string_printf(steps, " Each step covers %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
     if (binning->uneven)
         g_string_append(steps, " A step averages the runs that have a value in it.");
     if (binning->trimmed)
         g_string_append(steps, " A curve ends when most of its runs have stopped publishing.");
 
     if (curves_have_bands(chart) && chart->samples->replications > 1)
-        g_string_append(sheet->statistics,
-                        " Bands are clipped to the range of the runs, and allow for no unseen case.");
+        plot_sheet_context(sheet, "The bands end at the lowest and the highest run.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);
 }

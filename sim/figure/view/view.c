@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "report/stored/settings.h"
+#include "report/stored/work.h"
+#include "report/summary/cell_text.h"
 
 PlotSheet *view_sheet(const PlotAsk *ask, PlotSheet *fresh)
 {
@@ -106,7 +108,10 @@ static AxisWish wish_of_part(const PlotAsk *ask, const char *list)
     guint index = 0;
     while (strcmp(all[index], own[0]) != 0)
         index++;
-    return view_y_wish(ask, index, g_strv_length(all));
+
+    AxisWish wish = view_y_wish(ask, index, g_strv_length(all));
+    wish.of_misses = ask->y_axis.of_misses;
+    return wish;
 }
 
 static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrArray *lists)
@@ -146,6 +151,10 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
     if (!has_panels && g_strv_length(ranges) > lists->len)
         plot_sheet_advise(sheet,
                           "y-range: metrics with the same unit share an axis, which has the first of their ranges");
+    if (ask->y_axis.of_misses && !sheet->shows_misses)
+        plot_sheet_advise(sheet,
+                          "y-scale = misses has no effect; it needs the means of one share, such as delivery_ratio, "
+                          "of which some are below 100 %% and none is a lower bound");
     if (has_panels || ask->make == plot_tradeoff || plot_shows_means(ask))
         view_explain_pooling(sheet, samples, ask);
     return sheet;
@@ -184,6 +193,11 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish)
 {
     PlotAxis axis = axis_of_metric(metric, most, wish);
+    if (samples_find(samples->metrics, metric) >= 0 && !*axis.scale.unit)
+        axis.scale.whole = cell_scale(samples, metric).whole;
+    if (work_heading(samples, metric) && !strchr(metric, '['))
+        axis_rename(&axis, work_heading(samples, metric));
+
     g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);
     if (cell_is_median(samples, metric))
         axis_rename(&axis, median);
@@ -220,6 +234,23 @@ bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shar
     return !roles->subject && axis_show_missed(axis, roles->metrics[0], shares);
 }
 
+/* ---- numbers ---- */
+
+char *view_number(const Estimate *estimate, Scale scale)
+{
+    g_auto(CellText) cell = value_cell(estimate, scale, "");
+    return g_steal_pointer(&cell.value);
+}
+
+const char *view_quantity(const char *metric, const Estimate *estimate)
+{
+    Scale scale = measure_scale(metric, fabs(estimate->value));
+    g_auto(CellText) cell = value_cell(estimate, scale, "");
+    g_autofree char *value = value_with_unit(cell.value, scale);
+    g_autofree char *text = g_strconcat(value, cell.interval ? " (" : NULL, cell.interval, ")", NULL);
+    return g_intern_string(isnan(estimate->value) ? cell.value : text);
+}
+
 /* ---- the caption ---- */
 
 const char *view_only_metric(const PlotRoles *roles)
@@ -237,9 +268,37 @@ static char *definition_of(const char *metric)
     return strpbrk(help, "_[=") || strcmp(help, known->label) == 0 ? NULL : g_steal_pointer(&help);
 }
 
-void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric)
+/* Continues the first sentence of a caption.  A report defines the delivery ratio and the latency at its top. */
+static void define_metric(PlotSheet *sheet, GString *sentence, const char *metric, bool follows_name)
 {
     g_autofree char *definition = definition_of(metric);
+    if (!definition)
+        return;
+
+    const MetricName *known = measure_find(metric);
+    g_autofree char *whole =
+        g_strdup_printf("\"%c%s\" means: %s", g_ascii_toupper(*known->label), known->label + 1, definition);
+    if (g_str_equal(metric, "delivery_ratio") || metric_is_delivery_latency(known))
+        plot_sheet_context(sheet, "%s.", whole);
+    else if (follows_name)
+        g_string_append_printf(sentence, ": %s", definition);
+    else
+        g_string_append_printf(sentence, ". %s", whole);
+}
+
+/* The axes abbreviate them. */
+static void spell_percentiles(GString *text)
+{
+    g_string_replace(text, "(p50, p99)", "(median p50 and 99th percentile p99)", 0);
+    g_string_replace(text, "latency p50", "median latency", 0);
+    g_string_replace(text, "latency p99 ", "99th percentile of the latency ", 0);
+    g_string_replace(text, "latency p99,", "99th percentile of the latency,", 0);
+    if (g_str_has_suffix(text->str, "latency p99"))
+        g_string_replace(text, "latency p99", "99th percentile of the latency", 0);
+}
+
+void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric)
+{
     g_autoptr(GString) text = g_string_new(what);
     if (roles->listed)
         g_string_append_printf(text, " (%s)", roles->listed);
@@ -253,8 +312,8 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
         g_string_append(text, ", for each node set");
-    if (definition)
-        g_string_append_printf(text, ": %s", definition);
+    spell_percentiles(text);
+    define_metric(sheet, text, metric, !by && !*roles->by && !roles->has_sets);
     if (*roles->where)
         g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
 
@@ -262,8 +321,6 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     g_string_append(text, !sheet->key_start && sheet->key->len ? ". " : ".");
     if (sheet->key_start)
         g_string_prepend_c(text, ' ');
-    else
-        sheet->subject = g_intern_string(text->str);
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
     plot_roles_tell(roles, sheet);
     view_row_caveats(sheet, roles, (const char *const *)roles->metrics);

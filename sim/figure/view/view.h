@@ -2,6 +2,7 @@
 /* What all figures with axes share: their sheet, the axis of a metric, their marks, and their caption. */
 #pragma once
 #include "figure/plot_parts.h"
+#include "report/format/value.h"
 #include "scenario/quantity.h"
 
 /* An axis of means is logarithmic if they differ by more than this factor; a linear one would squeeze the small
@@ -40,6 +41,12 @@ void view_name_denominator(PlotAxis *axis, const char *whole);
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 
+/* The text of a value in a table (report/format/value.h), without its interval.  Free it. */
+char *view_number(const Estimate *estimate, Scale scale);
+
+/* The same with its unit, and with the interval if it has one: "98.5 % (95.4 to 99.1)".  The text is interned. */
+const char *view_quantity(const char *metric, const Estimate *estimate);
+
 /* Begins the caption, as in "Delivery ratio versus nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is
  * defined after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
@@ -50,7 +57,7 @@ const char *view_only_metric(const PlotRoles *roles);
 /* Counts the runs of the cells that have a value of `metric`; if that is NULL, all their runs. */
 RunCount view_runs(const PlotRoles *roles, const char *metric);
 
-/* Sets the last part of the caption, such as "Means of 10 runs; bands show 95 % confidence intervals."  `intervals` is
+/* Sets the statistics of the caption, such as "Means of 10 runs; bands show 95 % confidence intervals."  `intervals` is
  * "bands" here, and NULL if the figure shows none. */
 void view_statistics(PlotSheet *sheet, RunCount runs, const char *intervals);
 
@@ -71,7 +78,10 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
 /* The symbols of such a value.  A star follows the number where there is no mark, or hollow has another meaning. */
 typedef enum { PARTIAL_HOLLOW, PARTIAL_STAR } PartialSymbol;
 
-/* Explains the symbol below the figure, once for each reason. */
+/* Explains the symbol in the caption, once for each reason. */
+void view_explain_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason);
+
+/* Does so also below the figure. */
 void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason);
 
 /* True if the value leaves out cases.  Then explains the symbol, which the caller draws. */
@@ -84,7 +94,7 @@ void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *met
 /* Names the overloaded rows below the figure. */
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles);
 
-/* Ends the statistics of a finished figure whose values are judged cells. */
+/* Says how the costs of a finished figure were computed, if it has any. */
 void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask);
 
 /* ---- marks.c: the lines of the key `marks`, as an array of FrameGuide ---- */

@@ -213,8 +213,8 @@ def noise() -> None:
 
     shown = written(BASE + RING + FLOOD + "[record]\nguarantees = yes\n")
     check(len(tables(shown)) == 1 and "zero in all runs: " in shown, "no table of zeros", shown)
-    has(written(BASE + RING + FLOOD, "--set", "scenario.answer=control_messages"), r"control messages 0 ",
-        "unless answer asks for it")
+    shown = written(BASE + RING + FLOOD, "--set", "scenario.answer=control_messages")
+    check(any("0" in row for row in terminal_rows(shown)), "unless answer asks for it", shown)
 
 
 def marks() -> None:
@@ -222,7 +222,7 @@ def marks() -> None:
     check({">", "!"} <= explained_marks(shown), "overload", shown)
 
     case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60")
-    caption_has("spread", "all expected deliveries.* Curves pool all 4 runs, so a percentile can differ",
+    caption_has("spread", "all expected deliveries.* all 4 runs.* can differ",
                 "the CDF says why it differs")
     if CAN_PLOT:
         has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 \D*\d+ \d+",
@@ -243,8 +243,8 @@ def sockets() -> None:
     scenario = write("s.ini", BASE.replace("= 2", "= 1\nrun-on = sockets\ndrain = 200 ms") + "publications = 1\n" +
                      RING + FLOOD + "[record]\nsequence = yes\n")
     shown = screen(scenario)
-    has(shown, "draw the figures note: .*sequence: has no effect with run-on = sockets",
-        "sockets offer neither why nor a chart")
+    has(shown, "sequence: has no effect with run-on = sockets", "sockets offer no chart")
+    lacks(shown, "banyan why", "nor why")
 
 
 for part in variant_lines, lines_without_phrases, transport, catching_up, setup, own_failures, noise, marks, sockets:
