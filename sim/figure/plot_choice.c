@@ -164,6 +164,7 @@ static void read_axis(AxisWish *wish, Samples *samples, const char *section, con
     wish->label = value_of(samples, section, keys[0], NULL);
     wish->scale = g_ascii_strcasecmp(scale, "log") == 0 ? AXIS_LOG
                   : g_ascii_strcasecmp(scale, "linear") == 0 ? AXIS_LINEAR : AXIS_AUTO;
+    wish->of_misses = g_ascii_strcasecmp(scale, "misses") == 0;
     if (!range || samples->error) return;
     g_auto(GStrv) ranges = look_ranges(range);
     if (strcmp(*ranges, "auto") != 0 && look_range(*ranges, &wish->range, &samples->error)) wish->range_key = keys[1];

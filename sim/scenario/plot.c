@@ -45,7 +45,9 @@ const Param plot_params[] = {
     { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0,
       "range of the y axis, such as 90 % .. 100 %; for metrics with different units, a range or auto for each", NULL },
     { "x-scale", PARAM_CHOICE, FIELD(x_scale), "auto", 0, 0, "scale of the x axis", "auto|linear|log" },
-    { "y-scale", PARAM_CHOICE, FIELD(y_scale), "auto", 0, 0, "scale of the y axis", "auto|linear|log" },
+    { "y-scale", PARAM_CHOICE, FIELD(y_scale), "auto", 0, 0,
+      "scale of the y axis; misses: 100 % minus a share such as the delivery ratio, on a logarithmic axis",
+      "auto|linear|log|misses" },
     { "size", PARAM_TEXT, FIELD(size), "", 0, 0,
       "printed width and height, such as 120 x 60 mm; or only the width, such as 3.3 in or 2 columns", NULL },
     { "caption", PARAM_BOOL, FIELD(caption), "no", 0, 0,
@@ -253,6 +255,37 @@ static void check_look(const Keys *keys, const Config *plot, const char *name)
     if (!marks) keys_fault(keys, "marks", "%s", error->message);
 }
 
+/* A metric of a plug-in or of a [metric] section may be unknown here. */
+static bool can_have_misses(char **names)
+{
+    for (char **name = names; *name; name++) {
+        const MetricName *metric = metric_find(*name);
+        if (!metric || (g_str_equal(metric->unit, "%") && metric->better == BETTER_HIGHER))
+            return true;
+    }
+    return !*names;
+}
+
+static void check_misses(const Keys *keys, const Config *plot, const char *name)
+{
+    if (g_strcmp0(keys_value(keys, "y-scale"), "misses") != 0)
+        return;
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
+    bool is_summary = !plot->y && g_strcmp0(name, "summary") == 0;
+    bool has_other_x = plot->x && (g_str_equal(plot->x, "time") || g_str_equal(plot->x, "difference") ||
+                                   strchr(plot->x, '('));
+
+    if (is_summary || bars || !can_have_misses(names))
+        keys_fault(keys, "y-scale", "misses needs a figure of a share that should be 100 %%; write y = delivery_ratio, "
+                   "or remove 'y-scale'");
+    else if (has_other_x)
+        keys_fault(keys, "y-scale", "misses is not supported with x = %s; use a swept key or variant", plot->x);
+    else if (plot->y_range && g_strv_length(names) < 2)
+        keys_fault(keys, "y-range", "has no effect with y-scale = misses, which chooses its own range; remove it");
+}
+
 void plot_check(const Section *section, const Plan *plan, Faults *faults)
 {
     static const char *const formats[] = { "svg", "pdf", "png", "tex", NULL };
@@ -265,6 +298,7 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_roles(keys, &plot, plan);
     check_useless(keys, &plot);
     check_look(keys, &plot, section->name);
+    check_misses(keys, &plot, section->name);
     if (plot.format) check_choice(keys, "format", plot.format, formats);
     params_clear(plot_params, &plot);
     keys_free(keys);
