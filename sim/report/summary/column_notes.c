@@ -38,11 +38,13 @@ static void explain_partial(const GPtrArray *columns, GPtrArray *footnotes)
     }
 }
 
-/* Names the value that covers the smallest share of the runs, because the others have delivered nothing. */
+/* Names the value that covers the smallest share of the runs.  The others can have deliveries outside its phase or
+ * node set. */
 static void explain_missing_runs(const Summary *summary, const GPtrArray *columns, GPtrArray *footnotes)
 {
     const Samples *samples = summary->samples;
     const SummaryRow *worst = NULL;
+    const char *metric = NULL;
     size_t fewest = 1;
     size_t of = 1;
     for (guint c = 0; c < columns->len; c++) {
@@ -55,6 +57,7 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
                 continue;
 
             worst = row;
+            metric = column->metric;
             fewest = cell.estimate.count;
             of = runs;
         }
@@ -63,9 +66,10 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
         return;
 
     g_autofree char *where = caveat_setting(samples, worst->variant, worst->point, "of");
+    g_autofree char *heading = column_heading(samples, metric);
     notices_add(footnotes, NOTICE_FOOTNOTE,
-                "Only %zu of %zu runs%s delivered anything. The others have no latency, so its mean leaves them out.",
-                fewest, of, where);
+                "Only %zu of %zu runs%s had a delivery that counts for \"%s\". Such a value leaves out the other runs.",
+                fewest, of, where, heading);
 }
 
 void columns_explain(const Summary *summary, const GPtrArray *columns, guint *earlier, GPtrArray *footnotes)

@@ -146,7 +146,7 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
         table_note(table, "", "The last column names a %s only if the difference is unlikely to be chance.",
                    content->baseline.is_swept ? "setting" : "variant");
     else if (tests->pairs.most)
-        table_note(table, "", "Nothing is random, so the differences are exact and need no test.");
+        table_note(table, "", "Nothing random affects these differences, so they need no test.");
 
     if (tests->may_be_chance)
         table_note(table, "", FINDING_CHANCE_LEGEND);
