@@ -122,7 +122,8 @@ static void add_members_table(TableBuilder *builder)
     const char *waits = column_group(builder->summary, "wait after joining", "first_delivery_mean_ms");
     bool has_leavers = notes_group_has(builder->samples, "session");
     bool has_joins = (has_leavers || notes_group_has(builder->samples, "join")) &&
-                     samples_has_value(builder->samples, "first_delivery_share");
+                     headline_has(builder->samples, "first_delivery_share") &&
+                     measure_is_built_in("first_delivery_mean_ms") && measure_is_built_in("first_delivery_max_ms");
     if (has_joins) {
         column_rename(builder_add(builder, "first_delivery_mean_ms", COLUMN_INTERVALS), waits, "mean");
         builder_add_named(builder, "first_delivery_max_ms", waits, "longest");
