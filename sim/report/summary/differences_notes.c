@@ -30,9 +30,8 @@ static void append_sentence(ResultNotice *note, const char *sentence)
 /* The winner often depends on the deadline, so the user has to choose it. */
 static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
-    append_sentence(note,
-                    "Fair comparisons of speed are the latency CDF (figure \"spread\"), and the delivery ratio "
-                    "within a deadline.");
+    append_sentence(note, "Fair comparisons of speed are the latency CDF (figure \"spread\"), and the delivery ratio "
+                          "within a deadline.");
 
     const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
     if (!note->advice && (!deadline || g_str_equal(deadline, "off")))
@@ -156,7 +155,8 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
     }
 }
 
-static void explain_differences(const DifferenceTable *content, const Quantity *quantity, Tests *tests, Table *table)
+static void explain_differences(const DifferenceTable *content, const ComparedQuantity *quantity, Tests *tests,
+                                Table *table)
 {
     bool has_difference = false;
     for (guint i = 0; i < content->pairs->len; i++) {
@@ -177,7 +177,7 @@ void differences_explain(const DifferenceTable *content, Table *table)
 {
     Tests tests = { 0 };
     for (guint q = 0; q < content->quantities->len; q++) {
-        const Quantity *quantity = content->quantities->pdata[q];
+        const ComparedQuantity *quantity = content->quantities->pdata[q];
         if (!quantity->shows_counts)
             explain_values(content, quantity->metric, table);
         if (quantity->findings)

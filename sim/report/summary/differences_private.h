@@ -12,14 +12,14 @@ typedef struct {
     Finding *findings; /* from baseline_findings(); NULL if only the values are shown */
     bool shows_counts; /* the values are the counts behind a ratio, such as "14 of 15" */
     guint number;      /* its position among all quantities, from 1 */
-} Quantity;
+} ComparedQuantity;
 
 /* A table has a row for each quantity and pair. */
 typedef struct {
     const Samples *samples;
     Baseline baseline;
     const GArray *pairs;         /* RowPair; not empty */
-    const GPtrArray *quantities; /* Quantity *; either all have findings, or none */
+    const GPtrArray *quantities; /* ComparedQuantity *; either all have findings, or none */
 } DifferenceTable;
 
 static inline RowPair differences_pair(const DifferenceTable *content, guint index)
@@ -27,7 +27,8 @@ static inline RowPair differences_pair(const DifferenceTable *content, guint ind
     return g_array_index(content->pairs, RowPair, index);
 }
 
-static inline const Finding *differences_finding(const DifferenceTable *content, const Quantity *quantity, guint pair)
+static inline const Finding *differences_finding(const DifferenceTable *content, const ComparedQuantity *quantity,
+                                                 guint pair)
 {
     RowId row = differences_pair(content, pair).other;
     return &quantity->findings[row.variant * content->samples->points->len + row.point];
@@ -45,7 +46,7 @@ char *differences_name(const DifferenceTable *content, RowId row);
 bool differences_headings_have_names(const DifferenceTable *content);
 
 bool differences_key_concerns(const Samples *samples, RowPair rows, guint key);
-bool quantity_has_direction(const Quantity *quantity);
+bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_notes.c ---- */
 

@@ -24,7 +24,7 @@ bool differences_key_concerns(const Samples *samples, RowPair rows, guint key)
            sweep_concerns_row(samples, rows.base.variant, rows.base.point, key);
 }
 
-bool quantity_has_direction(const Quantity *quantity)
+bool quantity_has_direction(const ComparedQuantity *quantity)
 {
     const MetricName *declared = measure_find(quantity->metric);
     return declared && declared->better != BETTER_NEITHER;
@@ -68,7 +68,7 @@ static Columns columns_of(const DifferenceTable *content)
         has.rival |= differences_pair(content, i).other.variant != first.other.variant;
 
     for (guint q = 0; q < content->quantities->len; q++) {
-        const Quantity *quantity = content->quantities->pdata[q];
+        const ComparedQuantity *quantity = content->quantities->pdata[q];
         for (guint i = 0; quantity->findings && i < content->pairs->len; i++) {
             const Finding *finding = differences_finding(content, quantity, i);
             bool is_shown = finding_obstacle(content->samples, finding) == OBSTACLE_NONE;
@@ -130,7 +130,7 @@ static void add_number_columns(Table *table, const DifferenceTable *content, Col
 
 static const char *verdict_heading(const DifferenceTable *content)
 {
-    const Quantity *first = content->quantities->pdata[0];
+    const ComparedQuantity *first = content->quantities->pdata[0];
     if (!quantity_has_direction(first))
         return "higher";
     return content->quantities->len == 1 && measure_is_pooled(first->metric) ? "cheaper" : "better";
@@ -148,7 +148,7 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
     }
 }
 
-static void add_value(Table *table, const Samples *samples, const Quantity *quantity, RowId row)
+static void add_value(Table *table, const Samples *samples, const ComparedQuantity *quantity, RowId row)
 {
     if (quantity->shows_counts) {
         g_autofree char *counts = work_counts(samples, row.variant, row.point, quantity->metric);
@@ -196,7 +196,8 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
     return colored_name(content, winner == WINNER_BASE ? finding->rows.base : finding->rows.other);
 }
 
-static void add_row(Table *table, const DifferenceTable *content, Columns has, const Quantity *quantity, guint pair)
+static void add_row(Table *table, const DifferenceTable *content, Columns has, const ComparedQuantity *quantity,
+                    guint pair)
 {
     RowPair rows = differences_pair(content, pair);
     if (has.quantity)
