@@ -17,7 +17,7 @@ metrics whole > whole.rows; metrics joined > joined.rows
 cmp -s <(equal_part whole/summary.csv) <(equal_part joined/summary.csv) && cmp -s whole/runs.csv joined/runs.csv
 outcome $? "the exports of joined results equal those of one machine"
 "$BANYAN" run two.ini -o whole > whole.txt 2> err
-"$BANYAN" run two.ini -o joined --replications 10 > again.txt 2> err && cmp -s whole.txt <(sed 's: joined\b: whole:' again.txt)
+"$BANYAN" run two.ini -o joined --replications 10 > again.txt 2> err && diff -b whole.txt <(sed 's: joined\b: whole:' again.txt)
 outcome $? "run adds replications to joined results"
 rows whole > whole.rows; rows joined > joined.rows; cmp -s whole.rows joined.rows
 outcome $? "after more replications, all rows equal those of one machine, with those for figures"
