@@ -11,7 +11,7 @@
 #include "figure/plot_gnuplot.h"
 #include "report/answer/answer.h"
 #include "report/format/latex.h"
-#include "report/format/prose.h"
+#include "report/format/table.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
 #include "report/summary/main_table.h"
@@ -65,7 +65,7 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
 /* Writes NAME.caption.md and NAME.caption.tex. */
 static bool write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error)
 {
-    g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = prose_escape(caption, TABLE_LATEX);
+    g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = table_markup(caption, TABLE_LATEX);
     g_autofree char *md_name = g_strconcat(name, ".caption.md", NULL), *md = g_strconcat(markdown, "\n", NULL);
     g_autofree char *tex_name = g_strconcat(name, ".caption.tex", NULL);
     g_autofree char *labels = latex_figure_labels(stem, name);

@@ -154,16 +154,9 @@ static char *title_of(const Samples *samples, guint variant, guint point)
     return table_clean(title->str);
 }
 
-static void traffic_table_free(gpointer data)
+void traffic_add_to_document(Document *document, const Samples *samples)
 {
-    TrafficTable *traffic = data;
-    g_clear_pointer(&traffic->table, table_free);
-    g_free(traffic->title);
-    g_free(traffic);
-}
-
-GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char **omitted)
-{
+    enum { MAX_TABLES = 8 };
     g_autoptr(GPtrArray) cells = read_cells(samples);
     guint variants = samples->variants->len, count = 0, last_point = 0;
     for (guint i = 0; i < cells->len; i++) {
@@ -173,31 +166,17 @@ GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char *
         last_point = i / variants;
     }
 
-    GPtrArray *tables = g_ptr_array_new_with_free_func(traffic_table_free);
-    for (guint i = count > max_tables ? last_point * variants : 0; i < cells->len; i++) {
+    guint shown = 0;
+    for (guint i = count > MAX_TABLES ? last_point * variants : 0; i < cells->len; i++) {
         if (!cells->pdata[i])
             continue;
-        TrafficTable *traffic = g_new(TrafficTable, 1);
-        traffic->title = title_of(samples, i % variants, i / variants);
-        traffic->table = table_of(samples, i % variants, i / variants, cells->pdata[i]);
-        g_ptr_array_add(tables, traffic);
+
+        g_autofree char *title = title_of(samples, i % variants, i / variants);
+        document_table(document, title, table_of(samples, i % variants, i / variants, cells->pdata[i]));
+        if (shown++ == 0)
+            document_table_label(document, "traffic");
     }
 
-    *omitted = tables->len < count ? "The table traffic of results.db also has the other sweep points." : NULL;
-    return tables;
-}
-
-void traffic_add_to_document(Document *document, const Samples *samples)
-{
-    enum { MAX_TABLES = 8 };
-    const char *omitted;
-    g_autoptr(GPtrArray) tables = traffic_tables(samples, MAX_TABLES, &omitted);
-
-    for (guint i = 0; i < tables->len; i++) {
-        TrafficTable *traffic = tables->pdata[i];
-        document_table(document, traffic->title, g_steal_pointer(&traffic->table));
-    }
-
-    if (omitted)
-        document_note(document, "", "%s", omitted);
+    if (shown < count)
+        document_note(document, "", "The table traffic of results.db also has the other sweep points.");
 }

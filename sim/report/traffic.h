@@ -4,13 +4,5 @@
 #include "report/stored/samples.h"
 #include "report/document/document.h"
 
-typedef struct {
-    char *title;
-    Table *table; /* a caller may take it, and leave NULL */
-} TrafficTable;
-
-/* Returns a TrafficTable * for each variant and sweep point that has counts; free the array.  If there are more than
- * `max_tables`, returns only those of the last sweep point, and sets *omitted to a static sentence; else to NULL. */
-GPtrArray *traffic_tables(const Samples *samples, guint max_tables, const char **omitted);
-
+/* Adds a table for each variant and sweep point that has counts.  Of many, it adds those of the last sweep point. */
 void traffic_add_to_document(Document *document, const Samples *samples);

@@ -3,21 +3,24 @@
 
 static void tables_align_and_escape(void)
 {
-    static const struct { TableStyle style; const char *text; } rows[] = {
-        { TABLE_PLAIN, "name      a|b_c\nGrüße     1 ± 2\n日本       50 %\nesc?[2J?     −3\n" },
-        { TABLE_MARKDOWN, "| name | a\\|b\\_c |\n| --- | ---: |\n| Grüße | 1 ± 2 |\n| 日本 | 50 % |\n| esc?\\[2J? | −3 |\n" },
-        { TABLE_LATEX, "\\begin{tabular}{lr}\n\\hline\nname & a\\textbar{}b\\_c \\\\\n\\hline\nGrüße & 1 \\ensuremath{\\pm} 2 \\\\\n"
-                       "\\ifdefined\\Umathcode 日\\else{[}U+65E5{]}\\fi{}\\ifdefined\\Umathcode 本\\else{[}U+672C{]}\\fi{}"
-                       " & 50 \\% \\\\\nesc?[2J? & \\ensuremath{-}3 \\\\\n\\hline\n\\end{tabular}\n" },
-    };
-    static const char *const cells[] = { "name", "a|b_c", "Grüße", "1 ± 2", "日本", "50 %", "esc\x1b[2J\n", "−3" };
-    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        Table *table = table_new("lr");
-        for (size_t c = 0; c < G_N_ELEMENTS(cells); c++) table_add(table, cells[c]);
-        g_autoptr(GString) out = g_string_new("");
-        table_end(table, rows[i].style, out);
-        g_assert_cmpstr(out->str, ==, rows[i].text);
-    }
+    g_autoptr(Table) table = table_new("lr");
+    table_row(table, "name", "a|b_c", "Grüße", "1 ± 2", "日本", "50 %", "esc\x1b[2J\n", "−3", NULL);
+
+    g_autoptr(GString) out = g_string_new("");
+    table_write_screen(table, 80, out);
+    g_assert_cmpstr(out->str, ==,
+                    "name       a|b_c\n────────────────\nGrüße      1 ± 2\n日本        50 %\nesc?[2J?      −3\n");
+
+    table_write_markdown(table, g_string_truncate(out, 0));
+    g_assert_true(g_str_has_prefix(out->str, "| name | a\\|b\\_c |\n"));
+    g_assert_true(g_str_has_suffix(out->str, "-: |\n| Grüße | 1 ± 2 |\n| 日本 | 50\u00a0% |\n| esc?\\[2J? | −3 |\n"));
+
+    g_autoptr(GArray) tabulars = table_tabulars(table);
+    static const char *const pieces[] = { "name & a\\textbar{}b\\_", "Grüße & 1 \\ensuremath{\\pm} 2",
+                                          "\\ifdefined\\Umathcode 日\\else{[}U+65E5{]}\\fi{}", " & 50~\\%",
+                                          "esc?[2J? & \\ensuremath{-}3" };
+    for (size_t i = 0; i < G_N_ELEMENTS(pieces); i++)
+        g_assert_nonnull(strstr(g_array_index(tabulars, Tabular, 0).latex, pieces[i]));
 }
 
 /* No name becomes a link, an image or HTML, also where a reader recognises addresses by themselves. */
@@ -42,13 +45,11 @@ static void latex_has_typographic_quotes(void)
 
 static void fixed_columns_move_the_rest_of_a_row(void)
 {
-    Table *table = table_new("");
-    table_add_column(table, (TableColumn){ .align = 'r', .width = 3 }, "");
-    table_add_column(table, (TableColumn){ .align = 'l', .gap = 1 }, "");
-    table_row(table, "1", "a", "12345", "bc", NULL);
-    g_autoptr(GString) out = g_string_new("");
-    table_end(table, TABLE_PLAIN, out);
-    g_assert_cmpstr(out->str, ==, "  1 a\n12345 bc\n");
+    static const TableColumn columns[] = { { .align = 'r', .width = 3 }, { .align = 'l', .gap = 1 } };
+    g_autofree char *fitting = table_line(columns, (const char *[]){ "1", "a", NULL });
+    g_autofree char *longer = table_line(columns, (const char *[]){ "12345", "bc", NULL });
+    g_assert_cmpstr(fitting, ==, "  1 a");
+    g_assert_cmpstr(longer, ==, "12345 bc");
 }
 
 static void long_marks_keep_the_digits_aligned(void)

@@ -59,14 +59,12 @@ guint grid_missing_decimals(const GridColumn *column, const char *number)
 char *grid_cell_text(const Table *table, const GridColumn *column, guint row)
 {
     const TableCell *cell = table_cell(table, row, column->index);
-    const char *extra = table_extra(table, row, column->index);
     if (column->is_left)
-        return g_strconcat(cell->unbroken, *extra ? " " : "", extra, cell->mark, NULL);
+        return g_strconcat(cell->unbroken, cell->mark, NULL);
 
     guint missing = grid_missing_decimals(column, cell->text);
     GString *text = g_string_new(cell->text);
-    g_autofree char *suffix = g_strdup_printf("%*s%s%s", *extra ? (int)missing + 1 : 0, "", extra, cell->mark);
-    layout_pad(text, suffix, missing + column->extra + column->overhang, true);
+    layout_pad(text, cell->mark, missing + column->extra + column->overhang, true);
     return g_string_free(text, FALSE);
 }
 
@@ -75,10 +73,9 @@ static void measure_numbers(const Table *table, GridColumn *column)
     guint suffix = 0;
     for (guint row = 1; row <= table_rows(table); row++) {
         const TableCell *cell = table_cell(table, row, column->index);
-        guint extra = layout_width(table_extra(table, row, column->index));
         column->fraction = MAX((int)column->fraction, fraction_width(cell->text));
         column->overhang |= *cell->mark != '\0';
-        suffix = MAX(suffix, (extra ? extra + 1 : 0) + layout_width(cell->mark));
+        suffix = MAX(suffix, layout_width(cell->mark));
     }
     column->extra = suffix - column->overhang;
 }
@@ -86,7 +83,7 @@ static void measure_numbers(const Table *table, GridColumn *column)
 static bool shares_heading(const Table *table, guint index)
 {
     const char *heading = table_cell(table, 0, index)->text;
-    if (!*heading || !*table_extra(table, 0, index))
+    if (!*heading || !*table_cell(table, 0, index)->subheading)
         return false;
 
     if (index > 0 && g_str_equal(table_cell(table, 0, index - 1)->text, heading))
@@ -108,13 +105,13 @@ static GridColumn measure_column(const Table *table, guint index, GridSpacing sp
 
     const char *heading = table_cell(table, 0, index)->unbroken;
     column.group = shares_heading(table, index) ? heading : NULL;
-    column.heading = g_strjoin(" ", column.group ? "" : heading, table_extra(table, 0, index), NULL);
+    column.heading = g_strjoin(" ", column.group ? "" : heading, table_cell(table, 0, index)->subheading, NULL);
     guint needed = heading_width(column.heading, MAX(column.width, spacing.heading_width), spacing);
     column.width = MAX(column.width, needed);
     return column;
 }
 
-guint grid_group_end(const Grid *grid, guint first)
+guint grid_group_end(const TableGrid *grid, guint first)
 {
     const char *group = grid->columns[first].group;
     guint end = first + 1;
@@ -123,7 +120,7 @@ guint grid_group_end(const Grid *grid, guint first)
     return end;
 }
 
-guint grid_span_width(const Grid *grid, guint first, guint end)
+guint grid_span_width(const TableGrid *grid, guint first, guint end)
 {
     guint width = 0;
     for (guint c = first; c < end; c++)
@@ -131,7 +128,7 @@ guint grid_span_width(const Grid *grid, guint first, guint end)
     return width;
 }
 
-guint grid_repeated_labels(const Grid *part, guint row)
+guint grid_repeated_labels(const TableGrid *part, guint row)
 {
     guint c = 0;
     while (row > 1 && c + 1 < part->labels &&
@@ -141,19 +138,19 @@ guint grid_repeated_labels(const Grid *part, guint row)
 }
 
 /* Returns the width of a part with the row labels and these columns. */
-static guint part_width(const Grid *grid, guint first, guint end)
+static guint part_width(const TableGrid *grid, guint first, guint end)
 {
     guint labels = grid->labels ? grid_span_width(grid, 0, grid->labels) + grid->spacing.gap : 0;
     return labels + grid_span_width(grid, first, end) + grid->columns[end - 1].overhang;
 }
 
-static guint grid_width(const Grid *grid)
+static guint grid_width(const TableGrid *grid)
 {
     return part_width(grid, grid->labels, grid->count);
 }
 
 /* Shares the room that the heading of a group needs among its columns of numbers.  The first gets the rest. */
-static void widen_group(Grid *grid, guint first, guint spare)
+static void widen_group(TableGrid *grid, guint first, guint spare)
 {
     guint end = grid_group_end(grid, first);
     guint share = spare / (end - first);
@@ -166,10 +163,10 @@ static void widen_group(Grid *grid, guint first, guint spare)
     grid->columns[first].width += spare;
 }
 
-static Grid grid_measure(const Table *table, GridSpacing spacing)
+static TableGrid grid_measure(const Table *table, GridSpacing spacing)
 {
     guint count = table_columns(table);
-    Grid grid = { table, spacing, MIN(table->labels, count - 1), count, g_new0(GridColumn, count) };
+    TableGrid grid = { table, spacing, MIN(table->labels, count - 1), count, g_new0(GridColumn, count) };
     for (guint c = 0; c < count; c++)
         grid.columns[c] = measure_column(table, c, spacing);
 
@@ -183,14 +180,14 @@ static Grid grid_measure(const Table *table, GridSpacing spacing)
     return grid;
 }
 
-static void grid_clear(Grid *grid)
+static void grid_clear(TableGrid *grid)
 {
     for (guint c = 0; c < grid->count; c++)
         g_free(grid->columns[c].heading);
     g_free(grid->columns);
 }
 
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Grid, grid_clear)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(TableGrid, grid_clear)
 
 /* ---- fitting ---- */
 
@@ -202,7 +199,7 @@ static void narrow(GridColumn *column, guint excess, guint minimum)
 }
 
 /* Wraps the columns of prose as far as necessary.  Returns whether the table then fits in one part. */
-static bool fit_whole(Grid *grid, guint width)
+static bool fit_whole(TableGrid *grid, guint width)
 {
     for (guint c = grid->count; c > 0 && grid_width(grid) > width; c--)
         if (grid->columns[c - 1].is_prose)
@@ -210,7 +207,7 @@ static bool fit_whole(Grid *grid, guint width)
     return grid_width(grid) <= width;
 }
 
-static guint longest_word(const Grid *grid, guint c)
+static guint longest_word(const TableGrid *grid, guint c)
 {
     guint longest = 0;
     for (guint row = 1; row <= table_rows(grid->table); row++) {
@@ -221,7 +218,7 @@ static guint longest_word(const Grid *grid, guint c)
 }
 
 /* Returns the width that the row labels need if no word in them is broken. */
-static guint unbroken_labels_width(const Grid *grid)
+static guint unbroken_labels_width(const TableGrid *grid)
 {
     guint width = grid_span_width(grid, 0, grid->labels);
     for (guint c = 0; c < grid->labels; c++)
@@ -232,7 +229,7 @@ static guint unbroken_labels_width(const Grid *grid)
 
 /* Prepares a table for several parts: the labels get at most half of the width, and a text at most the rest.  The labels
  * get up to two thirds if that keeps their names in one piece. */
-static void fit_parts(Grid *grid, guint width)
+static void fit_parts(TableGrid *grid, guint width)
 {
     guint unbroken = unbroken_labels_width(grid);
     guint room = unbroken <= 2 * width / 3 ? MAX(unbroken, width / 2) : width / 2;
@@ -246,7 +243,7 @@ static void fit_parts(Grid *grid, guint width)
 }
 
 /* Each column of a group that must be divided can end up alone below its heading. */
-static void widen_divided_groups(Grid *grid, guint width)
+static void widen_divided_groups(TableGrid *grid, guint width)
 {
     for (guint first = grid->labels; first < grid->count; first = grid_group_end(grid, first)) {
         guint end = grid_group_end(grid, first);
@@ -260,7 +257,7 @@ static void widen_divided_groups(Grid *grid, guint width)
 }
 
 /* Returns the column after the part that begins at `first`.  Only a group that is too wide by itself is divided. */
-static guint part_end(const Grid *grid, guint first, guint width)
+static guint part_end(const TableGrid *grid, guint first, guint width)
 {
     guint end = first;
     while (end < grid->count && part_width(grid, first, grid_group_end(grid, end)) <= width)
@@ -276,9 +273,9 @@ static guint part_end(const Grid *grid, guint first, guint width)
 
 /* ---- parts ---- */
 
-static void add_part(GArray *parts, const Grid *grid, guint first, guint end)
+static void add_part(GArray *parts, const TableGrid *grid, guint first, guint end)
 {
-    Grid part = *grid;
+    TableGrid part = *grid;
     part.count = grid->labels + end - first;
     part.columns = g_new0(GridColumn, part.count);
     for (guint c = 0; c < part.count; c++) {
@@ -290,7 +287,7 @@ static void add_part(GArray *parts, const Grid *grid, guint first, guint end)
 
 static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, guint width, bool wraps_prose)
 {
-    g_auto(Grid) grid = grid_measure(table, spacing);
+    g_auto(TableGrid) grid = grid_measure(table, spacing);
     if (wraps_prose ? !fit_whole(&grid, width) : grid_width(&grid) > width)
         return false;
 
@@ -301,7 +298,7 @@ static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, gu
 GArray *grid_parts(const Table *table, guint width)
 {
     g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
-    GArray *parts = g_array_new(FALSE, FALSE, sizeof(Grid));
+    GArray *parts = g_array_new(FALSE, FALSE, sizeof(TableGrid));
     g_array_set_clear_func(parts, (GDestroyNotify)grid_clear);
 
     for (size_t i = 0; i < READABLE_SPACINGS; i++)
@@ -313,7 +310,7 @@ GArray *grid_parts(const Table *table, guint width)
 
     GridSpacing spacing = spacings[0];
     spacing.word_width = width / 4;
-    g_auto(Grid) grid = grid_measure(table, spacing);
+    g_auto(TableGrid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);
     widen_divided_groups(&grid, width);
     for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width))

@@ -21,7 +21,7 @@ typedef struct {
     char *heading;     /* its own */
     guint width;
     guint fraction; /* the part of the width for the decimal point and the digits after it */
-    guint extra;    /* the part of the width for what follows the number, such as an interval */
+    guint extra;    /* the part of the width for marks that the gap has no room for */
     guint overhang; /* 1 if a mark can stand in the gap after it */
 } GridColumn;
 
@@ -31,19 +31,19 @@ typedef struct {
     guint labels; /* the number of columns with row labels */
     guint count;
     GridColumn *columns;
-} Grid;
+} TableGrid;
 
-/* Returns the parts (Grid) of a table, which must outlive them.  Free the array. */
+/* Returns the parts (TableGrid) of a table, which must outlive them.  Free the array. */
 GArray *grid_parts(const Table *table, guint width);
 
 /* Returns the column after the group that begins at `first`. */
-guint grid_group_end(const Grid *grid, guint first);
+guint grid_group_end(const TableGrid *grid, guint first);
 
 /* Returns the width of the columns from `first` to before `end`, with the gaps between them. */
-guint grid_span_width(const Grid *grid, guint first, guint end);
+guint grid_span_width(const TableGrid *grid, guint first, guint end);
 
 /* Returns how many labels of a row only repeat those above them.  Its last label is always printed. */
-guint grid_repeated_labels(const Grid *part, guint row);
+guint grid_repeated_labels(const TableGrid *part, guint row);
 
 /* Returns the room after a number that aligns its decimal point with the others of its column. */
 guint grid_missing_decimals(const GridColumn *column, const char *number);

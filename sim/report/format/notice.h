@@ -6,9 +6,7 @@
 typedef enum {
     NOTICE_WARNING, /* an error with --strict */
     NOTICE_NOTE,
-    NOTICE_FOOTNOTE,   /* printed below a table */
-    NOTICE_DEFINITION, /* a footnote only in documents, whose readers may lack `banyan explain` */
-    NOTICE_LEGEND,     /* a footnote that defines a heading; a screen has it directly below its table */
+    NOTICE_FOOTNOTE, /* printed below a table */
 } NoticeKind;
 
 typedef struct {

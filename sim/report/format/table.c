@@ -34,22 +34,20 @@ static void cell_clear(gpointer data)
     TableCell *cell = data;
     g_free(cell->text);
     g_free(cell->unbroken);
-    g_free(cell->extra);
-    g_free(cell->range);
+    g_free(cell->subheading);
     g_free(cell->mark);
 }
 
-static void add_cell(Table *table, const char *text, const char *extra, const char *range, const char *mark,
-                     bool lopsided)
+static void add_cell(Table *table, const char *text, const char *subheading, const char *mark)
 {
-    TableCell cell = { .text = table_clean(text), .unbroken = printable(text, 0xa0), .extra = table_clean(extra),
-                       .range = table_clean(range), .mark = table_clean(mark), .is_lopsided = lopsided };
+    TableCell cell = { .text = table_clean(text), .unbroken = printable(text, 0xa0),
+                       .subheading = table_clean(subheading), .mark = table_clean(mark) };
     g_array_append_val(table->cells, cell);
 }
 
 static void append_column(Table *table, char align)
 {
-    TableColumn column = { .align = align, .gap = table_columns(table) ? 2 : 0 };
+    TableColumn column = { .align = align };
     g_array_append_val(table->columns, column);
 }
 
@@ -73,24 +71,10 @@ void table_free(Table *table)
     g_free(table);
 }
 
-void table_add_pair(Table *table, const char *number, const char *rest)
-{
-    add_cell(table, number, rest, rest, "", false);
-}
-
-void table_printed(Table *table, Printed printed, const char *mark)
-{
-    const char *space = *printed.range && *mark ? " " : "";
-    g_autofree char *own = g_strconcat(printed_interval(&printed, false), space, mark, NULL);
-    g_autofree char *range = g_strconcat(printed.range, space, mark, NULL);
-    add_cell(table, printed.number, own, range, "", !printed.around);
-    printed_clear(&printed);
-}
-
 void table_column(Table *table, char align, const char *heading, const char *subheading)
 {
     append_column(table, align);
-    table_add_pair(table, heading, subheading);
+    add_cell(table, heading, subheading, "");
 }
 
 void table_add_column(Table *table, TableColumn column, const char *heading)
@@ -99,16 +83,11 @@ void table_add_column(Table *table, TableColumn column, const char *heading)
     table_add(table, heading);
 }
 
-void table_estimate(Table *table, const Estimate *estimate, Scale scale)
-{
-    table_printed(table, measure_printed(estimate, scale, -1), "");
-}
-
-void table_add(Table *table, const char *text) { table_add_pair(table, text, ""); }
+void table_add(Table *table, const char *text) { add_cell(table, text, "", ""); }
 
 void table_add_marked(Table *table, const char *number, const char *mark)
 {
-    add_cell(table, number, "", "", mark, false);
+    add_cell(table, number, "", mark);
 }
 
 void table_take(Table *table, char *text)
@@ -156,14 +135,6 @@ const GPtrArray *table_notes(const Table *table)
 }
 
 guint table_rows(const Table *table) { return table->cells->len / table_columns(table) - 1; }
-
-Table table_in_one_notation(const Table *table, guint rows, guint columns)
-{
-    Table view = *table;
-    for (guint row = 0; row <= rows; row++)
-        for (guint c = 0; c < columns; c++) view.has_ranges |= table_cell(table, row, c)->is_lopsided;
-    return view;
-}
 
 /* ---- documents ---- */
 
@@ -230,133 +201,4 @@ char *table_markup(const char *text, TableStyle style)
     GString *out = g_string_new("");
     latex_append_prose(out, quoted);
     return g_string_free(out, FALSE);
-}
-
-char *table_cell_text(const Table *table, guint row, guint column, TableStyle style)
-{
-    const TableCell *cell = table_cell(table, row, column);
-    const char *extra = table_extra(table, row, column);
-    g_autofree char *whole = g_strconcat(cell->text, *cell->text && *extra ? " " : "", extra, cell->mark, NULL);
-    return table_escape(whole, style);
-}
-
-/* What each style writes before, between and after the cells of a row, and after the last row. */
-static const struct { const char *before, *between, *after, *end; } frames[] = {
-    [TABLE_HTML] = { "<tr>", "", "</tr>\n", "</table></div>\n" },
-    [TABLE_MARKDOWN] = { "| ", " | ", " |\n", "" },
-    [TABLE_LATEX] = { "", " & ", " \\\\\n", "\\hline\n\\end{tabular}\n" },
-};
-
-static void write_cell(const Table *table, TableStyle style, guint row, guint column, GString *out)
-{
-    bool right = table_column_at(table, column)->align == 'r';
-    const char *tag = row ? "td" : "th";
-    g_autofree char *text = table_cell_text(table, row, column, style);
-    if (style == TABLE_HTML) g_string_append_printf(out, "<%s%s>%s</%s>", tag, right ? " class=\"r\"" : "", text, tag);
-    else g_string_append(out, text);
-}
-
-static void begin_tabular(const Table *table, GString *out)
-{
-    g_string_append(out, "\\begin{tabular}{");
-    for (guint c = 0; c < table_columns(table); c++) g_string_append_c(out, table_column_at(table, c)->align);
-    g_string_append(out, "}\n\\hline\n");
-}
-
-/* Writes the line between the headings and the other rows, if the style has such a line. */
-static void write_rule(const Table *table, TableStyle style, GString *out)
-{
-    if (style == TABLE_LATEX) g_string_append(out, "\\hline\n");
-    if (style != TABLE_MARKDOWN) return;
-    for (guint c = 0; c < table_columns(table); c++)
-        g_string_append(out, table_column_at(table, c)->align == 'r' ? "| ---: " : "| --- ");
-    g_string_append(out, "|\n");
-}
-
-static void write_document(const Table *table, TableStyle style, GString *out)
-{
-    if (style == TABLE_HTML) g_string_append(out, "<div class=\"scroll\"><table>\n");
-    if (style == TABLE_LATEX) begin_tabular(table, out);
-    for (guint row = 0; row <= table_rows(table); row++) {
-        for (guint c = 0; c < table_columns(table); c++) {
-            g_string_append(out, c ? frames[style].between : frames[style].before);
-            write_cell(table, style, row, c, out);
-        }
-        g_string_append(out, frames[style].after);
-        if (!row) write_rule(table, style, out);
-    }
-    g_string_append(out, frames[style].end);
-}
-
-void table_end(Table *table, TableStyle style, GString *out)
-{
-    g_assert(table->cells->len % table_columns(table) == 0);
-    Table view = table_in_one_notation(table, table_rows(table), table_columns(table));
-    if (style == TABLE_PLAIN) table_write_plain(&view, out);
-    else write_document(&view, style, out);
-    table_free(table);
-}
-
-/* ---- tables that must fit a printed page ---- */
-
-enum {
-    PAGE_ROWS = 32,     /* so many rows fit on a page, with headings, caption and footnotes */
-    HEADING_WIDTH = 9,  /* characters per line of a heading, unless its cells are wider */
-};
-
-static void write_wrapped_heading(const Table *table, guint column, GString *out)
-{
-    guint width = HEADING_WIDTH;
-    for (guint row = 1; row <= table_rows(table); row++) {
-        g_autofree char *cell = table_cell_text(table, row, column, TABLE_PLAIN);
-        width = MAX(width, layout_width(cell));
-    }
-
-    g_autofree char *heading = table_cell_text(table, 0, column, TABLE_PLAIN);
-    g_autoptr(GPtrArray) lines = layout_wrap(heading, width);
-    g_string_append_printf(out, "\\begin{tabular}[b]{@{}%c@{}}", table_column_at(table, column)->align);
-    for (guint i = 0; i < lines->len; i++) {
-        g_string_append(out, i ? "\\\\" : "");
-        latex_append(out, lines->pdata[i]);
-    }
-    g_string_append(out, "\\end{tabular}");
-}
-
-/* A footnote mark takes no room, so that the digits stay aligned. */
-static void write_printed_row(const Table *table, guint row, GString *out)
-{
-    for (guint c = 0; c < table_columns(table); c++) {
-        const char *mark = table_cell(table, row, c)->mark;
-        g_string_append(out, c ? " & " : "");
-        if (!row) {
-            write_wrapped_heading(table, c, out);
-        } else if (*mark) {
-            latex_append(out, table_cell(table, row, c)->text);
-            g_string_append(out, "\\rlap{");
-            latex_append(out, mark);
-            g_string_append_c(out, '}');
-        } else {
-            write_cell(table, TABLE_LATEX, row, c, out);
-        }
-    }
-    g_string_append(out, row ? " \\\\\n" : " \\\\\n\\hline\n");
-}
-
-GPtrArray *table_end_pages(Table *table)
-{
-    guint rows = table_rows(table);
-    Table view = table_in_one_notation(table, rows, table_columns(table));
-    GPtrArray *pages = g_ptr_array_new_with_free_func(g_free);
-    for (guint first = 1; first <= rows; first += PAGE_ROWS) {
-        GString *out = g_string_new("");
-        begin_tabular(table, out);
-        write_printed_row(&view, 0, out);
-        for (guint row = first; row <= rows && row < first + PAGE_ROWS; row++)
-            write_printed_row(&view, row, out);
-        g_string_append(out, "\\hline\n\\end{tabular}");
-        g_ptr_array_add(pages, g_string_free(out, FALSE));
-    }
-
-    table_free(table);
-    return pages;
 }

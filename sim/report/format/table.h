@@ -10,11 +10,10 @@ typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle
 
 typedef struct Table Table;
 
-/* Documents use only `align`. */
 typedef struct {
     char align;                 /* 'l' (left) or 'r' (right) */
-    guint gap;                  /* plain text: the spaces before the column */
-    guint width;                /* plain text: a longer cell moves the rest of its row; 0: that of the widest cell */
+    guint gap;                  /* table_line(): the spaces before the column */
+    guint width;                /* table_line(): a longer cell moves the rest of its row */
     bool is_prose;              /* a screen wraps its cells before it divides the table; needs the alignment 'l' */
 } TableColumn;
 
@@ -24,11 +23,11 @@ Table *table_new(const char *columns);
 void table_free(Table *table);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Table, table_free)
 
-/* Adds a column with its heading to a table that has no rows yet.  `align` is 'l' (left) or 'r' (right).  On a
- * terminal, neighboring columns with an equal `heading` share it, and `subheading` is below.  Both may be "". */
+/* Adds a column with its heading to a table that has no rows yet.  `align` is 'l' (left) or 'r' (right).
+ * Neighboring columns with an equal `heading` share it, and `subheading` is below.  Both may be "". */
 void table_column(Table *table, char align, const char *heading, const char *subheading);
 
-/* Like table_column(), with all properties of the column.  Plain text has no line for headings that are all "". */
+/* Like table_column(), with all properties of the column. */
 void table_add_column(Table *table, TableColumn column, const char *heading);
 
 /* Adds the next cell, row by row, with a copy of the text. */
@@ -39,16 +38,6 @@ void table_add_marked(Table *table, const char *number, const char *mark);
 
 /* Like table_add(), but also frees `text`. */
 void table_take(Table *table, char *text);
-
-/* Adds a cell with a number and what follows it, such as a mark.  Numbers are aligned at their decimal points. */
-void table_add_pair(Table *table, const char *number, const char *rest);
-
-/* Adds a cell with a mean and its interval, followed by `mark`, which may be "".  All intervals of a table get the same
- * notation.  Frees the texts of `printed`. */
-void table_printed(Table *table, Printed printed, const char *mark);
-
-/* Like table_printed(), for the texts from measure_printed() with their own decimal places. */
-void table_estimate(Table *table, const Estimate *estimate, Scale scale);
 
 /* Adds several cells; the last argument is NULL. */
 void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
@@ -94,12 +83,6 @@ guint table_rows(const Table *table);
 /* Formats one row of plain text, for output that is printed before the next row is known.  `texts` ends with NULL, and
  * is not cleaned.  A column without a width is not padded.  Free the line, which has no line feed. */
 char *table_line(const TableColumn *columns, const char *const *texts);
-
-/* Appends the table to `out`, and frees it. */
-void table_end(Table *table, TableStyle style, GString *out);
-
-/* Returns a LaTeX tabular (char *) with wrapped headings for each page that the table needs, and frees the table. */
-GPtrArray *table_end_pages(Table *table);
 
 /* Returns a copy of `text` in which the special characters of HTML, Markdown or LaTeX are escaped.  Free it. */
 char *table_escape(const char *text, TableStyle style);

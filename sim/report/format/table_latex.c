@@ -19,8 +19,8 @@ static double character_width(gunichar character)
         const char *characters;
         double width;
     } classes[] = {
-        { "il.,:;!'[]", 2.3 }, { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
-        { "0123456789ago*/", 4.0 }, { "bdhknpquvxy_", 4.5 }, { "MW", 8.1 },
+        { "il.,:;!'[]", 2.3 },      { "fj -I" NO_BREAK, 2.9 }, { "rst()", 3.2 }, { "cez", 3.6 },
+        { "0123456789ago*/", 4.0 }, { "bdhknpquvxy_", 4.5 },   { "MW", 8.1 },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(classes); i++)
@@ -57,7 +57,7 @@ static double column_width(const Table *table, const GridColumn *column)
     return widest;
 }
 
-static double part_width(const Grid *part)
+static double part_width(const TableGrid *part)
 {
     double width = 0;
     for (guint first = 0; first < part->count; first = grid_group_end(part, first)) {
@@ -75,12 +75,12 @@ static double part_width(const Grid *part)
 static bool all_fit(const GArray *parts)
 {
     for (guint i = 0; i < parts->len; i++)
-        if (part_width(&g_array_index(parts, Grid, i)) > LINE_WIDTH)
+        if (part_width(&g_array_index(parts, TableGrid, i)) > LINE_WIDTH)
             return false;
     return true;
 }
 
-/* Returns the widest layout (an array of Grid) that fits on paper. */
+/* Returns the widest layout (an array of TableGrid) that fits on paper. */
 static GArray *fitting_parts(const Table *table)
 {
     enum { MAX_CHARACTERS = 108, MIN_CHARACTERS = 48, STEP = 3 };
@@ -132,7 +132,7 @@ static char alignment(const GridColumn *column)
 }
 
 /* Returns false if there are none. */
-static bool write_group_headings(GString *out, const Grid *part)
+static bool write_group_headings(GString *out, const TableGrid *part)
 {
     g_autoptr(GString) row = g_string_new("");
     g_autoptr(GString) rules = g_string_new("");
@@ -153,7 +153,7 @@ static bool write_group_headings(GString *out, const Grid *part)
     return rules->len > 0;
 }
 
-static void write_headings(GString *out, const Grid *part)
+static void write_headings(GString *out, const TableGrid *part)
 {
     g_string_append(out, "\\begin{tabular}{");
     for (guint c = 0; c < part->count; c++)
@@ -189,7 +189,7 @@ static void write_number(GString *out, const TableCell *cell, const GridColumn *
 }
 
 /* Returns the number of rows from this one on that share its label in the column. */
-static guint rows_with_label(const Grid *part, guint row, guint column)
+static guint rows_with_label(const TableGrid *part, guint row, guint column)
 {
     guint end = row + 1;
     while (end <= table_rows(part->table) && grid_repeated_labels(part, end) > column)
@@ -198,7 +198,7 @@ static guint rows_with_label(const Grid *part, guint row, guint column)
 }
 
 /* `above` lines of the page are used.  Returns the number of lines. */
-static guint write_row(GString *out, const Grid *part, guint row, guint above)
+static guint write_row(GString *out, const TableGrid *part, guint row, guint above)
 {
     guint repeated = above ? grid_repeated_labels(part, row) : 0;
     guint height = 1;
@@ -227,13 +227,13 @@ static guint write_row(GString *out, const Grid *part, guint row, guint above)
     return height;
 }
 
-static bool begins_group(const Grid *part, guint row)
+static bool begins_group(const TableGrid *part, guint row)
 {
     bool follows_group = grid_repeated_labels(part, row - 1) > 0;
     return !grid_repeated_labels(part, row) && (follows_group || rows_with_label(part, row, 0) > 1);
 }
 
-static void write_subheading(GString *out, const Grid *part, const char *text, bool is_first)
+static void write_subheading(GString *out, const TableGrid *part, const char *text, bool is_first)
 {
     g_string_append(out, is_first ? "" : "\\noalign{\\kern.6ex}\n");
     g_string_append_printf(out, "\\multicolumn{%u}{l}{\\itshape ", part->count);
@@ -243,7 +243,7 @@ static void write_subheading(GString *out, const Grid *part, const char *text, b
 
 /* Takes the rows from *row on that fit on a page, and advances *row.  If `whole` is not NULL, the part lacks the first
  * column of that table, whose texts then stand above their rows. */
-static Tabular next_tabular(const Grid *part, const Table *whole, guint *row)
+static Tabular next_tabular(const TableGrid *part, const Table *whole, guint *row)
 {
     GString *out = g_string_new("");
     write_headings(out, part);
@@ -270,7 +270,7 @@ static void tabular_clear(gpointer tabular)
     g_free(((Tabular *)tabular)->latex);
 }
 
-static void add_tabulars(GArray *tabulars, const Grid *part, const Table *whole)
+static void add_tabulars(GArray *tabulars, const TableGrid *part, const Table *whole)
 {
     for (guint row = 1; row <= table_rows(part->table);) {
         Tabular tabular = next_tabular(part, whole, &row);
@@ -292,7 +292,7 @@ static bool add_with_subheadings(GArray *tabulars, const Table *table)
     Table rest = { .columns = columns, .cells = cells, .first_total = table->first_total };
     g_autoptr(GArray) parts = fitting_parts(&rest);
     if (parts->len == 1)
-        add_tabulars(tabulars, &g_array_index(parts, Grid, 0), table);
+        add_tabulars(tabulars, &g_array_index(parts, TableGrid, 0), table);
     return parts->len == 1;
 }
 
@@ -306,6 +306,6 @@ GArray *table_tabulars(const Table *table)
         return tabulars;
 
     for (guint i = 0; i < parts->len; i++)
-        add_tabulars(tabulars, &g_array_index(parts, Grid, i), NULL);
+        add_tabulars(tabulars, &g_array_index(parts, TableGrid, i), NULL);
     return tabulars;
 }

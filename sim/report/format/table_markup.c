@@ -32,7 +32,7 @@ static void write_dashes(GString *out, const GridColumn *column)
     g_string_append_printf(out, "| %s%s ", dashes, column->is_left ? "" : ":");
 }
 
-static void write_markdown_row(GString *out, const Grid *grid, guint row)
+static void write_markdown_row(GString *out, const TableGrid *grid, guint row)
 {
     for (guint c = 0; c < grid->count; c++) {
         const GridColumn *column = &grid->columns[c];
@@ -46,7 +46,7 @@ static void write_markdown_row(GString *out, const Grid *grid, guint row)
 void table_write_markdown(const Table *table, GString *out)
 {
     g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
-    const Grid *grid = &g_array_index(parts, Grid, 0);
+    const TableGrid *grid = &g_array_index(parts, TableGrid, 0);
 
     write_markdown_row(out, grid, 0);
     for (guint c = 0; c < grid->count; c++)
@@ -71,7 +71,7 @@ static void write_html_heading(GString *out, const GridColumn *column, bool has_
     g_string_append(out, "</th>");
 }
 
-static void write_html_headings(GString *out, const Grid *grid)
+static void write_html_headings(GString *out, const TableGrid *grid)
 {
     g_autoptr(GString) below = g_string_new("");
     for (guint c = 0; c < grid->count; c++)
@@ -110,7 +110,7 @@ static void write_html_cell(GString *out, const TableCell *cell, const GridColum
 void table_write_html(const Table *table, GString *out)
 {
     g_autoptr(GArray) parts = grid_parts(table, UNLIMITED);
-    const Grid *grid = &g_array_index(parts, Grid, 0);
+    const TableGrid *grid = &g_array_index(parts, TableGrid, 0);
 
     g_string_append(out, "<thead>\n");
     write_html_headings(out, grid);

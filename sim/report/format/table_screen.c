@@ -20,7 +20,7 @@ static void put(GPtrArray *lines, guint index, guint x, const char *text)
     g_string_append(line, text);
 }
 
-static guint column_x(const Grid *part, guint c)
+static guint column_x(const TableGrid *part, guint c)
 {
     return c ? grid_span_width(part, 0, c) + part->spacing.gap : 0;
 }
@@ -34,7 +34,7 @@ static char *rule_new(guint width)
 }
 
 /* The lines of headings count from the bottom.  Returns how many this one takes. */
-static guint put_heading(GPtrArray *lines, const Grid *part, guint c)
+static guint put_heading(GPtrArray *lines, const TableGrid *part, guint c)
 {
     const GridColumn *column = &part->columns[c];
     g_autoptr(GPtrArray) texts = layout_wrap_cell(column->heading, column->width);
@@ -45,7 +45,7 @@ static guint put_heading(GPtrArray *lines, const Grid *part, guint c)
     return texts->len;
 }
 
-static void put_group_headings(GPtrArray *lines, const Grid *part, guint first)
+static void put_group_headings(GPtrArray *lines, const TableGrid *part, guint first)
 {
     guint end = grid_group_end(part, first);
     guint height = 0;
@@ -67,7 +67,7 @@ static void put_group_headings(GPtrArray *lines, const Grid *part, guint first)
     }
 }
 
-static void write_headings(GString *out, const Grid *part)
+static void write_headings(GString *out, const TableGrid *part)
 {
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(line_free);
     for (guint c = 0; c < part->count; c = grid_group_end(part, c))
@@ -77,7 +77,7 @@ static void write_headings(GString *out, const Grid *part)
         layout_end_line(g_string_append(out, ((GString *)lines->pdata[i - 1])->str));
 }
 
-static void write_row(GString *out, const Grid *part, guint row)
+static void write_row(GString *out, const TableGrid *part, guint row)
 {
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(line_free);
     for (guint c = grid_repeated_labels(part, row); c < part->count; c++) {
@@ -100,7 +100,7 @@ static void write_row(GString *out, const Grid *part, guint row)
         layout_end_line(g_string_append(out, ((GString *)lines->pdata[i])->str));
 }
 
-static void write_part(GString *out, const Grid *part)
+static void write_part(GString *out, const TableGrid *part)
 {
     g_autofree char *rule = rule_new(grid_span_width(part, 0, part->count));
     write_headings(out, part);
@@ -113,11 +113,10 @@ static void write_part(GString *out, const Grid *part)
 
 void table_write_screen(const Table *table, guint width, GString *out)
 {
-    Table view = table_in_one_notation(table, table_rows(table), table_columns(table));
-    g_autoptr(GArray) parts = grid_parts(&view, width);
+    g_autoptr(GArray) parts = grid_parts(table, width);
     for (guint i = 0; i < parts->len; i++) {
         if (i)
             g_string_append_c(out, '\n');
-        write_part(out, &g_array_index(parts, Grid, i));
+        write_part(out, &g_array_index(parts, TableGrid, i));
     }
 }

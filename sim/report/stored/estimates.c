@@ -225,20 +225,6 @@ bool samples_extremes(const Samples *samples, guint metric, double *least, doubl
     return !isnan(*least);
 }
 
-Scale samples_scale(const Samples *samples, guint metric)
-{
-    double least = NAN, most = 0;
-    for (guint i = 0, points = samples->points->len; i < samples->variants->len * points; i++) {
-        double size = fabs(samples_mean(samples, i / points, i % points, metric).value);
-        if (size > 0) {
-            least = fmin(least, size);
-            most = fmax(most, size);
-        }
-    }
-    const char *name = samples_metric(samples, metric);
-    return measure_scale(name, measure_typical(name, least, most));
-}
-
 double samples_spread(const Samples *samples, guint point, guint metric)
 {
     double least = NAN, most = NAN;
