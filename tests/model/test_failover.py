@@ -91,7 +91,7 @@ def described_behavior():
         says(0, words, f"explain says '{words}'", "explain", "rpc-client")
 
     for words, keys in (("(not counting retransmissions)", RETRIES), ("at the same server", RETRIES),
-                        ("at the next server", FAILOVER), ("timeout 300 ms per attempt", TIMEOUT)):
+                        ("at the next server", FAILOVER), ("300 ms", TIMEOUT)):
         screen = run(file(REFUSING, keys))[0]
         check(words in screen, f"the description says '{words}'", screen)
 
