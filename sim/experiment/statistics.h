@@ -21,8 +21,7 @@ typedef struct {
     double low, high;
     double variance;            /* sample variance of the values; NaN if count < 2 */
     double least, most;
-    bool lopsided;              /* texts show the interval as "low to high" also if it is symmetric */
-    bool few_runs;              /* the runs are too few, so texts show the interval also if it is narrow */
+    bool few_runs;              /* the runs are too few to sample rare failures */
     bool cut;                   /* the end of the run has cut the value, so texts say "more than" */
     bool exact;                 /* every seed gives this value, so low and high equal it, also after one run */
 } Estimate;

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "report/format/layout.h"
-#include "report/format/rounding.h"
 #include "report/document/document.h"
 
 static void assert_prints(const Document *document, guint width, const char *expected)
@@ -191,7 +190,7 @@ static void name_stays_whole_beside_two_keys(void)
 
 static void numbers_stay_readable(void)
 {
-    g_autofree char *numbers = rounded_with_commas("−1234567.12345 to 999, ±1800, 1e-06");
+    g_autofree char *numbers = digits_grouped("−1234567.12345 to 999, ±1800, 1e-06");
     g_autoptr(Document) document = document_new();
     document_paragraph(document, "%s 5 %%", numbers);
     assert_prints(document, 40, "−1,234,567.12345 to 999, ±1,800, 1e-06\n5 %\n");

@@ -127,15 +127,6 @@ void layout_paragraph(GString *out, const char *text, guint width)
     for (guint i = 0; i < lines->len; i++) g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
 }
 
-void layout_hanging(GString *out, const char *lead, guint indent, const char *text, guint width)
-{
-    g_autoptr(GPtrArray) lines = layout_wrap(text, width - indent);
-    for (guint i = 0; i < lines->len; i++) {
-        layout_pad(out, i ? "" : lead, indent, true);
-        g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
-    }
-}
-
 char *layout_list(const GPtrArray *texts)
 {
     GString *out = g_string_new("");

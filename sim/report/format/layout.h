@@ -32,9 +32,6 @@ GPtrArray *layout_wrap(const char *text, guint width);
 /* Appends the text to `out`, in lines of at most `width` columns. */
 void layout_paragraph(GString *out, const char *text, guint width);
 
-/* The same, indented by `indent` columns.  `lead` stands in the indentation of the first line. */
-void layout_hanging(GString *out, const char *lead, guint indent, const char *text, guint width);
-
 /* Joins an array of char * to a list: "a, b and c".  Free the result. */
 char *layout_list(const GPtrArray *texts);
 

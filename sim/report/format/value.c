@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "report/format/layout.h"
-#include "report/format/rounding.h"
 
 #define NOISE 1e-6      /* floating-point error of a mean, in units of its last printed digit */
 #define EQUAL_RUNS 1e-9 /* relative width of an interval that comes from such errors alone */
@@ -50,6 +49,18 @@ static int places_to_show(double value, int places, Direction direction)
     return places;
 }
 
+/* True if rounding to so many places would let a percentage reach a common target that it misses. */
+static bool crosses_target(double percent, int places)
+{
+    static const double targets[] = { 50, 90, 95, 99, 99.9, 100 };
+    for (size_t i = 0; i < G_N_ELEMENTS(targets); i++) {
+        double shortfall = (targets[i] - percent) * pow(10, places);
+        if (shortfall > NOISE && shortfall <= 0.5 + NOISE)
+            return true;
+    }
+    return false;
+}
+
 static int usual_percent_places(double percent)
 {
     return rounded(percent, 1, ROUND_UP) == 100 && rounded(percent, 1, ROUND_DOWN) < 100 ? 2 : 1;
@@ -63,7 +74,7 @@ static int places_of(double value, Scale scale)
 
     if (is_percentage(scale)) {
         int places = places_to_show(value, usual_percent_places(value), ROUND_NEAREST);
-        return percent_target_crossed(value, places) ? places + 1 : places;
+        return crosses_target(value, places) ? places + 1 : places;
     }
 
     if (value == 0 || (scale.whole && value == round(value) && fabs(value) < PLAIN_MAX))
@@ -75,7 +86,7 @@ static int places_of(double value, Scale scale)
 
 static Direction direction_of(double value, Scale scale)
 {
-    return is_percentage(scale) && percent_target_crossed(value, places_of(value, scale)) ? ROUND_DOWN : ROUND_NEAREST;
+    return is_percentage(scale) && crosses_target(value, places_of(value, scale)) ? ROUND_DOWN : ROUND_NEAREST;
 }
 
 /* ---- texts ---- */
@@ -89,7 +100,7 @@ static char *number_text(double value, int places, Direction direction, const ch
     double size = fabs(rounded(value, places, direction));
     bool has_exponent = size != 0 && (size < PLAIN_MIN || size >= PLAIN_MAX);
     g_autofree char *digits = has_exponent ? digits_format("%.2e", size) : digits_fixed(size, MAX(places, 0));
-    g_autofree char *grouped = rounded_with_commas(digits);
+    g_autofree char *grouped = digits_grouped(digits);
 
     const char *sign = value < 0 ? "−" : plus;
     return g_strconcat(size == 0 ? "" : sign, grouped, NULL);
@@ -105,6 +116,15 @@ double value_as_printed(double value, Scale scale)
 {
     value *= scale.factor;
     return rounded(value, places_of(value, scale), direction_of(value, scale)) / scale.factor;
+}
+
+char *value_brief(double value, Scale scale)
+{
+    double shown = value_as_printed(value, scale) * scale.factor;
+    int places = places_of(value * scale.factor, scale);
+    while (places > 0 && rounded(shown, places - 1, ROUND_DOWN) == rounded(shown, places - 1, ROUND_UP))
+        places--;
+    return number_text(shown, places, ROUND_NEAREST, "");
 }
 
 char *value_with_unit(const char *number, Scale scale)

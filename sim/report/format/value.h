@@ -30,6 +30,9 @@ char *value_text(double value, Scale scale);
 /* Returns the value that this text stands for. */
 double value_as_printed(double value, Scale scale);
 
+/* Like value_text(), without zeros at the end, for a number that stands in no table.  Free it. */
+char *value_brief(double value, Scale scale);
+
 /* Returns such a number with its unit, for a sentence: "98.5 %".  Free it. */
 char *value_with_unit(const char *number, Scale scale);
 

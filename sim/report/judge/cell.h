@@ -58,9 +58,6 @@ const char *cell_why_empty(const Samples *samples, guint variant, guint point, c
 /* True if all of several runs have the same value, although something in them is random. */
 bool cell_has_equal_runs(const JudgedCell *cell);
 
-/* Returns "all 20 runs", which stands in place of the interval of equal runs.  The text is never freed. */
-const char *equal_runs_text(size_t runs);
-
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
 bool cell_is_median(const Samples *samples, const char *metric);
 

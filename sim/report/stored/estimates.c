@@ -235,11 +235,3 @@ double samples_spread(const Samples *samples, guint point, guint metric)
     }
     return isnan(least) ? 0 : most - least;
 }
-
-bool samples_pools_any(const Samples *samples, const GArray *chosen)
-{
-    for (guint i = 0; i < chosen->len && samples->replications > 1; i++)
-        if (measure_is_pooled(samples_metric(samples, g_array_index(chosen, guint, i))))
-            return true;
-    return false;
-}

@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "report/format/rounding.h"
 #include "report/judge/expectation.h"
 #include "report/stored/absence.h"
 #include "report/stored/sweep.h"
@@ -51,7 +50,7 @@ void goals_add_sentence(Document *document, const Samples *samples, const GArray
 static char *all_digits(double value, Scale scale)
 {
     g_autofree char *digits = digits_format("%.12g", fabs(value) * scale.factor);
-    g_autofree char *grouped = rounded_with_commas(digits);
+    g_autofree char *grouped = digits_grouped(digits);
     return g_strconcat(value < 0 ? "−" : "", grouped, NULL);
 }
 
