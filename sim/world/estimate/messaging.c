@@ -7,6 +7,7 @@
 
 #include "core/bursts.h"
 #include "model/socket_sections.h"
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "world/estimate/model_index.h"
 
@@ -23,7 +24,7 @@
 #define SECONDS_ROUTES 150e-9 /* for each link, after a failure or repair */
 
 /* Lower bounds. */
-enum { BYTES_OPEN_CALL = 500, BYTES_SENT_MESSAGE = 32 };
+enum { BYTES_OPEN_CALL = 500, BYTES_SENT_MESSAGE = 24 };
 
 #define ASSUMED_LATENCY_NS 50e6
 #define WINDOW_BYTES 212992.0 /* the default size of a socket's buffer */
@@ -33,7 +34,7 @@ typedef struct {
     const ModelIndex *index;
     double end;             /* ns */
     double latency;         /* the mean, ns */
-    double certain_latency; /* the same; 1 if the network has no key for it */
+    double certain_latency; /* the lowest; 1 if it is unknown */
     double subscribers;     /* ZeroMQ sockets */
     double consumed;        /* the most messages that all consumers can process, per ns */
 } Context;
@@ -51,6 +52,38 @@ static bool holds(const Context *context, const Part *part, const char *when)
     return condition_holds(&(Subject){ .scenario = context->index->scenario, .part = part }, when);
 }
 
+/* The lowest value of a duration, ns; `unknown` if the key is missing, or has no such bound. */
+static double least_duration(const Part *part, const char *key, double unknown)
+{
+    if (registry_is_added(part->variant))
+        return unknown;
+
+    const Distribution *law = model_part_field(part, key, PARAM_DURATION_LAW);
+    if (law && (law->kind == LAW_CONSTANT || law->kind == LAW_UNIFORM))
+        return law->a;
+
+    const SimTime *constant = model_part_field(part, key, PARAM_DURATION);
+    return constant ? (double)*constant : unknown;
+}
+
+/* No node is down before this time, ns. */
+static double first_failure(const Scenario *scenario)
+{
+    double first = INFINITY;
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        first = fmin(first, model_part_is(failure, "arrivals") ? 0 : least_duration(failure, "at", 0));
+    }
+    return first;
+}
+
+static double lowest_latency(const Scenario *scenario)
+{
+    if (scenario->network.override_count || scenario->sites)
+        return 1;
+    return least_duration(&scenario->latency, "latency", 1);
+}
+
 static Context context_of(const ModelIndex *index, const RunSize *run)
 {
     const Scenario *scenario = index->scenario;
@@ -58,8 +91,10 @@ static Context context_of(const ModelIndex *index, const RunSize *run)
                         .end = run->seconds * SIM_S - (double)scenario->settings.settle,
                         .latency = ASSUMED_LATENCY_NS,
                         .certain_latency = 1 };
-    if (scenario->latency.variant && params_find(scenario->latency.variant->params, "latency"))
-        context.latency = context.certain_latency = estimate_value(&scenario->latency, "latency");
+    if (scenario->latency.variant && params_find(scenario->latency.variant->params, "latency")) {
+        context.latency = estimate_value(&scenario->latency, "latency");
+        context.certain_latency = lowest_latency(scenario);
+    }
 
     for (guint i = 0; i < scenario->models->len; i++) {
         const Part *part = scenario->models->pdata[i];
@@ -93,6 +128,11 @@ static bool is_local(const Processes *processes, NodeId peer)
     return peer != NODE_NONE && processes->node == peer;
 }
 
+static bool are_apart(const Processes *a, const Processes *b)
+{
+    return a->highest < b->lowest || b->highest < a->lowest;
+}
+
 static double round_trip(const Context *context, const Processes *processes, NodeId peer)
 {
     return is_local(processes, peer) ? 0 : 2 * context->latency;
@@ -113,6 +153,7 @@ typedef struct {
     const Part *last;
     double count;
     double remote; /* those that are not known to share the clients' node */
+    double apart;  /* those that are known to share no node with a client */
     double threads;
 } Servers;
 
@@ -131,6 +172,7 @@ static Servers servers_of(const Context *context, const Part *client, const Proc
         servers.last = server;
         servers.count += own.count;
         servers.remote += is_local(clients, own.node) ? 0 : own.count;
+        servers.apart += are_apart(clients, &own) ? own.count : 0;
         servers.threads += threads > 0 ? own.count * threads : INFINITY;
     }
     return servers;
@@ -163,8 +205,13 @@ static Work calls_work(const Context *context, const Part *part, const Processes
     if (is_closed)
         return work;
 
-    /* A call to another node is open for at least a round trip. */
-    double open = remote * requests * items_within(within_deadline(part, 2 * context->certain_latency), gap, calls);
+    /* A call to another node is open for at least a round trip, unless it times out. */
+    double lasts = within_deadline(part, 2 * context->certain_latency);
+    double timeout = estimate_value(part, "attempt-timeout");
+    if (timeout > 0)
+        lasts = fmin(lasts, timeout);
+
+    double open = servers.apart / servers.count * requests * items_within(lasts, gap, calls);
     work.memory = (Burden){ open * BYTES_OPEN_CALL, part->variant->name, part->name, "calls",
                             "use fewer calls or a longer time between them" };
     return work;
@@ -351,6 +398,7 @@ double messaging_bytes(const Scenario *scenario, const RunSize *run, Burden *lar
 
     g_auto(ModelIndex) index = model_index_new(scenario);
     Context context = context_of(&index, run);
+    context.end = fmin(context.end, first_failure(scenario));
 
     double bytes = 0;
     for (guint i = 0; i < scenario->models->len; i++) {

@@ -12,7 +12,7 @@ bool model_part_is(const Part *part, const char *kind)
     return strcmp(part->variant->name, kind) == 0;
 }
 
-static const void *field_of(const Part *part, const char *key, ParamType type)
+const void *model_part_field(const Part *part, const char *key, ParamType type)
 {
     const Param *param = params_find(part->variant->params, key);
     return param && param->type == type ? (const char *)part->config + param->offset : NULL;
@@ -20,7 +20,7 @@ static const void *field_of(const Part *part, const char *key, ParamType type)
 
 const char *model_part_text(const Part *part, const char *key)
 {
-    const char *const *text = field_of(part, key, PARAM_TEXT);
+    const char *const *text = model_part_field(part, key, PARAM_TEXT);
     return text && *text ? *text : "";
 }
 
@@ -72,7 +72,7 @@ const Part *model_index_service(const ModelIndex *index, const char *name)
 /* The node of the processes `first` to `last` of a section; NODE_NONE if they have several, or random ones. */
 static NodeId only_node(const Part *process, uint32_t first, uint32_t last)
 {
-    const Nodes *nodes = field_of(process, "node", PARAM_NODES);
+    const Nodes *nodes = model_part_field(process, "node", PARAM_NODES);
     if (!nodes || nodes->kind != NODES_LISTED || nodes->count != 1)
         return NODE_NONE;
 
@@ -80,9 +80,26 @@ static NodeId only_node(const Part *process, uint32_t first, uint32_t last)
     return places == 1 || first == last ? nodes->ranges[0].first + first % places : NODE_NONE;
 }
 
+static void widen_bounds(Processes *all, const Part *process, NodeId only)
+{
+    const Nodes *nodes = model_part_field(process, "node", PARAM_NODES);
+    if (only != NODE_NONE) {
+        all->lowest = MIN(all->lowest, only);
+        all->highest = MAX(all->highest, only);
+    } else if (nodes && nodes->kind == NODES_LISTED) {
+        for (uint32_t i = 0; i < nodes->count; i++) {
+            all->lowest = MIN(all->lowest, nodes->ranges[i].first);
+            all->highest = MAX(all->highest, nodes->ranges[i].last);
+        }
+    } else {
+        all->lowest = 0;
+        all->highest = NODE_NONE;
+    }
+}
+
 Processes model_index_processes(const ModelIndex *index, const Part *part, const char *key)
 {
-    Processes all = { .node = NODE_NONE };
+    Processes all = { .node = NODE_NONE, .lowest = NODE_NONE };
     g_auto(GStrv) names = parse_list(model_part_text(part, key));
 
     for (char **name = names; *name; name++) {
@@ -96,6 +113,7 @@ Processes model_index_processes(const ModelIndex *index, const Part *part, const
         last = MIN(last, process_section_count(process->config) - 1);
         NodeId node = only_node(process, first, last);
         all.node = all.count == 0 || all.node == node ? node : NODE_NONE;
+        widen_bounds(&all, process, node);
         all.count += last + 1.0 - first;
         all.start = fmax(all.start, estimate_value(process, "start"));
     }

@@ -22,10 +22,13 @@ typedef struct {
     double count;
     double start; /* of the last one, ns */
     NodeId node;  /* NODE_NONE unless all are known to run on this node */
+
+    NodeId lowest, highest; /* bounds for their nodes */
 } Processes;
 
 /* Returns the processes that a key of the section lists; none if it has no such key. */
 Processes model_index_processes(const ModelIndex *index, const Part *part, const char *key);
 
 bool model_part_is(const Part *part, const char *kind);
+const void *model_part_field(const Part *part, const char *key, ParamType type); /* NULL if it has no such key */
 const char *model_part_text(const Part *part, const char *key); /* "" if the key is missing or not set */

@@ -62,7 +62,19 @@ says(1, "[producer p] count: ", "and too many messages of a publisher", "check",
      scenario(PAIR + PUBLISH.format("direct") + f"count{ENDLESS}"))
 says(1, "[producer p] count: ", "or for a local queue", "check", scenario(f"{QUEUE}processes = s;count{ENDLESS}"))
 
-for name, keys in [("calls within one node", FLOOD.replace("server = s", "server = c")),
+CRASH = "[failure f];kind = crash;nodes = 0;at = 1 s"
+says(1, "[rpc-client k] calls: ", "a later crash does not help", "check", scenario(FLOOD + CRASH))
+
+# Twenty million calls begin within a round trip.
+FAR = FLOOD.replace("10 ms", "10 s").replace("arrivals = 0 s", "arrivals = 1 us")
+says(1, "[rpc-client k] calls: ", "a long round trip keeps calls open", "check", scenario(FAR))
+
+for name, keys in [("calls over a short link", f"{FAR}[link 0-1];latency = 1 ms"),
+                   ("calls over a link that may be short", FAR.replace("10 s", "uniform(1 ms, 20 s)")),
+                   ("calls that time out", f"{FAR}attempt-timeout = 1 ms"),
+                   ("calls that may be local", FAR.replace("node = 1", "node = all")),
+                   ("messages until a crash", f"{QUEUE}processes = s;count = 4000000000;arrivals = 10 us;{CRASH}"),
+                   ("calls within one node", FLOOD.replace("server = s", "server = c")),
                    ("calls without latency", FLOOD.replace("10 ms", "0 ms")),
                    ("calls that are spread over time", FLOOD.replace("arrivals = 0 s", "arrivals = 10 us")),
                    ("calls that begin after the end", f"{FLOOD}start = 30000 s"),
