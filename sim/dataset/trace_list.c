@@ -437,12 +437,36 @@ static bool check_chosen_states(List *list, RowStates states)
 }
 
 /* A node is up during each of its sessions, or down during each of its faults. */
+/* A declared log of outages takes its hours by their titles.  Other tables keep their results, and get a note. */
+static void find_hours(List *list)
+{
+    Sheet *table = &list->table;
+    if (!table_source_value(&table->source, "outage_start") || table_source_value(&table->source, "hour"))
+        return;
+
+    guint hour = time_column_find_hours(&list->times);
+    if (hour == SHEET_NONE || hour == list->at[END] || hour == list->at[END_HOUR])
+        return;
+
+    bool ends_need_hours = !list->ends.is_duration && time_column_has_whole_days(&list->ends);
+    if (ends_need_hours && !table_source_value(&table->source, "end_hour"))
+        list->at[END_HOUR] = time_column_find_hours(&list->ends);
+    if (ends_need_hours && list->at[END_HOUR] == SHEET_NONE)
+        return;
+
+    list->at[HOUR] = hour;
+    time_column_add_hours(&list->times, hour);
+    list->ends = time_column_second(&list->times, list->at[END], list->ends.is_duration);
+    sheet_note(table, "the column '%s' is added to the dates (to ignore it, add hour = none)", table->titles[hour]);
+}
+
 static bool read_sessions(List *list)
 {
     Sheet *table = &list->table;
     bool has_durations = table_source_value(&table->source, "duration") ||
                          title_says(table->titles[list->at[END]], "duration|length");
     list->ends = time_column_second(&list->times, list->at[END], has_durations);
+    find_hours(list);
     time_column_add_hours(&list->ends, list->at[END_HOUR]);
     RowStates states = find_states(list);
     if (!check_chosen_states(list, states))

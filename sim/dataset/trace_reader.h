@@ -90,6 +90,12 @@ TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guin
 /* Describes the column of the ends or durations. */
 TimeColumn time_column_second(const TimeColumn *first, guint column, bool is_duration);
 
+/* True if the column has only dates without a time of day. */
+bool time_column_has_whole_days(const TimeColumn *times);
+
+/* Returns the column whose title says that it has the hours of such dates; or SHEET_NONE. */
+guint time_column_find_hours(const TimeColumn *times);
+
 /* Completes the description: `hour` is TimeColumn.hour, as the user has chosen it. */
 void time_column_add_hours(TimeColumn *times, guint hour);
 

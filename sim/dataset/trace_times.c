@@ -152,6 +152,25 @@ static bool has_day_numbers(const TimeColumn *times)
            cell_whole(sheet_cell(times->table, 0, times->column), &first) && first < FIRST_LIKELY_DAY;
 }
 
+bool time_column_has_whole_days(const TimeColumn *times)
+{
+    for (guint row = 0; row < times->table->rows; row++) {
+        const char *cell = sheet_cell(times->table, row, times->column);
+        SimTime time;
+        if (cell_is_missing(cell))
+            continue;
+        if (cell_is_quantity(cell) || !sheet_date(times->table, row, times->column, &time, NULL) || time % TRACE_DAY)
+            return false;
+    }
+    return true;
+}
+
+guint time_column_find_hours(const TimeColumn *times)
+{
+    guint found = find_column(times, times->is_end ? "endhour" : "starthour|hour", TITLE_PART);
+    return found != SHEET_NONE && time_column_has_whole_days(times) ? found : SHEET_NONE;
+}
+
 void time_column_add_hours(TimeColumn *times, guint hour)
 {
     times->hour = hour;
@@ -303,7 +322,8 @@ static void note_unused(const TimeColumn *times, const char *key, guint column)
     g_autofree char *own = title_as_argument(title_of(times));
     g_autofree char *other = title_as_argument(title);
 
-    bool lacks_hours = !table_source_value(&table->source, hour_key) && (!times->splits_days || has_day_numbers(times));
+    bool is_decided = times->hour != SHEET_NONE || table_source_value(&table->source, hour_key);
+    bool lacks_hours = !is_decided && (!times->splits_days || has_day_numbers(times));
     bool has_hours = title_match(title, "hour|hours|hr|hrs|hh|h|starthour|endhour|time|clock|stunde|uhrzeit");
     if (lacks_hours && has_hours)
         sheet_note(table, "the column '%s' is not used; if it has the hours of '%s', add %s = %s in table(FILE, …)",

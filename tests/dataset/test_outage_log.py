@@ -22,6 +22,10 @@ for lines, choices in (
         (("host,from,to", "a,0 h,1 h", "b,41 h,42 h"), "outage_start = from"),
         (("host,x,y", "a,0 h,1 h", "b,41 h,42 h"), "outage_start = x, outage_end = 3"),
         (LOG, "outage_start = date, hour = hour, duration = duration_minutes"),
+        (LOG, "outage_start = date, duration = duration_minutes"),
+        (("start,start_hour,end,end_hour,host", "2026-01-01,23,2026-01-02,0,a", "2026-01-03,16,2026-01-03,17,b"),
+         "outage_start = start"),
+        (("date,hour,host,duration", "2026-01-01 03:00,3,a,1 h", "2026-01-02 20:00,20,b,1 h"), "outage_start = date"),
         (("day,hour,host,duration", "0,0,a,1 h", "1,17,b,1 h"), "outage_start = day, hour = hour"),
         (("date,at,host,end", "2026-01-01,03:30,a,04:30", "2026-01-02,20:30,b,21:30"),
          "outage_start = date, hour = at"),
@@ -34,6 +38,7 @@ for lines, choices in (
 for lines, choices, advice in (
         (LOG, "start = date", "hour = hour"),
         (LOG, "start = date", "outage_start"),
+        (LOG, "outage_start = date, hour = none", "25 h"),
         ((LOG[0], "46023,0.125,a,60", "46024,0.75,b,60"), "start = date, hour = hour", "fractions of a day"),
         (LOG, "start = hour", "start = date, hour = hour"),
         (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host", "hour = hour"),
