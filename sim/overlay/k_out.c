@@ -46,8 +46,8 @@ static void fits(const void *data, uint32_t nodes, const Keys *keys)
     const Config *config = data;
     if (config->degree >= nodes)
         overlay_fault(keys, "nodes degree",
-                      "%u picks per node are not possible with %u nodes; use a degree below the number of nodes",
-                      config->degree, nodes);
+                      "a node cannot pick %u of %u others; use more nodes, or a degree below their number",
+                      config->degree, nodes - 1);
     else if (config->nearest && nodes > NEAREST_NODES_MAX)
         overlay_fault(keys, "nodes nearest",
                       "'nearest' compares all pairs, and %u nodes are too many; use at most %d nodes, or nearest = 0",
