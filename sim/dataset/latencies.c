@@ -24,6 +24,7 @@ void latencies_free(Latencies *latencies)
     g_free(latencies->cells);
     if (latencies->pairs) g_array_unref(latencies->pairs);
     g_strfreev(latencies->names);
+    g_free(latencies->lines);
     g_string_free(latencies->notes, TRUE);
     g_free(latencies);
 }

@@ -213,6 +213,14 @@ static void read_crosses(const MatrixReader *m, Latencies *l)
             }
 }
 
+static void keep_lines(const MatrixReader *m, Latencies *l)
+{
+    l->lines = g_new0(unsigned, l->rows);
+    for (guint row = 0; row < m->table->rows; row++)
+        if (m->places[row] != SHEET_NONE)
+            l->lines[m->places[row]] = sheet_row(m->table, row)->line;
+}
+
 /* True if the column has texts and no numbers, such as the full names of places or remarks. */
 static bool has_texts(const Sheet *table, guint column)
 {
@@ -298,8 +306,10 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
     Latencies *l = read_cells(&m, labelled);
     if (!l)
         return NULL;
-    if (file->has_links)
+    if (file->has_links) {
         read_crosses(&m, l);
+        keep_lines(&m, l);
+    }
 
     g_string_append_printf(l->notes, "%u rows%s", l->rows, notes[form]);
     g_hash_table_remove_all(table->role_titles);

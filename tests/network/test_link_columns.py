@@ -75,6 +75,41 @@ for name, column in (("baltic.net", "weight"), ("baltic.brite", "bandwidth"), ("
     equal(results(on(path, f"link-bandwidth = link({column}, kbit/s)")), results(on(path, sections)), name)
 
 
+def weighted(last):
+    """A chain with the weights 2 and `last`, in the forms without named attributes, and in JSON's tables."""
+    sndlib_link = ("<link id='{0}'><source>{0}</source><target>{1}</target>"
+                   "<preInstalledModule><capacity>{2}</capacity></preInstalledModule></link>\n")
+    for name, content in {
+            "w.mtx": "%%MatrixMarket matrix coordinate real symmetric\n3 3 2\n2 1 2\n3 2 @\n",
+            "w.adjlist": "a 1\nb {'weight': 2}\nb 1\nc {'weight': @}\nc 0\n",
+            "w.matrix": "# a chain\n0 2 0\n2 0 @\n0 @ 0\n",
+            "labels.matrix": ",a,b,c\nb,2,0,@\nc,0,@,0\na,0,2,0\n",
+            "sndlib.txt": "?SNDlib native format; type: network; version: 1.0\nNODES (\na ( 0 0 )\nb ( 0 1 )\n"
+                          "c ( 0 2 )\n)\nLINKS (\nL1 ( a b ) 2 0 0 0 ( )\nL2 ( b c ) @ 0 0 0 ( )\n)\n",
+            "sndlib.xml": "<network xmlns='http://sndlib.zib.de/network'><networkStructure><nodes><node id='a'/>"
+                          "<node id='b'/><node id='c'/></nodes><links>\n" + sndlib_link.format("a", "b", 2) +
+                          sndlib_link.format("b", "c", "@") + "</links></networkStructure></network>",
+            "lists.json": '[\n["a", "b", 2],\n\n["b", "c", @]\n]',
+            "neighbors.json": '{"a": {"b": 2},\n"b" : {\n"c": @}\n}',
+            "neighbors.yaml": "a:\n  b: 2\nb:\n  c: @\n",
+            "matrix.json": "\n\n[[0, 2, 0],\n[2, 0, @],\n[0, @, 0]]",
+            "columns.json": '{"source": ["a", "b"],\n"target": ["b", "c"],"x":["\\n", -1e-3],\n\n"weight": [2,\n\n@]}',
+            "columns.yaml": "weight: [2, @]\nsource: [a, b]\ntarget: [b, c]\n",
+            "split.json": '{"columns": ["source", "target", "weight"], "data": [["a", "b", 2],\n["b", "c", @]]}',
+    }.items():
+        line = content.count("\n", 0, content.index("@")) + 1
+        yield write(name, content.replace("@", str(last))), "capacity" if "sndlib" in name else "weight", line
+
+
+for path, column, line in weighted(800):
+    expect(f"{path} has bandwidths", on(path, f"link-bandwidth = link({column}, Mbit/s)"),
+           latency_mean_ms=(14 + 24.01) / 2)
+    says(2, f"{path}:{line}: ", "and a line for an impossible loss", "check",
+         scenario(on(path, f"loss = link({column}, %)")))
+says(0, "mean no link", "a note says that a matrix has no negative losses", "check",
+     scenario(on(write("w.matrix", "0 1 1\n1 0 -2\n1 -2 0\n"), "loss = link(weight, %)")))
+
+
 def table(*rows, header="source,target,loss,bw"):
     return write("t.csv", "\n".join((header, *rows)) + "\n")
 

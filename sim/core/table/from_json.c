@@ -9,6 +9,7 @@
  */
 #include <string.h>
 
+#include "core/table/from_yaml.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
 
@@ -23,39 +24,76 @@ char *json_cell_text(JsonNode *value)
     return json_value_text(mean ? mean : value);
 }
 
+#define FIRST_LINE "sep=;\n"
+
+/* All members but `csv` are only for json_table_lines(). */
+typedef struct {
+    GString *csv;
+    GHashTable *value_lines;
+    GArray *row_lines;
+    const char *title;
+    guint column, titled; /* of the present cell and of `title`, from 1 */
+    unsigned line;        /* of the present row */
+    guint breaks;         /* line breaks in its cells */
+} Output;
+
+static void trace_cell(Output *out, const char *text, JsonNode *value)
+{
+    out->column++;
+    if (!out->titled && strcmp(text, out->title) == 0)
+        out->titled = out->column;
+    if (value && (!out->line || out->column == out->titled))
+        out->line = GPOINTER_TO_UINT(g_hash_table_lookup(out->value_lines, value));
+
+    for (const char *p = text; *p; p++)
+        out->breaks += *p == '\n';
+}
+
+static void trace_row(Output *out)
+{
+    for (guint i = 0; i <= out->breaks; i++)
+        g_array_append_val(out->row_lines, out->line);
+    out->column = out->line = out->breaks = 0;
+}
+
 /* Appends a quoted CSV cell: `text`, or `value` if that is NULL. */
-static void add_cell(GString *out, const char *text, JsonNode *value)
+static void add_cell(Output *out, const char *text, JsonNode *value)
 {
     g_autofree char *own = NULL;
     if (!text) {
         own = json_cell_text(value);
         text = own ? own : "";
     }
+    if (out->row_lines)
+        trace_cell(out, text, value);
 
-    g_string_append_c(out, '"');
+    g_string_append_c(out->csv, '"');
     for (const char *p = text; *p; p++) {
         if (*p == '"')
-            g_string_append_c(out, '"');
-        g_string_append_c(out, *p);
+            g_string_append_c(out->csv, '"');
+        g_string_append_c(out->csv, *p);
     }
-    g_string_append(out, "\";");
+    g_string_append(out->csv, "\";");
 }
 
-static void end_row(GString *out)
+static void end_row(Output *out)
 {
-    if (out->str[out->len - 1] == ';')
-        g_string_truncate(out, out->len - 1);
-    g_string_append_c(out, '\n');
+    if (out->csv->str[out->csv->len - 1] == ';')
+        g_string_truncate(out->csv, out->csv->len - 1);
+    g_string_append_c(out->csv, '\n');
+
+    if (out->row_lines)
+        trace_row(out);
 }
 
-static void add_list(GString *out, JsonArray *list)
+static void add_list(Output *out, JsonArray *list)
 {
     for (guint i = 0; list && i < json_array_get_length(list); i++)
         add_cell(out, NULL, json_array_get_element(list, i));
 }
 
 /* Appends rows that are objects.  `labels` is NULL, or has a label for each row. */
-static void add_objects(GString *out, const GList *rows, const GList *labels, gsize max_bytes)
+static void add_objects(Output *out, const GList *rows, const GList *labels, gsize max_bytes)
 {
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
     g_autoptr(GHashTable) all = g_hash_table_new(g_str_hash, g_str_equal);
@@ -81,7 +119,7 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
         add_cell(out, order->pdata[i], NULL);
     end_row(out);
 
-    for (const GList *row = rows; row && out->len <= max_bytes; row = row->next) {
+    for (const GList *row = rows; row && out->csv->len <= max_bytes; row = row->next) {
         if (labels) {
             add_cell(out, labels->data, NULL);
             labels = labels->next;
@@ -93,7 +131,7 @@ static void add_objects(GString *out, const GList *rows, const GList *labels, gs
 }
 
 /* Appends columns that are lists, or objects whose keys are the numbers of the rows. */
-static void add_columns(GString *out, const GList *columns, const GList *titles, gsize max_bytes)
+static void add_columns(Output *out, const GList *columns, const GList *titles, gsize max_bytes)
 {
     for (; titles; titles = titles->next)
         add_cell(out, titles->data, NULL);
@@ -103,7 +141,8 @@ static void add_columns(GString *out, const GList *columns, const GList *titles,
     g_autoptr(GList) keys = first ? NULL : json_object_get_members(json_map(columns->data));
     const GList *key = keys;
 
-    for (guint row = 0; (first ? row < json_array_get_length(first) : key != NULL) && out->len <= max_bytes; row++) {
+    guint rows = first ? json_array_get_length(first) : g_list_length(keys);
+    for (guint row = 0; row < rows && out->csv->len <= max_bytes; row++) {
         for (const GList *column = columns; column; column = column->next) {
             JsonArray *list = json_list(column->data);
             JsonNode *value = NULL;
@@ -119,7 +158,7 @@ static void add_columns(GString *out, const GList *columns, const GList *titles,
     }
 }
 
-static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
+static void add_rows(Output *out, JsonArray *rows, JsonArray *labels)
 {
     for (guint i = 0; i < json_array_get_length(rows); i++) {
         JsonNode *row = json_array_get_element(rows, i);
@@ -165,7 +204,7 @@ JsonNode *json_wrapped_table(JsonObject *object)
 }
 
 /* Appends `root` as CSV.  Returns false if it is no table.  The output may be incomplete if it exceeds `max_bytes`. */
-static bool add_table(GString *out, JsonNode *root, gsize max_bytes)
+static bool add_table(Output *out, JsonNode *root, gsize max_bytes)
 {
     JsonArray *list = json_list(root);
     JsonObject *object = json_map(root);
@@ -211,11 +250,36 @@ static bool add_table(GString *out, JsonNode *root, gsize max_bytes)
     return true;
 }
 
+static gsize size_limit(const Text *text)
+{
+    return MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
+}
+
+GArray *json_table_lines(const Text *text, const char *title)
+{
+    bool is_json = json_begins(text->data);
+    if (!is_json && !text_is_yaml(text))
+        return NULL;
+
+    g_auto(Text) copy = { .file = g_strdup(text->file), .data = g_strdup(text->data), .size = strlen(text->data) };
+    if (!is_json && !text_yaml_to_json_lines(&copy, NULL))
+        return NULL;
+
+    g_autoptr(GHashTable) value_lines = g_hash_table_new(NULL, NULL);
+    g_autoptr(JsonNode) root = json_load_lines(&copy, value_lines, NULL);
+    g_autoptr(GString) csv = g_string_new(FIRST_LINE);
+    g_autoptr(GArray) row_lines = g_array_new(FALSE, TRUE, sizeof(unsigned));
+    g_array_set_size(row_lines, 2); /* the first row is in line 2 */
+
+    Output out = { .csv = csv, .value_lines = value_lines, .row_lines = row_lines, .title = title };
+    return root && add_table(&out, root, size_limit(&copy)) ? g_steal_pointer(&row_lines) : NULL;
+}
+
 bool sheet_from_json(Text *text, JsonNode *root, GError **error)
 {
-    g_autoptr(GString) out = g_string_new("sep=;\n");
-    gsize max_bytes = MIN(SIZE_BASE + SIZE_RATIO * text->size, (gsize)G_MAXINT32);
-    if (!add_table(out, root, max_bytes))
+    g_autoptr(GString) out = g_string_new(FIRST_LINE);
+    gsize max_bytes = size_limit(text);
+    if (!add_table(&(Output){ .csv = out }, root, max_bytes))
         return text_fault(text, SIM_ERROR_SYNTAX, error, "no table found in the JSON; write a list of objects");
     if (out->len > max_bytes)
         return text_fault(text, SIM_ERROR_RANGE, error,

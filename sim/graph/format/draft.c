@@ -52,7 +52,8 @@ void draft_free(Draft *draft)
     g_ptr_array_unref(draft->details);
     g_array_unref(draft->lines);
     g_clear_pointer(&draft->link_lines, g_array_unref);
-    g_clear_pointer(&draft->object_lines, g_hash_table_unref);
+    g_clear_pointer(&draft->value_lines, g_hash_table_unref);
+    g_clear_pointer(&draft->table_lines, g_array_unref);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
     g_free(draft);
@@ -128,6 +129,14 @@ void draft_place(Draft *draft, double x, double y)
 {
     g_array_append_val(draft->x, x);
     g_array_append_val(draft->y, y);
+}
+
+void draft_link_row(Draft *draft, size_t link, unsigned line)
+{
+    const GArray *lines = draft->table_lines;
+    if (lines)
+        line = line < lines->len ? g_array_index(lines, unsigned, line) : 0;
+    draft_link_line(draft, link, line);
 }
 
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to)

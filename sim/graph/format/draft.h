@@ -49,7 +49,8 @@ typedef struct {
     GPtrArray *details;         /* like `attributes`, but they never give names or coordinates */
     GArray *lines;              /* array of unsigned: the line in which each node was added */
     GArray *link_lines;         /* the same for the links, or 0 if unknown; NULL without GraphOptions.quantity */
-    GHashTable *object_lines;   /* with `link_lines`, in JSON and YAML: see json_load_lines(); else NULL */
+    GHashTable *value_lines;    /* with `link_lines`, in JSON and YAML: see json_load_lines(); else NULL */
+    GArray *table_lines;        /* the same for json_table_lines() */
     const TableSource *source;  /* the columns that the user has chosen; may be NULL */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
@@ -108,6 +109,9 @@ static inline void draft_link_line(Draft *draft, size_t link, unsigned line)
     if (draft->link_lines && draft->link_lines->len == link)
         g_array_append_val(draft->link_lines, line);
 }
+
+/* The same for a link from the row of a Sheet that has this line. */
+void draft_link_row(Draft *draft, size_t link, unsigned line);
 
 static inline void draft_link(Draft *draft, NodeId a, NodeId b)
 {

@@ -345,7 +345,7 @@ static bool read_links(Reader *reader)
 
     draft->directed = true;
     for (guint row = 0; row < table->rows; row++)
-        draft_link_line(draft, row, table->json ? 0 : sheet_row(table, row)->line);
+        draft_link_row(draft, row, sheet_row(table, row)->line);
     if (!add_numbered_links(reader, roots)) add_named_links(reader, roots);
     if (!add_attributes(reader) || !add_positional_names(reader)) return false;
     if (table->has_decimal_commas) draft_note(draft, "numbers have decimal commas");

@@ -103,11 +103,11 @@ static void set_link_value(Draft *draft, JsonNode *value, const char *name)
     draft_text(draft, false, name, weight);
 }
 
-/* `attributes` may be NULL; then the line of the link is unknown. */
-static void add_link(Draft *draft, NodeId a, NodeId b, JsonObject *attributes)
+/* The link gets the line of `value`. */
+static void add_link(Draft *draft, NodeId a, NodeId b, JsonNode *value)
 {
-    if (draft->object_lines) {
-        gpointer line = g_hash_table_lookup(draft->object_lines, attributes);
+    if (draft->value_lines) {
+        gpointer line = g_hash_table_lookup(draft->value_lines, value);
         draft_link_line(draft, draft->links.count, GPOINTER_TO_UINT(line));
     }
     draft_link(draft, a, b);
@@ -153,7 +153,7 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     }
     if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
-    add_link(draft, a, b, length ? item(list, length - 1) : object);
+    add_link(draft, a, b, length ? json_array_get_element(list, length - 1) : json_array_get_element(links, i));
     json_read_link_way(draft, object);
     set_texts(draft, object, false);
     if (length > 3 && !i && !json_map(json_array_get_element(list, length - 1)))
@@ -178,7 +178,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
         JsonNode *value = json_member(json_map(neighbors), name->data);
         g_autofree char *id = g_utf8_make_valid(name->data, -1);
         if (json_node_is_null(value) && strcmp(number, "weight") == 0) continue;        /* a gap in a matrix */
-        add_link(draft, a, draft_mention(draft, id), json_map(value));
+        add_link(draft, a, draft_mention(draft, id), value);
         set_link_value(draft, value, number);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
@@ -187,7 +187,7 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
         if (!id) return draft_fault(draft, "a neighbor of node %u has no id", a);
         if (!find_end(draft, id, naming, &b)) return false;
         if (once && b < a) continue;                    /* the list of node b has the same link */
-        add_link(draft, a, b, item(list, i));
+        add_link(draft, a, b, json_array_get_element(list, i));
         set_texts(draft, item(list, i), false);
     }
     return true;
@@ -347,7 +347,7 @@ static void read_adjacency_matrix(Draft *draft, JsonArray *rows)
         for (NodeId b = 0; b < draft->ids->len; b++) {
             double weight = json_number_at(json_array_get_array_element(rows, a), b);
             if (!(weight > 0)) continue;
-            add_link(draft, a, b, NULL);
+            add_link(draft, a, b, json_array_get_element(rows, a));
             draft_value(weights, weight);
         }
 }
@@ -486,8 +486,8 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
 
 bool format_json(Draft *draft)
 {
-    if (draft->link_lines) draft->object_lines = g_hash_table_new(NULL, NULL);
-    g_autoptr(JsonNode) root = json_load_lines(draft->text, draft->object_lines, draft->error);
+    if (draft->link_lines) draft->value_lines = g_hash_table_new(NULL, NULL);
+    g_autoptr(JsonNode) root = json_load_lines(draft->text, draft->value_lines, draft->error);
     if (!root) return false;
 
     draft->directed = draft->follows_arrows;

@@ -58,7 +58,7 @@ bool format_matrix(Draft *draft)
         for (uint32_t j = 0; j < matrix->rows; j++) {
             double value = matrix->cells[(size_t)i * matrix->rows + j];
             if (isnan(value)) continue;
-            draft_link_line(draft, draft->links.count, 0);
+            draft_link_row(draft, draft->links.count, matrix->lines ? matrix->lines[i] : 0);
             draft_link(draft, i, j);
             draft_value(weight, value);
         }

@@ -157,6 +157,11 @@ bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity)
     }
     if (reader.largest_bare > 0)
         note_bare_losses(&reader);
+    if (draft->is_matrix)
+        file_note(draft->text->file,
+                  "in a matrix, 0, negative numbers and empty cells mean no link; for links without a loss or limit, "
+                  "use a table of links",
+                  "");
 
     g_ptr_array_set_size(draft->columns, 0);
     g_array_append_vals(draft_column(draft, "quantity")->values, values, count);
