@@ -53,7 +53,6 @@ FindingKind finding_kind(const Finding *finding);
 /* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
 bool finding_may_be_chance(const Finding *finding);
 
-#define FINDING_SIGNIFICANT "sig."
 #define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
