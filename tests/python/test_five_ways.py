@@ -20,6 +20,7 @@ except ImportError:
     sys.exit()
 
 import lab
+from document_reader import VALUE, markdown_tables, number
 
 ROOT = Path(lab.HERE).parents[1]
 sys.path.insert(0, str(ROOT / "sim/python"))
@@ -79,21 +80,19 @@ def median_drops():
     return list(filter(math.isfinite, map(statistics.median_high, rows.values())))
 
 
-def from_screen(screen, is_swept):
-    """Returns for each metric its cells, as (number, size of the last digit).  With a sweep, each has its own table."""
-    tables = [block.splitlines()[2:] for block in screen.replace("−", "-").split("\n\n") if block.startswith("|")]
-    for lines in tables if is_swept else [[line] for line in tables[0]]:
-        found = [re.search(r"-?\d[\d,]*(?:\.(\d+))?(e[-+]?\d+)?", cell)
-                 for line in lines for cell in line.split(" | ")[1:]]
-        yield [(float(number[0].replace(",", "")), float(f"1{number[2] or ''}") / 10**len(number[1] or ""))
-               for number in found if number]
+def from_screen(screen, labels):
+    """Returns for each metric its cells, as (number, size of the last digit)."""
+    for table in markdown_tables(screen):
+        values = [VALUE.fullmatch(row[labels]) for row in table.rows]
+        yield [number(value["number"]) for value in values if value]
 
 
 def is_shown(means, cells):
     def is_rounded(mean):
-        return any(abs(mean - number) <= max(digit, 1e-3 * abs(mean)) for number, digit in cells)
+        return any(abs(mean - shown) <= max(digit, 1e-3 * abs(mean)) for shown, digit in cells)
 
-    return len(means) == len(cells) and any(all(is_rounded(mean * factor) for mean in means) for factor in FACTORS)
+    has_all = len(set(means)) <= len(cells) <= len(means)       # rows that a swept key does not concern are merged
+    return has_all and any(all(is_rounded(mean * factor) for mean in means) for factor in FACTORS)
 
 
 def agree(scenario, *options):
@@ -108,10 +107,11 @@ def agree(scenario, *options):
         by_name.setdefault(row[2], []).append(pooled.get(row, mean) if POOLED.search(row[2]) else mean)
 
     printed = lab.banyan(*words, "--format=markdown", *(f"--metric={name}" for name in by_name)).stdout
-    if re.search(r"longest drop[^|]*, median", printed):
+    if re.search(r"^\*\*delivery\\_drop\\_ms:.*median", printed, re.M):
         by_name[DROP] = median_drops()
 
-    screen = dict(zip(by_name, from_screen(printed, len({row[1] for row in means}) > 1)))
+    labels = len(json.loads(next(iter(means))[1])) + (len({row[0] for row in means}) > 1)
+    screen = dict(zip(by_name, from_screen(printed, labels)))
     wrong["screen"] = [(name, values, screen[name]) for name, values in by_name.items()
                        if not is_shown(values, screen[name])]
     lab.check(means and not any(wrong.values()), f"{len(means)} means of {Path(scenario).name}",
