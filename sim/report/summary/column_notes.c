@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes on the marks and words in the cells of a table. */
 #include "report/judge/survivor_bias.h"
-#include "report/stored/row_facts.h"
 #include "report/summary/summary_private.h"
 
 guint marks_of_table(const Summary *summary, const GPtrArray *columns)
@@ -49,10 +48,11 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
     size_t of = 1;
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];
-        for (guint i = 0; column->marks & 1U << MARK_DELIVERED_ONLY && i < summary->rows->len; i++) {
+        int ratio = column->marks & 1U << MARK_DELIVERED_ONLY ? caveat_share(samples, column->metric) : -1;
+        for (guint i = 0; ratio >= 0 && i < summary->rows->len; i++) {
             const SummaryRow *row = summary_row(summary, i);
             JudgedCell cell = cell_judge(samples, row->variant, row->point, column->metric);
-            size_t runs = row_facts(samples, row->variant, row->point)->runs;
+            size_t runs = samples_mean(samples, row->variant, row->point, (guint)ratio).count;
             if (!(cell.marks & 1U << MARK_DELIVERED_ONLY) || cell.estimate.count * of >= fewest * runs)
                 continue;
 
@@ -68,8 +68,8 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
     g_autofree char *where = caveat_setting(samples, worst->variant, worst->point, "of");
     g_autofree char *heading = column_heading(samples, metric);
     notices_add(footnotes, NOTICE_FOOTNOTE,
-                "Only %zu of %zu runs%s had a delivery that counts for \"%s\". Such a value leaves out the other runs.",
-                fewest, of, where, heading);
+                "\"%c%s\" covers only %zu of the %zu runs%s. The others missed all of these deliveries.",
+                g_ascii_toupper(*heading), heading + 1, fewest, of, where);
 }
 
 void columns_explain(const Summary *summary, const GPtrArray *columns, guint *earlier, GPtrArray *footnotes)
