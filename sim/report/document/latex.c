@@ -107,7 +107,8 @@ static void write_table_in_text(Writer *writer, const TablePage *page)
     const Block *block = page->block;
     g_string_append(writer->out, page->is_wide ? "{\\banyanwide\\raggedright\\medskip\n" : "{\\raggedright\\medskip\n");
     if (*block->text)
-        put(writer, "\\textbf{", block->text, page->number == 1 ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
+        put(writer, "\\textbf{", block->text,
+            page->number == 1 ? "}\\par\\nobreak\n" : " (continued)}\\par\\nobreak\n");
     if (block->caption && page->number == 1)
         put(writer, "", block->caption, "\\par\\nobreak\n");
 
@@ -145,8 +146,9 @@ static void write_table(Writer *writer, const Block *block)
 /* Writes the fields from index `first` on as a list, and returns their number. */
 static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 {
-    g_string_append(writer->out, "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\topsep0pt\\itemindent0pt"
-                                 "\\itemsep0pt\\parsep0pt}\\raggedright\n");
+    g_string_append(writer->out,
+                    "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\topsep0pt\\itemindent0pt"
+                    "\\itemsep0pt\\parsep0pt}\\raggedright\n");
 
     guint end = first + blocks_count_fields(blocks, first);
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {

@@ -256,7 +256,7 @@ static Tabular next_tabular(const TableGrid *part, const Table *whole, guint *ro
             g_string_append(out, "\\noalign{\\kern.6ex}\n");
 
         const char *label = whole ? table_cell(whole, *row, 0)->unbroken : NULL;
-        if (label && (!lines || !g_str_equal(label, table_cell(whole, *row - 1, 0)->unbroken)))
+        if (label && (!lines || g_strcmp0(label, table_cell(whole, *row - 1, 0)->unbroken) != 0))
             write_subheading(out, part, label, lines++ == 0);
         lines += write_row(out, part, *row, lines);
     }

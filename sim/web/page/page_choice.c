@@ -12,9 +12,11 @@ enum { LEADING_METRICS = 3 }; /* delivery ratio, latency and cost */
 static void put_first(const Samples *samples, GArray *chosen, const char *name)
 {
     int metric = samples_find(samples->metrics, name);
-    if (metric < 0) return;
-    for (guint i = chosen->len; i--; )
-        if (g_array_index(chosen, guint, i) == (guint)metric) g_array_remove_index(chosen, i);
+    if (metric < 0)
+        return;
+    for (guint i = chosen->len; i--;)
+        if (g_array_index(chosen, guint, i) == (guint)metric)
+            g_array_remove_index(chosen, i);
     g_array_prepend_val(chosen, metric);
 }
 

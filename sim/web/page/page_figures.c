@@ -14,7 +14,7 @@ struct PageFigures {
     GArray *entries;     /* a PlotEntry for each file */
     GPtrArray *captions; /* and a ReportCaption * */
     char *temporary;     /* the directory of the images that HTML embeds; else NULL */
-    GError *missing; /* why a figure is missing, or NULL */
+    GError *missing;     /* why a figure is missing, or NULL */
 };
 
 void page_figures_free(PageFigures *figures)

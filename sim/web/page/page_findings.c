@@ -87,7 +87,8 @@ static void list_values(const Statement *statement, const GArray *rows)
     for (guint i = 0; i < rows->len; i++) {
         guint index = g_array_index(rows, guint, i);
         const char *number = summary_cell(statement->column, index)->value;
-        g_autofree char *value = unit ? g_strjoin(NO_BREAK, number, i ? NULL : unit, NULL) : value_with_unit(number, scale);
+        g_autofree char *value =
+            unit ? g_strjoin(NO_BREAK, number, i ? NULL : unit, NULL) : value_with_unit(number, scale);
 
         if (i > 0)
             passage_text(statement->passage, i + 1 < rows->len ? ", " : " and ");

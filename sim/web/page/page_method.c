@@ -95,8 +95,9 @@ static void describe_statistics(const Page *page, bool has_comparison)
     Passage *passage = document_passage(page->document);
     say(passage, "The 95 % confidence intervals use Student's t distribution, and Wilson's method for shares.");
     if (has_publications(page))
-        say(passage, "The interval of a delivery ratio is widened for rare losses that no run has shown (Fay and Feuer, "
-                     "Statistics in Medicine 16, 1997), so it need not be symmetric.");
+        say(passage,
+            "The interval of a delivery ratio is widened for rare losses that no run has shown (Fay and Feuer, "
+            "Statistics in Medicine 16, 1997), so it need not be symmetric.");
     if (!has_comparison)
         return;
 

@@ -47,7 +47,8 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
     PlotAxis *axis = &chart->axis;
     Extent means = EXTENT_EMPTY, bands = EXTENT_EMPTY;
     for (guint i = 0, points = chart->samples->points->len; i < variants->len * points; i++) {
-        JudgedCell cell = cell_judge(chart->samples, g_array_index(variants, guint, i / points), i % points, chart->metric);
+        JudgedCell cell =
+            cell_judge(chart->samples, g_array_index(variants, guint, i / points), i % points, chart->metric);
         if (!shown[i % points] || !cell.estimate.count)
             continue;
 
@@ -126,8 +127,9 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
     add_cells(json, chart, footnotes);
 
     RunCount runs = run_count_of_all(chart->samples, chart->metric);
-    g_autofree char *of_runs = g_strdup_printf(
-        runs.are_medians ? "Median of %s." : "Mean of %s with its 95\u00a0%% confidence interval.", run_count_text(runs));
+    g_autofree char *of_runs =
+        g_strdup_printf(runs.are_medians ? "Median of %s." : "Mean of %s with its 95\u00a0%% confidence interval.",
+                        run_count_text(runs));
     json_add(json, "runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     for (guint i = 0; i < footnotes->len; i++) {
         g_autofree char *line = notice_line(footnotes->pdata[i]);

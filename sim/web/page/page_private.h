@@ -13,9 +13,9 @@ typedef struct {
     Samples *samples;
     const Summary *summary;
     const GArray *verdicts; /* on the [expect] sections, or NULL */
-    const GArray *chosen; /* the indices (guint) of the metrics to show, the most important first */
-    guint start;          /* the sweep point that the replay shows first */
-    struct PageWhy *why;  /* repeats runs to explain their misses */
+    const GArray *chosen;   /* the indices (guint) of the metrics to show, the most important first */
+    guint start;            /* the sweep point that the replay shows first */
+    struct PageWhy *why;    /* repeats runs to explain their misses */
     PageFigures *figures;
     const char *replay; /* its HTML, or NULL */
 } Page;

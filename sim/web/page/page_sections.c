@@ -76,7 +76,8 @@ static void add_goals(const Page *page)
         passage_text(passage, "the results against the expectations that the scenario states.");
 
     if (misses_goal(page) && inventory_is_of_search(page->samples->db))
-        passage_text(passage, " These runs come from a search, so an expectation fails if any tried setting misses it.");
+        passage_text(passage,
+                     " These runs come from a search, so an expectation fails if any tried setting misses it.");
 }
 
 static void add_results(const Page *page)
