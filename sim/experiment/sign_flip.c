@@ -8,7 +8,6 @@
 
 #include "core/compare.h"
 
-enum { FEWEST_PAIRS = 6, MOST_PAIRS = 200 }; /* fewer cannot reach 5 %; with more, Student's test is as good */
 enum { EXACT_PAIRS = 12, MOST_SUBSETS = (1 << EXACT_PAIRS) - 1 };
 enum { BYTE_VALUES = 256 };
 

@@ -156,7 +156,7 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 
         guint entries = blocks_count_same_label(blocks, i);
         for (guint k = 0; k < entries; k++)
-            markup_append_field(writer->out, TABLE_LATEX, "", blocks, i + k, "\\par\n");
+            markup_append_field(writer->out, TABLE_LATEX, k ? "\\smallskip " : "", blocks, i + k, "\\par\n");
     }
 
     g_string_append(writer->out, "\\end{list}\n\n");
@@ -169,7 +169,7 @@ static bool is_long_and_narrow(char **lines)
     guint wide = 0;
     for (char **line = lines; *line; line++)
         wide += layout_width(*line) > MAX_CHARACTERS;
-    return g_strv_length(lines) >= MIN_LINES && wide <= 2;
+    return g_strv_length(lines) >= MIN_LINES && wide <= g_strv_length(lines) / 6;
 }
 
 /* The lines are escaped, because a text could end the environment verbatim. */

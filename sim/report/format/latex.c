@@ -153,6 +153,8 @@ static void append_text(GString *out, const char *text, TextUse use)
 
         if (use == AS_CODE && *c == '\'')
             g_string_append(out, "\\textquotesingle{}");
+        else if (use == AS_CODE && *c == '_')
+            g_string_append(out, "\\symbol{95}"); /* \_ may be a rule, which cannot be copied */
         else if (use == AS_CODE && *c == ' ' && c[1] == ' ')
             g_string_append_c(out, '~');
         else

@@ -217,8 +217,9 @@ Document *listing_document(const Samples *samples, const GArray *chosen, const G
 
 void listing_add_means(Document *document, const Samples *samples, const GArray *chosen, const char *title)
 {
+    enum { MAX_SIDE_BY_SIDE = 4 }; /* variants */
     g_auto(Listing) listing = listing_begin(document, samples, SUMMARY_MAX_ROWS);
-    if (samples->points->len == 1) {
+    if (samples->points->len == 1 && samples->variants->len <= MAX(chosen->len, MAX_SIDE_BY_SIDE)) {
         add_list(&listing, title, chosen, (ListLayout){ .variants = samples->variants->len });
         return;
     }

@@ -124,19 +124,23 @@ static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
     return g_strcmp0(figure->x, "latency") == 0 ? SUBJECT_LATENCY : SUBJECT_RESULTS;
 }
 
-static void introduce(Passage *passage, const PlotEntry *figure, guint number)
+/* The figures from number `first` to `last` have the same topic. */
+static void introduce(Passage *passage, const PlotEntry *figure, guint first, guint last)
 {
     passage_next_sentence(passage);
-    passage_cite(passage, FLOAT_FIGURE, number, number);
+    passage_cite(passage, FLOAT_FIGURE, first, last);
+    passage_text(passage, first == last ? " shows " : " each show ");
 
     if (figure->has_table)
-        passage_text(passage, " gives an overview.");
+        passage_text(passage, "an overview.");
     else if (figure->make == page_why_figure)
-        passage_text(passage, " shows the share of each cause.");
+        passage_text(passage, "the share of each cause.");
     else if (figure->make == plot_overlay)
-        passage_text(passage, " shows how one publication spreads over the overlay.");
+        passage_text(passage, "the overlay in one run.");
+    else if (figure->topic == figure->name)
+        passage_text(passage, "the results of \"%s\".", figure->name);
     else
-        passage_text(passage, " shows the %s.", figure->topic);
+        passage_text(passage, "the %s.", figure->topic);
 }
 
 static const PlotEntry *narrow_summary(const PageFigures *figures)
@@ -147,23 +151,40 @@ static const PlotEntry *narrow_summary(const PageFigures *figures)
     return NULL;
 }
 
-void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
+static void add_figure(const Page *page, guint index, const PlotEntry *narrow)
 {
     const double widest_in_column = 1.15 * PLOT_ONE_COLUMN; /* its labels of 8 pt then shrink to about 7 pt */
+    const PlotEntry *figure = &g_array_index(page->figures->entries, PlotEntry, index);
+    const ReportCaption *caption = page->figures->captions->pdata[index];
+
+    g_autofree char *html = page->figures->temporary ? page_image(figure, narrow, index) : NULL;
+    document_figure(page->document,
+                    (DocumentFigure){ figure->name, caption->text, html, figure->width > widest_in_column });
+}
+
+void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
+{
     const PageFigures *figures = page->figures;
     const PlotEntry *narrow = narrow_summary(figures);
     g_assert(figures->entries->len == figures->captions->len);
 
+    const PlotEntry *previous = NULL;
+    guint last = document_count(page->document, FLOAT_FIGURE);
+    guint uncited = last + 1;
     for (guint i = 0; i < figures->entries->len; i++) {
         const PlotEntry *figure = &g_array_index(figures->entries, PlotEntry, i);
         if (figure == narrow || subject_of(page->samples, figure) != subject)
             continue;
 
-        const PlotEntry *for_phones = subject == SUBJECT_SUMMARY ? narrow : NULL;
-        g_autofree char *html = figures->temporary ? page_image(figure, for_phones, i) : NULL;
-        const ReportCaption *caption = figures->captions->pdata[i];
-        document_figure(page->document,
-                        (DocumentFigure){ figure->name, caption->text, html, figure->width > widest_in_column });
-        introduce(introduction, figure, document_count(page->document, FLOAT_FIGURE));
+        if (previous && !g_str_equal(previous->topic, figure->topic)) {
+            introduce(introduction, previous, uncited, last);
+            uncited = last + 1;
+        }
+        add_figure(page, i, subject == SUBJECT_SUMMARY ? narrow : NULL);
+        previous = figure;
+        last++;
     }
+
+    if (previous)
+        introduce(introduction, previous, uncited, last);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the reader of a report needs in place of the manual: definitions, and the statistical methods
  * (docs/details/statistics.md). */
+#include "experiment/sign_flip.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/summary/messaging.h"
@@ -67,7 +68,7 @@ static void describe_runs(const Page *page, RunCount runs)
 {
     const Samples *samples = page->samples;
     Passage *passage = document_passage(page->document);
-    passage_text(passage, "The results come from %s", run_count_text(runs));
+    passage_text(passage, "The results come from %s", runs.most > 1 ? run_count_text(runs) : "a single run");
     if (samples->variants->len > 1)
         passage_text(passage, " of each variant");
     passage_text(passage, samples->points->len > 1 ? " at each point of the sweep." : ".");
@@ -90,7 +91,7 @@ static void describe_runs(const Page *page, RunCount runs)
                      "messages or bytes of all runs, including any control messages, by the deliveries of all runs.");
 }
 
-static void describe_statistics(const Page *page, bool has_comparison)
+static void describe_statistics(const Page *page, RunCount runs, bool has_comparison)
 {
     Passage *passage = document_passage(page->document);
     say(passage, "The 95 % confidence intervals use Student's t distribution, and Wilson's method for shares.");
@@ -101,9 +102,11 @@ static void describe_statistics(const Page *page, bool has_comparison)
     if (!has_comparison)
         return;
 
-    say(passage, "Differences are tested between runs with the same seed, by a paired t-test and, for 6 to 200 pairs, "
-                 "a sign-flip permutation test. The significance level is 5 %, with Holm's correction for each metric; "
-                 "the intervals are not corrected. Differences are computed before rounding.");
+    say(passage, "Differences are tested between runs with the same seed, by a paired t-test");
+    if (runs.most >= FEWEST_PAIRS && runs.least <= MOST_PAIRS)
+        passage_text(passage, " and a sign-flip permutation test");
+    passage_text(passage, ", at the 5 %% level with Holm's correction for each metric.");
+    say(passage, "Their intervals are not corrected. Differences are computed before rounding.");
 }
 
 void page_add_method(const Page *page, bool has_comparison)
@@ -112,5 +115,5 @@ void page_add_method(const Page *page, bool has_comparison)
     document_section(page->document, "Method", false);
     describe_runs(page, runs);
     if (runs.most > 1 && !is_deterministic(page->samples))
-        describe_statistics(page, has_comparison);
+        describe_statistics(page, runs, has_comparison);
 }
