@@ -48,5 +48,6 @@ const char latex_report_macros[] =
     "\\def\\banyanbeside{\\end{figure}\\begin{figure}\\centering}\\fi\n"
     "\\let\\banyanflush\\clearpage\\let\\banyancolumns\\relax\\let\\banyanendcolumns\\relax\n"
     "\\ifx\\banyanend\\relax\\else\\ifdefined\\floatplacement\\let\\banyanflush\\relax\\fi\n"
-    "\\def\\banyancolumns{\\begin{multicols}{2}}\\def\\banyanendcolumns{\\end{multicols}}%\n"
+    "\\def\\banyancolumns{\\maxbalancingoverflow0pt\\relax\\begin{multicols}{2}}%\n"
+    "\\def\\banyanendcolumns{\\end{multicols}}%\n"
     "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par}}\\fi\n";
