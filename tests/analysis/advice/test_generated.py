@@ -15,7 +15,8 @@ from follow import (alone, ask, at_point, changed, commands_of, follow_remedies,
                     screen_of, variants)
 from lab import BANYAN, SLOW, banyan, check, end
 
-SEED, COUNT, *CHOSEN = os.environ.get("ADVICE", "1 50" if SLOW else "1 4").split()
+RATIO = "delivery_ratio"
+SEED, COUNT, *CHOSEN = os.environ.get("ADVICE", "32 11" if SLOW else "32 2").split()
 
 
 def record(kind, good, detail):
@@ -25,7 +26,14 @@ def record(kind, good, detail):
 # ---- why ----
 
 def remedies(s):
-    follow_remedies(s, f"scenario {number}")
+    answer, _ = follow_remedies(s, f"scenario {number}")
+    for column in answer["mechanisms"]:
+        plain = alone(s, column["variant"], answer["point"])
+        for remedy in column["remedies"] + column["combined_remedies"]:
+            changes = dict(one.split("=", 1) for one in remedy.get("sets") or [remedy["set"]])
+            ratio = "delivery_ratio_failure" if "delivery_ratio_failure" in run(plain, 6, 8).rows[0] else RATIO
+            old, new = (1 - run(one, 6, 8).mean(ratio) for one in (plain, changed(plain, changes)))
+            record("a remedy helps with other seeds", old == 0 or new <= .9 * old, (changes, old, new))
 
 
 def features(_):
