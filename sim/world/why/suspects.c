@@ -108,11 +108,29 @@ static void downtimes_fill(GArray *downtimes, GArray *transitions)
     }
 }
 
+/* Every dropped copy looks up the downtimes of its nodes. */
+static void downtimes_index(Suspects *all, NodeId nodes)
+{
+    all->nodes = nodes;
+    all->first_downtime = g_new(guint, (size_t)nodes + 1);
+
+    guint next = 0;
+    for (NodeId v = 0; v <= nodes; v++) {
+        while (next < all->downtimes->len && g_array_index(all->downtimes, Downtime, next).a < v)
+            next++;
+        all->first_downtime[v] = next;
+    }
+}
+
 const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId a, NodeId b, SimTime from,
                               SimTime until)
 {
+    if (a >= all->nodes)
+        return NULL;
+
     const Downtime *list = (const Downtime *)(void *)all->downtimes->data, wanted = { .a = a, .b = b };
-    guint low = after ? (guint)(after - list) + 1 : 0, high = after ? low : all->downtimes->len;
+    guint low = after ? (guint)(after - list) + 1 : all->first_downtime[a];
+    guint high = after ? low : all->first_downtime[a + 1];
     while (low < high) {
         guint middle = low + (high - low) / 2;
         if (by_place(&list[middle], &wanted) < 0)
@@ -215,7 +233,7 @@ Suspects *suspects_new(const World *world)
     Suspects *all = g_new(Suspects, 1);
     *all = (Suspects){ suspect_array_new(), g_hash_table_new(g_str_hash, g_str_equal),
                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
-                       g_array_new(FALSE, TRUE, sizeof(int)) };
+                       .of_disturbances = g_array_new(FALSE, TRUE, sizeof(int)) };
 
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
@@ -235,6 +253,7 @@ Suspects *suspects_new(const World *world)
     for (guint i = 0; i < world->changes->list->len; i++)
         change_read(all, world, &g_array_index(world->changes->list, Change, i), transitions);
     downtimes_fill(all->downtimes, transitions);
+    downtimes_index(all, world->nodes);
     return all;
 }
 
@@ -245,5 +264,6 @@ void suspects_free(Suspects *all)
     g_array_unref(all->downtimes);
     g_array_unref(all->of_partitions);
     g_array_unref(all->of_disturbances);
+    g_free(all->first_downtime);
     g_free(all);
 }

@@ -19,6 +19,8 @@ typedef struct {
     GHashTable *by_name;                     /* maps a name to its index + 1 */
     GArray *downtimes;                       /* array of Downtime, sorted by node or link, and then by their begin */
     GArray *of_partitions, *of_disturbances; /* for each of these in the World: index in `list` */
+    NodeId nodes;
+    guint *first_downtime; /* for each node `a`, and one more: where its part of `downtimes` begins */
 } Suspects;
 
 /* Reads the plan of the failures of a world that is set up. */
