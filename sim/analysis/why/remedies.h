@@ -6,8 +6,6 @@
 
 #define REMEDY_HELPS 0.25 /* the share of the misses that a remedy must prevent */
 
-enum { REMEDY_SCREENING_RUNS = 3 };
-
 /* A change that may help.  Its texts are static or interned. */
 typedef struct {
     Edit edit;
