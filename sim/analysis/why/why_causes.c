@@ -3,6 +3,7 @@
 #include "analysis/why/why_late.h"
 #include "core/duration.h"
 #include "report/format/layout.h"
+#include "scenario/defaults/defaults.h"
 
 enum { SUSPECTS_MOST = 12 };
 
@@ -164,6 +165,30 @@ static void add_joint_causes(Document *document, const Why *why)
     }
 }
 
+/* The trials keep the derived `settle`.  Prints this line if a scenario without a suspect would get another value. */
+static void add_kept_settle(Document *document, const Why *why, const WhyRun *run)
+{
+    const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
+    Edit kept = { .section = "scenario",
+                  .key = "settle",
+                  .value = scenario_supplied(scenario, "scenario", NULL, "settle") };
+    if (!kept.value)
+        return;
+
+    g_autoptr(GArray) removals = g_array_new(FALSE, FALSE, sizeof(Edit));
+    for (int i = 0; i < (int)why->suspects->len; i++)
+        g_array_append_vals(removals, why_suspect(why, i)->removal->data, why_suspect(why, i)->removal->len);
+
+    g_autoptr(Edited) edited =
+        plan_edit(run->plan, run->variant, run->point, &g_array_index(removals, Edit, 0), removals->len);
+    if (!edited->scenario ||
+        g_strcmp0(scenario_supplied(edited->scenario, "scenario", NULL, "settle"), kept.value) == 0)
+        return;
+
+    g_autofree char *line = advice_text(run->plan, run->variant, run->point, &kept);
+    document_line(document, "To repeat these runs, also set %s.", line);
+}
+
 void why_causes_add(Document *document, const Why *why, const WhyRun *run)
 {
     g_autofree char *name = why_run_text(run);
@@ -174,8 +199,10 @@ void why_causes_add(Document *document, const Why *why, const WhyRun *run)
                   why->mechanisms.due_during ? ", counted over the whole stream" : "");
 
     document_table(document, NULL, suspect_table(why));
-    if (why->suspects->len)
+    if (why->suspects->len) {
         add_undisturbed(document, why);
+        add_kept_settle(document, why, run);
+    }
     add_joint_causes(document, why);
 }
 

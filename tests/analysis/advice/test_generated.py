@@ -68,6 +68,9 @@ def causes(s, tag=""):
         plain, late = changed(alone(s, name, answer["point"]), {"record.deliveries": "yes"}), answer["late"]
         if answer["causes"].get("run_ended"):
             continue    # these numbers are from a longer run, as the screen says
+        screen = screen_of("why", save(s), "--variant", name) if "failure churn" in s else ""
+        for settle in re.findall(r"also set \S*settle = (.*?) in \[", " ".join(screen.split())):
+            plain = changed(plain, {"scenario.settle": settle})
         counts = [(c, c["without"]) for c in answer["disturbances"] if c["without"] is not None]
         counts += [(c, c["missed"]) for c in answer.get("miss_causes", []) + [answer.get("low_parameter")] if c]
         for cause, promise in counts:
