@@ -37,6 +37,7 @@ static const struct {
     { REMARK_HELD, "scenario", "drain duration" },
     { REMARK_ROUNDS_LEFT, "scenario", "drain duration" },
     { REMARK_NOTE "drain", "scenario", "drain" },
+    { REMARK_NOTE "restarts", "scenario", "drain" },
     { REMARK_RESTART_CUTS_COST, "scenario", "cost-window" },
     { REMARK_NOTE "first floods", "scenario", "warmup" },
     { REMARK_NOTE "contact", "scenario", "settle" },
