@@ -39,8 +39,7 @@ for key, wanted in ("network.upload=1 Gbit/s", 1), ("network.upload=unlimited", 
     equal(notes(case("overload-short", 1, "--set", key), UNCHECKED), wanted, f"the note with {key}")
 
 equal(notes(case("overload-sweep", 2), UNCHECKED), 4, "both variants are too short at one sweep point")
-table = text("compare", f"{HERE}/cases/overload-sweep.ini", "--set", "scenario.replications=2",
-             "--metric", "upload_use_max")
+table = text("compare", "out", "--metric", "upload_use_max")
 check("+160" in table and "to 160" not in table, "a difference of utilizations is not limited to 100 points", table)
 
 rows = case("pull-timeout")
