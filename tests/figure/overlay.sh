@@ -49,7 +49,7 @@ draw typical 'publications = 9' 'interval = 500 ms' 'size = 10 kB' '[scenario]' 
     'latency = 1 ms' 'upload = 1 Mbit/s' '[overlay]' 'kind = star' 'nodes = 11' '[protocol]' 'kind = flood'
 nearest=$(ask typical "SELECT publication FROM publication ORDER BY abs(1.0 * delivered / expected -
                        (SELECT 1.0 * sum(delivered) / sum(expected) FROM publication)) LIMIT 1")
-grep -q "publication $nearest\." results/typical/plots/o.caption.md && [ "$nearest" -lt 8 ]
+grep -q "publication $nearest)" results/typical/plots/o.caption.md && [ "$nearest" -lt 8 ]
 outcome $? "the publication nearest to the mean is shown: $nearest"
 
 # West is left of East, and North above both, in each panel at the same place; also if a link is cut in one of them.

@@ -52,7 +52,7 @@ advice() {
     two "$tree" "$mesh"
     refused "banyan run two.ini" plot two.ini && run two && cp results/two/results.db stored.db &&
         two "$tree" "$mesh" 'network.loss = 5 %' && refused '+ .*network.loss = 5 %' plot two.ini &&
-        two "$mesh" "$tree" && refused 'order' run two.ini && ! grep 'input files' said && plot two &&
+        two "$mesh" "$tree" && refused 'order' run two.ini -o results/two && ! grep 'input files' said && plot two &&
         [ "$(cut -f1 $data/nodes-reached.tsv | grep -m1 'tree\|mesh')" = mesh ]
 }
 check "a scenario without results, with other settings, or with its variants in another order" advice

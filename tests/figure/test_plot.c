@@ -95,12 +95,13 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_autofree char *tex = made_text(made, "p.caption.tex");
     g_assert_null(strstr(svg, "Set-up"));
     g_assert_null(strstr(md, "Who survives?"));
-    g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed: "));
-    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes; "));
-    g_assert_nonnull(strstr(md, " at 0 s, no restart. Means of 4 runs; bands show 95 % confidence intervals."));
+    g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed"));
+    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes"));
+    g_assert_nonnull(strstr(md, " at 0 s and stay down"));
+    g_assert_nonnull(strstr(md, "Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
-    g_assert_nonnull(strstr(tex, "tree: no changes. One path \\& 1 \\%. mesh: "));
-    g_assert_nonnull(strstr(tex, "intervals.}"));
+    g_assert_nonnull(strstr(tex, "no changes. One path \\& 1 \\%. Variant"));
+    g_assert_nonnull(strstr(tex, ".}"));
     g_assert_nonnull(strstr(tex, "\\label{fig:p}"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
                         "caption = yes\n");

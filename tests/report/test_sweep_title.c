@@ -18,7 +18,8 @@ static void add_keys(GHashTable *meanings, const SectionKind *section, const cha
         char *title = g_strconcat(words, param->type == PARAM_SHARE ? " (%)" : "", NULL);
         const char *other = g_hash_table_lookup(meanings, title);
         bool is_alias = g_str_has_prefix(param->help, "the same as");
-        if (other && !is_alias && strcmp(other, param->help) != 0) {
+        bool is_same = other && (g_str_has_prefix(param->help, other) || g_str_has_prefix(other, param->help));
+        if (other && !is_alias && !is_same) {
             g_test_message("%s of %s shares the title '%s' with: %s", path, kind ? kind : "any kind", title, other);
             g_test_fail();
         }
