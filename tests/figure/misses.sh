@@ -17,6 +17,7 @@ draw rows "${chain[@]}" "${cut[@]}" '[variant a]' '[variant b]' 'failure.f.links
 has p "rows show the misses" 1.00 60.0
 
 draw curve "${chain[@]}" "${cut[@]}" '[sweep]' 'overlay.nodes = 101, 199' "${plot[@]}" 'y = delivery_ratio'
+# shellcheck disable=SC2016 # $3 is a column of awk
 equals "$(cells p 1 'sprintf("%.3f", $3)')" "1.000 50.000" "so does a curve"
 has p "on a logarithmic axis" 1 10
 

@@ -98,7 +98,8 @@ def judged_values():
     check(5 <= endless < 10 and "to the end" in texts("drop"), "an endless drop is not averaged away", texts("drop"))
     check(any("to the end" in row and not row[3] for row in page_rows("comparison")), "nor on the page",
           page_rows("comparison"))
-    check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])), "compare tells medians from means")
+    check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])),
+          "compare tells medians from means")
     check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
     check("few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))
 

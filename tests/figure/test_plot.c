@@ -100,7 +100,7 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     g_assert_nonnull(strstr(md, " at 0 s and stay down"));
     g_assert_nonnull(strstr(md, "Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
-    g_assert_nonnull(strstr(tex, "no changes. One path \\& 1 \\%. Variant"));
+    g_assert_nonnull(strstr(tex, "no changes. One path \\& 1~\\%. Variant"));
     g_assert_nonnull(strstr(tex, ".}"));
     g_assert_nonnull(strstr(tex, "\\label{fig:p}"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"

@@ -74,7 +74,8 @@ def variant_lines() -> None:
     shown = written(BASE + TREE + "repair = root\n[variant a]\nlabel = The usual\n[variant b]\n"
                     "protocol.heartbeat = 2 s\n[variant c]\nprotocol.timeout = 9 s\nworkload.w.size = 2 kB\n")
     equal({name: re.findall(r"[\d.]+ \w+", line) for name, line in lines_of(shown).items()},
-          {"The usual": ["3.5 s"], "b": ["7 s", "2 s"], "c": ["9 s", "2 kB"]}, "effective values, labels and other keys")
+          {"The usual": ["3.5 s"], "b": ["7 s", "2 s"], "c": ["9 s", "2 kB"]},
+          "effective values, labels and other keys")
     has(shown, "Overlay .* 3 children .* Protocol .* the root Workload", "shared phrases are in the set-up")
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
