@@ -122,7 +122,8 @@ static bool state_point(const Statement *statement, guint point, bool continues)
 typedef struct {
     Passage *passage;
     const Summary *summary;
-    guint cited; /* the number of the table that the last sentence is about; 0: there is no sentence yet */
+    guint cited;   /* the number of the table that the last sentence is about; 0: there is no sentence yet */
+    guint covered; /* all tables up to this number have been cited */
 } Findings;
 
 /* Returns false if the summary lacks this column. */
@@ -145,6 +146,7 @@ static bool state(Findings *findings, Wording wording)
 
     if (findings->cited != table + 1) {
         findings->cited = table + 1;
+        findings->covered += findings->covered == table;
         passage_text(findings->passage, " (");
         passage_cite(findings->passage, FLOAT_TABLE, findings->cited, findings->cited);
         passage_text(findings->passage, ")");
@@ -196,11 +198,11 @@ guint page_state_findings(Passage *passage, const Summary *summary)
     if (!is_small_study(summary->samples))
         return 0;
 
-    Findings findings = { passage, summary, 0 };
+    Findings findings = { passage, summary, 0, 0 };
     state_multicast(&findings);
     if (work_is_measured(summary->samples))
         state_messaging(&findings);
-    return findings.cited;
+    return findings.covered;
 }
 
 void page_state_median_latency(Passage *passage, const Summary *summary)
@@ -208,5 +210,5 @@ void page_state_median_latency(Passage *passage, const Summary *summary)
     bool is_of_failure = headline_is_of_failure(summary->samples);
     const char *subject = is_of_failure ? "median latency over the whole stream" : "median latency";
     if (is_small_study(summary->samples))
-        state(&(Findings){ passage, summary, 0 }, (Wording){ "latency_p50_ms", subject, NULL });
+        state(&(Findings){ passage, summary, 0, 0 }, (Wording){ "latency_p50_ms", subject, NULL });
 }

@@ -30,8 +30,8 @@ void page_add_sections(const Page *page);
 
 enum { MAX_STATED_VARIANTS = 4 }; /* more make a sentence hard to read */
 
-/* Restates the leading cells of the summary, whose tables must be the first of the document.  Returns the number of the
- * last table that it cites, or 0. */
+/* Restates the leading cells of the summary, whose tables must be the first of the document.  Returns the number up to
+ * which it cites all of them, or 0. */
 guint page_state_findings(Passage *passage, const Summary *summary);
 void page_state_median_latency(Passage *passage, const Summary *summary);
 
