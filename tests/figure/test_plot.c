@@ -151,6 +151,7 @@ static void differences_are_paired_by_replication(Made *made, gconstpointer unus
     made_scenario(made, "[plot p]\nx = difference\n");
     made_runs(made, two, plain);
     made_exec(made, "DELETE FROM metric WHERE run = 2");            /* replication 2 of tree is missing */
+    made_exec(made, "UPDATE run SET status = 'pending' WHERE id = 2");
     g_autofree char *data = drawn_file(made, "data/p.tsv");
     assert_row(data, "\nmesh\t1\t", (double[]){ -20, -20, -20 }, 3, 1e-9);   /* the same in each pair */
 }
