@@ -36,7 +36,7 @@ equal(misses(write("plain.ini", text.partition("[expect")[0]), *keys, "--seed", 
 check("unlimited upload bandwidth" in answer["assumptions"], "unlimited bandwidth is an assumption",
       answer["assumptions"])
 output = " ".join(banyan("choose", file).stdout.split())
-check("99.99 % needs at least 820 runs" in output and "mean cost" in output, "the text says what is known", output)
+check("99.99 % needs at least 820 runs" in output and "Its cost" in output, "the text says what is known", output)
 
 # 99.9 % needs 3,687 deliveries, or 82 runs; their number doubles from 25.  Without jitter, the result would be exact.
 lossless = text.replace("loss = 0.1 %", "upload = 1 Gbit/s\njitter = uniform(0 ms, 1 ms)")
