@@ -67,6 +67,16 @@ CASES = {  # the seed, the metric, its true mean, and the scenario
     "a slow link misses the deadline of all calls": (
         1, "completed_ratio", 0.95,
         f"duration = 40 s; [network]; latency = uniform(0 ms, 100 ms); {CLIENT}calls = 30; deadline = 190 ms; {STORE}"),
+    "one order of the nodes makes a client the last in all calls": (
+        2, "completed_ratio[puts]", 18 / 19,
+        f"duration = 5 s; [network]; latency = 10 ms; {CLIENT}calls = 10; arrivals = 200 ms; loop = open; "
+        f"deadline = 205 ms; {STORE}; service-time = 10 ms; [process others]; count = 18; node = 2..19; "
+        "[rpc-client gets]; processes = others; rpc = store; calls = 10; arrivals = 200 ms; loop = open"),
+    "the wait before a reconnection misses the deadline of all calls": (  # 0.8 to 1.2 s, and three round trips
+        1, "completed_ratio", 0.38 / 0.4,
+        f"duration = 5 s; [network]; latency = 10 ms; {CLIENT.replace('node = 1', 'node = 1; start = 0.5 s')}"
+        "calls = 30; arrivals = 1 us; loop = open; wait-for-ready = yes; deadline = 1.24 s; "
+        f"{STORE}; transport = stream"),
     "a copy that is lost on a bridge costs a cluster": (
         4, "delivery_ratio", 1 - 0.01 * 10 / 19, f"{CLIQUES}loss = 1 %; {STREAM}10"),
     "also in a single publication": (1, "delivery_ratio", 1 - 0.08 * 10 / 19, f"{CLIQUES}loss = 8 %; {ONE}"),
