@@ -163,28 +163,44 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
     return end - first;
 }
 
-static bool is_long_and_narrow(char **lines)
+/* The columns must fit on one page. */
+static bool suits_two_columns(char **lines)
 {
-    enum { MIN_LINES = 16, MAX_CHARACTERS = 56 };
-    guint wide = 0;
+    enum { MIN_LINES = 16, MAX_LINES = 100, COLUMN_CHARACTERS = 50, MAX_WRAPS = 12 };
+    guint wraps = 0;
     for (char **line = lines; *line; line++)
-        wide += layout_width(*line) > MAX_CHARACTERS;
-    return g_strv_length(lines) >= MIN_LINES && wide <= g_strv_length(lines) / 6;
+        wraps += layout_width(*line) / COLUMN_CHARACTERS;
+
+    guint count = g_strv_length(lines);
+    return count >= MIN_LINES && count <= MAX_LINES && wraps <= MAX_WRAPS;
 }
 
 /* The lines are escaped, because a text could end the environment verbatim. */
-static void write_code(Writer *writer, const Block *block)
+static void write_lines(Writer *writer, char *const *lines, guint count)
 {
-    bool has_columns = writer->frame.form == FORM_REPORT && is_long_and_narrow(block->lines);
-    g_string_append(writer->out, has_columns ? "\\banyancolumns\n" : "");
-    g_string_append(writer->out, "{\\smallskip\\raggedright\\ttfamily\\footnotesize\\frenchspacing"
-                                 "\\parskip0pt\\everypar{\\hangindent2em}\n");
-    for (char **line = block->lines; *line; line++) {
-        g_string_append(writer->out, "\\mbox{}");
-        latex_append_code(writer->out, *line);
+    g_string_append(writer->out, "{\\raggedright\\ttfamily\\footnotesize\\frenchspacing\\parskip0pt\n");
+    for (guint i = 0; i < count; i++) {
+        g_string_append(writer->out, "\\hangindent2em\\mbox{}");
+        latex_append_code(writer->out, lines[i]);
         g_string_append(writer->out, "\\par\n");
     }
-    g_string_append(writer->out, has_columns ? "}\\banyanendcolumns\n\n" : "\\smallskip}\n\n");
+    g_string_append_c(writer->out, '}');
+}
+
+static void write_code(Writer *writer, const Block *block)
+{
+    guint count = g_strv_length(block->lines);
+    g_string_append(writer->out, "\\smallskip");
+    if (writer->frame.form == FORM_REPORT && suits_two_columns(block->lines)) {
+        g_string_append(writer->out, "\\banyancolumns");
+        write_lines(writer, block->lines, count / 2);
+        g_string_append(writer->out, "\\banyanendcolumns\\banyancolumns");
+        write_lines(writer, block->lines + count / 2, count - count / 2);
+        g_string_append(writer->out, "\\banyanendcolumns");
+    } else {
+        write_lines(writer, block->lines, count);
+    }
+    g_string_append(writer->out, "\\par\\smallskip\n\n");
 }
 
 static void write_image_and_caption(Writer *writer, const Block *block)

@@ -8,7 +8,7 @@ const char latex_preamble[] =
     "\\documentclass[a4paper]{article}\\usepackage[utf8]{inputenc}\\usepackage{graphicx}\n"
     "\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\n"
     "\\IfFileExists{float.sty}{\\usepackage{float}\\floatplacement{figure}{H}\\floatplacement{table}{H}}{}\n"
-    "\\IfFileExists{caption.sty}{\\usepackage[font=small,labelfont=bf,skip=4pt]{caption}}{}\\usepackage{multicol}\n"
+    "\\IfFileExists{caption.sty}{\\usepackage[font=small,labelfont=bf,skip=4pt]{caption}}{}\n"
     "\\renewenvironment{table*}{\\table}{\\endtable}\\renewenvironment{figure*}{\\figure}{\\endfigure}\n"
     "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\n"
     "\\setlength\\textheight{252mm}\\setlength\\topmargin{-18mm}\n"
@@ -48,6 +48,5 @@ const char latex_report_macros[] =
     "\\def\\banyanbeside{\\end{figure}\\begin{figure}\\centering}\\fi\n"
     "\\let\\banyanflush\\clearpage\\let\\banyancolumns\\relax\\let\\banyanendcolumns\\relax\n"
     "\\ifx\\banyanend\\relax\\else\\ifdefined\\floatplacement\\let\\banyanflush\\relax\\fi\n"
-    "\\def\\banyancolumns{\\maxbalancingoverflow0pt\\relax\\begin{multicols}{2}}%\n"
-    "\\def\\banyanendcolumns{\\end{multicols}}%\n"
+    "\\def\\banyancolumns{\\begin{minipage}[t]{.49\\linewidth}}\\def\\banyanendcolumns{\\end{minipage}\\hfill}%\n"
     "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par}}\\fi\n";

@@ -17,5 +17,5 @@ extern const char latex_text_macros[];
 /* \banyanfit{GRAPHICS} makes a figure smaller if it does not fit on the page.  \banyanpair A \banyanbeside B \banyanendpair
  * puts two figures side by side if the text is wide enough.  \banyanref{table}{2} is the number of the next table but one;
  * unlike \ref, it needs no second pass.  If the report stands alone, its section becomes the title, and the code between
- * \banyancolumns and \banyanendcolumns gets two columns. */
+ * \banyancolumns and \banyanendcolumns takes half of the line. */
 extern const char latex_report_macros[];
