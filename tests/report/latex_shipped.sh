@@ -39,6 +39,11 @@ faults() {
 
 # Intervals make the tables wider, and need a second run.  Only short scenarios get it.
 simulate() {
+    if [ -f "${1%.ini}.py" ]; then
+        shipped "$1" --replications 2 --plugin "$PWD/${1%.ini}.py"
+        return
+    fi
+
     shipped_briefly "$1" || return
     [[ $1 == */ipc/* ]] && return
     local events
@@ -46,8 +51,10 @@ simulate() {
     [[ -z $events || $events -gt 2000000 ]] || shipped "$1" --replications 2
 }
 
+# One needs compiled plug-ins, and the others leave their protocol to `choose`.
+incomplete="plug-ins/six|questions/(block-crashes|stream-churn|unequal-uplinks)"
 scenarios="scenarios/tree-vs-mesh.ini scenarios/ipc/rpc-server-crash.ini"
-[[ $* != *slow* ]] || scenarios=$(find scenarios -name '*.ini' -not -path '*/papers/*' | sort)
+[[ $* != *slow* ]] || scenarios=$(find scenarios -name '*.ini' -not -path '*/papers/*' | grep -vE "$incomplete" | sort)
 
 for scenario in ${SCENARIOS:-$scenarios}; do
     rm -rf "$work/paper"
