@@ -48,7 +48,7 @@ bool process_section_fits(const void *config, uint32_t nodes)
 static void note_unused_nodes(const Config *config, ModelCheck *check)
 {
     uint32_t places, nodes = model_check_nodes(check);
-    if (config->has_count || !process_section_fits(config, nodes)) return;
+    if (config->has_count || config->node.kind == NODES_SET || !process_section_fits(config, nodes)) return;
 
     Random random = random_stream(0, "check", 0);
     g_free(process_section_nodes(config, nodes, &random, &places));
