@@ -30,13 +30,12 @@ static void append_sentence(ResultNotice *note, const char *sentence)
 /* The winner often depends on the deadline, so the user has to choose it. */
 static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
-    append_sentence(note, "Fair comparisons of speed are the latency CDF (figure \"spread\"), and the delivery ratio "
-                          "within a deadline.");
+    append_sentence(note, "To compare speed fairly, see the figure \"spread\", or use a deadline.");
 
     const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
     if (!note->advice && (!deadline || g_str_equal(deadline, "off")))
-        note->advice = g_strdup("For the latter, write for example \"deadline" NO_BREAK "=" NO_BREAK "300" NO_BREAK
-                                "ms\" in [scenario].");
+        note->advice = g_strdup("Write for example \"deadline" NO_BREAK "=" NO_BREAK "300" NO_BREAK
+                                "ms\" in [scenario]; a late delivery then counts as missed.");
 }
 
 static void explain_stars(const Samples *samples, const char *metric, guint stars, Table *table)

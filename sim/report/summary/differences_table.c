@@ -114,7 +114,7 @@ static void add_number_columns(Table *table, const DifferenceTable *content, Col
     g_autofree char *other = differences_name(content, differences_pair(content, 0).other);
     if (has.rival) {
         g_autofree char *baseline = g_strdup_printf("baseline (%s)", base);
-        table_column(table, 'r', "value", "");
+        table_column(table, 'r', content->baseline.is_swept ? "this setting" : "this variant", "");
         table_column(table, 'r', differences_headings_have_names(content) ? baseline : "baseline", "");
     } else {
         table_column(table, 'r', base, "");
@@ -192,7 +192,7 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
     if (winner == WINNER_UNCLEAR)
         return g_strdup("unclear");
     if (winner == WINNER_NEITHER)
-        return g_strdup("neither");
+        return g_strdup("equal");
     return colored_name(content, winner == WINNER_BASE ? finding->rows.base : finding->rows.other);
 }
 
