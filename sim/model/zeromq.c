@@ -397,7 +397,8 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER })
+METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER },
+             { "zmq_missed_early", METRIC_HEADING, "missed (not subscribed yet)" })
 
 METRIC_COUNTED_CASES(metrics, "zmq_round_trip_mean_ms",
                      "zmq_replies", "zmq_requests",

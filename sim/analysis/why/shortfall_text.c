@@ -112,7 +112,7 @@ static void add_drops(Document *document, const Shortfall *shortfall, const Shor
         return;
 
     g_autofree char *variant = why_variant_text(shortfall->plan, row->variant, " in ");
-    document_title(document, "Drops, backlog and duplicates%s", variant);
+    document_title(document, "Further counts%s", variant);
     document_table(document, NULL, g_steal_pointer(&table));
     document_note(document, "", "Drops and backlog count copies, so they need not match the final states.");
 

@@ -73,6 +73,9 @@ bool work_lacks_ratio(const Samples *samples, guint variant, guint point, const 
 const char *work_heading(const Samples *samples, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
+    if (measure_is_built_in(base) && g_str_has_suffix(base, "_dropped_nonpersistent_restart"))
+        return "lost in a crash (not persistent)";
+
     bool is_time = g_str_equal(base, WORK_TIME);
     if (!measure_is_built_in(base) || !(is_time || g_str_equal(base, WORK_COMPLETED) || g_str_equal(base, WORK_RATE)))
         return NULL;

@@ -131,7 +131,7 @@ static void add_plan(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
     const char *common = account_common_item(samples);
-    g_autofree char *heading = common ? g_strdup_printf("%ss planned", common) : g_strdup("planned");
+    g_autofree char *heading = common ? g_strdup_printf("%ss in the workload", common) : g_strdup("workload");
     SummaryColumn *column = column_with_heading(NULL, heading);
     column->is_text = !common;
     g_ptr_array_add(draft->table->columns, column);
@@ -178,7 +178,7 @@ static double active_time_in(const Draft *draft, guint index)
 static void add_active_time(const Draft *draft)
 {
     const Scale seconds = { .factor = 1, .unit = "s" };
-    g_autoptr(SummaryColumn) column = column_with_heading(NULL, "over a period of (s)");
+    g_autoptr(SummaryColumn) column = column_with_heading(NULL, "duration of the work (s)");
     bool has_value = false;
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
@@ -193,6 +193,35 @@ static void add_active_time(const Draft *draft)
 
     if (has_value)
         g_ptr_array_add(draft->table->columns, g_steal_pointer(&column));
+}
+
+static bool rows_are_equal(const Draft *draft, guint a, guint b)
+{
+    for (guint c = 0; c < draft->table->columns->len; c++) {
+        const SummaryCell *first = summary_cell(draft->table->columns->pdata[c], a);
+        const SummaryCell *second = summary_cell(draft->table->columns->pdata[c], b);
+        if (g_strcmp0(first->value, second->value) != 0 || g_strcmp0(first->interval, second->interval) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* True if there are several sweep points, and each sender of each variant has the same cells at all of them. */
+static bool sweep_changes_nothing(const Draft *draft)
+{
+    bool has_pair = false;
+    for (guint i = 0; i < draft->view.rows->len; i++) {
+        const SummaryRow *row = summary_row(&draft->view, i);
+        guint first = 0;
+        while (summary_row(&draft->view, first)->variant != row->variant ||
+               summary_row(&draft->view, first)->section != row->section)
+            first++;
+
+        if (!rows_are_equal(draft, first, i))
+            return false;
+        has_pair |= first < i;
+    }
+    return has_pair;
 }
 
 static void add_senders(Summary *summary)
@@ -213,6 +242,8 @@ static void add_senders(Summary *summary)
     }
     add_own_time(&draft, WORK_ECHO_TIME, "mean round trip");
 
+    if (sweep_changes_nothing(&draft))
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "The swept values make no difference in this table.");
     messaging_explain_headline(samples, draft.table->footnotes);
     draft_end(&draft, summary);
 }
@@ -328,23 +359,61 @@ GPtrArray *messaging_leftovers(const Samples *samples)
     return found;
 }
 
+static bool counts_are_equal(const Summary *summary, const char *first, const char *second)
+{
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        if (count_in(summary->samples, row, first) != count_in(summary->samples, row, second))
+            return false;
+    }
+    return true;
+}
+
+/* What a publisher drops before its only subscriber has subscribed, that subscriber counts as missed. */
+static void omit_repeated_count(const Summary *summary, GPtrArray *counts)
+{
+    guint index;
+    if (g_ptr_array_find_with_equal_func(counts, "zmq_dropped_no_subscriber", g_str_equal, &index) &&
+        counts_are_equal(summary, counts->pdata[index], "zmq_missed_early"))
+        g_ptr_array_remove_index(counts, index);
+}
+
+static bool drops_exceed_losses(const Summary *summary, const GPtrArray *drops)
+{
+    const double rounding = 1e-6;
+    const Samples *samples = summary->samples;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        double dropped = 0;
+        for (guint d = 0; d < drops->len; d++)
+            dropped += count_in(samples, row, drops->pdata[d]);
+
+        double all = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA) +
+                     count_in(samples, row, ACCOUNT_UNWANTED);
+        if (dropped > all - count_in(samples, row, ACCOUNT_COMPLETED) + rounding)
+            return true;
+    }
+    return false;
+}
+
 void messaging_add_leftovers(Summary *summary, GHashTable *shown)
 {
     g_autoptr(GPtrArray) found = messaging_leftovers(summary->samples);
+    omit_repeated_count(summary, found);
     for (guint i = found->len; i-- > 0;)
         if (g_hash_table_contains(shown, found->pdata[i]))
             g_ptr_array_remove_index(found, i);
     if (!found->len)
         return;
 
-    Draft draft = draft_new(summary, "drops", "Drops, backlog and duplicates");
+    Draft draft = draft_new(summary, "drops", "Further counts");
     for (guint i = 0; i < found->len; i++)
         add_count(&draft, found->pdata[i]);
 
     g_autoptr(GPtrArray) drops = account_drops(summary->samples);
-    if (drops->len && work_is_measured(summary->samples))
+    if (work_is_measured(summary->samples) && drops_exceed_losses(summary, drops))
         notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
-                    "Drops count copies. A message that is sent again can still be completed.");
+                    "A message can be dropped more than once, or be completed although a copy was dropped.");
 
     const char *surplus = NULL;
     for (guint i = 0; !surplus && i < summary->rows->len; i++) {

@@ -56,15 +56,42 @@ static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
 
 /* ---- completed work ---- */
 
-static void explain_completed(const Samples *samples, GPtrArray *footnotes)
+static void define_completed(const Samples *samples, GPtrArray *footnotes)
+{
+    bool has_completed = g_strv_contains(work_metrics(samples), WORK_COMPLETED);
+    if (has_completed && has_section(samples, "rpc-client"))
+        add_note(footnotes, "A call is completed when its reply arrives.");
+    if (has_completed && has_section(samples, "producer"))
+        add_note(footnotes, "A message is completed when its final receiver has processed it.");
+    if (has_section(samples, "socket-client") && account_is_recorded(samples))
+        add_note(footnotes, "A message on a socket is completed when the server has read it, or its echo has arrived.");
+    if (account_occurs(samples, "zmq_requests"))
+        add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
+
+    if (g_strv_contains(work_metrics(samples), WORK_TIME) && samples_has_value(samples, WORK_TIME))
+        add_note(footnotes, "The mean time includes any waiting in queues.");
+}
+
+/* False if no row has more items than messages. */
+static bool may_have_several_receivers(const Samples *samples)
+{
+    const double rounding = 1e-6;
+    for (guint i = 0; i < row_count(samples); i++) {
+        guint variant = i % samples->variants->len, point = i / samples->variants->len;
+        double wanted = samples_value(samples, variant, point, "producer_planned") -
+                        samples_value(samples, variant, point, ACCOUNT_UNWANTED);
+        if (samples_value(samples, variant, point, ACCOUNT_PLANNED) > wanted + rounding)
+            return true;
+    }
+    return false;
+}
+
+static void explain_receivers(const Samples *samples, GPtrArray *footnotes)
 {
     if (g_strv_contains(work_metrics(samples), WORK_RECEIVED))
         add_note(footnotes, "For \"received\", a message counts once for each subscriber, even for an absent one.");
-    else if (samples_has_value(samples, ACCOUNT_UNWANTED))
+    else if (samples_has_value(samples, ACCOUNT_UNWANTED) && may_have_several_receivers(samples))
         add_note(footnotes, "A message counts once for each receiver.");
-
-    if (account_occurs(samples, "zmq_requests"))
-        add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
 }
 
 static bool is_held_up(const Samples *samples)
@@ -109,7 +136,8 @@ void messaging_explain_headline(const Samples *samples, GPtrArray *footnotes)
     if (!work_is_measured(samples))
         return;
 
-    explain_completed(samples, footnotes);
+    define_completed(samples, footnotes);
+    explain_receivers(samples, footnotes);
     if (is_held_up(samples))
         explain_holdup(samples, footnotes);
     if (occurs_by_default(samples, "rpc_calls", "rpc-client", "loop", "closed"))
@@ -125,14 +153,6 @@ void messaging_define_headline(const Samples *samples, GPtrArray *footnotes)
 {
     if (!work_is_measured(samples))
         return;
-
-    bool has_completed = g_strv_contains(work_metrics(samples), WORK_COMPLETED);
-    if (has_completed && has_section(samples, "rpc-client"))
-        add_note(footnotes, "A call is completed when its reply arrives.");
-    if (has_completed && has_section(samples, "producer"))
-        add_note(footnotes, "A message is completed when its final receiver has processed it.");
-    if (has_section(samples, "socket-client") && account_is_recorded(samples))
-        add_note(footnotes, "A message on a socket is completed when the server has read it, or its echo has arrived.");
 
     if (g_strv_contains(work_metrics(samples), WORK_RATE))
         add_note(footnotes, "\"Per second\" refers to the time from the first planned sending until the work ends.");
