@@ -23,8 +23,10 @@
               { "suspect-busy", KEY_MATTERS_IF, "messages can wait in queues" })
 
 #define SUSPECT_BUSY_CONTRASTS(params) \
-    KEY_CONTRASTS(params, { "suspect-busy", "a busy neighbor can count as failed", "suspect-busy = yes" }, \
-                  { "suspect-busy", "a busy neighbor does not count as failed", NULL })
+    KEY_CONTRASTS(params, \
+                  { "suspect-busy", "a busy neighbor can count as failed", \
+                    "suspect-busy = yes and messages can wait in queues" }, \
+                  { "suspect-busy", "a busy neighbor does not count as failed", "messages can wait in queues" })
 
 /* Call it before a heartbeat is sent.  `slack` is the timeout minus the time between heartbeats. */
 void node_sign_heartbeat(Node *self, NodeId to, SimTime slack, bool suspect_busy);

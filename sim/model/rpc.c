@@ -47,8 +47,9 @@ KEY_PHRASES(server_params,
     { "transport", "uses connections (TCP), which resend lost packets", "transport = stream" },
     { "transport", "uses datagrams (UDP)", "transport = datagram" },
     { "semantics", "a lost request or reply is not sent again", "semantics = maybe" },
-    { "semantics", "a request that is sent again is executed again (at least once)", "semantics = at-least-once" },
-    { "semantics", "a request that is sent again is recognized as a duplicate (at most once)",
+    { "semantics", "a request that is sent again is executed again", "semantics = at-least-once" },
+    { "semantics",
+      "a request that is sent again is not executed again, unless the server has forgotten it, as in a crash",
       "semantics = at-most-once" },
     { "order", "replies before it does the work", "order = reply-then-perform" })
 

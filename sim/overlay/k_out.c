@@ -159,11 +159,11 @@ const Overlay overlay_k_out = {
     .fits = fits, .degree = degree, .build = build, .build_by_latency = build_by_latency,
 };
 
-KIND_PHRASE(overlay_k_out, "each node picks {degree} neighbors, and links work in both directions"
+KIND_PHRASE(overlay_k_out, "each node picks {degree} [neighbor/neighbors], and links work in both directions"
                            "|each node picks some neighbors, and links work in both directions")
 KEY_PHRASES(params,
             { "nearest", "it picks the nearest {nearest} by latency, and any others at random", "nearest is set" },
-            { "nearest", "it picks them at random", NULL })
+            { "nearest", "the choice is random", NULL })
 KEY_FACTS(params, { "degree", KEY_REDUNDANCY, NULL }, { "nearest", KEY_VARIED_IF_WRITTEN, NULL })
 KEY_FACTS(params, { "degree", KEY_HEADING, "peers picked" }, { "nearest", KEY_HEADING, "nearest peers" })
 KIND_TRAITS(overlay_k_out, { TRAIT_LINKS_BY_LATENCY, "nearest is set" })

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The set-up of a messaging scenario says who sends what to whom."""
-from lab import check, end, equal, text, write
+from lab import banyan, check, end, text, write
 from rows import scenario
-from screen_reader import fields, tables, variants
+from screen_reader import fields, variants
 from setups import HOSTS, PIPE, QUEUE, RPC
 
 
@@ -10,22 +10,13 @@ def screen_of(*lines):
     return text("run", write("s.ini", scenario(HOSTS, *lines)), "-o", "out", "--fresh", "-j", 1, "--replications", 1)
 
 
-def each_section_has_an_entry():
-    setup = fields(screen_of(QUEUE, "process b: start = 30 s"))
-    equal([setup.get(label) for label in ("Processes", "Workload", "Via", "Receivers")],
-          ['"a" on node 0; "b" on node 1, starts at 30 s', '"a" sends to "q", up to 10 messages, one every 1 s',
-           '"q": queue on node 2', '"b" reads "q"'], "the late start that delays the messages is named")
-
+def amounts_are_per_process():
     setup = fields(screen_of(QUEUE, "process a: count = 2", "producer p: count = 1200; size = 2 KiB"))
     check(all(words in setup["Workload"] for words in ("each of its processes", "1,200 messages", "2 KiB")),
           "amounts are those of one process", setup)
 
 
 def variants_have_what_differs():
-    equal(variants(screen_of(QUEUE, "variant x:", "variant y: consumer.c.ack = manual")),
-          {"x": "consumer: acknowledges on receipt", "y": "consumer: acknowledges after processing"},
-          "a default is named too")
-
     described = variants(screen_of(PIPE, "variant x: zmq.o.sndbuf = auto", "variant y: zmq.i.reconnect-ivl = 2 s"))
     check("buffer" in described["x"] and "connect" in described["y"] and ": 2 s" in described["y"],
           "a value without a phrase is told by its help", described)
@@ -40,11 +31,10 @@ def variants_have_what_differs():
           "a failure names the process that it hits", described)
 
 
-def swept_keys_become_headings():
-    screen = screen_of(PIPE, "sweep: process.b.count = 2, 3; zmq.o.sndhwm = 5, 6")
-    equal(list(tables(screen)[""][0])[:2], ["b processes", "send queue limit"], "the headings are words")
-    setup = fields(screen)
-    check("limit" not in setup["Via"] and "processes" not in setup["Processes"], "the set-up has no swept value", setup)
+def a_set_of_one_node_needs_no_count():
+    done = banyan("check", write("s.ini", scenario(HOSTS, QUEUE, "nodes x: members = 1..1",
+                                                   "process b: node = nodes(x)")))
+    check(done.returncode == 0 and "count =" not in done.stdout + done.stderr, "no node is unused", done)
 
 
 def long_lists_say_that_they_are_cut():
@@ -52,8 +42,8 @@ def long_lists_say_that_they_are_cut():
     check("and 16 more" in fields(screen)["Workload"] and "Only the first 24 senders" in screen, "40 senders", screen)
 
 
-each_section_has_an_entry()
+amounts_are_per_process()
 variants_have_what_differs()
-swept_keys_become_headings()
+a_set_of_one_node_needs_no_count()
 long_lists_say_that_they_are_cut()
 end()

@@ -339,8 +339,9 @@ const Protocol protocol_memberlist = {
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
-KIND_PHRASE(protocol_memberlist, "memberlist: a node gossips to {gossip-nodes} random nodes every {gossip-interval}"
-                                 "|memberlist: a node regularly gossips to a few random nodes")
+KIND_PHRASE(protocol_memberlist,
+            "memberlist: a node gossips to {gossip-nodes} random [node/nodes] every {gossip-interval}"
+            "|memberlist: a node regularly gossips to a few random nodes")
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },
               { PACKET_ASK, "indirect-ping" }, { PACKET_ACK, "ack" }, { PACKET_NACK, "nack" },

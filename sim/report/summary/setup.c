@@ -219,12 +219,19 @@ static void add_shared_fields(Description *setup, const VariantLines *lines, con
     end_field(setup, "Failures", fields);
 }
 
-static void add_variant_fields(const VariantLines *lines, GPtrArray *fields)
+/* Avoids "gossip   gossip: …" for a variant that is named after its protocol. */
+static const char *without_name(const char *text, const char *name)
+{
+    g_autofree char *prefix = g_strconcat(name, ": ", NULL);
+    return g_ascii_strncasecmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : text;
+}
+
+static void add_variant_fields(const Samples *samples, const VariantLines *lines, GPtrArray *fields)
 {
     for (guint v = 0; v < lines->own->len; v++) {
         g_auto(GStrv) entries = g_strsplit(lines->own->pdata[v], "\n", -1);
         for (char **entry = entries; *entry; entry++)
-            add_field(fields, "Variants", (int)v, *entry);
+            add_field(fields, "Variants", (int)v, without_name(*entry, samples_label(samples, v)));
     }
 }
 
@@ -243,7 +250,7 @@ GPtrArray *setup_fields(const Samples *samples)
     add_shared_fields(&setup, &lines, &all, fields);
     setup_add_sweep(&setup);
     end_field(&setup, "Sweep", fields);
-    add_variant_fields(&lines, fields);
+    add_variant_fields(samples, &lines, fields);
     return fields;
 }
 
@@ -254,7 +261,7 @@ GPtrArray *setup_planned_fields(const Samples *samples)
     g_auto(VariantLines) lines = variant_lines_new(&setup);
 
     add_shared_fields(&setup, &lines, NULL, fields);
-    add_variant_fields(&lines, fields);
+    add_variant_fields(samples, &lines, fields);
     return fields;
 }
 

@@ -198,6 +198,8 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
     g_assert(param);
 
     const char *equals = strchr(name, '=');
+    if (g_strcmp0(equals, "=off") == 0)
+        return !description_values(setup, section->title, key).text;
     if (equals)
         return g_strcmp0(description_effective(setup, section->title, param), equals + 1) == 0;
     return g_str_has_suffix(name, "?") ? add_any_value(setup, section, param) : add_common_value(setup, section, param);
@@ -356,6 +358,7 @@ typedef enum { SOURCES_UNKNOWN, SOURCES_SPARED, SOURCES_EXPOSED } SourceRisk;
  * nodes that the scenario names. */
 static SourceRisk source_risk(const Description *setup)
 {
+    bool was_down = description_means(setup, "publications_skipped").max > 0;
     guint sections = 0, sparing = 0, exposing = 0;
     for (guint i = 0; i < setup->sections->len; i++) {
         const Section *section = setup->sections->pdata[i];
@@ -365,7 +368,8 @@ static SourceRisk source_risk(const Description *setup)
         const Variant *kind = built_in_kind(setup, section);
         KeyValues spare = description_values(setup, section->title, "spare");
         bool spares = g_strcmp0(spare.text, "source") == 0;
-        bool draws_nodes = kind && params_find(kind->params, "spare") && !always_has(kind, TRAIT_NOT_RANDOM) &&
+        bool draws_nodes = kind && params_find(kind->params, "spare") &&
+                           (was_down || !always_has(kind, TRAIT_NOT_RANDOM)) &&
                            !description_values(setup, section->title, "nodes").text;
         sections++;
         sparing += spares && !spare.varies;
@@ -376,7 +380,7 @@ static SourceRisk source_risk(const Description *setup)
         description_is_planned(setup) ? setup_only_source(setup) != NULL : description_publications(setup).max > 0;
     if (!sections || !has_source)
         return SOURCES_UNKNOWN;
-    if (sparing == sections && !(description_means(setup, "publications_skipped").max > 0))
+    if (sparing == sections && !was_down)
         return SOURCES_SPARED;
     return exposing ? SOURCES_EXPOSED : SOURCES_UNKNOWN;
 }

@@ -262,7 +262,7 @@ void section_entries_clear(SectionEntries *entries)
 
 const char *role_label(MessagingRole role)
 {
-    static const char *const labels[ROLE_COUNT] = { "Processes", "Workload", "Via", "Receivers" };
+    static const char *const labels[ROLE_COUNT] = { "Processes", "Workload", "Channels", "Receivers" };
     return labels[role];
 }
 

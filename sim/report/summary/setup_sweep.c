@@ -12,7 +12,7 @@ static char *general_phrase(const char *phrase)
 {
     g_auto(GStrv) alternatives = g_strsplit(phrase ? phrase : "", "|", -1);
     for (char **text = alternatives; *text; text++)
-        if (!strchr(*text, '{'))
+        if (**text && !strchr(*text, '{'))
             return g_strdup(*text);
     return NULL;
 }
@@ -54,6 +54,25 @@ static void add_line(GPtrArray *lines, const char *name, char *text)
     g_free(text);
 }
 
+static bool has_own_phrase(const Param *param, const char *value)
+{
+    g_autofree char *phrase = phrase_of_choice(param, value, key_phrase);
+    g_autofree char *contrast = phrase_of_choice(param, value, key_contrast);
+    return param->type == PARAM_CHOICE && (phrase || contrast);
+}
+
+/* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out. */
+static void add_meaning(GPtrArray *lines, const char *heading, const Param *param)
+{
+    g_autofree char *meaning = key_meaning(param);
+    g_autofree char *as_count = g_strconcat("number of ", heading, NULL);
+    if (g_strcmp0(meaning, heading) == 0 || g_strcmp0(meaning, as_count) == 0)
+        return;
+
+    g_autofree char *name = g_strconcat(heading, param->type == PARAM_BOOL ? " \"yes\"" : "", NULL);
+    add_line(lines, name, g_steal_pointer(&meaning));
+}
+
 /* The variants can have different kinds, in which the key has different meanings. */
 static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *title, const char *key,
                            const char *heading)
@@ -69,8 +88,8 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     if (!param || (is_told && key_is(param, KEY_HEADING)))
         return;
 
-    if (!is_kind)
-        add_line(lines, heading, key_meaning(param));
+    if (!is_kind && !has_own_phrase(param, value))
+        add_meaning(lines, heading, param);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);
     add_line(lines, name, explain_value(section, param, value));

@@ -67,6 +67,28 @@ static bool has_queues(const Subject *subject)
                            "protocol.over != datagram");
 }
 
+static bool keeps_arity(const Subject *subject)
+{
+    if (!condition_holds(subject, "overlay.kind = kary-tree and protocol.kind = tree"))
+        return false;
+
+    Subject overlay, protocol;
+    (void)subject_unnamed(subject->scenario, "protocol", &protocol);
+    (void)subject_unnamed(subject->scenario, "overlay", &overlay);
+    g_autofree char *arity = setting_text(subject_setting(&overlay, "arity"));
+    g_autofree char *limit = setting_text(subject_setting(&protocol, "max-degree"));
+    return g_strcmp0(arity, limit) == 0;
+}
+
+static bool has_two_sockets(const Subject *subject)
+{
+    const GPtrArray *parts = subject->scenario->models;
+    guint count = 0;
+    for (guint i = 0; i < parts->len; i++)
+        count += g_str_equal(((const Part *)parts->pdata[i])->variant->name, "zmq");
+    return count == 2;
+}
+
 static bool acts_by_itself(const Subject *subject)
 {
     const Scenario *scenario = subject->scenario;
@@ -319,6 +341,7 @@ static const struct {
     { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
+    { "the scenario has two [zmq] sections", NULL, has_two_sockets, { NULL } },
     { "the scenario has several brokers", NULL, has_several_brokers, { NULL } },
     { "the scenario sends datagrams", NULL, sends_datagrams, { NULL } },
     { "the group has topics", NULL, has_topics, { "group" } },
@@ -332,6 +355,7 @@ static const struct {
     { "the nodes of a site share a place", NULL, sites_are_placed, { NULL } },
     { "the scenario has failures", NULL, has_failures, { NULL } },
     { "the protocol can detect failures", NULL, protocol_detects, { NULL } },
+    { "repair keeps the arity of the tree", NULL, keeps_arity, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
     { "some nodes keep their state", "no node keeps its state", nodes_keep_state, { NULL } },
     { "messages can wait in queues", NULL, has_queues, { NULL } },

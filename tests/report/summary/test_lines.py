@@ -80,9 +80,9 @@ def variant_lines() -> None:
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
     has(shown, r"Overlay \D*tree Protocol \D* the root Workload", "phrases leave out the swept values")
-    lacks(written(BASE + TREE + "timeout = 9 s\n"), "for 9 s", "and so are keys without an effect")
+    lacks(written(BASE + TREE + "timeout = 9 s\n"), "9 s of", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
-        "4 s counts as failed except in a", "a value that a node set overrides names the set")
+        "4 s [^;]* except in a", "a value that a node set overrides names the set")
 
     write("g.edges", "0 1\n1 2\n2 0\n")
     shown = written(BASE + "[variant a]\noverlay.kind = file\noverlay.path = g.edges\noverlay.directed = yes\n"
@@ -93,6 +93,7 @@ def variant_lines() -> None:
         "directed, neighbor and search have phrases")
 
     busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
+    busy = busy.replace("[network]\n", "[network]\nupload = 1 Gbit/s\n")
     has(written(busy), "a a busy neighbor can .* b a busy neighbor does not", "a contrast")
     lacks(written(busy + "protocol.repair = none\n"), "busy neighbor (can|does)", "needs two variants that have it")
 
@@ -130,7 +131,7 @@ def transport() -> None:
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
     has(shown, "Protocol over connections", "a shared transport is in the set-up")
 
-    has(case("headers-for-one-variant", "--replications", 1), "HyParView.* over connections.* 80 B per",
+    has(case("headers-for-one-variant", "--replications", 1), "(?i)HyParView.* over connections.* 80 B per",
         "the headers of segments are named")
     has(case("headers-for-one-variant", "--replications", 1, "--set", "protocol.over=datagram", "--strict"),
         "note: .*'datagram' has no effect on hyparview", "over = datagram cannot remove connections")
@@ -144,7 +145,7 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"that it missed pull .* does not catch up.* pull-backlog .* "
+    has(shown, r"it missed pull .* does not catch up.* pull-backlog .* "
         r"the last 10 min.* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
@@ -182,7 +183,7 @@ def setup() -> None:
     has(shown, r"of node 3 \(1 node\) crash at 5 s", "what happens to a region")
 
     has(written(BASE + TREE + "[failure f]\nkind = crash\ncount = 0\n"), "0 nodes crash", "a failure of no node")
-    has(written(BASE + TREE + "[failure f]\nkind = attack\nfraction = 20 %\ncount = 5\n"), "Failures the 5 nodes",
+    has(written(BASE + TREE + "[failure f]\nkind = attack\nfraction = 20 %\ncount = 5\n"), "Failures 5 nodes",
         "a key that gives way to another is not quoted")
 
 

@@ -31,7 +31,7 @@ for failure, expected in (
         ("mute; nodes = all", "all nodes receive publications but do not forward them from 0 s "),
         ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down; the nodes that crash: ALL"),
         ("crash; count = 2; [sweep]; failure.f.kind = crash, attack",
-         "2 nodes, chosen at random, crash at 0 s and stay down or the 2 nodes with the most neighbors crash"),
+         "2 nodes, chosen at random, crash at 0 s and stay down or 2 nodes crash"),
         ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "a node 1 crashes at 1 s"),
         ("link-loss; target = 0-1; value = 5 %", "the link 0-1 has a packet loss of 5 % from 0 s")):
     describes(expected, more=f"[failure f]; kind = {failure}")
