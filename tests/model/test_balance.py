@@ -94,7 +94,8 @@ def shipped() -> None:
         if rows:
             check(not problems(screen, rows), f"{path.stem} adds up", f"{problems(screen, rows)}\n{screen}")
             setup = fields(screen)
-            check(" = " not in " ".join(setup.get(label, "") for label in ("Workload", "Channels", "Receivers", "Variants"))
+            check(" = " not in " ".join(setup.get(label, "")
+                                        for label in ("Workload", "Channels", "Receivers", "Variants"))
                   and {"Processes", "Workload"} <= set(setup), f"{path.stem} describes its sections in words", screen)
 
 
