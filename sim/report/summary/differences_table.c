@@ -192,7 +192,7 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
     if (winner == WINNER_UNCLEAR)
         return g_strdup("unclear");
     if (winner == WINNER_NEITHER)
-        return g_strdup("equal");
+        return g_strdup("neither");
     return colored_name(content, winner == WINNER_BASE ? finding->rows.base : finding->rows.other);
 }
 
