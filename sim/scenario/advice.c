@@ -23,13 +23,33 @@ static int index_in(const Ini *layer, const Edit *edit)
     return -1;
 }
 
+/* True if the section of an edit has a kind without its key. */
+static bool kind_lacks_key(const Ini *ini, const Edit *edit)
+{
+    const Section *section = ini_section(ini, section_kind(edit->section), edit->name);
+    Vocabulary words = section ? section_vocabulary(section) : (Vocabulary){ 0 };
+    return words.variant && !vocabulary_find(&words, edit->key);
+}
+
+/* True if the key belongs to a kind that `layer` chooses, so that the section in the file would refuse it. */
+static bool needs_kind_of(const Layers *layers, const Ini *layer, const Edit *edit)
+{
+    Edit kind = { .section = edit->section, .name = edit->name, .key = "kind" };
+    Edit mesh = { .section = edit->section, .name = edit->name, .key = "mesh" };
+    return (index_in(layer, &kind) >= 0 || index_in(layer, &mesh) >= 0) && kind_lacks_key(layers->file, edit);
+}
+
 Layer advice_layer(const Layers *layers, const Edit *edit)
 {
     if (index_in(layers->sets, edit) >= 0)
         return LAYER_SET;
     if (index_in(layers->swept, edit) >= 0)
         return LAYER_SWEEP;
-    return ini_section(layers->file, section_kind("variant"), layers->variants[0]) ? LAYER_VARIANT : LAYER_FILE;
+    if (ini_section(layers->file, section_kind("variant"), layers->variants[0]))
+        return LAYER_VARIANT;
+
+    bool is_refused = needs_kind_of(layers, layers->sets, edit) || needs_kind_of(layers, layers->swept, edit);
+    return is_refused ? LAYER_SET : LAYER_FILE;
 }
 
 bool advice_is_overridden(const Layers *layers, uint32_t variant, const Edit *edit)
@@ -37,15 +57,10 @@ bool advice_is_overridden(const Layers *layers, uint32_t variant, const Edit *ed
     Layer layer = advice_layer(layers, edit);
     if (layer != LAYER_VARIANT)
         return layer != LAYER_FILE;
-    if (index_in(layers->of_variants->pdata[variant], edit) >= 0)
-        return true;
 
-    /* A section with another kind than that of the variant refuses the key. */
-    const Section *own = ini_section(layers->file, section_kind(edit->section), edit->name);
-    Vocabulary words = own ? section_vocabulary(own) : (Vocabulary){ 0 };
-    Edit kind = { .section = edit->section, .name = edit->name, .key = "kind" };
-    return words.variant && !vocabulary_find(&words, edit->key) &&
-           index_in(layers->of_variants->pdata[variant], &kind) >= 0;
+    const Ini *own = layers->of_variants->pdata[variant];
+    return index_in(own, edit) >= 0 || needs_kind_of(layers, own, edit) || needs_kind_of(layers, layers->swept, edit) ||
+           needs_kind_of(layers, layers->sets, edit);
 }
 
 char *advice_place(Layer layer, const char *variant, const Edit *edit)
@@ -134,4 +149,41 @@ void advice_spell_out(const Plan *plan, uint32_t variant, uint32_t point, const 
     Edit own = { edit->section, edit->name, edit->key, edit->value, false };
     if (lines->len == first || index_in(setting, edit) >= 0)
         g_array_insert_val(lines, first, own);
+}
+
+/* True if a line that is written for one scenario of the plan also changes the one with the index `other`. */
+static bool line_reaches(const Plan *plan, uint32_t variant, uint32_t point, const Edit *line, uint32_t other)
+{
+    uint32_t other_variant = other / plan->point_count;
+    char *const *values = plan->points[other % plan->point_count].values;
+    if (advice_layer(plan->layers, line) == LAYER_VARIANT && other_variant != variant)
+        return false;
+
+    int axis = index_in(plan->layers->swept, line);
+    if (axis >= 0 && values[axis] != plan->points[point].values[axis])
+        return false;
+
+    g_autoptr(Ini) setting = layers_merge(plan->layers, other_variant, values, NULL);
+    bool has_section = !line->name || ini_section(setting, section_kind(line->section), line->name);
+    return has_section && !kind_lacks_key(setting, line);
+}
+
+char *advice_conflict(const Plan *plan, uint32_t variant, uint32_t point, const GArray *lines)
+{
+    for (uint32_t other = 0; plan->scenarios[other]; other++) {
+        g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+        for (guint i = 0; i < lines->len; i++)
+            if (line_reaches(plan, variant, point, &g_array_index(lines, Edit, i), other))
+                g_array_append_val(edits, g_array_index(lines, Edit, i));
+        if (!edits->len || other == variant * plan->point_count + point)
+            continue;
+
+        uint32_t v = other / plan->point_count;
+        uint32_t p = other % plan->point_count;
+        g_autoptr(Edited) edited = plan_edit(plan, v, p, &g_array_index(edits, Edit, 0), edits->len);
+        if (!edited->scenario)
+            return v == variant ? g_strconcat("the sweep point ", plan->points[p].label, NULL)
+                                : g_strdup_printf("[variant %s]", plan->variants[v]);
+    }
+    return NULL;
 }

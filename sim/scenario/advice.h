@@ -2,7 +2,8 @@
 /* Says where the user must write an edit, so that it takes effect as it does in plan_edit().
  *
  * That is --set or [sweep] if one of them has the key, because they override the file.  Otherwise it is the section of the
- * variant, which leaves the other variants alone.  Only a file without variants gets it in the key's own section. */
+ * variant, which leaves the other variants alone.  Only a file without variants gets it in the key's own section,
+ * or with --set if the kind that is written there lacks the key. */
 #pragma once
 #include "scenario/edit.h"
 
@@ -30,3 +31,6 @@ char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit
 
 /* Appends to `lines` an Edit for each line that `edit` stands for: with Edit.in_sets, also those of [nodes]. */
 void advice_spell_out(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit, GArray *lines);
+
+/* Names the first other sweep point or variant that these lines would make invalid; NULL if there is none. */
+char *advice_conflict(const Plan *plan, uint32_t variant, uint32_t point, const GArray *lines);

@@ -54,8 +54,20 @@ static void add_instruction(Document *document, const MissTable *table, const Mi
     else if (layers != 1U << LAYER_SET)
         g_string_append(text, " To use one, set it in the section that it names.");
     if (layers & 1U << LAYER_SET)
-        g_string_append(text, " Add --set to the end of your command.");
+        g_string_append(text, " Add --set to the end of the command that runs the scenario.");
     document_line(document, "%s", text->str);
+}
+
+static void add_conflicts(Document *document, const MissTable *table, const MissColumn *column)
+{
+    for (guint i = 0; i < column->remedies->helpful->len; i++) {
+        const Remedy *remedy = column->remedies->helpful->pdata[i];
+        g_autofree char *conflict = advice_conflict(table->plan, column->variant, table->point, remedy->lines);
+        g_autofree char *change = change_text(table, remedy);
+        if (conflict)
+            document_line(document, "To use %s, first remove the settings in which it is invalid, such as %s.", change,
+                          conflict);
+    }
 }
 
 /* ---- the table ---- */
@@ -135,6 +147,7 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
                         const WhyQuestion *question)
 {
     add_instruction(document, table, column);
+    add_conflicts(document, table, column);
     if (column->remedies->runs < column->replications->len) {
         g_autofree char *runs = why_first_runs_text(column->remedies->runs, column->replications->len);
         document_line(document, "%s", runs);

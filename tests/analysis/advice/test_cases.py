@@ -29,6 +29,26 @@ def places():
     check("[nodes slow]" in str(remedies(case("slow-set"), "node set")), "the line for a node set is printed")
 
 
+def other_settings():
+    s = changed(case("random-mesh"), {"scenario.replications": 3, "overlay.degree": 8, "network.loss": "30 %"})
+    swept = {**s, "sweep": {"protocol.kind": "flood, gossip"}}
+    for found in remedies(s, "kind of --set", "--set=protocol.kind=gossip"), remedies(swept, "swept kind"):
+        check("--set protocol.fanout=8" in found, "a key that the kind in the file lacks needs --set", found)
+    check("invalid" not in screen_of("why", save(swept)), "a point without this key stays valid")
+
+    s = changed(s, {"network.loss": None, "protocol.kind": "gossip"})
+    found = remedies({**s, "nodes lazy": {"members": "0..35", "protocol.fanout": 1}}, "key of a node set")
+    check("[nodes lazy] protocol.fanout = 8" in found, "a key is also tried in the set that overrides it", found)
+
+    s = {**case("random-mesh"), "failure most": {"kind": "crash", "fraction": "60 %"}}
+    for nodes in 6, 8:
+        s["sweep"] = {"overlay.nodes": f"{nodes}, 40"}
+        screen = " ".join(screen_of("why", save(s), "--point", 1).split())
+        is_refused = banyan("check", save(changed(s, {"overlay.degree": 6}))).returncode != 0
+        equal(("degree = 6" in screen, "invalid, such as the sweep point" in screen), (True, is_refused),
+              "a remedy names a sweep point that it makes invalid")
+
+
 def prices():
     found = remedies(case("costly-fanout"), "price")
     check("!" in str(found.get("[protocol] fanout = 4")), "a remedy that overloads uplinks is marked", found)
@@ -107,6 +127,6 @@ def notes():
     check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
 
 
-for test in places, prices, released, causes, words, points, cut_costs, worst, notes:
+for test in places, other_settings, prices, released, causes, words, points, cut_costs, worst, notes:
     test()
 end()
