@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "experiment/database/schema.h"
 #include "experiment/workers/budget.h"
 #include "experiment/workers/machine.h"
 #include "experiment/meta.h"
@@ -73,6 +74,48 @@ Plan *replay_plan(Samples *samples, GError **error)
     return NULL;
 }
 
+static void field_read(sqlite3_stmt *row, int index, ColumnType type, RunResult *result, void *field)
+{
+    bool is_null = sqlite3_column_type(row, index) == SQLITE_NULL;
+    switch (type) {
+    case COLUMN_TEXT:
+        *(ResultTEXT *)field = is_null ? NULL : result_text(result, query_text(row, index));
+        break;
+    case COLUMN_REAL:
+        *(ResultREAL *)field = query_number(row, index);
+        break;
+    case COLUMN_TIME:
+        *(ResultTIME *)field = query_time(row, index);
+        break;
+    case COLUMN_WHOLE:
+        *(ResultWHOLE *)field = (ResultWHOLE)sqlite3_column_int64(row, index);
+        break;
+    case COLUMN_COUNT:
+        *(ResultCOUNT *)field = (ResultCOUNT)sqlite3_column_int64(row, index);
+        break;
+    case COLUMN_NODE:
+        *(ResultNODE *)field = is_null ? NODE_NONE : (ResultNODE)sqlite3_column_int64(row, index);
+        break;
+    }
+}
+
+/* Reads the row that a table has for a stored run, if there is one. */
+static void table_recall(Samples *samples, const char *name, gint64 id, RunResult *result)
+{
+    g_auto(GStrv) columns = schema_columns(name);
+    g_autofree char *list = g_strjoinv(", ", columns + 1); /* the first is `run` */
+    g_autofree char *sql = g_strdup_printf("SELECT %s FROM %s WHERE run = ?", list, name);
+    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "i", id);
+    if (!query_next(samples, row))
+        return;
+
+    const ResultTable *table = schema_result_table(name);
+    g_autofree char *fields = g_malloc0(table->row_size);
+    for (int i = 0; table->columns[i].name; i++)
+        field_read(row, i, table->columns[i].type, result, fields + table->columns[i].offset);
+    g_array_append_vals(result_array(result, table), fields, 1);
+}
+
 void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
 {
     gint64 id = (gint64)(run->replication * numbering_groups(run->plan)) +
@@ -96,6 +139,8 @@ void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
         RemarkRow row = { result_text(result, query_text(remark, 0)), result_text(result, query_text(remark, 1)) };
         g_array_append_val(result->remarks, row);
     }
+
+    table_recall(samples, "run_facts", id, result);
     why_memo_add_result(memo, run, result);
 }
 

@@ -88,9 +88,9 @@ static void explain_effects(Table *rows, const Remedies *remedies)
 }
 
 /* The latency is that of the deliveries whose misses the table counts. */
-static const char *latency_metric(const MissTable *table, const Samples *samples)
+static const char *latency_metric(const MissTable *table, const Samples *samples, const WhyQuestion *question)
 {
-    return table->during_failure ? headline_latency(samples) : "latency_p99_ms";
+    return table->during_failure && !question->workload ? headline_latency(samples) : "latency_p99_ms";
 }
 
 /* A wrapped line could not be copied, so each has a row. */
@@ -104,14 +104,21 @@ static void add_further_lines(Table *rows, const MissTable *table, const Remedy 
     }
 }
 
-static Table *remedy_table(const MissTable *table, const Remedies *remedies)
+/* A lower bound of the delivery ratio is none of the misses, so its mark is left out. */
+static guint marks_of_misses(const Remedies *remedies, guint row)
+{
+    guint of_ratio = cell_judge(remedies->samples, row, 0, remedies->ratio).marks;
+    return marks_of_row(remedies->samples, row, 0) | (of_ratio & (1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM));
+}
+
+static Table *remedy_table(const MissTable *table, const Remedies *remedies, const WhyQuestion *question)
 {
     const Samples *samples = remedies->samples;
     Table *rows = table_new("");
     table_column(rows, 'l', "change", "");
     table_column(rows, 'r', "missed" NO_BREAK "(%)", "");
 
-    const char *prices[PRICES] = { latency_metric(table, samples), headline_cost(samples) };
+    const char *prices[PRICES] = { latency_metric(table, samples, question), headline_cost(samples) };
     Scale scales[PRICES];
     for (int m = 0; m < PRICES; m++) {
         scales[m] = cell_scale(samples, prices[m]);
@@ -126,8 +133,8 @@ static Table *remedy_table(const MissTable *table, const Remedies *remedies)
 
         /* After the change, the mark of the row would look like a part of its value. */
         g_autofree char *missed = why_percent_text(remedy ? remedy->missed : remedies->missed);
-        table_add_marked(rows, missed, summary_symbols(marks_of_row(samples, v, 0)));
-        marks |= marks_of_row(samples, v, 0);
+        table_add_marked(rows, missed, summary_symbols(marks_of_misses(remedies, v)));
+        marks |= marks_of_misses(remedies, v);
 
         for (int m = 0; m < PRICES; m++) {
             g_auto(CellText) cell = cell_text(samples, v, 0, prices[m], scales[m]);
@@ -157,8 +164,9 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
         document_line(document, "These numbers are not limited to publication %u.", question->publication);
     if (question->workload)
         document_line(document,
-                      "The misses cover all publications of the workload; latency and cost cover all workloads.");
-    document_table(document, NULL, remedy_table(table, column->remedies));
+                      "The misses cover all publications of the workload%s; latency and cost cover all workloads.",
+                      table->during_failure ? ", not only those during the failure" : "");
+    document_table(document, NULL, remedy_table(table, column->remedies, question));
 }
 
 static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies)

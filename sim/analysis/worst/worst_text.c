@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/plan_fields.h"
+#include "experiment/workers/budget.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "report/format/value.h"
@@ -191,7 +192,7 @@ static char *repeat_command(const WorstAnswer *answer, uint32_t variant)
 
     g_autofree char *directory = g_build_filename(answer->directory, "repeated", NULL);
     g_autofree char *place = layout_shell_path(directory);
-    g_string_append_printf(text, " -o %s --fresh", place);
+    g_string_append_printf(text, " -o %s --fresh%s", place, budget_forced ? " --force" : "");
     return g_string_free(text, FALSE);
 }
 

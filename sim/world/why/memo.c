@@ -52,7 +52,8 @@ RunResult *why_result_trim(RunResult *result)
 {
     for (const ResultTable *table = result_tables; result && table->name; table++) {
         GArray *rows = result_array(result, table);
-        if (rows != result->metrics && rows != result->remarks && rows != result->run_lengths)
+        bool decides_marks = rows == result->remarks || rows == result->facts;
+        if (rows != result->metrics && rows != result->run_lengths && !decides_marks)
             g_array_set_size(rows, 0);
     }
     return result;

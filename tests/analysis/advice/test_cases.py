@@ -5,7 +5,8 @@ import json
 import re
 from pathlib import Path
 
-from follow import ask, changed, commands_of, follow_remedies, near, parse, repeated_ratio, run, save, screen_of
+from follow import (ask, changed, commands_of, follow_remedies, near, parse, remedy_tables, repeated_ratio, run, save,
+                    screen_of, shows)
 from lab import HERE, banyan, check, end, equal, says
 
 
@@ -54,6 +55,21 @@ def prices():
     check("!" in str(found.get("[protocol] fanout = 4")), "a remedy that overloads uplinks is marked", found)
     check("[network] upload = unlimited" in remedies(case("churn"), "churn"), "no single run rejects a remedy")
     check("timeout1" in str(remedies(case("slow-timer"), "timer")), "a timer that is blamed is shortened")
+
+
+def marks():
+    s = changed(case("random-mesh"), {"scenario.replications": 3, "protocol.kind": "tree", "network.loss": "5 %",
+                                      "workload.news.publications": 4})
+    s["failure outage"] = {"kind": "crash", "fraction": "100 %", "recover-after": "0.5 s"}
+    for source in save(s), run(s).place:
+        (_, rows), = remedy_tables(screen_of("why", source))
+        check(all("*" in cells[0] for _, cells in rows), f"{source}: a publication without receivers is marked", rows)
+
+    s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "1.5 s"}
+    s["workload more"] = {"kind": "publish", "publications": 4}
+    (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "more"))
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio[workload.more]")) and
+          shows(rows[0][1][1], run(s).mean("latency_p99_ms")), "misses and latency cover the same time", rows)
 
 
 def released():
@@ -107,10 +123,11 @@ def cut_costs():
 
 
 def worst():
-    for more in [], ["--replication", 12, "--seed", 5]:
+    for more in [], ["--replication", 12, "--seed", 5, "--force"]:
         options = "--crash", 3, "--runs", 40, *more
         found, = ask("worst", case("random-mesh"), *options)["variants"]
         commands = commands_of(screen_of("worst", "q.ini", *options))
+        equal("--force" in commands[0], "--force" in more, "a forced search is repeated with --force")
         for section in "", found["section"]:
             save({**case("random-mesh"), **parse(section)})
             check(commands and near(repeated_ratio(commands[0]), found["delivery_ratio"], 1e-6),
@@ -127,6 +144,6 @@ def notes():
     check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
 
 
-for test in places, other_settings, prices, released, causes, words, points, cut_costs, worst, notes:
+for test in places, other_settings, prices, marks, released, causes, words, points, cut_costs, worst, notes:
     test()
 end()
