@@ -89,12 +89,34 @@ char *advice_override(const Edit *edit)
     return g_strconcat(path, "=", edit->value, NULL);
 }
 
+/* Returns a goal whose `where` names this value of a swept key, or NULL. */
+static const Expect *goal_at(const Plan *plan, const Axis *axis, const char *value)
+{
+    g_autofree char *condition = g_strconcat(axis->key, "=", value, NULL);
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        if (goal->where && g_strv_contains((const char *const *)goal->where, condition))
+            return goal;
+    }
+    return NULL;
+}
+
+/* Returns the new value, and those that the goals need. */
+static char *needed_values(const Plan *plan, const Axis *axis, const char *new_value)
+{
+    GString *list = g_string_new(new_value);
+    for (char **value = axis->values; *value; value++)
+        if (!g_str_equal(*value, new_value) && goal_at(plan, axis, *value))
+            g_string_append_printf(list, ", %s", *value);
+    return g_string_free(list, FALSE);
+}
+
 /* Keys that change together need equal numbers of values, so such a key keeps those of the other points. */
 static char *swept_values(const Plan *plan, uint32_t point, const Edit *edit)
 {
     int axis = index_in(plan->layers->swept, edit);
     if (!plan->axes[axis].zipped)
-        return g_strdup(edit->value);
+        return needed_values(plan, &plan->axes[axis], edit->value);
 
     GString *list = g_string_new("");
     for (char **value = plan->axes[axis].values; *value; value++) {

@@ -25,6 +25,9 @@ def places():
     equal(list(remedies(s, "--set", "--set=protocol.fanout=3")), ["--set protocol.fanout=6"], "that of --set there")
     s["sweep"] = {"protocol.fanout": "2, 5"}
     equal(list(remedies(s, "sweep")), ["[sweep] protocol.fanout = 4"], "a swept key in [sweep]")
+    goal = {"metric": "delivery_ratio", "op": "ge", "value": "9 %", "where": "protocol.fanout=5"}
+    equal(list(remedies({**s, "expect goal": goal}, "goal")), ["[sweep] protocol.fanout = 4, 5"],
+          "a value that a goal names stays")
     s["sweep"].update({"network.latency": "10 ms, 20 ms", "zip": "yes"})
     equal(list(remedies(s, "zip")), ["[sweep] protocol.fanout = 4, 5"], "a zipped key keeps its other values")
     check("[nodes slow]" in str(remedies(case("slow-set"), "node set")), "the line for a node set is printed")
