@@ -72,8 +72,8 @@ static void add_failure_table(TableBuilder *builder)
 
     SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->summary));
     table->is_headline = true;
-    notes_on_deliveries(builder->samples, table->footnotes);
     notices_merge(table->footnotes, legend);
+    notes_on_deliveries(builder->samples, table->footnotes);
 }
 
 static void add_stream_table(TableBuilder *builder)
