@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Expectations, `compare`, `why`, `worst`, `plot` and `report` agree with the summary."""
+import csv
 import itertools
+import math
 import re
 import shutil
+import statistics
 
+from document_reader import terminal_rows
 from lab import end
 from textbook import (ALL, HALF, HEADLINE, INNER, ROOT, call, case, data, expecting, folder, hops, links,
                       mean_of_live_sources, need, same, says, scenario)
@@ -41,6 +45,29 @@ def endless_drop_moves_no_column():
     need("delivery_ratio_failure,delivery_recovered,non_member_share" in columns, "0.9.0 had another order")
 
 
+def corrected_for_two_tests(text):
+    """Holm's method doubles the smaller of two p-values.  With three pairs, Student's t has a closed form."""
+    row = [row for row in data(text, "compare")["comparisons"] if row["metric"] == "delivery_ratio"][1]
+    runs = csv.DictReader((folder(text) / "results/case/runs.csv").read_text().splitlines())
+    of_tree = [run["delivery_ratio"] for run in runs if run["variant"] == "tree"]
+
+    gains = [1 - float(ratio) for ratio in of_tree[3:6]]  # the complete graph misses nothing
+    t = statistics.fmean(gains) / statistics.stdev(gains) * math.sqrt(3)
+    same("the corrected p", row["p"], 2 * (1 - t / math.sqrt(t * t + 2)))
+
+
+def first_point_is_exact(text):
+    first, second, *_ = terminal_rows(call(text, "compare").stdout)
+    need("exact" in first and "exact" not in second, f"the rows are {first} and {second}")
+
+
+def equal_differences(runs, is_proven):
+    text = expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER, runs=runs,
+                     net="latency = uniform(5 ms, 15 ms)")
+    notes = call(text, "run").stderr
+    need(bool(re.search(r"\[expect e\].* replications", notes)) != is_proven, f"the notes are {notes!r}")
+
+
 case("tools/columns", endless_drop_moves_no_column)
 case("tools/why-root", says, scenario(fail=ROOT), "why", must="Nothing could be delivered during the failure")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
@@ -60,14 +87,14 @@ case("tools/compare-without-value", call, scenario("tree ring", fail="crash; nod
 
 # The first point is exact.  The last has no receiver, so only two of the three points have a test.
 EXTREMES = scenario("tree complete", 7, fail="crash", more="[sweep]; failure.f0.fraction = 0 %, 50 %, 100 %")
-case("tools/compare-counts-tests", says, EXTREMES, "compare", must="corrected for the 2 tests")
-case("tools/compare-names-exact-rows", says, EXTREMES, "compare", must="exact if nothing that decides it")
+case("tools/compare-counts-tests", corrected_for_two_tests, EXTREMES)
+case("tools/compare-names-exact-rows", first_point_is_exact, EXTREMES)
 
 # The star loses one of ten receivers, and the ring none.  As doubles, 1 - 0.9 is less than 0.1.
 for op, status in ("ge", 0), ("eq", 0), ("lt", 3):
     case(f"tools/expect-{op}-a-tenth", call,
          expecting(f"of = ring; against = star; op = {op}; value = 10 %", shapes="star ring", nodes=11,
                    fail="link-cut; links = 0-1"), "run", allowed=(status,))
-case("tools/expect-equal-runs", says, expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER,
-                                                net="latency = uniform(5 ms, 15 ms)"), must="may be chance")
+case("tools/expect-two-equal-runs", equal_differences, 2, is_proven=False)
+case("tools/expect-three-equal-runs", equal_differences, 3, is_proven=True)
 end()
