@@ -140,7 +140,7 @@ static void impossible_overlays_are_reported_at_their_key(void)
           AT(2, "trees") "4000000000 links are too many; use at most 2147483647" },
         { "degree-bounded-tree", 10, "degree=1", AT(2, "degree") "'1' is out of range; use 2 to 1000000000" },
         { "kary-tree", 10, "", "test.ini:1: [overlay] arity: 'arity' is missing; add it (whole number): "
-                               "children per node" },
+                               "maximum number of children per node" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree void *config = NULL;

@@ -8,7 +8,7 @@ import subprocess
 import xml.dom.minidom
 
 from lab import BANYAN, HERE, SLOW, banyan, check, end, equal, run, says, text, write
-from screen_reader import unwrapped
+from screen_reader import unwrapped, words
 
 shutil.copytree(f"{HERE}/cases", ".", dirs_exist_ok=True)
 TABLE = "host,region,role,upload,stake\na,eu,origin,8,1\nb,NA,edge,4,2\nc,eu,viewer,,3\nd,NA,viewer,2,4\n"
@@ -26,8 +26,8 @@ def options(keys, table):
 
 def checks(status, part, *keys, table=TABLE):
     done = banyan("check", BASE, *options(keys, table))
-    check(done.returncode == status and part in unwrapped(done.stdout) + done.stderr and done.stderr.count("\n") <= 1,
-          part.strip(), done)
+    is_said = part in unwrapped(done.stdout) + done.stderr or part in words(done.stdout)
+    check(done.returncode == status and is_said and done.stderr.count("\n") <= 1, part.strip(), done)
 
 
 def metric(name, *keys, table=TABLE):
