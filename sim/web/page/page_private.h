@@ -25,6 +25,10 @@ typedef struct {
 /* Returns Page.chosen, and sets Page.start; NULL if no run has a result. */
 GArray *page_choose_metrics(Samples *samples, guint *start);
 
+/* Free the title. */
+char *page_title(const Samples *samples);
+void page_add_question(const Page *page);
+
 /* Adds all sections to the document. */
 void page_add_sections(const Page *page);
 

@@ -3,7 +3,6 @@
 #include "experiment/database/history.h"
 #include "experiment/database/inventory.h"
 #include "report/judge/expectation.h"
-#include "report/stored/comment.h"
 #include "report/summary/blocks.h"
 #include "report/summary/differences.h"
 #include "report/summary/goals.h"
@@ -176,10 +175,7 @@ static void add_subject(const Page *page, const char *title, FigureSubject subje
 
 void page_add_sections(const Page *page)
 {
-    g_autofree char *question = comment_question(page->samples->text);
-    if (*question)
-        document_paragraph(page->document, "%s", question);
-
+    page_add_question(page);
     add_setup(page);
     add_results(page);
     if (page->replay) {
