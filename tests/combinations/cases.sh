@@ -87,7 +87,7 @@ shows 0 'warning: the failure .crashes. could hit only 0 of 100 nodes, because s
     said all-sources-spared --replications 1 --set 'workload.news.interval=1 ms'
 shows 0 'warning: the failure .crashes. could hit only' "compare repeats the warning of stored results" \
     "$BANYAN" compare results/all-sources-spared
-"$BANYAN" report results/all-sources-spared --format md > out 2>&1 && grep -q 'Warning: the failure' results/all-sources-spared/report.md
+"$BANYAN" report results/all-sources-spared --format md > out 2>&1 && grep -q 'Warning.* the failure' results/all-sources-spared/report.md
 outcome $? "so does the report"
 grep -q '"warnings": \[$' results/all-sources-spared/summary.json && grep -q 'could hit only' results/all-sources-spared/summary.json
 outcome $? "and summary.json"

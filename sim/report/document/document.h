@@ -77,6 +77,9 @@ void document_note(Document *document, const char *mark, const char *format, ...
 /* The same for each ResultNotice * of an array. */
 void document_add_notes(Document *document, const GPtrArray *notices);
 
+/* Keeps a note without a mark only below the first table of a section that has it. */
+void document_drop_repeated_notes(Document *document);
+
 /* ---- text that cites tables and figures; the terminal leaves it out ---- */
 
 typedef enum { FLOAT_TABLE, FLOAT_FIGURE, FLOAT_KINDS } FloatKind;

@@ -32,9 +32,8 @@ static bool introduce_tables(const Page *page, Passage *passage, guint first, co
 static void add_warnings(const Page *page)
 {
     for (guint i = 0; i < page->summary->notices->len; i++) {
-        g_autofree char *line = notice_line(page->summary->notices->pdata[i]);
-        *line = g_ascii_toupper(*line);
-        document_paragraph(page->document, "%s%s", line, g_str_has_suffix(line, ".") ? "" : ".");
+        const ResultNotice *notice = page->summary->notices->pdata[i];
+        document_field(page->document, notice->kind == NOTICE_WARNING ? "Warning" : "Note", "%s", notice->text);
     }
 
     g_auto(GStrv) gaps = inventory_notes(page->samples->db);
@@ -192,4 +191,5 @@ void page_add_sections(const Page *page)
 
     page_add_method(page, has_comparison);
     page_add_appendix(page);
+    document_drop_repeated_notes(page->document);
 }
