@@ -3,6 +3,7 @@
 #include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/sweep_scope.h"
 #include "report/stored/work.h"
 #include "web/page/page_private.h"
@@ -97,53 +98,41 @@ static void list_values(const Statement *statement, const GArray *rows)
     }
 }
 
-/* Writes a sentence without its full stop, or continues it.  Returns false if there is no value to restate. */
-static bool state_point(const Statement *statement, guint point, bool continues)
-{
-    g_autoptr(GArray) rows = rows_at(statement, point);
-    if (!rows->len)
-        return false;
-
-    g_autofree char *setting = sweep_phrase(statement->view.samples, point);
-    if (!continues)
-        passage_next_sentence(statement->passage);
-
-    if (continues)
-        passage_text(statement->passage, "; with %s, it is ", setting);
-    else if (*setting)
-        passage_text(statement->passage, "With %s, the %s is ", setting, statement->wording.subject);
-    else
-        passage_text(statement->passage, "The %s is ", statement->wording.subject);
-
-    list_values(statement, rows);
-    return true;
-}
-
 typedef struct {
     Passage *passage;
     const Summary *summary;
+    guint point;      /* of the sweep */
+    bool names_point; /* a sentence has named it */
+    bool omits_marked;
     guint cited;   /* the number of the table that the last sentence is about; 0: there is no sentence yet */
     guint covered; /* all tables up to this number have been cited */
 } Findings;
 
-/* Returns false if the summary lacks this column. */
-static bool state(Findings *findings, Wording wording)
+static bool has_marked_value(const Statement *statement, guint point)
 {
-    const Summary *summary = findings->summary;
-    const Samples *samples = summary->samples;
-    guint table = 0;
-    const SummaryColumn *column = page_find_column(summary, wording.metric, &table);
-    if (!column || !measure_is_built_in(wording.metric))
-        return false;
+    for (guint i = 0; i < statement->view.rows->len; i++) {
+        const SummaryRow *row = summary_row(&statement->view, i);
+        bool is_at_point = row->point == sweep_original(statement->view.samples, row->variant, point);
+        if (is_at_point && !summary_cell(statement->column, i)->is_empty && !is_plain_value(statement, i))
+            return true;
+    }
+    return false;
+}
 
-    Statement statement = { findings->passage, summary_with_rows_of(summary, summary->tables->pdata[table]), column,
-                            wording };
-    bool is_stated = state_point(&statement, samples->order[0], false);
-    if (samples->points->len > 1)
-        is_stated |= state_point(&statement, samples->order[samples->points->len - 1], is_stated);
-    if (!is_stated)
-        return true;
+static void begin_sentence(Findings *findings, const char *subject)
+{
+    g_autofree char *setting = sweep_phrase(findings->summary->samples, findings->point);
+    passage_next_sentence(findings->passage);
+    if (*setting && !findings->names_point)
+        passage_text(findings->passage, "With %s, the %s is ", setting, subject);
+    else
+        passage_text(findings->passage, "The %s is ", subject);
+    findings->names_point = true;
+}
 
+/* `table` is the index of the table that the sentence restates. */
+static void end_sentence(Findings *findings, guint table)
+{
     if (findings->cited != table + 1) {
         findings->cited = table + 1;
         findings->covered += findings->covered == table;
@@ -152,26 +141,75 @@ static bool state(Findings *findings, Wording wording)
         passage_text(findings->passage, ")");
     }
     passage_text(findings->passage, ".");
+}
+
+/* Returns false if the summary lacks this column. */
+static bool state(Findings *findings, Wording wording)
+{
+    const Summary *summary = findings->summary;
+    guint table = 0;
+    const SummaryColumn *column = page_find_column(summary, wording.metric, &table);
+    if (!column || !measure_is_built_in(wording.metric))
+        return false;
+
+    Statement statement = { findings->passage, summary_with_rows_of(summary, summary->tables->pdata[table]), column,
+                            wording };
+    findings->omits_marked |= has_marked_value(&statement, findings->point);
+
+    g_autoptr(GArray) rows = rows_at(&statement, findings->point);
+    if (rows->len) {
+        begin_sentence(findings, wording.subject);
+        list_values(&statement, rows);
+        end_sentence(findings, table);
+    }
     return true;
+}
+
+/* Where nothing fails, the values "during the failure" cover the whole stream. */
+static bool has_failure_period(const Findings *findings)
+{
+    const Samples *samples = findings->summary->samples;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        const RowFacts *facts = row_facts(samples, v, findings->point);
+        if (facts->unharmed < facts->runs)
+            return headline_is_of_failure(samples);
+    }
+    return false;
+}
+
+static const char *latency_subject(const Findings *findings)
+{
+    const Samples *samples = findings->summary->samples;
+    if (headline_compares_periods(samples))
+        return "maximum latency";
+    if (!has_failure_period(findings))
+        return "99th percentile of the latency";
+    if (g_str_equal(headline_latency(samples), HEADLINE_LATENCY))
+        return "99th percentile of the latency during the failure";
+    return "99th percentile of the latency over the whole stream";
 }
 
 static void state_multicast(Findings *findings)
 {
     const Samples *samples = findings->summary->samples;
-    bool is_of_failure = headline_is_of_failure(samples);
+    bool is_of_failure = has_failure_period(findings);
     const char *ratio = is_of_failure ? "delivery ratio during the failure" : "delivery ratio";
     state(findings, (Wording){ headline_metric(samples), ratio, NULL });
-
-    if (g_str_equal(headline_latency(samples), HEADLINE_LATENCY))
-        state(findings, (Wording){ HEADLINE_LATENCY, "99th percentile of the latency during the failure", NULL });
-    else if (headline_compares_periods(samples))
-        state(findings, (Wording){ "latency_max_ms", "maximum latency", NULL });
-    else
-        state(findings, (Wording){ "latency_p99_ms", "99th percentile of the latency", NULL });
+    state(findings, (Wording){ headline_latency(samples), latency_subject(findings), NULL });
 
     const char *cost = is_of_failure ? "cost over the whole stream" : "cost";
     if (!state(findings, (Wording){ "bytes_per_byte", cost, "bytes sent per byte delivered" }))
         state(findings, (Wording){ "all_messages_per_delivery", cost, "messages per delivery" });
+}
+
+/* Losing slow work can raise the throughput, so `compare` refuses some such pairs. */
+static bool completes_equal_shares(const Summary *summary)
+{
+    const SummaryColumn *column = page_find_column(summary, WORK_COMPLETED, NULL);
+    for (guint i = 1; column && i < column->cells->len; i++)
+        if (!g_str_equal(summary_cell(column, i)->value, summary_cell(column, 0)->value))
+            return false;
+    return true;
 }
 
 static void state_messaging(Findings *findings)
@@ -185,7 +223,8 @@ static void state_messaging(Findings *findings)
     state(findings, (Wording){ WORK_COMPLETED, completed, NULL });
     state(findings, (Wording){ WORK_RECEIVED, "share of received messages", NULL });
     state(findings, (Wording){ WORK_TIME, time, NULL });
-    state(findings, (Wording){ WORK_RATE, "throughput", rate });
+    if (completes_equal_shares(findings->summary))
+        state(findings, (Wording){ WORK_RATE, "throughput", rate });
 }
 
 static bool is_small_study(const Samples *samples)
@@ -193,22 +232,47 @@ static bool is_small_study(const Samples *samples)
     return samples->variants->len <= MAX_STATED_VARIANTS && samples->keys->len <= 1;
 }
 
-guint page_state_findings(Passage *passage, const Summary *summary)
+/* Moves on from the first sweep point to the last.  Returns false if it is there already. */
+static bool next_point(Findings *findings)
+{
+    const Samples *samples = findings->summary->samples;
+    guint last = samples->order[samples->points->len - 1];
+    if (findings->point == last)
+        return false;
+
+    findings->point = last;
+    findings->names_point = false;
+    return true;
+}
+
+guint page_state_findings(Document *document, const Summary *summary)
 {
     if (!is_small_study(summary->samples))
         return 0;
 
-    Findings findings = { passage, summary, 0, 0 };
-    state_multicast(&findings);
-    if (work_is_measured(summary->samples))
-        state_messaging(&findings);
+    Findings findings = { .summary = summary, .point = summary->samples->order[0] };
+    do {
+        findings.passage = document_passage(document);
+        state_multicast(&findings);
+        if (work_is_measured(summary->samples))
+            state_messaging(&findings);
+    } while (next_point(&findings));
+
+    if (findings.omits_marked && findings.cited) {
+        passage_next_sentence(findings.passage);
+        passage_text(findings.passage, "Values that need a caveat are given only in the tables, with a footnote.");
+    }
     return findings.covered;
 }
 
 void page_state_median_latency(Passage *passage, const Summary *summary)
 {
-    bool is_of_failure = headline_is_of_failure(summary->samples);
-    const char *subject = is_of_failure ? "median latency over the whole stream" : "median latency";
-    if (is_small_study(summary->samples))
-        state(&(Findings){ passage, summary, 0, 0 }, (Wording){ "latency_p50_ms", subject, NULL });
+    if (!is_small_study(summary->samples))
+        return;
+
+    Findings findings = { .passage = passage, .summary = summary, .point = summary->samples->order[0] };
+    do {
+        const char *subject = has_failure_period(&findings) ? "median latency over the whole stream" : "median latency";
+        state(&findings, (Wording){ "latency_p50_ms", subject, NULL });
+    } while (next_point(&findings));
 }

@@ -36,7 +36,7 @@ enum { MAX_STATED_VARIANTS = 4 }; /* more make a sentence hard to read */
 
 /* Restates the leading cells of the summary, whose tables must be the first of the document.  Returns the number up to
  * which it cites all of them, or 0. */
-guint page_state_findings(Passage *passage, const Summary *summary);
+guint page_state_findings(Document *document, const Summary *summary);
 void page_state_median_latency(Passage *passage, const Summary *summary);
 
 /* Returns the first column with this metric, or NULL.  Sets *table to the index of its table, unless that is NULL. */

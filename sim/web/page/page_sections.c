@@ -84,8 +84,8 @@ static void add_results(const Page *page)
     guint first = next_table(page);
     g_assert(first == 1);
 
+    guint cited = page_state_findings(page->document, page->summary);
     Passage *passage = document_passage(page->document);
-    guint cited = page_state_findings(passage, page->summary);
     page_add_figures(page, SUBJECT_SUMMARY, passage);
     summary_add_tables(page->document, page->summary, true);
     if (introduce_tables(page, passage, first + cited, "list"))

@@ -58,9 +58,9 @@ class Report:
         return html_rows(self.sections[section])
 
     def stated(self, section):
-        """Returns the names and values in the first paragraph, which has "VALUE UNIT for NAME"."""
-        paragraph = re.search("<p>(.*?)</p>", self.sections[section])[1]
-        return [(name, value) for value, name in re.findall(rf"({NUMBER})[^\d<,]*<em>(.*?)</em>", paragraph)]
+        """Returns the names and values in the paragraphs, which have "VALUE UNIT for NAME"."""
+        prose = "".join(re.findall("<p>.*?</p>", self.sections[section]))
+        return [(name, value) for value, name in re.findall(rf"({NUMBER})[^\d<,]*<em>(.*?)</em>", prose)]
 
     def check_chart(self, column):
         cells = json.loads(re.search(r'id="data">(.*?)</script>', self.html)[1])["metric"]["cells"]
@@ -95,9 +95,10 @@ def sweep():
     check(max(exact) > 20 and all(abs(a - b) <= 0.0501 for a, b in zip(exact, shown, strict=True)),
           "a difference is as precise as its values", (exact, shown))
 
-    ends = [row for row in printed("run") if row[0] != "20 %"]
+    ends = [[row for row in printed("run") if row[0] == point] for point in ("0 %", "40 %")]
     for section, columns in ("results", (2, 5, -1)), ("latency", (4,)):
-        equal(made.stated(section), [(row[1], row[c]) for c in columns for row in ends if "*" not in row[c]],
+        equal(made.stated(section),
+              [(row[1], row[c]) for rows in ends for c in columns for row in rows if "*" not in row[c]],
               f"{section}: the sentences restate the unmarked cells at both ends of the sweep")
 
     why = text("why", "out", "-j", 1)
@@ -141,6 +142,18 @@ def churn():
     equal(sorted(values(made.rows("comparison")[len(first):])), sorted(values(second)), "and the third with the second")
 
 
+def late_failure():
+    made = Report(SWEEP.replace("at = 0 s", "at = 2 s").replace(" 20 %,", ""))
+    title = re.search("<h1>(.*?)</h1>", made.html)[1]
+    check("tree" in title and "mesh" in title, "a study without a title is named after its variants", title)
+
+    paragraphs = re.findall("<p>(.*?)</p>", made.sections["results"])
+    equal(["failure" in words for words in paragraphs[:2]], [False, True], "no period is named where nothing fails")
+
+    notes = re.findall(r'<p class="note">(\w.*?)</p>', made.sections["comparison"])
+    check(notes and len(notes) == len(set(notes)), "a section has each unmarked note once", notes)
+
+
 def senders():
     made = Report(SENDERS)
     made.check_formats()
@@ -171,6 +184,7 @@ def users_text():
 
 sweep()
 churn()
+late_failure()
 senders()
 users_text()
 end()
