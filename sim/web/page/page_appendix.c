@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The appendix of a report: further tables, and all that is needed to repeat the study. */
 #include "experiment/database/database.h"
+#include "report/stored/headline.h"
 #include "report/stored/repeat.h"
 #include "report/stored/supplied.h"
 #include "report/summary/listing.h"
@@ -29,6 +30,8 @@ static void add_tables(const Page *page)
     if (further->len) {
         listing_add_means(page->document, page->samples, further, "Other metrics");
         document_table_label(page->document, "other-metrics");
+        if (headline_is_of_failure(page->samples))
+            document_table_caption(page->document, "They cover the whole stream, unless a heading names a period.");
     }
     traffic_add_to_document(page->document, page->samples);
 
@@ -73,7 +76,8 @@ static void add_supplied_values(const Page *page)
 
     g_ptr_array_add(lines, NULL);
     g_autofree char *code = g_strjoinv("\n", (char **)lines->pdata);
-    document_paragraph(page->document, "The key \"defaults\" has supplied these values:");
+    document_paragraph(page->document,
+                       "The key \"defaults\" selects a numbered set of default values. It has supplied these:");
     document_code(page->document, code);
 }
 

@@ -35,6 +35,18 @@ static bool is_below_a_table(const Summary *summary, const ResultNotice *note)
     return false;
 }
 
+/* The tables omit the bytes if they equal the messages, but the figure and the comparison have them. */
+static void define_cost(Passage *passage, const Page *page)
+{
+    if (!headline_has(page->samples, "bytes_per_byte") ||
+        !page_find_column(page->summary, "all_messages_per_delivery", NULL))
+        return;
+
+    define(passage, "The ", "cost", "is counted in messages sent per delivery, and in bytes sent per byte delivered");
+    if (!page_find_column(page->summary, "bytes_per_byte", NULL))
+        say(passage, "Here, the two are equal.");
+}
+
 void page_add_definitions(const Page *page)
 {
     Passage *passage = document_passage(page->document);
@@ -44,6 +56,7 @@ void page_add_definitions(const Page *page)
         define(passage, "The ", "delivery ratio",
                "is the share of the receivers that get a publication, among those that are up when it is sent");
         define(passage, "The ", "latency", "is the time from sending to delivery");
+        define_cost(passage, page);
     }
 
     g_autoptr(GPtrArray) terms = notices_new();
