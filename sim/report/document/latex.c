@@ -180,6 +180,9 @@ static void write_lines(Writer *writer, char *const *lines, guint count)
 {
     g_string_append(writer->out, "{\\raggedright\\ttfamily\\footnotesize\\frenchspacing\\parskip0pt\n");
     for (guint i = 0; i < count; i++) {
+        if (i > 0 && *lines[i] == '[' && g_ascii_isalpha(*lines[i - 1]))
+            g_string_append(writer->out, "\\vskip\\baselineskip\n"); /* before a section of a scenario */
+
         g_string_append(writer->out, "\\hangindent2em\\mbox{}");
         latex_append_code(writer->out, lines[i]);
         g_string_append(writer->out, "\\par\n");
@@ -187,15 +190,25 @@ static void write_lines(Writer *writer, char *const *lines, guint count)
     g_string_append_c(writer->out, '}');
 }
 
+/* Prefers the beginning of a section shortly before the middle. */
+static guint first_column_length(char *const *lines, guint count)
+{
+    for (guint i = count / 2 + 1; i > count * 2 / 5; i--)
+        if (*lines[i] == '[')
+            return i;
+    return count / 2;
+}
+
 static void write_code(Writer *writer, const Block *block)
 {
     guint count = g_strv_length(block->lines);
     g_string_append(writer->out, "\\smallskip");
     if (writer->frame.form == FORM_REPORT && suits_two_columns(block->lines)) {
+        guint left = first_column_length(block->lines, count);
         g_string_append(writer->out, "\\banyancolumns");
-        write_lines(writer, block->lines, count / 2);
+        write_lines(writer, block->lines, left);
         g_string_append(writer->out, "\\banyanendcolumns\\banyancolumns");
-        write_lines(writer, block->lines + count / 2, count - count / 2);
+        write_lines(writer, block->lines + left, count - left);
         g_string_append(writer->out, "\\banyanendcolumns");
     } else {
         write_lines(writer, block->lines, count);

@@ -11,7 +11,7 @@ const char latex_preamble[] =
     "\\IfFileExists{caption.sty}{\\usepackage[font=small,labelfont=bf,skip=4pt]{caption}}{}\n"
     "\\renewenvironment{table*}{\\table}{\\endtable}\\renewenvironment{figure*}{\\figure}{\\endfigure}\n"
     "\\setlength\\textwidth{176mm}\\setlength\\oddsidemargin{-8mm}\n"
-    "\\setlength\\textheight{252mm}\\setlength\\topmargin{-18mm}\n"
+    "\\setlength\\textheight{257mm}\\setlength\\topmargin{-20mm}\n"
     "\\setlength\\parindent{0pt}\\setlength\\parskip{1ex}\\setlength\\intextsep{8pt}\\frenchspacing\n"
     "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
 
@@ -49,4 +49,6 @@ const char latex_report_macros[] =
     "\\let\\banyanflush\\clearpage\\let\\banyancolumns\\relax\\let\\banyanendcolumns\\relax\n"
     "\\ifx\\banyanend\\relax\\else\\ifdefined\\floatplacement\\let\\banyanflush\\relax\\fi\n"
     "\\def\\banyancolumns{\\begin{minipage}[t]{.49\\linewidth}}\\def\\banyanendcolumns{\\end{minipage}\\hfill}%\n"
-    "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par}}\\fi\n";
+    "\\widowpenalty10000 \\clubpenalty10000 \\vbadness10000 \\intextsep10pt plus8pt minus4pt\n"
+    "\\expandafter\\def\\csname @textbottom\\endcsname{\\vskip0pt plus50pt}%\n"
+    "\\let\\subsection\\section\\def\\section#1{{\\LARGE\\bfseries\\raggedright#1\\par\\medskip}}\\fi\n";

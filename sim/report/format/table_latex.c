@@ -178,9 +178,10 @@ static void write_number(GString *out, const TableCell *cell, const GridColumn *
 {
     write_text(out, cell->text);
     if (*cell->mark) {
-        g_string_append(out, "\\rlap{");
+        bool is_raised = g_str_equal(cell->mark, "*"); /* by the font */
+        g_string_append(out, is_raised ? "\\rlap{" : "\\rlap{\\textsuperscript{");
         write_text(out, cell->mark);
-        g_string_append_c(out, '}');
+        g_string_append(out, is_raised ? "}" : "}}");
     }
 
     guint missing = grid_missing_decimals(column, cell->text);
