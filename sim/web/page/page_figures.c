@@ -134,7 +134,7 @@ static void introduce(Passage *passage, const PlotEntry *figure, guint first, gu
     if (figure->has_table)
         passage_text(passage, "an overview.");
     else if (figure->make == page_why_figure)
-        passage_text(passage, "the share of each cause.");
+        passage_text(passage, "the missed deliveries by cause.");
     else if (figure->make == plot_overlay)
         passage_text(passage, "the overlay in one run.");
     else if (figure->topic == figure->name)

@@ -143,6 +143,23 @@ static void end_sentence(Findings *findings, guint table)
     passage_text(findings->passage, ".");
 }
 
+/* Returns why the rows at a point have no value, such as "source down"; NULL unless all have the same reason. */
+static const char *common_absence(const Statement *statement, guint point)
+{
+    const char *reason = NULL;
+    for (guint i = 0; i < statement->view.rows->len; i++) {
+        const SummaryRow *row = summary_row(&statement->view, i);
+        if (row->point != sweep_original(statement->view.samples, row->variant, point))
+            continue;
+
+        const SummaryCell *cell = summary_cell(statement->column, i);
+        if (!cell->is_empty || !*cell->value || (reason && !g_str_equal(reason, cell->value)))
+            return NULL;
+        reason = cell->value;
+    }
+    return reason;
+}
+
 /* Returns false if the summary lacks this column. */
 static bool state(Findings *findings, Wording wording)
 {
@@ -157,11 +174,16 @@ static bool state(Findings *findings, Wording wording)
     findings->omits_marked |= has_marked_value(&statement, findings->point);
 
     g_autoptr(GArray) rows = rows_at(&statement, findings->point);
-    if (rows->len) {
-        begin_sentence(findings, wording.subject);
+    const char *absence = common_absence(&statement, findings->point);
+    if (!rows->len && !absence)
+        return true;
+
+    begin_sentence(findings, wording.subject);
+    if (absence)
+        passage_text(findings->passage, "undefined: %s", absence);
+    else
         list_values(&statement, rows);
-        end_sentence(findings, table);
-    }
+    end_sentence(findings, table);
     return true;
 }
 
@@ -225,11 +247,25 @@ static void state_messaging(Findings *findings)
     state(findings, (Wording){ WORK_TIME, time, NULL });
     if (completes_equal_shares(findings->summary))
         state(findings, (Wording){ WORK_RATE, "throughput", rate });
+    state(findings, (Wording){ "consumer_duplicates", "number of duplicates received", NULL });
 }
 
 static bool is_small_study(const Samples *samples)
 {
     return samples->variants->len <= MAX_STATED_VARIANTS && samples->keys->len <= 1;
+}
+
+static void mention_marked_values(const Findings *findings)
+{
+    if (!findings->omits_marked)
+        return;
+
+    g_autofree char *setting = sweep_phrase(findings->summary->samples, findings->point);
+    if (findings->names_point)
+        passage_text(findings->passage, " Values that need a footnote are given only in the tables.");
+    else if (*setting)
+        passage_text(findings->passage, "With %s, the values need a footnote, and are given only in the tables.",
+                     setting);
 }
 
 /* Moves on from the first sweep point to the last.  Returns false if it is there already. */
@@ -242,6 +278,7 @@ static bool next_point(Findings *findings)
 
     findings->point = last;
     findings->names_point = false;
+    findings->omits_marked = false;
     return true;
 }
 
@@ -256,12 +293,9 @@ guint page_state_findings(Document *document, const Summary *summary)
         state_multicast(&findings);
         if (work_is_measured(summary->samples))
             state_messaging(&findings);
+        mention_marked_values(&findings);
     } while (next_point(&findings));
 
-    if (findings.omits_marked && findings.cited) {
-        passage_next_sentence(findings.passage);
-        passage_text(findings.passage, "Values that need a caveat are given only in the tables, with a footnote.");
-    }
     return findings.covered;
 }
 

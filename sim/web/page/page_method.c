@@ -119,7 +119,8 @@ static void describe_statistics(const Page *page, RunCount runs, bool has_compar
     if (runs.most >= FEWEST_PAIRS && runs.least <= MOST_PAIRS)
         passage_text(passage, " and a sign-flip permutation test");
     passage_text(passage, ", at the 5 %% level with Holm's correction for each metric.");
-    say(passage, "Their intervals are not corrected. Differences are computed before rounding.");
+    say(passage, "Their intervals are neither widened nor corrected, so one can exclude 0 although the test is "
+                 "undecided. Differences are computed before rounding, and those of percentages are in points.");
 }
 
 void page_add_method(const Page *page, bool has_comparison)

@@ -110,7 +110,8 @@ static void add_differences(const Page *page, guint against, int variant)
         return;
 
     if (samples->variants->len == 1) {
-        passage_text(passage, "each value of the sweep with the first one, run by run.");
+        passage_text(passage, "%s, run by run.",
+                     samples->points->len == 2 ? "the two settings" : "each value of the sweep with the first one");
         return;
     }
 
