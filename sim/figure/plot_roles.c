@@ -446,6 +446,7 @@ static void describe(RoleAssignment *assignment)
     if (followers->len)
         add_part(where, "; ", "also varied: ", followers->str);
 
+    roles->names_variant = assignment->of_variants == ROLE_FIXED;
     roles->where = g_string_free(where, FALSE);
     roles->by = g_string_free(by, FALSE);
 }

@@ -48,6 +48,7 @@ typedef struct {
     bool curves_are_metrics; /* they have the colour of their variant, and differ in their width */
     bool has_sets;
     bool panels_are_variants;
+    bool names_variant; /* `where` begins with its label */
     guint first;      /* the first of the chosen variants */
     char *by;         /* the keys of the curves in words, such as "neighbors"; "" if there are none */
     char *where;      /* the fixed parameters, such as "nodes crashed: 20 %" */

@@ -43,12 +43,15 @@ static PlotSheet *plot_states(Samples *samples, const PlotAsk *ask)
         add_bar(&rows, i, states);
     rows.frame.heads[1] = "total";
 
+    const char *item = account_common_item(samples);
+    g_autofree char *items = item ? g_strconcat(item, "s", NULL) : g_strdup("calls or messages");
     AxisWish wish = rows_axis_options(&rows, false);
     rows.frame.axis = axis_of_metric(WORK_COMPLETED, 1, &wish);
-    axis_rename(&rows.frame.axis, "share of the calls or messages");
+    axis_rename(&rows.frame.axis, rows_keep(&rows, g_strconcat("share of the ", items, NULL)));
     axis_fit(&rows.frame.axis, &rows.extent, false, rows.sheet, samples);
 
-    view_describe(rows.sheet, "final states of the calls or messages", NULL, rows.roles, NULL);
+    g_autofree char *subject = g_strconcat("final states of the ", items, NULL);
+    view_describe(rows.sheet, subject, NULL, rows.roles, NULL);
     plot_sheet_explain(
         rows.sheet,
         "A bar divides them by their state at the end of the run; a message counts once for each receiver.");

@@ -297,6 +297,18 @@ static void spell_percentiles(GString *text)
         g_string_replace(text, "latency p99", "99th percentile of the latency", 0);
 }
 
+/* The label of a variant keeps its case. */
+static void append_fixed_parameters(GString *text, const PlotRoles *roles)
+{
+    if (!*roles->where)
+        return;
+
+    if (roles->names_variant)
+        g_string_append_printf(text, ". Variant: %s", roles->where);
+    else
+        g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
+}
+
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric)
 {
     g_autoptr(GString) text = g_string_new(what);
@@ -314,8 +326,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append(text, ", for each node set");
     spell_percentiles(text);
     define_metric(sheet, text, metric, !by && !*roles->by && !roles->has_sets);
-    if (*roles->where)
-        g_string_append_printf(text, ". %c%s", g_ascii_toupper(*roles->where), roles->where + 1);
+    append_fixed_parameters(text, roles);
 
     *text->str = g_ascii_toupper(*text->str);
     g_string_append(text, !sheet->key_start && sheet->key->len ? ". " : ".");
