@@ -154,6 +154,12 @@ def late_failure():
     check(notes and len(notes) == len(set(notes)), "a section has each unmarked note once", notes)
 
 
+def source_down():
+    run(write("s.ini", (MULTICAST + "[failure f];kind = crash;nodes = 0;at = 2 s;").replace(";", "\n")), "-j", 1)
+    opening = re.search(r"## Results\s+(.*)", report("md"))[1]
+    check("source down" in one_line(opening), "the text says why there is no delivery ratio", opening)
+
+
 def senders():
     made = Report(SENDERS)
     made.check_formats()
@@ -185,6 +191,7 @@ def users_text():
 sweep()
 churn()
 late_failure()
+source_down()
 senders()
 users_text()
 end()
