@@ -166,7 +166,7 @@ static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 /* The columns must fit on one page. */
 static bool suits_two_columns(char **lines)
 {
-    enum { MIN_LINES = 16, MAX_LINES = 100, COLUMN_CHARACTERS = 50, MAX_WRAPS = 12 };
+    enum { MIN_LINES = 16, MAX_LINES = 70, COLUMN_CHARACTERS = 50, MAX_WRAPS = 12 };
     guint wraps = 0;
     for (char **line = lines; *line; line++)
         wraps += layout_width(*line) / COLUMN_CHARACTERS;
