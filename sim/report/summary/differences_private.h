@@ -20,6 +20,7 @@ typedef struct {
     Baseline baseline;
     const GArray *pairs;         /* RowPair; not empty */
     const GPtrArray *quantities; /* ComparedQuantity *; either all have findings, or none */
+    bool is_wide;                /* it is for a report, and need not fit a terminal */
 } DifferenceTable;
 
 static inline RowPair differences_pair(const DifferenceTable *content, guint index)

@@ -182,11 +182,11 @@ static CellText difference_cell(const Samples *samples, const Finding *finding, 
     return cell;
 }
 
-/* A table of several quantities has no room for "not comparable", so it leaves that to its notes. */
+/* A narrow table of several quantities has no room for "not comparable", so it leaves that to its notes. */
 static char *verdict_text(const DifferenceTable *content, const Finding *finding, Columns has)
 {
     if (finding_obstacle(content->samples, finding) != OBSTACLE_NONE)
-        return g_strdup(has.quantity && has.interval ? "" : "not comparable");
+        return g_strdup(has.quantity && has.interval && !content->is_wide ? "" : "not comparable");
 
     Winner winner = finding_winner(finding);
     if (winner == WINNER_UNCLEAR)
