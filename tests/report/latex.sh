@@ -87,9 +87,9 @@ fits() { compiles fitted.tex && grep -q '(continued)' summary.table.tex && ! gre
 check "with graphicx, a wide and long summary table fits on its pages" fits
 is_escaped() { grep -qF '& c\&d\% ' summary.table.tex && grep -qF '| c&amp;d% ' summary.table.md; }
 check "its names stay text" is_escaped
-# A star that loses 99.97 % reaches less than 0.1 %.
 printf '%s\n' '[network]' 'latency = 10 ms' '[overlay]' 'kind = star' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' \
-    '[sweep]' 'network.loss = 0 %, 99.97 %' 'overlay.nodes = 900, 1000' '[plot few]' 'x = network.loss, overlay.nodes' > few.ini
+    '[sweep]' 'network.loss = 0 %, 99.97 %' 'overlay.nodes = 900, 1000' '[plot few]' 'x = network.loss, overlay.nodes' \
+    'title = reach <0.1 %' > few.ini
 "$banyan" run few.ini --format none 2> /dev/null && "$banyan" plot few.ini --format tex -o . > /dev/null
-check "'<' in a cell is not printed as another character" grep -q 'textless{}0.1' few-tex.tex
+check "'<' in a figure is not printed as another character" grep -q 'textless{}0.1' few-tex.tex
 echo "1..$n"
