@@ -88,7 +88,7 @@ static bool mixes_topics(const Scenario *scenario, const Part *protocol)
            !part_has_trait(scenario, protocol, TRAIT_RELAYS_ON_PATHS);
 }
 
-#define TOPICS_TOGETHER " for all topics together"
+#define TOPICS_TOGETHER " for all topics together, not per topic as in a tree with prune = yes"
 
 const char *relays_phrase(const Scenario *scenario, const Part *protocol)
 {
