@@ -3,6 +3,7 @@
 
 The overlay is a ternary tree of 121 nodes.  Nodes 1 to 3 have 39 descendants each, and nodes 40 to 120 are leaves."""
 import math
+import re
 
 from by_hand import expect
 from drop import Publication, longest_drop
@@ -34,6 +35,11 @@ def runs(name: str, sections: str, threads: int, network: str = "", stream: str 
     rows = query("out")
     return [dict(rows("SELECT name, value FROM metric WHERE run = ? AND value NOTNULL", run))
             for run, in rows("SELECT id FROM run")]
+
+
+def time_columns(name: str) -> int:
+    """Counts the headings of a screen that have a unit of time."""
+    return len(re.findall(r"\(m?s\)", screens[name]))
 
 
 def ratios_since(condition: str) -> list[float]:
@@ -75,8 +81,8 @@ def oracles(threads: int) -> list[list[Run]]:
 
     churn = runs("churn", REPAIRED + "[failure f]\nkind = churn\nsession = exponential(60 s)\n"
                  "downtime = exponential(10 s)\nat = 10.2 s\n", threads)
-    check([run[RATIO] for run in churn] == ratios_since("10.2") and "All publications" in screens["churn"] and
-          "drop" not in screens["churn"] and "recover" not in screens["churn"],
+    check([run[RATIO] for run in churn] == ratios_since("10.2") and
+          time_columns("churn") == time_columns("repaired") - 1,
           "churn has a ratio, but no single drop" + on, screens["churn"])
 
     blip = runs("blip", TREE + SPLIT.format(299.7, 301.7), threads, stream="interval = 1 s\nduration = 10 min")

@@ -36,7 +36,9 @@ def shows(text, pattern, behaviour):
 
 
 SCREEN = run(CRASH + "count = 2; spare = source; at = 3.5 s", overlay="kind = complete; nodes = 5")
-check("100.0" in SCREEN and "few runs" not in SCREEN, "crashes cannot divide a complete graph", SCREEN)
+NOTES = banyan("run", "s.ini", "-o", "r", "--format", "none")
+check("100.0" in SCREEN and "replications" not in NOTES, "crashes cannot divide a complete graph", SCREEN + NOTES)
+shows(run(CRASH + "count = 2; spare = source; at = 3.5 s", "--format", "none"), "replications", "unlike a tree")
 
 # Poisson's upper limit for no success in 4 runs of 14 deliveries.
 run("publications = 1", network="latency = 10 ms; loss = 99.9 %")

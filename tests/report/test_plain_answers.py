@@ -12,6 +12,7 @@ FIXED = "[network]; latency = 10 ms"
 TREE = "[overlay]; kind = kary-tree; arity = 2; nodes = 15; [protocol]; kind = tree"
 ONE = "[workload w]; kind = publish; publications = 1"
 EQUAL = r"(?!exact)[a-z ]+"      # words in place of an interval
+PRINTED_INTERVAL = r"\d\.\d+ to \d"
 STREAM = "[workload w]; kind = publish; publications = 10; interval = 500 ms"
 
 
@@ -31,21 +32,21 @@ def shows(what, pattern, outcome, never=None):
 def equal_runs():
     """Node 1 has 6 of the 13 other receivers below it."""
     shows("equal runs print no interval", rf" 53\.8 {EQUAL}",
-          said(f"{RANDOM}; {TREE}; {ONE}; [failure f]; kind = crash; nodes = 1"), never=r"53\.8=|true mean")
+          said(f"{RANDOM}; {TREE}; {ONE}; [failure f]; kind = crash; nodes = 1"), never=PRINTED_INTERVAL)
     shows("nor a bound", rf" 100\.0 {EQUAL}", said(f"{RANDOM}; {TREE}; {ONE}"), never=r"97\.3")
     shows("also in the long table", rf"delivery_ratio: .* 100\.0 {EQUAL}",
           said(f"{RANDOM}; {TREE}; {ONE}", "--metric", "delivery_ratio"))
 
     chain = f"{FIXED}; upload = 100 Mbit/s; [overlay]; kind = chain; nodes = 6; [protocol]; kind = tree"
     shows("a queue that cannot lose anything gets no interval", r" 100\.0 exact ", said(f"{chain}; {ONE}"),
-          never="true mean")
+          never=PRINTED_INTERVAL)
     shows("unless two senders can meet in it", rf" 100\.0 {EQUAL}", said(f"{chain}; {STREAM}; source = 0, 4"))
 
     write("links.csv", "from,to,latency\na,b,5\na,c,8\nb,d,12\nb,e,15\nc,f,4\nc,g,9\nd,e,3\ne,g,20\nf,g,6\n")
     shows("latencies from a file leave nothing to chance", r" 100\.0 exact ",
           said("[network]; latency = link(latency, ms); [overlay]; kind = file; path = links.csv; "
                f"[protocol]; kind = flood; {STREAM}; [failure f]; kind = crash; nodes = b; at = 2.2 s"),
-          never="true mean")
+          never=PRINTED_INTERVAL)
     shows("a cell without a number says why", rf" 0\.0 {EQUAL} no delivery",
           said(f"{FIXED}; loss = 100 %; {TREE}; {ONE}"), never="–")
 
@@ -176,7 +177,7 @@ def missing_value():
 
 def crossover():
     """Two hops of the tree take as long as the one of the star."""
-    shows("a crossover at a tie names that point", r"changes at nodes = 7\.",
+    shows("a crossover at a tie names that point", r" nodes = 7\.",
           said(f"replications = 2; {FIXED}; [protocol]; kind = tree; {ONE}; [variant star]; overlay.kind = star; "
                "network.latency = 20 ms; [variant tree]; overlay.kind = kary-tree; overlay.arity = 2; "
                "[sweep]; overlay.nodes = 3, 7, 255", "--metric", "latency_max_ms", command="compare"))

@@ -33,7 +33,7 @@ def all_metrics_have_their_names():
         stored = ask("run", "s.ini", "-o", "out", "--set", "scenario.duration=10s")["variants"][0]["metrics"]
         missing = {name for name, values in stored.items() if values["n"]} - set(re.findall(r"^[^\s:]+", shown, re.M))
         equal(missing - {"wall_s", "events_per_s", "delivery_ratio_at_send"}, set(), "--all names each metric")
-        check("messages planned messages" not in shown and max(map(len, shown.splitlines())) <= 80,
+        check(not re.search(r"\b(messages|calls) \w+ed \1\b", shown) and max(map(len, shown.splitlines())) <= 80,
               "in plain words, and in 80 columns", shown)
 
     equal(banyan("compare", "out", "--metric", "bytes, hops_max", "--format", "csv").stdout,

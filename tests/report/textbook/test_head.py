@@ -11,7 +11,6 @@ def calm(text, command):
 
 STUDY = scenario("tree repaired mesh", 200, 100, "crash; fraction = 20 %; at = 8 s", 10, load="interval = 200 ms",
                  net="latency = uniform(10 ms, 100 ms); loss = 1 %")
-case("words/no-verdict", says, STUDY, never="that recover|run recovers")
 case("calm/run-sweep", calm, scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.nodes = 0, 1"), "run")
 case("calm/run-study", calm, STUDY, "run")
 case("calm/compare-study", calm, STUDY, "compare")

@@ -37,12 +37,12 @@ case("words/why-root", says, scenario(fail=ROOT), "why", must=DOWN, allowed=(0, 
 case("words/why-all", says, scenario(fail=ALL), "why", must=NOBODY, allowed=(0, 2))
 case("words/exact", says, scenario(fail=INNER), must="exact")
 case("words/compare-exact", says, scenario("tree ring", fail=INNER), "compare", never="unclear")
-case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="add replications")
+case("words/compare-one-run", says, scenario("tree ring", fail=INNER, runs=1), "compare", never="replications")
 case("words/expect-exact", says, expecting(count=1), never="too few|not proven")
 case("words/no-workload", says, re.sub(r"\[workload w\][^[]*", "", scenario()), "check", must=r"\[workload",
      allowed=(2,))
 case("words/key-of-variant", blames_variant)
-case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never="longer drain|lower bound")
+case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never=r"drain|>\d")
 
 # Node 1 is down for 6 of 20 publications: (6 * 7 + 14 * 14) / (6 * 13 + 14 * 14) = 86.9 %.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
