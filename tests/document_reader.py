@@ -51,6 +51,11 @@ def markdown_paragraphs(document):
     return [text for text in map(markdown_text, lines) if text]
 
 
+def markdown_notes(document):
+    """Returns the paragraphs below the first table.  A test finds its note by a mark, key, name or number."""
+    return markdown_paragraphs(document[document.index("\n|"):])
+
+
 def latex_text(markup):
     markup = re.sub(r"\\begin{tabular}\[.\]{@{}.@{}}|\\end{tabular}|\\penalty\d+", "", markup)
     for command, symbol in LATEX_SYMBOLS.items():
@@ -87,6 +92,16 @@ def terminal_rows(screen):
 def figures(screen):
     """Returns the cells of all tables on a screen as one line, with " | " between the rows."""
     return " | ".join(one_line(" ".join(row)) for row in terminal_rows(screen))
+
+
+def below_setup(screen):
+    """Returns the tables and notes of a screen as one line."""
+    return one_line(screen[screen.index("─"):].replace("─", ""))
+
+
+def without_next_commands(screen):
+    """The last paragraph names the directory of the results."""
+    return screen[:screen.rindex("\n\n")]
 
 
 def explained_marks(screen):

@@ -116,7 +116,7 @@ banyan() { "$BANYAN" "$@"; }
 name='x{a,b}'
 cp s.ini "$name.ini"
 banyan run "$name.ini" --set overlay.nodes=30 --set 'network.loss=20 %' > said
-eval "$(sed -n 's/ *draw the figures$//; s/^  banyan plot/banyan report/p' said) --format md" > /dev/null
+eval "$(sed -n 's/   [a-z ]*$//; s/^  banyan plot/banyan report/p' said) --format md" > /dev/null
 outcome $? "the command for the report works as it is printed"
 eval "$(grep -m 1 -o 'banyan run .*' "results/$name/report.md") -o again --format none"
 [ -s again/summary.csv ] && cmp -s <(equal_part again/summary.csv) <(equal_part "results/$name/summary.csv")

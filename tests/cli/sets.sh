@@ -47,7 +47,7 @@ x = cdf(delivered)
 x = box(bytes)
 END
 
-shows 0 'Expectations met: 1 of 1' "a share is swept from 0 to 100 % without a warning" "$BANYAN" run swept.ini -o swept --strict
+shows 0 ' 1 of 1\b' "a share is swept from 0 to 100 % without a warning" "$BANYAN" run swept.ini -o swept --strict
 "$BANYAN" plot swept > /dev/null
 grep -q '>others<' swept/plots/sets.svg && grep -q '>new<' swept/plots/sets.svg
 outcome $? "a figure along a sweep has a curve for each set"

@@ -31,7 +31,7 @@ outcome $? "two threads give the same rows when publications are lost"
 said streams-and-partition > out && is streams-and-partition delivery_ratio 'mean > 0.55 && mean < 0.7'
 outcome $? "streams on a live overlay survive a partition"
 for over in stream zeromq queue; do
-    shows 0 'Expectations met: 1 of 1' "$over sends again after a short partition" said streams-and-short-partition --set protocol.over=$over
+    shows 0 ' 1 of 1\b' "$over sends again after a short partition" said streams-and-short-partition --set protocol.over=$over
 done
 said coded-source --strict > out && is coded-source deliveries 'mean == 2' && is coded-source delivery_ratio 'mean == 1'
 outcome $? "the source of a coded publication is no receiver"
@@ -106,7 +106,7 @@ shows 0 'source had not joined yet. Set a later start' "a source that has not jo
 ! grep -q spare <<< "$output"; outcome $? "gets no advice about failures"
 
 # ---- intervals ----
-shows 0 'Expectations met: 1 of 1.*no-miss-seen.ini:15: \[expect seven-nines\] the runs are too few.* 49900 cases supports only 99.992 %' \
+shows 0 ' 1 of 1\b.*no-miss-seen.ini:15: \[expect seven-nines\] the runs are too few.* 49900 cases supports only 99.992 %' \
     "seven nines hold, with a warning" said no-miss-seen
 is no-miss-seen delivery_ratio 'mean == 1 && high == 1 && (low ^ 49900 - 0.025) ^ 2 < 1e-8'
 outcome $? "without a miss, the interval ends where no miss has the probability 2.5 %"
@@ -114,17 +114,19 @@ for goal in 0.9999 1; do
     sed "s/0.9999999/$goal/" no-miss-seen.ini > goal.ini
     "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1; outcome $? "a goal of $goal gets no warning"
 done
-shows 0 'Too few runs were made to sample rare failures' "rare crashes need more runs" said rare-crashes
-shows 0 'Too few runs' "which --strict accepts" said rare-crashes --strict
+shows 0 'note: .* [0-9]+ replications' "rare crashes need more runs" said rare-crashes --format none
+advised=$(grep -oE '[0-9]+ replications' <<< "$output")
+shows 0 " ${advised% *} [a-z]" "the screen says so too, and --strict accepts it" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then
     truth=$(awk 'BEGIN { for (d = 1; d < 8; d++) s += 2 ^ d * (254 - d) * (253 - d) * (252 - d) / (254 * 253 * 252); print s / 251 }')
     covered=0 kept=0 warned=0
     for seed in {1..200}; do
-        said rare-crashes --seed "$seed" > out
+        said rare-crashes --seed "$seed" --format none > out
         if is rare-crashes delivery_ratio "low <= $truth && $truth <= high"; then covered=$((covered + 1)) kept=$((kept + 1))
         elif grep -qiE 'warning|too few runs' out; then kept=$((kept + 1)); fi
-        said rare-crashes --seed "$seed" --replications 100 --set record.series=no | grep -qiE 'warning|too few runs' && warned=$((warned + 1))
+        said rare-crashes --seed "$seed" --replications 100 --set record.series=no --format none |
+            grep -qiE 'warning|too few runs' && warned=$((warned + 1))
     done
     [ $kept -ge 180 ]; outcome $? "of 200 intervals, $covered cover $truth, and $kept cover it or warn"
     [ $warned -le 10 ]; outcome $? "with 100 replications, $warned of 200 warn"

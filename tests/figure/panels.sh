@@ -72,8 +72,9 @@ draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'uploa
     'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]' 'x = overlay.arity'
 equals "$(count summary '^children per node /') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
     "the axis names both zipped keys, and only the summary names the overload"
+overload=$("$BANYAN" run zipped.ini --format markdown 2> /dev/null | sed -n 's/^\\\?! \(.*\)\.$/\1/p')
 for figure in summary p; do
-    says $figure 'delays grow or messages are lost \(tree at children = 4[^;]*; mesh at neighbors = 4[^;,]*\)\.' \
+    says $figure "${overload:?}"' \(tree at children = 4[^;]*; mesh at neighbors = 4[^;,]*\)\.' \
         "the caption of $figure names the overloaded rows"
 done
 echo "1..$n"

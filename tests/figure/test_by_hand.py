@@ -7,7 +7,7 @@ import statistics
 import sys
 from pathlib import Path
 
-from document_reader import terminal_rows
+from document_reader import below_setup, markdown_notes, terminal_rows
 from drawn import caption, data, failures, page, page_rows, points, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
@@ -89,6 +89,16 @@ def failure_bands():
           "a missing value has its reason", texts("summary"))
 
 
+def note_on_few_runs():
+    """Returns the first sentence of the note that the terminal ends with the advised number of runs."""
+    command = "run", "s.ini", "-o", "out"
+    advised = re.search(r"(\d+) replications", banyan(*command, "--format", "none").stderr)[1]
+    screen = below_setup(text(*command))
+    note, = [note for note in markdown_notes(text(*command, "--format", "markdown"))
+             if re.search(rf"{re.escape(note)} [^.]* {advised} [a-z]", screen)]
+    return note.partition(". ")[0]
+
+
 def judged_values():
     rows = draw("scenario.replications=10; workload w.publications=30; protocol.kind=tree; failure f.kind=crash",
                 "failure f.count=1; failure f.at=10 s; variant static.label=static",
@@ -101,12 +111,13 @@ def judged_values():
     check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])),
           "compare tells medians from means")
     check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
-    check("few runs" in caption("summary"), "a caption says if the runs are too few", caption("summary"))
+    check(note_on_few_runs() in caption("summary"), "a caption says if the runs are too few", caption("summary"))
 
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",
          "plot d.x=difference; plot d.y=latency_p99_ms", report=True)
-    check("unfinished" in texts("d") and "lower bound" in caption("d"), "a lower bound has no difference", texts("d"))
+    reason = markdown_notes(text("compare", "out", "--metric", "latency_p99_ms", "--format", "markdown"))[-1]
+    check("unfinished" in texts("d") and reason in caption("d"), "a lower bound has no difference", caption("d"))
     bounded = [row for row in page_rows("comparison") if row[2].startswith(">")]
     check(bounded and not any(re.search(r"\d", row[3]) for row in bounded), "nor on the page", bounded)
     shown = terminal_rows(text("compare", "out", "--metric", "latency_p99_ms"))

@@ -16,7 +16,7 @@ import sys
 import traceback
 from pathlib import Path
 
-from document_reader import markdown_tables
+from document_reader import markdown_notes, markdown_tables
 from drawn import caption, data, failures, page, table, texts
 from lab import SLOW, check, end, run, text, write
 
@@ -41,8 +41,8 @@ LABELS = {  # the first match counts
 }
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 FACTORS = {"%": 100, "s": 1e-3, "thousand": 1e-3}
-MARKS = {"!": "Overloaded", ">": "[Ll]ower bound", "#": "whole stream where",
-         "*": "successful deliveries only|do not count|excludes the runs"}
+MARKS = "!>#*"
+OWN_CAVEATS = ["> are lower bounds", "* successful deliveries only"]  # where a caption does not repeat the note
 seen = collections.Counter()
 
 
@@ -83,7 +83,8 @@ def same(drawn, true, kind, where):
 def leading_columns(headings):
     """Returns the metrics of the summary figure's ratio and latency, by their columns in the first table."""
     drawn = [row["metric"] for row in data("summary")]
-    latency = max(i for i, heading in enumerate(headings) if "latency" in heading)
+    times = [i for i, heading in enumerate(headings) if re.search(r"\(m?s\)", heading)]
+    latency = times[0] if drawn[0] == "delivery_ratio_failure" else times[-1]
     return {3: drawn[0], latency: next(metric for metric in drawn if metric.startswith("latency"))}
 
 
@@ -204,11 +205,17 @@ class Results:
     def read_marks(self):
         """The symbols in the tables of the summary, by cell and metric."""
         self.marks = collections.defaultdict(lambda: collections.defaultdict(str))
-        for number, printed in enumerate(markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md"))):
+        document = text("run", "s.ini", "-o", "out", "--format", "md")
+        self.notes = markdown_notes(document) + OWN_CAVEATS
+
+        tables = markdown_tables(document)
+        with_cost = next(printed for printed in tables if "(" not in printed.headings[-1])  # a cost has no unit
+        for number, printed in enumerate(tables):
             for row in printed.rows:
                 cell = self.cell(row[0], "nodes:", row[1], row[2])
                 columns = leading_columns(printed.headings) if number == 0 else {}
-                columns |= {i: "bytes_per_byte" for i, heading in enumerate(printed.headings) if "per byte" in heading}
+                if printed is with_cost:
+                    columns[-1] = "bytes_per_byte"
                 for i, metric in columns.items():
                     self.marks[cell][metric] = "".join(mark for mark in MARKS if mark in row[i] + row[2])
 
@@ -217,7 +224,9 @@ class Results:
 
     def check_marks(self, words, cell, metric):
         for mark in self.marks[cell][metric]:
-            assert re.search(MARKS[mark], words), f"the mark {mark} of {metric} in {cell} is not in: {words}"
+            notes = [note[2:].rstrip(".").lower() for note in self.notes if note.startswith(mark)]
+            assert any(note in words.lower() for note in notes), \
+                f"the mark {mark} of {metric} in {cell} is not in: {words}"
             seen[mark] += 1
 
     def check_page(self):

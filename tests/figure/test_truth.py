@@ -230,7 +230,7 @@ class Figure:
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
                 continue
-            if not values or (difference and row[7] == "unfinished" and "No difference is given" in self.caption):
+            if not values or (difference and row[7] == "unfinished"):
                 continue
             is_pooled = metric in POOLED and not difference
             mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)

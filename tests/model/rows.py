@@ -2,7 +2,7 @@
 """Runs a messaging scenario, and returns its screen and its metrics."""
 import re
 
-from document_reader import markdown_tables
+from document_reader import markdown_notes, markdown_tables
 from lab import banyan, query, text
 
 Row = dict[str, float]
@@ -24,6 +24,12 @@ def run(scenario: str, *words: object, replications: int = 1) -> tuple[str, list
 def cells_of(*command: object) -> list[list[list[str]]]:
     """Returns each table of a command as a list of rows, without the headings."""
     return [table.rows for table in markdown_tables(text(*command, "--format", "markdown"))]
+
+
+def notes_on(name: str, file: str) -> list[str]:
+    """Runs a scenario, and returns the notes that mention a key or a system."""
+    document = text("run", file, "-o", "out", "--fresh", "-j", 1, "--replications", 1, "--format", "markdown")
+    return [note for note in markdown_notes(document) if name in note]
 
 
 def compared_metrics(results: str = "out") -> list[str]:

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The set-up of a messaging scenario says who sends what to whom."""
+import re
+
+from document_reader import below_setup
 from lab import banyan, check, end, text, write
 from rows import scenario
 from screen_reader import fields, variants
@@ -39,7 +42,8 @@ def a_set_of_one_node_needs_no_count():
 
 def long_lists_say_that_they_are_cut():
     screen = screen_of(QUEUE, *(f"producer p{i}: processes = a; to = q" for i in range(39)))
-    check("and 16 more" in fields(screen)["Workload"] and "Only the first 24 senders" in screen, "40 senders", screen)
+    check("and 16 more" in fields(screen)["Workload"] and re.search(r"[a-z] 24 [a-z]", below_setup(screen)),
+          "40 senders", screen)
 
 
 amounts_are_per_process()

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Attempts, their timeouts and their servers.  A round trip takes 20 ms, and call number n begins at n seconds."""
 from lab import check, end, equal, says, write
-from rows import run, scenario, values
+from rows import notes_on, run, scenario, values
 
 BASE = """scenario: defaults = 3; duration = 60 s
 network: latency = 10 ms
@@ -121,14 +121,14 @@ def idle_keys():
 
 def unrepeated_calls():
     short, long = "rpc-client c: deadline = 1 s", "rpc-client c: deadline = 1001 ms"
-    for what, note, wanted, lines in (
-            ("a deadline that prevents retransmissions", "never retransmitted", True, (short,)),
-            ("a longer one", "never retransmitted", False, (long,)),
-            ("a connection", "never retransmitted", False, (short, STREAM)),
-            ("maybe semantics", "never retransmitted", False, (short, "rpc r: semantics = maybe")),
-            ("failover without a timeout", "no further attempt", True, (long, FAILOVER)),
-            ("a single attempt", "no further attempt", False, (long,))):
-        equal(note in run(file(SILENT, *lines))[0], wanted, f"{what} gets {'a' if wanted else 'no'} note")
+    for what, key, wanted, lines in (
+            ("a deadline that prevents retransmissions", "retry-interval", True, (short,)),
+            ("a longer one", "retry-interval", False, (long,)),
+            ("a connection", "retry-interval", False, (short, STREAM)),
+            ("maybe semantics", "retry-interval", False, (short, "rpc r: semantics = maybe")),
+            ("failover without a timeout", "attempt-timeout", True, (long, FAILOVER)),
+            ("a single attempt", "attempt-timeout", False, (long,))):
+        equal(bool(notes_on(key, file(SILENT, *lines))), wanted, f"{what} gets {'a' if wanted else 'no'} note")
 
 
 failover()

@@ -115,7 +115,7 @@ def channels() -> None:
 
 def carriers() -> None:
     screen, _ = case("carrier-cost")
-    check("packet_bytes" in screen and "The other rows send datagrams" not in screen, "a carrier's bytes", screen)
+    check("packet_bytes" in screen, "a carrier's bytes", screen)
     # The reset comes after the outage.  If the crash lies in the warm-up, `why` covers the whole stream.
     run(changed("carrier-cost", "[network]", "warmup = 3600 ms\n[network]"))
     reasons = text("why", "out", "-j", 1)

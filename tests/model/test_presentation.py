@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 from lab import banyan, check, end, equal, text, write
-from rows import LEADING, compared_metrics, run, scenario, values
+from rows import LEADING, compared_metrics, notes_on, run, scenario, values
 from setups import AMQP, HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 
@@ -146,9 +146,9 @@ def beside_publications() -> None:
 
 def surplus_drops() -> None:
     """The message of 2 s is repeated at 5 s and 8.2 s.  Only then does the restarted host reset the connection."""
-    note = "sends into a dead connection"
-    screen = screen_of(PUBLISH, failure("host-crash", "b", 1.5, 5.5))
-    check(note in screen, "7 drops beside 4 missed messages are explained", screen)
+    notes = notes_on("ZeroMQ", write("s.ini", scenario(HOSTS, PUBLISH, failure("host-crash", "b", 1.5, 5.5))))
+    check(len(notes) == 1, "7 drops beside 4 missed messages are explained", notes)
+    note = notes[0]
     check(note in " ".join(text("why", "out", "-j", 1).split()), "also by why")
     check(note not in screen_of(PUBLISH, failure("process-crash", "b", 1.5, 5.5)), "a closed connection needs no note")
 

@@ -86,8 +86,13 @@ static void a_crossover_names_its_neighbors(Results *results, gconstpointer unus
     g_assert_cmpuint(crossover->after, ==, 1);
     g_assert_false(crossover->certain);
     g_autofree char *text = crossover_text(samples, crossover);
-    g_assert_cmpstr(text, ==, "between nodes affected = 10" NO_BREAK "% and 20" NO_BREAK "%; the differences there "
-                              "are not significant");
+    g_assert_true(g_pattern_match_simple("*nodes affected*10" NO_BREAK "%*20" NO_BREAK "%*", text));
+
+    Crossover certain = *crossover;
+    certain.certain = true;
+    g_autofree char *without_doubt = crossover_text(samples, &certain);
+    g_assert_cmpuint(strlen(text), >, strlen(without_doubt));
+
     g_autoptr(GArray) none = crossovers_of(samples, EQUAL);
     g_assert_cmpuint(none->len, ==, 0);
 }

@@ -5,6 +5,7 @@ import re
 import shutil
 from pathlib import Path
 
+from document_reader import without_next_commands
 from lab import SLOW, check, end, query, text
 from stored import exports, rows_by_run, run
 
@@ -112,7 +113,7 @@ def differences(updated, fresh, with_figures):
 
     same = {"meta": query("r")(meta) == query("f")(meta),
             "exports": exports("r") == exports("f"),
-            "table": updated.stdout.split("The results are")[0] == fresh.stdout.split("The results are")[0],
+            "table": without_next_commands(updated.stdout) == without_next_commands(fresh.stdout),
             "note on surplus runs": has_surplus == ("stored runs are left out" in updated.stderr)}
     if with_figures and not has_surplus:
         shutil.rmtree("r/plots", ignore_errors=True)

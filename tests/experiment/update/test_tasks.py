@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from document_reader import without_next_commands
 from lab import BANYAN, banyan, check, end, equal, text, write
 from stored import BASE, connect, each_in_its_directory, exports, rows_by_run, run
 
@@ -43,7 +44,7 @@ def failed_runs():
     merged = banyan("merge", *parts, "-o", "all")
     check(merged.returncode == 0 and count in merged.stderr and "a rare state" in merged.stderr,
           "merge lists failed runs", merged)
-    check("Expectations met: 1 of 1" in merged.stdout, "and judges expectations without the plug-in", merged)
+    check(" 1 of 1" in merged.stdout, "and judges expectations without the plug-in", merged)
     check(count in report("all"), "the report counts them too")
     strict = banyan("merge", *parts, "-o", "strict", "--strict")
     check(strict.returncode == whole.returncode != 0 and count in strict.stderr, "--strict: the status of run", strict)
@@ -58,7 +59,7 @@ def expectations():
         merged = banyan("merge", *parts, "-o", op)
         strict = banyan("merge", *parts, "-o", f"strict-{op}", "--strict")
         equal((whole.returncode, merged.returncode, strict.returncode), (status, 0, status), f"{op}: the statuses")
-        check(merged.stdout.split("The results are")[0] == whole.stdout.split("The results are")[0] and
+        check(without_next_commands(merged.stdout) == without_next_commands(whole.stdout) and
               exports(op) == exports("whole"),
               f"{op}: merge prints and exports what run does", merged)
 

@@ -8,7 +8,7 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from document_reader import explained_marks, terminal_rows
+from document_reader import below_setup, explained_marks, markdown_notes, terminal_rows
 from lab import HERE, banyan, check, end, equal, query, text, write
 from screen_reader import tables, variants as lines_of, words
 
@@ -214,9 +214,16 @@ def noise() -> None:
     check(abs(plumtree / means("all_messages_per_delivery")["plumtree"] - 1) < 0.01, "a column has its metric", shown)
 
     shown = written(BASE + RING + FLOOD + "[record]\nguarantees = yes\n")
-    check(len(tables(shown)) == 1 and "zero in all runs: " in shown, "no table of zeros", shown)
+    check(len(tables(shown)) == 1 and "violations" in below_setup(shown), "no table of zeros", shown)
     shown = written(BASE + RING + FLOOD, "--set", "scenario.answer=control_messages")
     check(any("0" in row for row in terminal_rows(shown)), "unless answer asks for it", shown)
+
+
+def warnings_on_repair(*options: object) -> tuple[list[str], str]:
+    """Returns the first sentences of the notes that name the variant with repair, and standard error."""
+    done = banyan("run", f"{HERE}/screens/readme-plus-repair.ini", "-o", "out", "--fresh", "-j", 1, "--replications", 2,
+                  "--format", "markdown", *options)
+    return [note.partition(". ")[0] for note in markdown_notes(done.stdout) if '"repaired"' in note], done.stderr
 
 
 def marks() -> None:
@@ -230,15 +237,16 @@ def marks() -> None:
         has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 \D*\d+ \d+",
             "the exported table has both percentiles")
 
-    shown = case("readme-plus-repair", "--replications", 2)
-    has(shown, r"Nodes crash at the first publication[^.]*\. This concerns .repaired.", "a warning names its row")
-    caption_has("summary", "Warning for repaired: Nodes crash at the first publication", "and the caption")
-    shown = case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s")
-    has(shown, r"Repair cannot act[^.]*\. This concerns .repaired..* note: repaired: ",
-        "so does a repair that comes too late")
+    early, _ = warnings_on_repair()
+    check(len(early) == 1, "a warning names its row", early)
+    caption_has("summary", f"repaired: {re.escape(early[0])}", "and the caption")
+
+    late, notes = warnings_on_repair("--set", "failure.crashes.at=0.5s")
+    check(len(late) == 1 and late != early and "note: repaired: " in notes, "so does a repair that comes too late",
+          (late, notes))
     check(len(set(means("delivery_ratio").values())) == 1, "which has changed nothing")
     lacks(case("readme-plus-repair", "--replications", 2, "--set", "failure.crashes.at=0.5s", "--set",
-               "workload.news.publications=30"), "cannot act", "a longer stream has no mark")
+               "workload.news.publications=30"), re.escape(late[0]), "a longer stream has no mark")
 
 
 def sockets() -> None:

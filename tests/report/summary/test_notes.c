@@ -23,11 +23,11 @@ static void skipped_publications_have_a_note(Results *results, gconstpointer unu
     const SummaryTable *table = summary->tables->pdata[0];
     g_assert_cmpstr(summary_cell(table->columns->pdata[0], 0)->mark, ==, "*");
 
-    const char *wanted = "* The source was down in 1 of 10 runs; its skipped publications do not count.";
+    const char *wanted = "^\\* .*source.* 1 of 10 ";
     guint found = 0;
     for (guint i = 0; i < table->footnotes->len; i++) {
         g_autofree char *line = notice_line(table->footnotes->pdata[i]);
-        found += g_str_equal(line, wanted);
+        found += g_regex_match_simple(wanted, line, 0, 0);
     }
     g_assert_cmpuint(found, ==, 1);
 }

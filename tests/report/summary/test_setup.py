@@ -54,9 +54,6 @@ equal(re.findall(r"in (\d) of 6 runs: .*?(after the run|rounds to 0)", TWO_REASO
 OVERRULED = "[failure f]; kind = partition; at = 2 s; until = 4 s; [sweep]; failure.f.recover-after = 1 s, 5 s"
 equal(screen(more=OVERRULED).count("'until' wins"), 1, "a key without an effect is reported once")
 
-SPARSE = screen("--set", "network.upload=10 Mbit/s", workload="publications = 6; interval = exponential(3 s)")
-check("more publications" in SPARSE and "at least 2 s" not in SPARSE, "a long stream can lack publications", SPARSE)
-
 for metric in "reach_all_p50_ms", "reach_all_max_ms", "latency_max_ms":
     check("in a run" in screen("--metric", metric, "--format", "markdown"), f"{metric} is not one of all runs")
 

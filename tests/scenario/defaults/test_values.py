@@ -117,7 +117,8 @@ for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)),
     notices = Result(scenario(*parts, RELEASED)).notices
     check(key in notices, f"with the first defaults, a notice names {key} as the remedy", notices)
 crashed = Result(scenario(PLAIN, CRASH, "failure.f.fraction = 80 %", RELEASED))
-check("source was down" in crashed.summary and "defaults = 3" in crashed.notices and "source up" in crashed.notices,
+check(re.search(r"\* [^.*]*source", crashed.summary) and "defaults = 3" in crashed.notices and
+      "source up" in crashed.notices,
       "if the source was down, a note suggests the newest defaults", crashed.summary + crashed.notices)
 for written in "scenario.drain = 10 s", "scenario.defaults = 1":
     notices = Result(scenario(PLAIN, FILE, RELEASED, written)).notices

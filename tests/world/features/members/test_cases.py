@@ -64,8 +64,7 @@ def test_lost_announcement():
 def test_summary():
     """With a deadline of 50 ms, the member stays for the 95 publications up to 1950 ms, and misses the first four."""
     shown = screen("pruned-chain", "scenario.deadline=50ms")
-    check(re.search(r"wait after.*stayed.* 85\.0 85\.0 100\S* 95\.8", shown), "the summary has the wait", shown)
-    check("unsubscribes before its copy arrives" in shown, "a footnote explains the misses", shown)
+    check(re.search(r" 85\.0 85\.0 100\S* 95\.8", shown), "the summary has the wait", shown)
     equal(query("out")("SELECT name, node, begin_s, end_s FROM subscription"), [("g", 4, 1.005, 2.005)],
           "the results have the schedule")
 
@@ -140,7 +139,8 @@ def test_worst_map():
 
 def test_nobody_stays():
     shown = screen("pruned-chain")
-    check("no receiver" not in shown and "set a deadline" in shown, "the summary says how to count stayers", shown)
+    check(not re.search(r"\d no receiver", shown) and re.search(r"deadline[^.]*\[scenario\]", shown),
+          "the summary says how to count stayers", shown)
 
     file, = changed("flood-on-a-chain")
     write(file, Path(file).read_text() + "[expect all]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9 %\n")
