@@ -29,7 +29,7 @@ async function sameAnswer(name) {
     const paragraphs = fs.readFileSync(path.join(directory, `${name}.txt`), "utf8").split("\n\n"), plain = (words) => words.replace(/\s+/g, " ").trim();
     const cells = await browser.run(`return [...document.querySelector("#section-results table").querySelectorAll("td")].map((cell) => cell.textContent)`);
     const missing = cells.filter((cell) => !plain(paragraphs.join(" ")).includes(plain(cell)));
-    result(cells.length && !missing.length && plain(paragraphs[0]).startsWith(`Scenario ${await text("h1")}`), `${name}: title and table are those of banyan run`, missing);
+    result(cells.length && !missing.length && plain(paragraphs[0]).startsWith(`Scenario ${plain(await text("#section-set-up dd"))}`), `${name}: scenario and table are those of banyan run`, missing);
     const [listed, titles] = await browser.run(`return [[...document.querySelectorAll("nav a")].map((a) => document.querySelector(a.hash + " h2")),
         [...document.querySelectorAll("h2")]].map((all) => all.map((e) => e.textContent))`);
     result(titles.length > 3 && String(listed) === String(titles), `${name}: the list of sections leads to each`, listed);
