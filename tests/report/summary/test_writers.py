@@ -104,7 +104,7 @@ def check_command(*command):
 def check_files(of_run, of_compare):
     page = Path(text("report", "r").strip()).read_text()
     on_page = reader.html_rows(page)
-    compared = [row if row[-1] else row[:-1] for row in rows_in(of_compare)]    # only the page has room for all verdicts
+    compared = [row if row[-1] else row[:-1] for row in rows_in(of_compare)]    # the page fills blank verdicts
     for row in rows_in(of_run) + compared:
         assert any(is_part_of(row, whole) for whole in on_page), (row, on_page)     # it may merge tables
     assert_has_texts(of_run, reader.html_text(page))
