@@ -6,7 +6,7 @@
 #include "report/stored/planned.h"
 #include "report/stored/sweep.h"
 #include "report/summary/blocks.h"
-#include "report/summary/setup.h"
+#include "report/setup/setup.h"
 
 void plan_fields_scenario(Document *document, const Plan *plan, uint32_t point)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The words for a failure: a name for figures ("" for that of the kind), and a sentence for the set-up.  They describe
- * all rows of a table at once, so report/summary/setup_failures.c fills them in from the stored settings.  Not part of
+ * all rows of a table at once, so report/setup/setup_failures.c fills them in from the stored settings.  Not part of
  * the contract for plug-ins.
  *
  *     FAILURE_PHRASE(failure_flap, "flapping links", "{fraction} of the links|links[ flap][ from {at}]")

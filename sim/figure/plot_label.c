@@ -6,7 +6,7 @@
 #include "report/stored/comment.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
-#include "report/summary/setup.h"
+#include "report/setup/setup.h"
 
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */

@@ -8,7 +8,7 @@
 #include "figure/view/curves.h"
 #include "registry.h"
 #include "report/stored/settings.h"
-#include "report/summary/setup.h"
+#include "report/setup/setup.h"
 
 enum { MAX_NAMED = 3 }; /* a label names so many curves */
 

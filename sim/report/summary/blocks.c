@@ -11,7 +11,7 @@
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
 #include "report/summary/goals.h"
-#include "report/summary/setup.h"
+#include "report/setup/setup.h"
 #include "report/summary/summary_private.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"

@@ -2,7 +2,7 @@
 #include "report/summary/main_table.h"
 
 #include "report/summary/blocks.h"
-#include "report/summary/setup.h"
+#include "report/setup/setup.h"
 
 static const SummaryTable *first_table(const Summary *summary)
 {

@@ -2,7 +2,7 @@
 /* The rules under which rows compete, and which can differ although no key says so: the transport, and whether a
  * restarted node catches up. */
 #include "report/format/layout.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
 

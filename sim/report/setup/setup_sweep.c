@@ -5,7 +5,7 @@
 #include "core/declared.h"
 #include "core/phrase.h"
 #include "report/stored/sweep.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 /* Returns the first alternative of a phrase that needs no value; NULL if there is none.  Free it. */
 static char *general_phrase(const char *phrase)

@@ -4,8 +4,8 @@
 #include <math.h>
 
 #include "report/stored/settings.h"
-#include "report/summary/setup.h"
-#include "report/summary/setup_words.h"
+#include "report/setup/setup.h"
+#include "report/setup/setup_words.h"
 #include "report/summary/summary_private.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/ini.h"

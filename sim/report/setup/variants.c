@@ -8,8 +8,8 @@
 
 #include "experiment/database/database.h"
 #include "report/answer/answer.h"
-#include "report/summary/setup_private.h"
-#include "report/summary/setup_sections.h"
+#include "report/setup/setup_private.h"
+#include "report/setup/setup_sections.h"
 
 /* A part of a line. */
 typedef struct {

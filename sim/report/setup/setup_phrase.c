@@ -5,7 +5,7 @@
 #include "registry.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 #include "report/format/table.h"
 #include "scenario/look.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/summary/setup_words.h"
+#include "report/setup/setup_words.h"
 
 #include <string.h>
 

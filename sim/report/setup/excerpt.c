@@ -2,7 +2,7 @@
 /* Quotes a value in the line of a variant. */
 #include <string.h>
 
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 enum { MAX_VALUE_LENGTH = 48 }; /* in characters; a longer value, such as a list of nodes, is cut */
 enum { MAX_CALL_LENGTH = 160 };

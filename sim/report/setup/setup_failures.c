@@ -12,8 +12,8 @@
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
-#include "report/summary/setup_private.h"
-#include "report/summary/setup_sections.h"
+#include "report/setup/setup_private.h"
+#include "report/setup/setup_sections.h"
 #include "scenario/look.h"
 
 /* Returns NULL if the kind varies, or is that of a plug-in, which need not be loaded when the results are read. */

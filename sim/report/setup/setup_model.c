@@ -4,7 +4,7 @@
 
 #include "registry.h"
 #include "report/stored/row_facts.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 void setup_tell_stored_phrases(Description *setup)
 {

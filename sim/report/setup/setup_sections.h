@@ -2,7 +2,7 @@
 /* Says who sends what to whom: an entry for each section of the communication models, from its stored phrases. */
 #pragma once
 #include "model/role.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 typedef struct {
     GPtrArray *shared[ROLE_COUNT]; /* the entries (char *) that hold for all described variants */

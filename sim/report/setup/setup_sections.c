@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/summary/setup_sections.h"
+#include "report/setup/setup_sections.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "registry.h"
 #include "report/answer/answer.h"
-#include "report/summary/setup_private.h"
+#include "report/setup/setup_private.h"
 
 /* True if a row has one of these keys, separated by blanks, in a section of this type. */
 static bool any_is_set(const Description *setup, const char *type, const char *keys)
