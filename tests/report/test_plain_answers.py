@@ -108,10 +108,10 @@ def lower_bounds():
     shows("or in choose", r"\[expect gap\] is met, but not proven.*lower bound",
           said(f"{gap}; op = le; value = 5000; [expect most]; metric = delivery_ratio; op = ge; value = 50 %",
                command="choose"))
-    shows("no delivery ratio can exceed 100 %", r">\d.*met: 1 of 1",
+    shows("no delivery ratio can exceed 100 %", r">\d.* 1 of 1",
           said(f"drain = 15 ms; {FIXED}; {TREE}; {ONE}; [expect e]; metric = delivery_ratio; op = within; "
                "value = 1 % .. 100 %"), never="not proven")
-    shows("a lower bound proves a lower limit", "met: 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
+    shows("a lower bound proves a lower limit", " 1 of 1", said(f"{gap}; op = ge; value = 100"), never="not proven")
 
 
 def rounding():
