@@ -16,6 +16,9 @@ const char *caveat_of(const Samples *samples, const char *metric);
  * "Latency counts only the nodes that were reached: 11 % for tree."  Free the list with g_strfreev(). */
 char **caveat_list(const Samples *samples, const GArray *chosen);
 
+/* Returns the caveat of one metric with its worst case, also if it leaves out little.  Free the text. */
+char *caveat_with_share(const Samples *samples, const char *metric);
+
 /* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
  * the results have only one of.  Free the text. */
 char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);

@@ -27,13 +27,28 @@ static void columns_explain_words(const Summary *summary, const GPtrArray *colum
     }
 }
 
-/* Each metric declares which cases it covers. */
-static void explain_partial(const GPtrArray *columns, GPtrArray *footnotes)
+static bool has_column(const GPtrArray *columns, const char *metric)
 {
+    for (guint c = 0; c < columns->len; c++)
+        if (g_strcmp0(((const SummaryColumn *)columns->pdata[c])->metric, metric) == 0)
+            return true;
+    return false;
+}
+
+/* Each metric declares which cases it covers.  The note adds their share, unless the table has it. */
+static void explain_partial(const Samples *samples, const GPtrArray *columns, GPtrArray *footnotes)
+{
+    g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];
-        if (column->marks & 1U << MARK_PARTIAL)
-            notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), caveat_sentence(column->metric));
+        const char *caveat = column->marks & 1U << MARK_PARTIAL ? caveat_sentence(column->metric) : NULL;
+        if (!caveat || !g_hash_table_add(said, (gpointer)caveat))
+            continue;
+
+        int share = caveat_share(samples, column->metric);
+        bool needs_share = share >= 0 && !has_column(columns, samples_metric(samples, (guint)share));
+        g_autofree char *text = needs_share ? caveat_with_share(samples, column->metric) : g_strdup(caveat);
+        notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), text);
     }
 }
 
@@ -81,7 +96,7 @@ void columns_explain(const Summary *summary, const GPtrArray *columns, guint *ea
     *earlier |= marks;
 
     marks_explain(summary->samples, marks & ~(1U << MARK_PARTIAL), footnotes);
-    explain_partial(columns, footnotes);
+    explain_partial(summary->samples, columns, footnotes);
     explain_missing_runs(summary, columns, footnotes);
     columns_explain_words(summary, columns, footnotes);
 }
