@@ -60,12 +60,16 @@ IN_SET = "nodes.a.members = 5; nodes.a.protocol.timeout = 9 s"
 for written in "protocol.heartbeat = 2 s", "protocol.timeout = 9 s", IN_SET:
     check("suspect-busy" not in str(listed(scenario(TREE, written))), f"it is not supplied with {written}")
 
-answer = ask("sensitivity", scenario(TREE, MIXED, CRASH, "overlay.nodes = 7; overlay.arity = 2; failure.f.at = 300 s",
-                                     "scenario.replications = 3"), "-o", "varied", "--metric", SUSPICIONS, "-j", 1)
+BUSY = TREE, MIXED, CRASH, "overlay.nodes = 7; overlay.arity = 2; failure.f.at = 300 s; scenario.replications = 3"
+answer = ask("sensitivity", scenario(*BUSY), "-o", "varied", "--metric", SUSPICIONS, "-j", 1)
 changed = {(key["key"], key["to"]) for key in answer["keys"]}
 check(("protocol.suspect-busy", "yes") in changed, "sensitivity tries the other value", answer)
-check(not any(key in ("protocol.heartbeat", "protocol.timeout") for key, _ in changed),
-      "and the timers that it tries do not change it", answer["keys"])
+
+NEW_SEEDS = "scenario.first-replication = 1000"  # with which sensitivity confirms an effect
+for timer in "protocol.heartbeat", "protocol.timeout":
+    tried = next(key for key in answer["keys"] if key["key"] == timer)
+    pasted = Result(scenario(*BUSY, NEW_SEEDS, f"{timer} = {tried['to']}"), "--replications", tried["runs"])
+    near(tried["after"], pasted.mean(SUSPICIONS), 1e-9, f"and it tries {timer} as if it were written")
 
 # ---- requests = auto ----
 
