@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The publications, nodes and times that a metric covers."""
 from by_hand import expect, metrics, scenario
+from document_reader import terminal_rows
 from lab import banyan, check, end, equal, run, says, text
 
 # ---- costs ----
@@ -37,7 +38,7 @@ cost = 40 / rows("SELECT sum(value) FROM metric WHERE name = 'deliveries'")[0][0
 equal(rows("SELECT pooled FROM summary WHERE metric = 'bytes_per_byte'"), [(cost,)],
       "a pooled cost includes the runs without a delivery")
 summary = text("run", "s.ini", "-o", "out")
-check(f" {cost:.2f} " in summary, "the summary shows it without a mark", summary)
+check(terminal_rows(summary)[0][-1] == f"{cost:.2f}", "the summary shows it without a mark", summary)
 
 LOSSY = ("[overlay] nodes = 2; [workload w] publications = 1; [sweep] network.loss = 50 %, 60 %; "
          "[expect cheap] metric = bytes_per_byte; use = pooled; op = le; value = 1.1")

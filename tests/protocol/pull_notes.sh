@@ -11,7 +11,7 @@ noted() {
     shift 3
     "$BANYAN" run --fresh -o out --replications 1 "$@" > table 2> said &&
         [ "$(grep -c "^note: .*$pattern" said)" = "$count" ] &&
-        ! sed 's/[a-z-]*.=//g' table | grep -q "$pattern"       # the description quotes the written keys
+        ! sed '1,/^$/d' table | grep -q "$pattern"       # the set-up describes the written keys
     local status=$?
     [ $status = 0 ] || sed 's/^/# /' said
     outcome $status "$what"

@@ -68,7 +68,7 @@ shows 0 "$mixed" "run says that the variants use both implementations" \
     "$BANYAN" run gossipsub-default-written.ini -o mixed --format json --strict
 shows 0 "$mixed" "so does compare" "$BANYAN" compare mixed --format csv
 { sed '/^\[variant/,$d' gossipsub-default-written.ini; printf '%s\n' '[sweep]' 'protocol.d-out = 0, 2'; } > swept.ini
-shows 0 " - 'd-out = 0' and 'd-out = 2' use different" "also in a sweep" "$BANYAN" check swept.ini
+shows 0 "'d-out = 0' and 'd-out = 2' use different" "also in a sweep" one_line "$BANYAN" check swept.ini
 "$BANYAN" run gossipsub-default-written.ini -o same --set protocol.preset=spec --format none 2> said && ! grep -q note said
 outcome $? "with a preset for all there is no note"
 echo "1..$n"

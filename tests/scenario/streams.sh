@@ -41,7 +41,8 @@ stream 'interval = 5 s' "${minute[@]}"; has '!default of 10'
 # `why` removes a competing workload, however its length is written.
 for length in 'publications = 4' 'duration = 4 s'; do
     stream 'publications = 40' 'interval = 100 ms' '[workload bulk]' 'kind = publish' 'size = 100 kB' "$length"
-    "$program" why s.ini --set 'network.upload=1 Mbit/s' --set 'scenario.deadline=500 ms' > "${length%% *}.txt" 2>&1
+    "$program" why s.ini --set 'network.upload=1 Mbit/s' --set 'scenario.deadline=500 ms' 2>&1 |
+        sed '1,/^$/d' > "${length%% *}.txt"     # the set-up has the length as it is written
 done
 grep -q bulk duration.txt && cmp publications.txt duration.txt
 outcome $? "why gives the same answer for both keys"
