@@ -49,12 +49,12 @@ typedef struct {
     bool has_sets;
     bool panels_are_variants;
     bool names_variant; /* `where` begins with its label */
-    guint first;      /* the first of the chosen variants */
-    char *by;         /* the keys of the curves in words, such as "neighbors"; "" if there are none */
-    char *where;      /* the fixed parameters, such as "nodes crashed: 20 %" */
-    GString *omitted; /* sentences on the variants and panels that have no room */
-    char *thinned;    /* sentence on the settings that have no room; NULL if all are shown */
-    char *ignored;    /* value of `at` that cannot be fixed; NULL: none */
+    guint first;        /* the first of the chosen variants */
+    char *by;           /* the keys of the curves in words, such as "neighbors"; "" if there are none */
+    char *where;        /* the fixed parameters, such as "nodes crashed: 20 %" */
+    GString *omitted;   /* sentences on the variants and panels that have no room */
+    char *thinned;      /* sentence on the settings that have no room; NULL if all are shown */
+    char *ignored;      /* value of `at` that cannot be fixed; NULL: none */
 } PlotRoles;
 
 /* Returns the roles.  If the scenario names something that the results do not have, returns NULL and sets

@@ -49,8 +49,8 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
     g_autofree char *point = sweep_label(chart->samples, cell->point, G_MAXUINT, G_MAXUINT);
 
     plot_sheet_row(chart->sheet, "snnnnnsssss", *name ? name : "-", place, value->mean, value->low, value->high,
-                   (double)value->hollow, value->text + strspn(value->text, ">"), panel->axis.scale.unit, plot_cell_name(cell, panel->metric),
-                   samples_variant(chart->samples, cell->variant), point);
+                   (double)value->hollow, value->text + strspn(value->text, ">"), panel->axis.scale.unit,
+                   plot_cell_name(cell, panel->metric), samples_variant(chart->samples, cell->variant), point);
 }
 
 /* Writes the title of a panel, and returns the height of the tallest title, so that all panels are aligned. */
