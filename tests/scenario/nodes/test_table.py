@@ -132,11 +132,11 @@ checks(0, "the row '1' is node 0", table="id,role\n1,a\n2,b\n")
 # ---- cells stay text ----
 CELLS = ["</script><b id=x>", "`touch ran`", "'.system('touch ran').'", "=1+1", r"\input{ran}$x_%s", "a\x1b[31m",
          "');DROP TABLE run;--"]
-words = options(["network.sites=column(site)", "record.nodes=yes", "failure.f.kind=crash", "failure.f.nodes=3"],
+extra = options(["network.sites=column(site)", "record.nodes=yes", "failure.f.kind=crash", "failure.f.nodes=3"],
                 "host,site\n" + "".join(f'"{cell}","{cell}"\n' for cell in CELLS))
-rows = run(BASE, *words)
+rows = run(BASE, *extra)
 equal([row[0] for row in rows("SELECT name FROM node ORDER BY node")], CELLS, "names are stored as they are")
-commands = [["check", BASE, *words], ["topology", "t.csv"], ["why", "out"]]
+commands = [["check", BASE, *extra], ["topology", "t.csv"], ["why", "out"]]
 if shutil.which("gnuplot"):
     commands += [["plot", "out", "--format=svg"],
                  *(["report", "out", f"--format={form}"] for form in ("html", "md", "tex"))]
