@@ -30,7 +30,9 @@ static void append_sentence(ResultNotice *note, const char *sentence)
 /* The winner often depends on the deadline, so the user has to choose it. */
 static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
-    append_sentence(note, "To compare speed fairly, see the figure \"spread\", or use a deadline.");
+    append_sentence(
+        note,
+        "A fair comparison of speed needs a deadline, or the distribution of the latency (figure file \"spread\").");
 
     const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
     if (!note->advice && (!deadline || g_str_equal(deadline, "off")))

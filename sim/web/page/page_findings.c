@@ -262,10 +262,9 @@ static void mention_marked_values(const Findings *findings)
 
     g_autofree char *setting = sweep_phrase(findings->summary->samples, findings->point);
     if (findings->names_point)
-        passage_text(findings->passage, " Values that need a footnote are given only in the tables.");
+        passage_text(findings->passage, " The other values come with a caveat; see the tables.");
     else if (*setting)
-        passage_text(findings->passage, "With %s, the values need a footnote, and are given only in the tables.",
-                     setting);
+        passage_text(findings->passage, "With %s, all values come with a caveat; see the tables.", setting);
 }
 
 /* Moves on from the first sweep point to the last.  Returns false if it is there already. */
