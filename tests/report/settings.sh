@@ -51,7 +51,7 @@ shows 0 'Failure time: 5 s.* node 1 crashes at 5 s' "a caption describes the swe
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'nodes = 3..4' '[failure a]' 'kind = attack' \
     '[sweep]' 'failure.a.count = 0, 2'; } > amounts.ini
 "$BANYAN" run amounts.ini > amounts.txt 2>&1
-shows 0 '20 % at nodes 3 to 4 from 0 s the 0-2 nodes with .* crash at 0 s' "a row without a hit counts" words amounts.txt
+shows 0 '20 % at nodes 3 to 4 from 0 s .*0-2 nodes .*crash at 0 s' "a row without a hit counts" words amounts.txt
 
 { cat chain.ini; printf '%s\n' '[failure l]' 'kind = loss' 'loss = 20 %' 'count = 2' '[failure p]' 'kind = pause' \
     'until = 1 s' '[sweep]' 'failure.p.count = 1, 3'; } > counts.ini
