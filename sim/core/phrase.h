@@ -12,6 +12,7 @@
  * That of a network continues the word "latency".  A key gets the first of its phrases whose condition holds, and none
  * if it has no effect (core/condition.h).  A phrase has no semicolon, and those of a section are in the order of its
  * table.  A written key without a phrase is described by the start of its help.
+ * After a value, "[child/children]" stands for the form that fits it.
  *
  * scenario/effect/phrases.h evaluates them.  They are not part of the contract for plug-ins. */
 #pragma once
