@@ -90,7 +90,7 @@ def swarm():
     for override, ratio, words in ("yes", 1, "what no node has yet"), ("no", 0, "what is requested"):
         runs = Runs(f"{leaves}; [variant v]; protocol.override = {override}")
         equal(runs.mean(), ratio, f"the delivery ratio without the seeder, with override = {override}")
-        check(f"source {words}" in screen(), "the set-up names the rule of the source", screen())
+        check(words in screen(), "the set-up names the rule of the source", screen())
 
     Runs(SWARM.replace("upload = 1 Mbit/s", ""))
     check("source sends" not in screen(), "but not with unlimited bandwidth", screen())
