@@ -2,7 +2,6 @@
 #include "report/document/document_private.h"
 
 #include "report/format/layout.h"
-#include "report/format/table_private.h"
 
 static void block_free(gpointer data)
 {
@@ -181,21 +180,6 @@ void document_add_notes(Document *document, const GPtrArray *notices)
     notices_merge(current_section(document)->notes, notices);
 }
 
-/* `seen` is a set of texts, which it borrows from the notes that stay. */
-static void drop_seen_notes(GPtrArray *notes, GHashTable *seen)
-{
-    for (guint i = 0; i < notes->len;) {
-        const ResultNotice *note = notes->pdata[i];
-        if (!*note->mark && g_hash_table_contains(seen, note->text)) {
-            g_ptr_array_remove_index(notes, i);
-            continue;
-        }
-
-        g_hash_table_add(seen, note->text);
-        i++;
-    }
-}
-
 void document_drop_repeated_notes(Document *document)
 {
     for (guint s = 0; s < document->sections->len; s++) {
@@ -204,7 +188,7 @@ void document_drop_repeated_notes(Document *document)
         for (guint i = 0; i < section->blocks->len; i++) {
             const Block *block = section->blocks->pdata[i];
             if (block->kind == BLOCK_TABLE)
-                drop_seen_notes(block->table->notes, seen);
+                table_drop_seen_notes(block->table, seen);
         }
     }
 }
