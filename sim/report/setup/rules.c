@@ -15,7 +15,7 @@ typedef enum { BY_DATAGRAMS = 1, BY_BOTH = 2, BY_CONNECTIONS = 4 } Transport;
 /* It is measured, because some overlays use connections only for some messages.  Returns 0 if it was not. */
 static guint transport_of(const Description *setup, guint i)
 {
-    const SummaryRow *row = description_row(setup, i);
+    const RowId *row = description_row(setup, i);
     Estimate share = samples_named(setup->samples, row->variant, row->point, "connection_share");
     /* Results without phrases are older than this metric, so there it is a plug-in's, even if that is not loaded. */
     if (!share.count || !measure_is_built_in("connection_share") || !variant_phrases(setup->samples, row->variant))
@@ -98,7 +98,7 @@ bool transports_differ(const Description *setup)
 /* The measured transports leave out a communication model. */
 static bool has_carrier(const Description *setup, guint i)
 {
-    const SummaryRow *row = description_row(setup, i);
+    const RowId *row = description_row(setup, i);
     const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
     return over && strcmp(over, "datagram") != 0 && strcmp(over, "connection") != 0 &&
            samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0;
@@ -208,7 +208,7 @@ bool cannot_catch_up(const Description *setup, guint place)
         return false;
 
     for (guint i = place; i < setup->rows->len; i += setup->variants) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         double caught_up = samples_value(setup->samples, row->variant, row->point, "caught_up");
         if (caught_up > negligible * samples_value(setup->samples, row->variant, row->point, "deliveries"))
             return false;

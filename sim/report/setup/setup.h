@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The description of what ran, for the terminal, reports, and the captions of tables and figures.  Free the texts. */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/setup/timeline.h"
 
 typedef struct {
     const char *label; /* such as "Network"; several fields in a row can have the same */
@@ -22,3 +22,18 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
 
 /* Names the failure of a section in a few words, such as "15 % loss" or "churn"; NULL if its kind varies. */
 char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section);
+
+/* Such as "means of 10 runs". */
+char *setup_runs(const Samples *samples, const Timeline *timelines);
+
+/* Returns the line (char *) of each variant; none if there is only one. */
+GPtrArray *setup_variant_lines(const Samples *samples);
+
+/* Appends footnotes on the transport, and on catching up after a restart. */
+void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
+
+/* The title of the table on the publications sent during the failure.  The text is interned. */
+const char *failure_table_title(const Samples *samples);
+
+/* True if a failure of the variant recurs, like churn. */
+bool setup_keeps_failing(const Samples *samples, guint variant);

@@ -45,7 +45,7 @@ static char *metric_of(const Section *section, const char *what)
 static Range percent_of_all(const Description *setup, const Section *section, const char *key)
 {
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         const Section *own = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
         if (own && !section_entry(own, key))
             return RANGE_EMPTY;
@@ -60,7 +60,7 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
     g_autofree char *metric = metric_of(section, "nodes");
     Range hit = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         Estimate stored = samples_named(setup->samples, row->variant, row->point, metric);
         size_t runs = samples_named(setup->samples, row->variant, row->point, "events").count;
         const Ini *settings = settings_of(setup->samples, row->variant, row->point);
@@ -275,7 +275,7 @@ static void add_sources_apart(Description *setup, const Section *section)
     int metric = samples_find(setup->samples->metrics, name);
     Range apart = RANGE_EMPTY, runs = RANGE_EMPTY;
     for (guint i = 0; metric >= 0 && i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         guint count, above_zero = 0;
         const Sample *list = samples_of(setup->samples, row->variant, row->point, (guint)metric, &count);
         for (guint r = 0; r < count; r++)
@@ -302,7 +302,7 @@ static const char *kind_in_row(const Description *setup, guint i, const Section 
 /* Describes the failure of the rows that have the same kind as the row `first`. */
 static void add_swept_kind(const Description *setup, const Section *section, guint first)
 {
-    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
     for (guint i = first; i < setup->rows->len; i++)
         if (g_strcmp0(kind_in_row(setup, i, section), kind_in_row(setup, first, section)) == 0)
             g_array_append_vals(rows, description_row(setup, i), 1);
@@ -312,7 +312,7 @@ static void add_swept_kind(const Description *setup, const Section *section, gui
     own.rows = rows;
     own.told = told;
 
-    const SummaryRow *row = description_row(setup, first);
+    const RowId *row = description_row(setup, first);
     const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
     description_tell(&own, keys->title, "kind");
     add_phrase(&own, keys, false);
@@ -526,7 +526,7 @@ static void add_period_covered(Description *setup)
     Range count = RANGE_EMPTY, first = RANGE_EMPTY, last = RANGE_EMPTY;
     bool periods_differ = false;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         const RowFacts *facts = row_facts(setup->samples, row->variant, row->point);
         if (!(facts->due_during > 0))
             continue;

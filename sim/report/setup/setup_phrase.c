@@ -14,11 +14,11 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     bool all_variants = !variants || !variants->len;
     bool all_points = !points || !points->len;
 
-    GArray *rows = g_array_new(FALSE, FALSE, sizeof(SummaryRow));
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
     for (guint p = 0; p < (all_points ? samples->points->len : points->len); p++) {
         for (guint v = 0; v < (all_variants ? samples->variants->len : variants->len); v++) {
-            SummaryRow row = { .variant = all_variants ? v : g_array_index(variants, guint, v),
-                               .point = all_points ? p : g_array_index(points, guint, p) };
+            RowId row = { .variant = all_variants ? v : g_array_index(variants, guint, v),
+                          .point = all_points ? p : g_array_index(points, guint, p) };
             g_array_append_val(rows, row);
         }
     }
@@ -147,7 +147,7 @@ Range description_means(const Description *setup, const char *metric)
 {
     Range means = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         Estimate mean = samples_named(setup->samples, row->variant, row->point, metric);
         if (mean.count)
             range_add(&means, mean.value);
@@ -159,7 +159,7 @@ Range description_publications(const Description *setup)
 {
     Range due = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
-        const SummaryRow *row = description_row(setup, i);
+        const RowId *row = description_row(setup, i);
         range_add(&due, samples_named(setup->samples, row->variant, row->point, "publications").value +
                             samples_value(setup->samples, row->variant, row->point, "publications_skipped"));
     }

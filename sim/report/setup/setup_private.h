@@ -6,7 +6,10 @@
 #include "report/stored/settings.h"
 #include "report/setup/setup.h"
 #include "report/setup/setup_words.h"
-#include "report/summary/summary_private.h"
+#include "report/format/value.h"
+#include "report/stored/row_pair.h"
+#include "report/judge/cell.h"
+#include "report/stored/sweep.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/ini.h"
 
@@ -17,7 +20,7 @@ enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
 
 typedef struct {
     const Samples *samples;
-    GArray *rows;              /* the SummaryRow that are described, by sweep point */
+    GArray *rows;              /* the RowId that are described, by sweep point */
     guint variants;            /* the number of rows of each sweep point */
     guint transports;          /* the result of description_transports() */
     const GPtrArray *sections; /* the Section * that any of their variants has */
@@ -53,9 +56,9 @@ Description description_new(const Samples *samples, const GArray *variants, cons
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
 
-static inline const SummaryRow *description_row(const Description *setup, guint i)
+static inline const RowId *description_row(const Description *setup, guint i)
 {
-    return &g_array_index(setup->rows, SummaryRow, i);
+    return &g_array_index(setup->rows, RowId, i);
 }
 
 /* True if no run has a result, so that only the settings are known. */

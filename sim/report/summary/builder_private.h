@@ -52,8 +52,5 @@ void failure_add_other_phases(TableBuilder *builder, GPtrArray *legend);
 
 void failure_add_dip(TableBuilder *builder, GPtrArray *legend);
 
-/* The title of the table on the publications sent during the failure.  The text is interned. */
-const char *failure_table_title(const Summary *summary);
-
-/* Appends a footnote if some rows of that table have no failure. */
+/* Appends a footnote if some rows of the table on the failure have none. */
 void failure_table_explain(const Summary *summary, GPtrArray *legend);

@@ -70,7 +70,7 @@ static void add_failure_table(TableBuilder *builder)
     failure_add_dip(builder, legend);
     failure_table_explain(builder->summary, legend);
 
-    SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->summary));
+    SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));
     table->is_headline = true;
     notices_merge(table->footnotes, legend);
     notes_on_deliveries(builder->samples, table->footnotes);

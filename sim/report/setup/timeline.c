@@ -6,7 +6,7 @@
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
-#include "report/summary/summary_private.h"
+#include "report/setup/timeline.h"
 #include "scenario/ini.h"
 #include "world/observe/settle_messages.h"
 

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rows of an experiment, and when their runs settle, publish and end. */
+#pragma once
+#include "report/stored/samples.h"
+
+static inline guint row_count(const Samples *samples)
+{
+    return samples->variants->len * samples->points->len;
+}
+
+/* The index of a row among all rows, including those that the tables omit. */
+static inline guint row_index(const Samples *samples, guint variant, guint point)
+{
+    return point * samples->variants->len + variant;
+}
+
+/* The times of the runs of one row.  Times are in seconds, and come from one of its runs.  NaN: not recorded. */
+typedef struct {
+    guint runs;
+    double nodes, duration;
+    double longest; /* with drain = auto, `duration` is that of the shortest run; else NaN */
+    double settle;  /* NaN if the nodes settled without sending anything */
+    double first_publication, last_publication;
+    bool is_estimate; /* the last is only as precise as the series */
+} Timeline;
+
+/* Returns a timeline for each row_index().  Free the array. */
+Timeline *timelines_read(const Samples *samples);
