@@ -178,8 +178,8 @@ static void write_number(GString *out, const TableCell *cell, const GridColumn *
 {
     write_text(out, cell->text);
     if (*cell->mark) {
-        bool is_raised = g_str_equal(cell->mark, "*"); /* by the font */
-        g_string_append(out, is_raised ? "\\rlap{" : "\\rlap{\\textsuperscript{");
+        bool is_raised = g_str_equal(cell->mark, "*"); /* by the font; a superscript would be below 7 pt */
+        g_string_append(out, is_raised ? "\\rlap{" : "\\rlap{\\raise\\jot\\hbox{");
         write_text(out, cell->mark);
         g_string_append(out, is_raised ? "}" : "}}");
     }
