@@ -115,6 +115,11 @@ mentions("a restart of a running node gets a note", LONG + "[failure r] kind = h
 notices = said(TEN + "[failure f] kind = arrivals; rate = 1 /s; session = 5 s; begin = down; at = 50 s")
 check("hit nothing" not in notices and "no effect" not in notices, "nodes that arrive too late are missing", notices)
 
+CROWD = TEN + "[failure f] kind = arrivals; nodes = 5..9; rate = 5 /s; at = 2 s; "
+mentions("a crowd that is already there gets a note", CROWD + "session = 1 h", "begin = down")
+lacks("but not one that arrives", CROWD + "session = 1 h; begin = down", "begin = down")
+lacks("nor a steady state that fits", CROWD + "session = 500 ms", "begin = down")
+
 ANY = "[overlay] kind = complete; [workload w] source = random-up; [failure a] kind = crash; count = 1; at = 3 s; "
 mentions("spare cannot protect sources that are drawn later", ANY + "spare = source",
          "note: spare = source in [failure a] has no effect on a workload with source = random-up")
