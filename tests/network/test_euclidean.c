@@ -49,7 +49,8 @@ static void a_point_depends_only_on_the_seed_and_the_node(void)
 static void wrong_widths_are_refused(void)
 {
     static const struct { const char *text, *fault; } rows[] = {
-        { "euclidean()", "'width' is missing; add it (duration): side length of the square, as one-way latency; "
+        { "euclidean()", "'width' is missing; add it (duration) in parentheses after the name: "
+                         "side length of the square, as one-way latency; "
                          "the mean latency between nodes is 0.52 * width" },
         { "euclidean(100)", "unit missing in '100'; use ns, us, ms, s, min or h" },
         { "euclidean(1 s, 2 s)", "too many arguments (2); use at most 1" },

@@ -75,7 +75,8 @@ static void wrong_files_and_arguments_are_refused(void)
         { "0 1 -3\n", "edgelist, weight, ms", "g.txt: the link from node 0 to node 1 has *weight -3*" },
         { known, "edgelist, weight, min", "unknown value 'min'*" },
         { known, "edges, weight, ms", "unknown value 'edges'; *" },
-        { known, "edgelist", "'attribute' is missing; add it: link attribute that contains the latencies; "
+        { known, "edgelist", "'attribute' is missing; add it in parentheses after the name: "
+                             "link attribute that contains the latencies; "
           "great-circle: computed from the distance, 200 km per ms" },
         { known, "edgelist, weight, ms, largest, refuse, 5", "too many arguments (7); use at most 6" },
     };

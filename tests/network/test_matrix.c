@@ -255,7 +255,8 @@ static void wrong_files_are_refused_with_their_line(void)
             "m.txt: only 1 of 2 places would be left; add a latency between two places" },
         { "0,1e300\n1,0\n", "s, rtt", "m.txt: a latency is above 36 years; check the unit" },
         { "0,1\n1,0\n", "ms",
-            "'direction' is missing; add it (rtt or one-way): type of the values: round-trip times, which are divided "
+            "'direction' is missing; add it (rtt or one-way) in parentheses after the name: "
+            "type of the values: round-trip times, which are divided "
             "by two, or one-way latencies" },
         { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; use one of: ns, us, ms, s" },
         { "0,1\n1,0\n", "ms, rtt, drop", "'drop' was read as a column name; write missing = drop" },
