@@ -106,7 +106,7 @@ const KeySynonyms key_synonyms[] = {
     { "network", NULL, "loss", "drop drops packet-loss loss-rate drop-rate error-rate plr" },
     { "network", NULL, "queue", "buffer buffer-size queue-size queue-length" },
     { "network", NULL, "processing", "cpu processor cpu-time service-time" },
-    { "network", NULL, "sites", "zones zone racks regions datacenters offices" },
+    { "network", NULL, "sites", "zones zone racks regions datacenters clusters offices" },
     { "network", NULL, "header", "header-size" },
 
     { "link", NULL, "latency", "delay rtt" },
@@ -238,6 +238,9 @@ const MetricSynonyms metric_synonyms[] = {
 };
 
 const WordAdvice word_advice[] = {
+    { "network", NULL, "for loss in bursts, write for example loss = gilbert-elliott(1 %, 25 %, 0, 100 %)",
+      "loss-burst burst-loss bursty-loss burst-length burstiness" },
+
     { "overlay", "erdos-renyi", "set 'degree' to the link probability times (nodes - 1)", "p probability density" },
     { "overlay", "kary-tree", "the depth follows from 'nodes' and 'arity'", "depth height levels" },
 
@@ -275,6 +278,8 @@ const WordAdvice word_advice[] = {
       "rate churn-rate leave-rate join-rate interval" },
     { "failure", "churn", "select the nodes with 'nodes', such as nodes = random(20)", "fraction share percent count" },
     { "failure", "crash", "to crash the most important nodes, use kind = attack", "hubs by strategy budget" },
+    { "failure", "crash", "to spread the crashes over time, write for example at = uniform(10 s, 60 s)",
+      "stagger staggered rolling spread" },
     { "failure", "slow",
       "this failure only adds latency; for less bandwidth, add a section [nodes NAME] with 'members' and "
       "network.upload or network.download", "upload download bandwidth uplink rate speed" },
