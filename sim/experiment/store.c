@@ -197,7 +197,10 @@ static bool prepare(Store *store, GError **error)
     if (!finished) return create(store, true, error);
     if (!meta_is_complete(store->writer.db))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
-    store->options.update |= store->options.follows_edits && update_follows_edit(store->writer.db, plan);
+    if (!store->options.update && store->options.follows_edits && update_follows_edit(store->writer.db, plan)) {
+        store->options.update = true;
+        update_note_dropped_options(store->writer.db);
+    }
     if (store->options.update && !writer_unshare(&store->writer, error)) return false;
     if (store->options.update && !is_up_to_date(store) && !update_results(&store->writer, plan, store->set, error))
         return false;

@@ -35,6 +35,20 @@ bool update_follows_edit(sqlite3 *db, const Plan *plan)
     return !meta_matches(db, plan) && !update_has_earlier_runs(db);
 }
 
+void update_note_dropped_options(sqlite3 *db)
+{
+    g_autofree char *stored = database_meta(db, "overrides");
+    if (!stored || !*stored)
+        return;
+
+    g_auto(GStrv) overrides = g_strsplit(stored, "\n", -1);
+    g_autofree char *list = g_strjoinv(", ", overrides);
+    g_autofree char *shown = error_text(list);
+    g_printerr("note: the options of the previous results no longer apply (%s); to keep them, write them into the "
+               "scenario\n",
+               shown);
+}
+
 /* Opens an empty database next to the results, with the archived copy attached as `earlier`.  The file has no name, so
  * it disappears with this process.  Close *draft also after a failure. */
 static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *archive, GError **error)

@@ -13,6 +13,9 @@ bool update_has_earlier_runs(sqlite3 *db);
 /* True if all stored runs are those of this version and of the plan's file, but no longer match it after an edit. */
 bool update_follows_edit(sqlite3 *db, const Plan *plan);
 
+/* For an update by a command without options: names those of the stored results, if they have any. */
+void update_note_dropped_options(sqlite3 *db);
+
 /* `overrides` has the values of --set, one per line.  Starts the writer, and prints a note. */
 bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error);
 
