@@ -271,7 +271,8 @@ static bool settle_end(List *list, guint row, TraceInterval *session)
     SimTime back = session->start - session->end;
     if (back <= 0) return true;
 
-    if (list->ends.clock && list->ends.day == list->times.day && back >= TRACE_DAY / 2 && back < TRACE_DAY) {
+    bool is_time_of_day = list->ends.clock || (list->at[END_HOUR] != SHEET_NONE && list->at[END] == list->at[START]);
+    if (is_time_of_day && list->ends.day == list->times.day && back >= TRACE_DAY / 2 && back < TRACE_DAY) {
         session->end += TRACE_DAY;
         sheet_note(table, "an end before its start is read as a time of the next day");
         return true;
@@ -279,11 +280,11 @@ static bool settle_end(List *list, guint row, TraceInterval *session)
 
     g_autofree char *title = title_as_argument(table->titles[list->at[END]]);
     g_autofree char *hint = sheet_choice_hint(table, "duration", title);
-    if (session->end < TRACE_UNIX_TIME && !list->ends.clock)
+    if (session->end < TRACE_UNIX_TIME && !is_time_of_day)
         return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error,
                            "the end is before the start; exchange them, or for durations, write %s", hint);
     return sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error, "the end is before the start; exchange them%s",
-                       list->ends.clock ? ", or if it is on another day, write both with their dates" : "");
+                       is_time_of_day ? ", or if it is on another day, write both with their dates" : "");
 }
 
 static bool read_session(List *list, guint row, TraceInterval *session)
@@ -436,7 +437,32 @@ static bool check_chosen_states(List *list, RowStates states)
     return true;
 }
 
-/* A node is up during each of its sessions, or down during each of its faults. */
+/* Times of day, such as 04:30, get the date of the start in any case. */
+static bool ends_are_hours(const List *list)
+{
+    TimeColumn dates = time_column_second(&list->times, list->at[START], false);
+    if (time_column_find_hours(&dates) != list->at[END])
+        return false;
+
+    for (guint row = 0; row < list->table.rows; row++)
+        if (cell_is_quantity(sheet_cell(&list->table, row, list->at[END])))
+            return true;
+    return false;
+}
+
+/* If a row has one date and two hours, the column of the second hour has been taken for the whole end. */
+static void end_on_start_date(List *list)
+{
+    const TableSource *source = &list->table.source;
+    if (list->at[HOUR] == SHEET_NONE || list->ends.is_duration || table_source_value(source, "end_hour") ||
+        !ends_are_hours(list))
+        return;
+
+    list->at[END_HOUR] = list->at[END];
+    list->at[END] = list->at[START];
+    list->ends = time_column_second(&list->times, list->at[END], false);
+}
+
 /* A declared log of outages takes its hours by their titles.  Other tables keep their results, and get a note. */
 static void find_hours(List *list)
 {
@@ -460,6 +486,7 @@ static void find_hours(List *list)
     sheet_note(table, "the column '%s' is added to the dates (to ignore it, add hour = none)", table->titles[hour]);
 }
 
+/* A node is up during each of its sessions, or down during each of its faults. */
 static bool read_sessions(List *list)
 {
     Sheet *table = &list->table;
@@ -467,6 +494,7 @@ static bool read_sessions(List *list)
                          title_says(table->titles[list->at[END]], "duration|length");
     list->ends = time_column_second(&list->times, list->at[END], has_durations);
     find_hours(list);
+    end_on_start_date(list);
     time_column_add_hours(&list->ends, list->at[END_HOUR]);
     RowStates states = find_states(list);
     if (!check_chosen_states(list, states))
