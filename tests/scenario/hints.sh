@@ -73,6 +73,8 @@ says "$crash;select = random;[overlay];nodes = 9;[variant r];overlay.kind = ring
 says "$crash;select = random;[overlay];nodes = 9;[variant c];overlay.kind = cyclon" "mean '[overlay] select'"
 says '[protocol];kind = gossip;rounds = 5;[overlay];nodes = 9' 'infect = forever'
 says '[overlay];nodes = 9' "'kind' is missing"
+says '[protocol];kind = gossip;[overlay];nodes = 9;degree = 4' 'random-regular'
+says '[protocol];kind = gossip;[overlay];kind = complete;nodes = 9;degree = 4' "mean '[protocol] fanout'"
 for kind in gossip rumour; do
     printf '%s\n' "${base[@]/flood/$kind}" '[overlay]' 'nodes = 25' > s.ini
     implied=$("$BANYAN" run s.ini --fresh --format csv --metric messages) &&

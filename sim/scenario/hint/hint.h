@@ -13,6 +13,9 @@ enum { HINT_MAX_SECTIONS = 100 };
 /* Returns the error message for an unknown key; free it.  The other sections of `file` may have the key. */
 char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key);
 
+/* The same if the user has written no kind, and the key seems to be meant for another one; else NULL. */
+char *implied_kind_text(const Ini *file, const Vocabulary *words, const char *key);
+
 /* Returns the key of the same section that unknown_key_text() suggests; NULL if there is none. */
 const Param *unknown_key_meant(const Ini *file, const Vocabulary *words, const char *key);
 

@@ -290,3 +290,21 @@ char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key
         return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, others, remedy);
     return g_strdup_printf("unknown key of '%s'%s%s", words.variant->name, remedy, others);
 }
+
+char *implied_kind_text(const Ini *file, const Vocabulary *words, const char *key)
+{
+    if (search_other_sections(file, words, key, vocabulary_find).key)
+        return NULL;
+
+    const Category *category = category_of(words->kind->name);
+    g_autoptr(GString) kinds = g_string_new("");
+    for (guint i = 0; category->variants[i]; i++)
+        if (params_find(category->variants[i]->params, key))
+            g_string_append_printf(kinds, "%s%s", kinds->len ? ", " : "", category->variants[i]->name);
+    if (!kinds->len)
+        return NULL;
+
+    return g_strdup_printf("unknown key of '%s', which applies if 'kind' is missing; remove the key, or add a kind "
+                           "that has it: %s",
+                           words->variant->name, kinds->str);
+}
