@@ -48,6 +48,9 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 /* The topic of the note that the run ended before the last of a limited number of rounds. */
 #define REMARK_ROUNDS_LEFT REMARK_NOTE "rounds left"
 
+/* The same for rounds that no run is long enough for. */
+#define REMARK_ENDLESS_ROUNDS REMARK_NOTE "endless rounds"
+
 /* The topic of the note that a restart closed the cost window while nodes still repeated publications. */
 #define REMARK_RESTART_CUTS_COST REMARK_NOTE "restart cuts cost"
 

@@ -45,6 +45,10 @@ check(is_lower_bound(FORGETS + "5 s; [scenario] duration = 60 s"), "also if a sh
 check(not is_lower_bound(GOSSIP + "mode = pull; [scenario] duration = 60 s"), "endless requests do not")
 equal(metrics(GOSSIP + "rounds = 400")["messages"], metrics(GOSSIP)["messages"], "the run does not wait for the rounds")
 
+for rounds, helps in ("rounds = 40", True), ("", False):
+    done = banyan("run", scenario(GOSSIP + rounds), "--fresh", "--format", "none", "--set", "scenario.duration=30s")
+    equal("scenario.duration" in done.stderr, helps, f"a longer run is advised only if it helps: {rounds or 'endless'}")
+
 RESTART = "[scenario] duration = 90 s; [failure f] kind = crash; nodes = 3; recover-after = 1 s; at = "
 for what, keys, is_marked in (("a restart during the rounds marks the cost", f"rounds = 40; {RESTART}12 s", True),
                               ("also during endless rounds", f"{RESTART}3 s", True),
