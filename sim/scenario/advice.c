@@ -126,6 +126,24 @@ static char *swept_values(const Plan *plan, uint32_t point, const Edit *edit)
     return g_string_free(list, FALSE);
 }
 
+const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit)
+{
+    if (advice_layer(plan->layers, edit) != LAYER_SWEEP)
+        return NULL;
+
+    int axis = index_in(plan->layers->swept, edit);
+    if (!plan->axes[axis].zipped)
+        return NULL;
+
+    const char *replaced = plan->points[point].values[axis];
+    for (char **value = plan->axes[axis].values; *value; value++)
+        if (*value != replaced && g_str_equal(*value, replaced))
+            return NULL;
+
+    const Expect *goal = goal_at(plan, &plan->axes[axis], replaced);
+    return goal ? goal->name : NULL;
+}
+
 static char *option_text(const Edit *edit)
 {
     g_autofree char *setting = advice_override(edit);

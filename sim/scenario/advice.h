@@ -32,5 +32,8 @@ char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit
 /* Appends to `lines` an Edit for each line that `edit` stands for: with Edit.in_sets, also those of [nodes]. */
 void advice_spell_out(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit, GArray *lines);
 
+/* Returns the name of the first [expect] whose `where` needs the value that the line replaces, or NULL.  The plan owns it. */
+const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit);
+
 /* Names the first other sweep point or variant that these lines would make invalid; NULL if there is none. */
 char *advice_conflict(const Plan *plan, uint32_t variant, uint32_t point, const GArray *lines);

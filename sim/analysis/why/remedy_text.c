@@ -67,6 +67,14 @@ static void add_conflicts(Document *document, const MissTable *table, const Miss
         if (conflict)
             document_line(document, "To use %s, first remove the settings in which it is invalid, such as %s.", change,
                           conflict);
+
+        for (guint k = 0; k < remedy->lines->len; k++) {
+            const char *goal = advice_orphaned_goal(table->plan, table->point, &g_array_index(remedy->lines, Edit, k));
+            if (goal)
+                document_line(document,
+                              "To use %s, also update each \"where\" that names the old value, as in [expect %s].",
+                              change, goal);
+        }
     }
 }
 

@@ -30,6 +30,11 @@ def places():
           "a value that a goal names stays")
     s["sweep"].update({"network.latency": "10 ms, 20 ms", "zip": "yes"})
     equal(list(remedies(s, "zip")), ["[sweep] protocol.fanout = 4, 5"], "a zipped key keeps its other values")
+    for named in 2, 5:
+        s["expect goal"] = {**goal, "where": f"protocol.fanout={named}"}
+        is_refused = banyan("check", save({**s, "sweep": {**s["sweep"], "protocol.fanout": "4, 5"}})).returncode != 0
+        equal("[expect goal]" in " ".join(screen_of("why", save(s)).split()), is_refused,
+              "a zipped remedy names a goal that needs the replaced value")
     check("[nodes slow]" in str(remedies(case("slow-set"), "node set")), "the line for a node set is printed")
 
 
