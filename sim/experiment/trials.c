@@ -65,7 +65,8 @@ static void keep_remembered_rows(RunResult *result)
 {
     for (const ResultTable *table = result_tables; table->name; table++) {
         GArray *rows = result_array(result, table);
-        if (rows != result->metrics && rows != result->node_results && rows != result->remarks)
+        bool decides_marks = rows == result->remarks || rows == result->facts;
+        if (rows != result->metrics && rows != result->node_results && !decides_marks)
             g_array_set_size(rows, 0);
     }
 }

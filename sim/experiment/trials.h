@@ -2,7 +2,7 @@
 /* The runner of trials (world/trial.h).  All analysis commands use it.
  *
  * It runs them on the workers, and shows the progress.  Named trials are cached, with only their metrics,
- * node_results and remarks.  No result depends on the number of workers. */
+ * node_results, remarks and facts.  No result depends on the number of workers. */
 #pragma once
 #include "world/trial.h"
 

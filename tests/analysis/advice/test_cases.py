@@ -80,6 +80,16 @@ def marks():
           shows(rows[0][1][1], run(s).mean("latency_p99_ms")), "misses and latency cover the same time", rows)
 
 
+def marks_of_choose():
+    s = changed(case("random-mesh"), {"overlay.nodes": 4, "workload.news.publications": 2})
+    s["failure outage"] = {"kind": "crash", "nodes": "1..3", "at": "0.9 s"}
+    s["expect goal"] = {"metric": "delivery_ratio", "op": "ge", "value": "50 %"}
+    for runs in "new", "cached":
+        screen = screen_of("choose", save(s), "-o", "marked")
+        check(re.search(r"^flood +\w+ +100\.0\*", screen, re.M),
+              f"choose marks a publication without receivers, in {runs} runs", screen)
+
+
 def released():
     Path("old.db").write_bytes(gzip.decompress(Path(f"{HERE}/../../released/1.2.0/sweep/results.db.gz").read_bytes()))
     check(follow_remedies(case("../../released/1.2.0/sweep"), "1.2.0", "old.db")[1], "results of 1.2.0 get remedies")
@@ -152,6 +162,7 @@ def notes():
     check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
 
 
-for test in places, other_settings, prices, marks, released, causes, words, points, cut_costs, worst, notes:
+for test in (places, other_settings, prices, marks, marks_of_choose, released, causes, words, points, cut_costs, worst,
+             notes):
     test()
 end()
