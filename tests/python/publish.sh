@@ -43,6 +43,9 @@ results() { "$BANYAN" run lossy.ini --plugin "$1" --fresh -o out --format none &
 in_c=$(results answer.so)
 why_in_c=$("$BANYAN" why out --plugin answer.so --format json)
 shows 0 'delivery_ratio\[protocol.mine\]\|0\.' "answers are made, and some are lost" cat <<< "$in_c"
+same "the remedies for the answers begin with the total of their misses" 2 \
+    "$("$BANYAN" why out --plugin answer.so --workload protocol.mine |
+        awk -F '  +' '/^(missed in total|none)  / { count[$2]++; last = $2 } END { print count[last] }')"
 answers 'self.new_publication(size=20)'
 same "the rows of C" "$in_c" "$(results mine.py)"
 same "the causes of C" "$why_in_c" "$("$BANYAN" why out --plugin mine.py --format json)"

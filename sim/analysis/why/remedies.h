@@ -28,6 +28,7 @@ typedef struct Remedies {
     GPtrArray *helpful, *rejected; /* arrays of Remedy * */
     guint runs;                    /* the numbers cover the first so many of MissColumn.replications */
     double missed;                 /* the mean share without a change */
+    const char *workload;          /* the one that the shares cover, in the whole stream; NULL: all */
     const char *ratio;             /* the metric behind the shares */
     Samples *samples;              /* variant 0 has no change, and the helpful ones follow; NULL if there are none */
 } Remedies;

@@ -96,9 +96,9 @@ static void explain_effects(Table *rows, const Remedies *remedies)
 }
 
 /* The latency is that of the deliveries whose misses the table counts. */
-static const char *latency_metric(const MissTable *table, const Samples *samples, const WhyQuestion *question)
+static const char *latency_metric(const MissTable *table, const Remedies *remedies)
 {
-    return table->during_failure && !question->workload ? headline_latency(samples) : "latency_p99_ms";
+    return table->during_failure && !remedies->workload ? headline_latency(remedies->samples) : "latency_p99_ms";
 }
 
 /* A wrapped line could not be copied, so each has a row. */
@@ -119,14 +119,15 @@ static guint marks_of_misses(const Remedies *remedies, guint row)
     return marks_of_row(remedies->samples, row, 0) | (of_ratio & (1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM));
 }
 
-static Table *remedy_table(const MissTable *table, const Remedies *remedies, const WhyQuestion *question)
+static Table *remedy_table(const MissTable *table, const Remedies *remedies)
 {
     const Samples *samples = remedies->samples;
+    bool covers_more = table->during_failure && remedies->workload;
     Table *rows = table_new("");
     table_column(rows, 'l', "change", "");
-    table_column(rows, 'r', "missed" NO_BREAK "(%)", "");
+    table_column(rows, 'r', covers_more ? "missed in the whole stream (%)" : "missed" NO_BREAK "(%)", "");
 
-    const char *prices[PRICES] = { latency_metric(table, samples, question), headline_cost(samples) };
+    const char *prices[PRICES] = { latency_metric(table, remedies), headline_cost(samples) };
     Scale scales[PRICES];
     for (int m = 0; m < PRICES; m++) {
         scales[m] = cell_scale(samples, prices[m]);
@@ -158,6 +159,18 @@ static Table *remedy_table(const MissTable *table, const Remedies *remedies, con
     return rows;
 }
 
+/* Says how the deliveries that judge a change differ from those of the table of causes. */
+static void add_scope(Document *document, const MissTable *table, const Remedies *remedies, const WhyQuestion *question)
+{
+    if (question->publication != PUBLICATION_NONE)
+        document_line(document, "These numbers are not limited to publication %u.", question->publication);
+    if (remedies->workload && table->during_failure)
+        document_line(document,
+                      "The misses cover all publications of the workload, not only those during the failure.");
+    if (remedies->workload && remedies->helpful->len)
+        document_line(document, "Latency and cost cover all workloads.");
+}
+
 static void add_helpful(Document *document, const MissTable *table, const MissColumn *column,
                         const WhyQuestion *question)
 {
@@ -168,16 +181,12 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
         document_line(document, "%s", runs);
     }
 
-    if (question->publication != PUBLICATION_NONE)
-        document_line(document, "These numbers are not limited to publication %u.", question->publication);
-    if (question->workload)
-        document_line(document,
-                      "The misses cover all publications of the workload%s; latency and cost cover all workloads.",
-                      table->during_failure ? ", not only those during the failure" : "");
-    document_table(document, NULL, remedy_table(table, column->remedies, question));
+    add_scope(document, table, column->remedies, question);
+    document_table(document, NULL, remedy_table(table, column->remedies));
 }
 
-static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies)
+static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies,
+                         const WhyQuestion *question)
 {
     g_autoptr(GPtrArray) changes = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < remedies->rejected->len; i++)
@@ -186,6 +195,7 @@ static void add_rejected(Document *document, const MissTable *table, const Remed
     g_autofree char *list = layout_list(changes);
     document_line(document, "Banyan tried %s, but %s %.0f" NO_BREAK "%% of the misses in the repeated runs.", list,
                   changes->len > 1 ? "none of these prevented" : "this did not prevent", 100 * REMEDY_HELPS);
+    add_scope(document, table, remedies, question);
 }
 
 void remedies_add(Document *document, const MissTable *table, const WhyQuestion *question)
@@ -201,7 +211,7 @@ void remedies_add(Document *document, const MissTable *table, const WhyQuestion 
         if (remedies->helpful->len)
             add_helpful(document, table, column, question);
         else
-            add_rejected(document, table, remedies);
+            add_rejected(document, table, remedies, question);
     }
 }
 

@@ -74,6 +74,10 @@ def marks():
         check(all("*" in cells[0] for _, cells in rows), f"{source}: a publication without receivers is marked", rows)
 
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "1.5 s"}
+    (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "news"))
+    check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio_failure")),
+          "the only workload has the misses during the failure", rows)
+
     s["workload more"] = {"kind": "publish", "publications": 4}
     (_, rows), = remedy_tables(screen_of("why", save(s), "--workload", "more"))
     check(shows(rows[0][1][0], 100 - 100 * run(s).mean("delivery_ratio[workload.more]")) and
