@@ -89,13 +89,18 @@ static MetricOutcome outcome_of(const Finding *finding)
     return kind == FINDING_EQUAL || within ? OUTCOME_AGREES : OUTCOME_INCONCLUSIVE;
 }
 
+static bool is_compared(const Finding *finding)
+{
+    return finding->paired.difference.count || finding->is_void;
+}
+
 /* Lists the metrics with this outcome; significant differences come with their direction. */
 static char *labels(const Block *block, MetricOutcome outcome)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
-        if (!finding->other.count || outcome_of(finding) != outcome) continue;
+        if (!is_compared(finding) || outcome_of(finding) != outcome) continue;
         g_autofree char *label = measure_noun(finding->metric);
         const char *direction = finding->paired.difference.value > 0 ? " (higher)" : " (lower)";
         g_ptr_array_add(list, g_strconcat(label, outcome == OUTCOME_DIFFERS ? direction : "", NULL));
@@ -120,15 +125,17 @@ static void write_outcomes(const Block *block, GString *text)
     if (*agree)
         g_string_append_printf(text, "%s is no significant difference in %s.",
                                text->len ? "There" : "Simulation and measurement agree: there", agree);
+    if (!text->len)
+        g_string_append(text, "No selected metric has a value in both the simulation and the measurement.");
 }
 
-static void write_sentence(const Block *block, Document *document)
+static void write_sentence(const Samples *samples, const Block *block, Document *document)
 {
     g_autoptr(GString) text = g_string_new("");
     if (!block->reliable)
         g_string_assign(text, "Unreliable: the machine is overloaded.  Repeat the command when other programs use "
                               "less processor time, or use fewer nodes or longer latencies.");
-    else if (!block->metrics || block->findings[0].other.count < 2)
+    else if (samples->replications < 2)
         g_string_assign(text, "One pair of runs does not show whether the difference is due to chance; "
                               "add replications.");
     else write_outcomes(block, text);
@@ -144,24 +151,35 @@ static CellText difference_of(const Block *block, const Finding *finding, Scale 
     return value_difference(&finding->paired.difference, finding->other.value, finding->base.value, scale);
 }
 
+static void add_mean(Table *table, const Samples *samples, RowId row, const char *metric, Estimate mean)
+{
+    mean.cut = cell_judge(samples, row.variant, row.point, metric).estimate.cut && !isnan(mean.value);
+    g_auto(CellText) cell = value_cell(&mean, cell_scale(samples, metric), "");
+    table_add_value(table, &cell, false);
+}
+
 static void write_table(const Samples *samples, const Block *block, Document *document)
 {
     bool has_intervals = block->reliable && samples->replications > 1;
-    Table *table = table_new(has_intervals ? "lrrrl" : "lrrr");
+    g_autoptr(Table) table = table_new(has_intervals ? "lrrrl" : "lrrr");
     table_row(table, "", "simulated", "measured", "difference", has_intervals ? INTERVAL_HEADING : NULL, NULL);
 
     for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
-        if (!finding->paired.difference.count && !finding->is_void) continue;
+        if (!is_compared(finding)) continue;
 
         Scale scale = cell_scale(samples, finding->metric);
         g_auto(CellText) difference = difference_of(block, finding, scale);
-        table_take(table, cell_heading(samples, finding->metric, scale));
-        table_take(table, value_text(finding->base.value, scale));
-        table_take(table, value_text(finding->other.value, scale));
+
+        /* These values are means, also where `run` shows a median. */
+        table_take(table, cell_is_median(samples, finding->metric) ? measure_heading(finding->metric, scale)
+                                                                   : cell_heading(samples, finding->metric, scale));
+        add_mean(table, samples, finding->rows.base, finding->metric, finding->base);
+        add_mean(table, samples, finding->rows.other, finding->metric, finding->other);
         table_add_value(table, &difference, has_intervals);
     }
-    document_table(document, NULL, table);
+    if (table_rows(table))
+        document_table(document, NULL, g_steal_pointer(&table));
 }
 
 static void write_delays(const Samples *samples, const Block *block, Document *document)
@@ -172,7 +190,7 @@ static void write_delays(const Samples *samples, const Block *block, Document *d
     double clocks = mean_of(samples, variant, point, "clock_error_ms");
     g_autofree char *mean = duration_text(mean_of(samples, variant, point, "hop_delay_ms") / 1e3);
     g_autofree char *most = duration_text(mean_of(samples, variant, point, "hop_delay_p99_ms") / 1e3);
-    g_autofree char *number = value_text(lost, (Scale){ 1, "", false }), *error = duration_text(clocks / 1e3);
+    g_autofree char *number = value_brief(lost, (Scale){ 1, "", false }), *error = duration_text(clocks / 1e3);
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "The machine delayed a message by %s on average.  99" NO_BREAK "%% of the delays were at "
                     "most %s.", mean, most);
@@ -204,7 +222,7 @@ Document *verification_document(const Samples *samples, const GArray *pairs, con
         Block block = { pair, b % points, is_reliable(samples, pair, b % points),
                         shown->len ? &g_array_index(findings, Finding, (size_t)b * shown->len) : NULL, shown->len };
         if (count > 1) write_heading(samples, &block, document);
-        write_sentence(&block, document);
+        write_sentence(samples, &block, document);
         write_table(samples, &block, document);
         write_delays(samples, &block, document);
     }

@@ -41,6 +41,7 @@ def like_with_like():
     scenario("duration = 155 ms")
     done = banyan(*VERIFY, "--set=network.latency=50 ms", "--replications=2")
     check("unfinished" in done.stdout, "a lower bound has no difference", done)
+    check(all(">" in line for line in done.stdout.splitlines() if "  unfinished" in line), "and has its mark", done)
 
     scenario("drain = 300 ms\nrun-on = sockets")
     says(0, "simulated measured", "a scenario for sockets is also simulated", *VERIFY)

@@ -67,6 +67,24 @@ static void a_wide_interval_is_inconclusive(Results *results, gconstpointer unus
     g_assert_null(strstr(text, "agree"));
 }
 
+static void a_metric_of_one_side_is_not_compared(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    delay_ms = lost = 0;
+    g_autoptr(Samples) samples = results_make(results, fill);
+    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(VerificationPair));
+    g_array_append_vals(pairs, &(VerificationPair){ 0, 1 }, 1);
+
+    guint indices[] = { (guint)samples_find(samples->metrics, "datagrams"),
+                        (guint)samples_find(samples->metrics, "hops_mean") };
+    g_autoptr(GArray) chosen = g_array_append_vals(g_array_new(FALSE, FALSE, sizeof(guint)), indices, 2);
+    g_autoptr(Document) document = verification_document(samples, pairs, chosen);
+    g_autofree char *text = document_terminal(document, 80, false);
+
+    g_assert_nonnull(strstr(text, "hops"));
+    g_assert_null(strstr(text, "replications"));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -74,5 +92,6 @@ int main(int argc, char **argv)
     CASE(a_disturbed_measurement_has_no_differences);
     CASE(chance_is_no_difference);
     CASE(a_wide_interval_is_inconclusive);
+    CASE(a_metric_of_one_side_is_not_compared);
     return g_test_run();
 }
