@@ -90,7 +90,8 @@ static bool has_long_value(const Effect *effect)
 /* Returns "protocol.fanout = 6" or "network.latency doubled". */
 static char *setting_text(const Effect *effect)
 {
-    if (has_long_value(effect))
+    bool is_switched = !effect->variation->factor && g_str_equal(effect->variation->how, effect_varied(effect)->to);
+    if (has_long_value(effect) && !is_switched)
         return g_strconcat(effect->variation->key, " ", effect->variation->how, NULL);
     return g_strconcat(effect->variation->key, " = ", effect_varied(effect)->to, NULL);
 }
