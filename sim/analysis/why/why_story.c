@@ -99,7 +99,7 @@ static char *story_text(const Why *why, const WhyRun *run)
     if (why->several_workloads)
         g_string_append_printf(text, " of \"%s\"", workload);
 
-    g_autofree char *published = duration_of_time(MAX(story->published, 0));
+    g_autofree char *published = why_moment_text(MAX(story->published, 0));
     g_string_append_printf(text, " (sent at %s)", published);
 
     if (story->kind == STORY_MISSED) {

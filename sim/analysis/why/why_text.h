@@ -14,6 +14,9 @@ char *why_count_text(uint64_t count);
 char *why_missing_text(uint64_t count); /* such as "3 deliveries are missed" */
 char *why_percent_text(double share);   /* without the unit; it never looks like none or all unless it is */
 
+/* The time of an event.  It is exact if it has whole milliseconds, as most written times do; else it is rounded. */
+char *why_moment_text(SimTime time);
+
 /* Returns `before` and the name of a variant in quotes; "" if the plan has no other. */
 char *why_variant_text(const Plan *plan, uint32_t variant, const char *before);
 

@@ -109,8 +109,17 @@ def causes():
 
 def words():
     says(0, "(2 s to 8 s)", "a failure without an effect does not give the period", "why", save(case("idle-cut")))
+    s = changed(case("random-mesh"), {"scenario.replications": 1, "protocol.kind": "tree",
+                                      "workload.news.publications": 14})
+    s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "10.25 s"}
+    equal(screen_of("why", save(s)).count("10.25 s"), 3, "set-up, title and example have the written time")
+    for at in "10.25 s", "5 s":
+        screen = screen_of("why", save({**s, "variant a": {}, "variant b": {"failure.outage.at": at}}))
+        equal("times of the failure" in screen, at == "5 s", "columns with different periods have a note")
+
     screen = screen_of("why", save(case("labels")))
     check('"Slow server"' in screen and not re.search('"[ab]"', screen), "variants have their labels", screen)
+    says(0, "rpc.orders.order = reply-then-perform", "a switched long value is a valid line", "sensitivity", "q.ini")
 
 
 def points():
