@@ -113,6 +113,8 @@ def words():
                                       "workload.news.publications": 14})
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "10.25 s"}
     equal(screen_of("why", save(s)).count("10.25 s"), 3, "set-up, title and example have the written time")
+    screen_of("why", save(s), "--publication", 12, "-o", "one")
+    check("publication 12" in Path("one/why.svg").read_text(encoding="utf-8"), "the figure names its selection")
     for at in "10.25 s", "5 s":
         screen = screen_of("why", save({**s, "variant a": {}, "variant b": {"failure.outage.at": at}}))
         equal("times of the failure" in screen, at == "5 s", "columns with different periods have a note")
