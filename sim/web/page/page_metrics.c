@@ -28,6 +28,8 @@ typedef struct {
 static PlotAxis axis_of(Samples *samples, const char *metric, const PlotAsk *ask)
 {
     AxisWish wish = ask->y_axis;
+    if (wish.of_misses) /* its label is about the misses, which this chart does not draw */
+        wish = (AxisWish){ 0 };
     if (ask->make == plot_variants && !wish.range_key) { /* rows take the range of either axis */
         wish.range_key = ask->x_axis.range_key;
         wish.range = ask->x_axis.range;

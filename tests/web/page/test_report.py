@@ -48,6 +48,14 @@ def report(form):
     return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
 
 
+def run_briefly(scenario):
+    run(write("s.ini", scenario.replace(";", "\n") + "\n"), "-j", 1, "--replications", 2)
+
+
+def replay_data():
+    return json.loads(re.search(r'id="data">(.*?)</script>', report("html"))[1])
+
+
 class Report:
     def __init__(self, scenario):
         run(write("s.ini", scenario.replace(";", "\n") + "\n"), "-j", 1)
@@ -176,6 +184,12 @@ def senders():
           "the page has whole captions", captions)
 
 
+def axis_of_misses():
+    run_briefly(SWEEP + ";[plot p];x = failure.f.fraction;y = delivery_ratio;y-scale = misses;y-label = Lost")
+    chart = replay_data()["metric"]
+    check(chart["cells"][0][0] == 100 and "Lost" not in chart["label"], "deliveries do not get the label of misses")
+
+
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
@@ -193,5 +207,6 @@ churn()
 late_failure()
 source_down()
 senders()
+axis_of_misses()
 users_text()
 end()
