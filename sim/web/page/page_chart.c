@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The messages between processes, as JSON for sequence.js.
  *
- * "charts": [null or { "packets": N, "from", "until",             the time span that is shown first
+ * "charts": [null or { "packets": N,                              in the rows, which may be only a part of the run
+ *                      "from", "until",                           the time span that is shown first
  *                      "figure", "key",                           the SVG of `banyan plot`, and how to read it
  *                      "focus": [node, …],                        the nodes whose lifelines are shown first
  *                      "columns": [{ "node", "number": text, "names": [text, …] }],
@@ -117,7 +118,11 @@ static bool add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, g
     ChartPart part = { ask->from, ask->until, ask->transport, ask->nodes };
     g_autoptr(Chart) figure = chart_read(samples, run, &part);
     guint count = MIN(chart->rows->len, most);
-    json_add(json, "{ packets: %d", chart->packets);
+    guint packets = 0;
+    for (guint i = 0; i < count; i++)
+        packets += chart_row(chart, i)->packets;
+
+    json_add(json, "{ packets: %d", packets);
     if (variant * samples->points->len + point < MOST_FIGURES) add_figure(json, samples, ask, variant, point);
     add_part(json, figure);
     add_columns(json, chart);

@@ -31,7 +31,7 @@ function leftOut({ scale }) {
     return (scale.log ? " The axis is logarithmic." : "") + (scale.cut ? " Some means are outside the axis." : "")
         + (beyond ? " Dots at an end of the axis may lie beyond it." : "")
         + (hidden.length ? ` Only in the tables: ${hidden.join(", ")}.` : "")
-        + (axis && axis.hidden ? ` ${axis.hidden} of the values of ${axis.heading} are only in the tables.` : "");
+        + (axis && axis.hidden ? ` The chart omits ${axis.hidden} of the values of ${axis.heading}.` : "");
 }
 
 /* ---- the large figure ---- */
@@ -234,7 +234,8 @@ function showTalk() {
     const lost = lostIn(chart);
     if (talker) talker.selectedIndex = state.picked;
     const name = lines.length > 1 && !talker ? `${line.name}: ` : "";
-    $("#talk-note").textContent = `${name}${group(chart.packets)} packets, ${lost ? group(lost) : "none"} lost.`;
+    const packets = `${group(chart.packets)} ${chart.packets === 1 ? "packet" : "packets"}`;
+    $("#talk-note").textContent = `${name}${packets} in the part of the run that this page has, ${lost ? group(lost) : "none"} lost.`;
     sequence.show(chart);
 }
 

@@ -190,6 +190,14 @@ def axis_of_misses():
     check(chart["cells"][0][0] == 100 and "Lost" not in chart["label"], "deliveries do not get the label of misses")
 
 
+def long_exchange():
+    run_briefly(SENDERS.replace("calls = 30;arrivals = 1 s", "calls = 1000;arrivals = 10 ms")
+                + ";[sweep];network.loss = 1 % .. 6 % step 1 %")
+    charts = replay_data()["charts"]
+    equal([chart["packets"] for chart in charts], [sum(row[7] for row in charts[i]["rows"]) for i in range(6)],
+          "a shortened chart counts its packets in the same rows as its losses")
+
+
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
@@ -208,5 +216,6 @@ late_failure()
 source_down()
 senders()
 axis_of_misses()
+long_exchange()
 users_text()
 end()
