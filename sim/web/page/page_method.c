@@ -4,6 +4,7 @@
 #include "experiment/sign_flip.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
+#include "report/stored/settings.h"
 #include "report/summary/messaging.h"
 #include "web/page/page_private.h"
 
@@ -77,6 +78,22 @@ static bool is_deterministic(const Samples *samples)
     return true;
 }
 
+static void describe_seeds(Passage *passage, const Samples *samples)
+{
+    const Ini *settings = settings_shared(samples, NULL);
+    bool fixes_overlay = settings_entry(settings, "overlay", "seed") != NULL;
+    bool fixes_network = settings_entry(settings, "network", "seed") != NULL;
+    if (!fixes_overlay && !fixes_network) {
+        say(passage, "Each run has its own seed, from which it draws everything that is random in the set-up.");
+        return;
+    }
+
+    const char *part = fixes_overlay ? "overlay" : "network";
+    say(passage, "Each run has its own seed.");
+    passage_text(passage, " Where the scenario fixes the seed of the %s, all runs share that draw.",
+                 fixes_overlay && fixes_network ? "overlay or the network" : part);
+}
+
 static void describe_runs(const Page *page, RunCount runs)
 {
     const Samples *samples = page->samples;
@@ -95,7 +112,7 @@ static void describe_runs(const Page *page, RunCount runs)
         return;
     }
 
-    say(passage, "Each run has its own seed, from which it draws everything that is random in the set-up.");
+    describe_seeds(passage, samples);
     if (samples->variants->len > 1)
         say(passage, "All variants use the same seeds (common random numbers).");
     say(passage, "Tables give means over the runs, unless they say otherwise.");

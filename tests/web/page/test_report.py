@@ -198,6 +198,13 @@ def long_exchange():
           "a shortened chart counts its packets in the same rows as its losses")
 
 
+def fixed_seed():
+    for line, parts in ("", []), ("overlay.seed = 5", ["overlay"]), ("network.seed = 5", ["network"]):
+        run_briefly(MULTICAST + line)
+        method = re.search(r"## Method\s+(.*)", report("md"))[1]
+        equal(re.findall("overlay|network", method), parts, f"the method names the parts with a fixed seed: {parts}")
+
+
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
@@ -217,5 +224,6 @@ source_down()
 senders()
 axis_of_misses()
 long_exchange()
+fixed_seed()
 users_text()
 end()
