@@ -180,7 +180,7 @@ static bool state(Findings *findings, Wording wording)
 
     begin_sentence(findings, wording.subject);
     if (absence)
-        passage_text(findings->passage, "undefined: %s", absence);
+        passage_text(findings->passage, "not available: %s", absence);
     else
         list_values(&statement, rows);
     end_sentence(findings, table);
