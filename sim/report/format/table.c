@@ -173,9 +173,10 @@ static void append_markdown(GString *out, const char *text)
     for (const char *c = text; *c; c++) {
         bool address = g_str_has_prefix(c, "://") || (c - text >= 3 && g_ascii_strncasecmp(c - 3, "www.", 4) == 0);
         bool special = strchr("\\`*_{}[]>#|~!@$^", *c) || (c == text && strchr("+-=:", *c)) || c == marker;
+        bool dash = *c == '-' && c[1] == '-';       /* pandoc would join the hyphens of "--seed" */
         if (*c == '<') g_string_append(out, "&lt;");
         else if (*c == '&') g_string_append(out, "&amp;");
-        else if (special || address) g_string_append_printf(out, "\\%c", *c);
+        else if (special || address || dash) g_string_append_printf(out, "\\%c", *c);
         else g_string_append_c(out, *c);
     }
 }

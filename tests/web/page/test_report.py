@@ -206,7 +206,7 @@ def fixed_seed():
 
 
 def users_text():
-    label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k"
+    label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k --l m---n"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
     for question in "1. First?", "(a) Second?", ": Third?":
         run(write("s.ini", f"# {question}\n" + scenario.replace(";", "\n")), "-j", 1, "--replications", 1)
