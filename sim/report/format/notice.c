@@ -6,6 +6,7 @@ static void notice_free(gpointer data)
     ResultNotice *notice = data;
     g_free(notice->text);
     g_free(notice->advice);
+    g_free(notice->prose);
     g_free(notice);
 }
 
@@ -19,7 +20,7 @@ ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *forma
     ResultNotice *notice = g_new(ResultNotice, 1);
     va_list values;
     va_start(values, format);
-    *notice = (ResultNotice){ kind, "", g_strdup_vprintf(format, values), NULL };
+    *notice = (ResultNotice){ .kind = kind, .mark = "", .text = g_strdup_vprintf(format, values) };
     va_end(values);
 
     g_ptr_array_add(notices, notice);
@@ -47,7 +48,7 @@ ResultNotice *notices_add_footnote(GPtrArray *footnotes, const char *mark, const
         place--;
 
     footnote = g_new(ResultNotice, 1);
-    *footnote = (ResultNotice){ NOTICE_FOOTNOTE, g_intern_string(mark), g_strdup(text), NULL };
+    *footnote = (ResultNotice){ .kind = NOTICE_FOOTNOTE, .mark = g_intern_string(mark), .text = g_strdup(text) };
     g_ptr_array_insert(footnotes, (gint)place, footnote);
     return footnote;
 }

@@ -14,6 +14,7 @@ typedef struct {
     const char *mark; /* the symbol that a footnote explains, or "" */
     char *text;
     char *advice; /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
+    char *prose;  /* what a report prints instead of the text, or NULL */
 } ResultNotice;
 
 /* Returns an empty array that owns its ResultNotice *. */

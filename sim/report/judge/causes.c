@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "report/format/layout.h"
 #include "report/judge/advised_keys.h"
 #include "report/judge/overload.h"
 #include "report/stored/query.h"
@@ -328,6 +329,57 @@ static bool write_scope(GString *out, const Samples *samples, const Cause *cause
     return is_partial;
 }
 
+/* Returns the affected runs with the labels of the tables, as in: 2 of 5 runs of "tree".  Free the text. */
+static char *scope_in_prose(const Samples *samples, const Cause *cause, const guint *run_counts)
+{
+    g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
+    guint affected = 0, complete = 0;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        guint runs = affected_runs(samples, cause, v);
+        complete += runs >= run_counts[v];
+        if (!runs || ++affected > MAX_VARIANTS_NAMED)
+            continue;
+
+        GString *part = g_string_new("all runs");
+        if (runs < run_counts[v])
+            g_string_printf(part, "%u of %u runs", runs, run_counts[v]);
+        if (samples->variants->len > 1)
+            g_string_append_printf(part, " of \"%s\"", samples_label(samples, v));
+        g_ptr_array_add(parts, g_string_free(part, FALSE));
+    }
+
+    if (affected > MAX_VARIANTS_NAMED)
+        g_ptr_array_add(parts, g_strdup_printf("runs of %u more", affected - MAX_VARIANTS_NAMED));
+    return complete == samples->variants->len ? g_strdup("all runs") : layout_list(parts);
+}
+
+/* The quotation comes from this variant and sweep point; each is -1 if it need not be named.  Free the text. */
+static char *cause_in_prose(const Samples *samples, const Cause *cause, const char *scope, int variant, int point)
+{
+    static const char *const openings[] = { [CAUSE_OTHER] = "This concerns",
+                                            [CAUSE_HIGH_LOAD] = "The load is high in",
+                                            [CAUSE_OVERLOAD] = "Overload occurs in" };
+    GString *text = g_string_new("");
+    g_string_printf(text, "%s %s", openings[cause->kind], scope);
+
+    bool names_point = point >= 0 && samples->points->len > 1;
+    if (variant < 0 && !names_point) {
+        g_string_append_printf(text, ": %s", cause->quoted.text);
+        return g_string_free(text, FALSE);
+    }
+
+    g_string_append(text, ". For example,");
+    if (variant >= 0)
+        g_string_append_printf(text, " in \"%s\"", samples_label(samples, (guint)variant));
+    if (names_point) {
+        g_autofree char *setting = sweep_phrase(samples, (guint)point);
+        g_string_append_printf(text, " with %s", setting);
+    }
+
+    g_string_append_printf(text, ", %s", cause->quoted.text);
+    return g_string_free(text, FALSE);
+}
+
 static void add_stored_notice(GPtrArray *notices, const Samples *samples, const Cause *cause, const guint *run_counts)
 {
     g_autoptr(GString) scope = g_string_new("");
@@ -349,6 +401,10 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
     g_autofree char *places =
         advised_keys_text(samples, cause->advice.text ? cause->advice.topic : cause->quoted.topic, cause->runs);
     notice->text = g_strconcat(remark, places, NULL);
+
+    g_autofree char *runs = scope_in_prose(samples, cause, run_counts);
+    if (cause->kind != CAUSE_OTHER || scope->len)
+        notice->prose = cause_in_prose(samples, cause, runs, variant, point);
 }
 
 void causes_of_results(const Samples *samples, const char *except, GPtrArray *notices)

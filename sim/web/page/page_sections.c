@@ -33,7 +33,8 @@ static void add_warnings(const Page *page)
 {
     for (guint i = 0; i < page->summary->notices->len; i++) {
         const ResultNotice *notice = page->summary->notices->pdata[i];
-        document_field(page->document, notice->kind == NOTICE_WARNING ? "Warning" : "Note", "%s", notice->text);
+        const char *label = notice->kind == NOTICE_WARNING ? "Warning" : "Note";
+        document_field(page->document, label, "%s", notice->prose ? notice->prose : notice->text);
     }
 
     g_auto(GStrv) gaps = inventory_notes(page->samples->db);

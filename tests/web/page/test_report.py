@@ -205,6 +205,13 @@ def fixed_seed():
         equal(re.findall("overlay|network", method), parts, f"the method names the parts with a fixed seed: {parts}")
 
 
+def overload():
+    # The source sends 4 copies of 8 kbit twice a second.
+    run_briefly(MULTICAST.replace("publications = 10", "publications = 40") + "label = Web;network.upload = 40 kbit/s")
+    note = next(line for line in map(one_line, report("md").splitlines()) if "64 kbit/s" in line)
+    check("Web" in note and "mesh" not in note, "a note calls a variant by its label, as the tables do", note)
+
+
 def users_text():
     label = r"*a* _b_ x^2^ ~c~ [d](e) <i>f</i> $g$ `h` \emph{i} @j | k --l m---n"
     scenario = MULTICAST.replace("[variant mesh]", f"[variant mesh];label = {label}")
@@ -225,5 +232,6 @@ senders()
 axis_of_misses()
 long_exchange()
 fixed_seed()
+overload()
 users_text()
 end()
