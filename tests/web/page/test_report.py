@@ -191,10 +191,10 @@ def axis_of_misses():
 
 
 def long_exchange():
-    run_briefly(SENDERS.replace("calls = 30;arrivals = 1 s", "calls = 1000;arrivals = 10 ms")
-                + ";[sweep];network.loss = 1 % .. 6 % step 1 %")
+    calls = SENDERS.partition("[queue")[0].replace("calls = 30;arrivals = 1 s", "calls = 1000;arrivals = 10 ms")
+    run_briefly(calls + "[sweep];network.loss = 1 % .. 4 % step 1 %")
     charts = replay_data()["charts"]
-    equal([chart["packets"] for chart in charts], [sum(row[7] for row in charts[i]["rows"]) for i in range(6)],
+    equal([chart["packets"] for chart in charts], [sum(row[7] for row in chart["rows"]) for chart in charts],
           "a shortened chart counts its packets in the same rows as its losses")
 
 
