@@ -166,14 +166,16 @@ function showOverlays() {
     showPanel(panels[0], lines[0]);
     if (panels[1]) showPanel(panels[1], lines[state.picked || 1]);
     const shown = panels.filter((p) => p.overlay);
-    const end = Math.max(...shown.map((p) => p.overlay.over)) * 1.06 || EMPTY_AXIS_MS;
+    const end = Math.max(0, ...shown.map((p) => p.overlay.over)) * 1.06 || EMPTY_AXIS_MS;
     const world = shown[0] && data.worlds[shown[0].world];
     timeline.set(shown.map(({ overlay, line }) => ({ name: line.name, color: line.color, of: overlay.up,
         times: overlay.receivers.map((n) => overlay.at[n]) })), end);
     timeline.go(end);
     const ringed = kind !== "single" && data.runs > 1 && data.drawn[indexOf(lines[0], state.place)] >= 0;
+    const origin = ringed ? "The run ringed in the figure." : "One publication of one run.";
+    $(".replay").hidden = !shown.length;
     $("#run-note").textContent = (axis && kind === "sweep" ? `${axis.heading}: ${axis.texts[state.place]}. ` : "")
-        + (ringed ? "The run ringed in the figure." : "One publication of one run.")
+        + (shown.length ? origin : "There is no recorded publication to replay.")
         + (shown.some(({ line }) => data.spreads[indexOf(line, state.place)].before) ? " It was sent before the failure." : "")
         + (world && world.of > world.nodes ? ` The ${group(world.nodes)} nodes nearest to the source, of ${group(world.of)}.` : "");
 }

@@ -260,12 +260,20 @@ async function savesCharts() {
     if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "chart.svg"), svg);
 }
 
+/* As at a sweep point where the source is down from the start. */
+async function nothingToReplay() {
+    const [end, hidden] = await browser.run(`data.spreads.fill(null);
+        showOverlays();
+        return [timeline.end, document.querySelector(".replay").hidden]`);
+    result(end > 0 && hidden, "a setting without a publication offers no replay", [end, hidden]);
+}
+
 (async () => {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
         for (const [name, checks] of Object.entries({ variants: [variants, prints], single: [], bare: [], talk: [talk], group: [group],
-            sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts] })) {
+            sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts, nothingToReplay] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);
