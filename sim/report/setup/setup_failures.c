@@ -447,7 +447,8 @@ static void add_failure(Description *setup, const Section *section)
     add_phrase(setup, section, false);
 
     const Variant *kind = built_in_kind(setup, section);
-    if (took_nodes_down(setup, section) && source_risk(setup) == SOURCES_SPARED)
+    bool spares_none = kind && g_strcmp0(description_shared(setup, section->title, "spare"), "none") == 0;
+    if (spares_none || (took_nodes_down(setup, section) && source_risk(setup) == SOURCES_SPARED))
         description_tell(setup, section->title, "spare");
     else if (kind && !took_nodes_down(setup, section))
         add_spared_source(setup, section);

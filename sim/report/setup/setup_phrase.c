@@ -2,6 +2,7 @@
 /* Reads what the described rows have in common, and writes it as phrases. */
 #include <string.h>
 
+#include "core/defaults.h"
 #include "registry.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep.h"
@@ -244,6 +245,19 @@ static const Ini *settings_with(const Description *setup, const char *section, c
     return description_settings(setup, i);
 }
 
+/* True if the key would have this value without its line.  A preset or a set of defaults can give it another, and a
+ * node set inherits its values. */
+static bool is_default(const Ini *settings, const Section *section, const Param *param, const char *text)
+{
+    if (!param || section_borrows(section->type) || g_strcmp0(text, param->fallback) != 0)
+        return false;
+    if (section_entry(section, "preset") && !g_str_equal(param->name, "preset"))
+        return false;
+
+    const char *set = settings_value(settings, "scenario", "defaults");
+    return !set || !key_default(param, (unsigned)g_ascii_strtoull(set, NULL, 10));
+}
+
 static void phrase_setting(Description *setup, const char *title, const char *key)
 {
     enum { MAX_VALUE_LENGTH = 60 };
@@ -254,8 +268,7 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
 
     const Ini *settings = settings_with(setup, title, key);
     const Section *section = settings_section(settings, title);
-    const Param *param = setting_param(settings, section, key, false);
-    if (param && !section_borrows(section->type) && g_strcmp0(text, param->fallback) == 0)
+    if (is_default(settings, section, setting_param(settings, section, key, false), text))
         return;
 
     g_autofree char *value = value_words(strlen(text) > MAX_VALUE_LENGTH ? "as in the scenario" : text);
