@@ -17,14 +17,20 @@ static char *general_phrase(const char *phrase)
     return NULL;
 }
 
+/* Returns NULL if the value has no phrase, or if other keys choose among several. */
 static char *phrase_of_choice(const Param *param, const char *value,
                               const KeyPhrase *(*row_of)(const Param *, unsigned))
 {
     g_autofree char *condition = g_strconcat(param->name, " = ", value, NULL);
+    g_autofree char *narrower = g_strconcat(condition, " and ", NULL);
+
     const KeyPhrase *row;
-    for (unsigned i = 0; (row = row_of(param, i)); i++)
+    for (unsigned i = 0; (row = row_of(param, i)); i++) {
+        if (row->when && g_str_has_prefix(row->when, narrower))
+            return NULL;
         if (g_strcmp0(row->when, condition) == 0)
             return general_phrase(row->text);
+    }
     return NULL;
 }
 
@@ -84,8 +90,13 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     const Section *section = settings_section(settings, title);
     bool is_kind = g_str_equal(key, "kind");
     const Param *param = is_kind ? section->type->kind : setting_param(settings, section, key, true);
-    bool is_told = param && g_str_equal(section->kind, "failure") && key_is(param, KEY_AMOUNT);
-    if (!param || (is_told && key_is(param, KEY_HEADING)))
+    if (!param)
+        return;
+
+    /* The heading and the sentence of a failure already explain the key that selects its targets. */
+    bool has_own_heading = key_is(param, KEY_HEADING) && (key_is(param, KEY_AMOUNT) || param->type == PARAM_NODES);
+    bool is_built_in_share = g_str_equal(key, "fraction") && setting_param(settings, section, key, false);
+    if (g_str_equal(section->kind, "failure") && (has_own_heading || is_built_in_share))
         return;
 
     if (!is_kind && !has_own_phrase(param, value))
