@@ -51,5 +51,6 @@ const Failure failure_mute = {
 };
 
 FAILURE_PHRASE(failure_mute, "mute nodes",
-    SUBJECT_SELECTION "[ send{#s} no messages at all{keeps=all}| receive{#s} publications but do{#es} not forward them]"
+    SUBJECT_SELECTION "[ send{#s} no messages at all{keeps=all}"
+    "| receive{#s} publications but do{#es} not forward them{keeps=forwarded}| withhold{#s} messages]"
     CLAUSE_LASTING("from"))

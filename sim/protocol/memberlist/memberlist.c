@@ -339,9 +339,14 @@ const Protocol protocol_memberlist = {
     .timer = timer, .stop = stop, .value = value, .at_end = at_end,
 };
 
-KIND_PHRASE(protocol_memberlist,
-            "memberlist: a node gossips to {gossip-nodes} random [node/nodes] every {gossip-interval}"
-            "|memberlist: a node regularly gossips to a few random nodes")
+KIND_PHRASE(protocol_memberlist, "")
+KEY_PHRASES(params,
+            { "gossip-interval", "memberlist: publications are only piggybacked on probes|memberlist",
+              "gossip-interval = 0" },
+            { "gossip-interval",
+              "memberlist: a node gossips to {gossip-nodes} random [node/nodes] every {gossip-interval}"
+              "|memberlist: a node regularly gossips to a few random nodes|memberlist",
+              NULL })
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },
               { PACKET_ASK, "indirect-ping" }, { PACKET_ACK, "ack" }, { PACKET_NACK, "nack" },
