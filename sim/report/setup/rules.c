@@ -87,7 +87,7 @@ char *transport_text(const Description *setup, guint place)
         return swept_transport_text(setup, place);
     if (own == BY_CONNECTIONS)
         return g_strdup("over connections, which resend lost messages");
-    return own ? g_strdup("partly over connections") : NULL;
+    return own ? g_strdup("messages go partly over connections") : NULL;
 }
 
 bool transports_differ(const Description *setup)

@@ -24,6 +24,18 @@ void setup_tell_stored_phrases(Description *setup)
 
 /* ---- workloads ---- */
 
+/* True if a workload makes one publication in each topic of its group at a time. */
+static bool publishes_in_each_topic(const Description *setup, const char *section, const Variant *kind)
+{
+    const char *group = description_shared(setup, section, "group");
+    const char *assignment = description_effective(setup, section, params_find(kind->params, "to-topics"));
+    if (!group || g_strcmp0(assignment, "all") != 0)
+        return false;
+
+    g_autofree char *title = g_strconcat("group ", group, NULL);
+    return description_values(setup, title, "topics").text != NULL;
+}
+
 static void add_pace(Description *setup, const char *section, const Variant *kind)
 {
     KeyValues burst = description_values(setup, section, "burst");
@@ -34,6 +46,7 @@ static void add_pace(Description *setup, const char *section, const Variant *kin
         return;
 
     const char *interval = description_effective(setup, section, params_find(kind->params, "interval"));
+    gsize start = setup->text->len;
     if (burst.text) {
         phrase_shared(setup, ", in bursts of ", section, "burst");
         phrase_shared(setup, " every ", section, "burst-every");
@@ -43,6 +56,9 @@ static void add_pace(Description *setup, const char *section, const Variant *kin
         description_tell(setup, section, "interval");
         phrase_distribution(setup, ", one every ", interval);
     }
+
+    if (setup->text->len > start && publishes_in_each_topic(setup, section, kind))
+        g_string_append(setup->text, " in each topic");
 }
 
 /* Returns NULL unless the section is a workload that has the keys of `publish` in all rows. */

@@ -60,10 +60,14 @@ static void add_latency(Description *setup)
 
 static void add_bandwidth(Description *setup)
 {
+    bool shapes_sources = g_strcmp0(description_shared(setup, "network", "shaped"), "sources") == 0;
+    if (shapes_sources)
+        description_tell(setup, "network", "shaped");
+
     add_property(setup, "upload", "upload", " per node");
     add_property(setup, "download", "download", " per node");
     add_property(setup, "link bandwidth", "link-bandwidth", "");
-    add_property(setup, "rate limit", "rate", " per node");
+    add_property(setup, "rate limit", "rate", shapes_sources ? " per source" : " per node");
     add_property(setup, "bandwidth by the classes in", "classes", "");
 
     bool is_limited =
@@ -72,6 +76,13 @@ static void add_bandwidth(Description *setup)
         any_is_set(setup, "link", "bandwidth");
     if (!is_limited && is_simulated(setup))
         phrase_value(setup, separator(setup), "unlimited bandwidth");
+}
+
+/* Connections and communication models split a message into packets, each of which can be lost. */
+static bool loses_packets(const Description *setup)
+{
+    const char *over = description_shared(setup, "protocol", "over");
+    return choice_of_models(setup->samples) || (over && !g_str_equal(over, "datagram"));
 }
 
 static void add_loss(Description *setup)
@@ -91,8 +102,7 @@ static void add_loss(Description *setup)
     }
 
     phrase_value(setup, separator(setup), shares);
-    g_string_append_printf(setup->text, " of the %s are lost",
-                           choice_of_models(setup->samples) ? "packets" : "messages");
+    g_string_append_printf(setup->text, " of the %s are lost", loses_packets(setup) ? "packets" : "messages");
     description_tell(setup, "network", "loss");
 }
 

@@ -9,9 +9,9 @@ SHIPPED = Path(__file__).resolve().parents[3] / "scenarios"
 REPAIR = "repair = grandparent"
 
 
-def screen(*words, head="defaults = 3", protocol="", workload="", more=""):
+def screen(*words, head="defaults = 3", kind="tree", protocol="", workload="", more=""):
     text = (f"[scenario]; replications = 1; {head}; [network]; latency = 10 ms; [overlay]; kind = kary-tree; "
-            f"arity = 2; nodes = 15; [protocol]; kind = tree; {protocol}; "
+            f"arity = 2; nodes = 15; [protocol]; kind = {kind}; {protocol}; "
             f"[workload w]; kind = publish; {workload}; {more}\n")
     done = banyan("run", write("s.ini", text.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *words)
     assert done.returncode == 0, done.stderr
@@ -37,6 +37,27 @@ for failure, expected in (
     describes(expected, more=f"[failure f]; kind = {failure}")
 
 describes("of 1 kB from a random choice of 1 of the nodes", workload="source = random(1)")
+
+
+def setup(*words, **parts):
+    return screen(*words, **parts).split("delivery ratio")[0]
+
+
+check(setup(protocol=f"{REPAIR}; new-root = no") != setup(protocol=REPAIR), "a key that undoes the defaults is named")
+check(setup(kind="gossipsub", protocol="preset = go; flood-publish = yes")
+      != setup(kind="gossipsub", protocol="preset = go"), "and so is one that undoes a preset")
+check("round" not in setup(kind="gossip", more="[sweep]; protocol.mode = push, pull").split('"pull"')[0],
+      "swept gossip that pushes once has no rounds")
+check("more than once" not in setup(kind="gossip", protocol="infect = forever; rounds = 1"),
+      "one round repeats nothing")
+check("every 0 s" not in setup("--set", "overlay.kind=complete", kind="memberlist",
+                               protocol="gossip-interval = 0 s"), "a timer that is off has no period")
+check("rises" not in setup(more="[failure f]; kind = spike; factor = 0.5"), "a factor below 1 is no rise")
+check("in each topic" in setup(workload="group = g", more="[group g]; members = 5; topics = 3"),
+      "the pace of a workload is that of one topic")
+check("packets" in setup("--set", "network.loss=5 %", protocol="over = connection"), "connections lose packets")
+check("per source" in setup("--set", "network.rate=1 Mbit/s", "--set", "network.burst=9 kB",
+                            "--set", "network.shaped=sources"), "a rate limit names the nodes that have it")
 
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
