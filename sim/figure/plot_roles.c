@@ -322,7 +322,8 @@ static void add_part(GString *text, const char *between, const char *first, cons
 
 static const char *heading_of(const SweepKey *key)
 {
-    return plot_key_lists_targets(key) && !key->has_namesake ? failure_target_heading(key->name) : key->heading;
+    bool has_own_heading = key->has_namesake || !g_str_equal(key->heading, key->name);
+    return plot_key_lists_targets(key) && !has_own_heading ? failure_target_heading(key->name) : key->heading;
 }
 
 /* True if the figure shows a row once, and leaves out those that repeat it.  A difference also depends on its baseline,

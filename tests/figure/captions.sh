@@ -76,4 +76,15 @@ draw charts 'kind = ring' '[record]' 'sequence = yes' '[variant 快速]' '[varia
     '[plot a]' 'x = sequence' '[plot b]' 'x = sequence' 'of = 缓慢'
 has said 'a.svg [^.]*快速.*b.svg [^.]*缓慢' "the list of figures names the variant of a sequence chart"
 lacks "$plots/a.caption.md" 'cross|white bar' "whose caption explains no mark that it lacks"
+
+draw each 'kind = chain' '[failure f]' 'kind = crash' '[sweep]' 'failure.f.nodes = 3, 5'
+has "$plots/overlay.caption.md" 'crashed node' "a figure calls a swept target what the table calls it"
+
+draw front 'kind = ring' '[variant all]' '[variant near]' 'protocol.hop-limit = 1' \
+    '[plot f]' 'x = messages_per_delivery' 'y = latency_p99_ms'
+has "$plots/f.caption.md" 'front leaves out.* 99 %' "a front says why it lacks a mark that beats the others"
+
+draw calls 'kind = complete' '[process s]' '[process c]' 'node = 1' '[rpc r]' 'server = s' \
+    '[rpc-client c]' 'processes = c' 'rpc = r' '[plot l]' 'x = variant' 'y = rpc_latency_p99_ms[c]'
+has "$plots/l.caption.md" 'percentile of the call latency' "a percentile keeps the name of its quantity whole"
 echo "1..$n"

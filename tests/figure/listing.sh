@@ -41,7 +41,7 @@ draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overla
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 90' '[variant a]' 'network.loss = 10 %' '[variant b]' \
     'network.loss = 15 %' '[variant c]' 'network.loss = 20 %' '[plot t]' 'x = time'
 says t 'the other panels' "noisy curves whose bands overlap get a panel each"
-says t 'up to [345](\.[0-9]+)? s\..* bands end' "the caption explains bands and steps"
+says t 'up to [345](\.[0-9]+)? s\..* bands do not extend' "the caption explains bands and steps"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'
 equals "$(listed) $(test -s "$plots/summary-2.svg"; echo $?)" "summary 0" "a figure of the user replaces the summary"

@@ -118,7 +118,7 @@ PlotSheet *rows_of_parts(Rows *rows)
         for (int k = 0; k < METRIC_PARTS; k++)
             row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
 
-        widest = fmax(widest, estimate_half_width(&mean) / mean.value);
+        widest = fmax(widest, fmax(mean.value - mean.low, mean.high - mean.value) / mean.value);
         row.words = rows_keep(rows, view_number(&mean, axis->scale));
         rows_add(rows, row);
     }

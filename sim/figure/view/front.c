@@ -265,6 +265,8 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     frame_block(sheet, FRAME_SOFT, false);
     write_stairs(front);
 
+    if (hollow && !front->all_hollow)
+        plot_sheet_explain(sheet, "The front leaves out the marks with a %s.", hollow_means);
     if (hollow)
         view_remark_partial(sheet, PARTIAL_HOLLOW, hollow_means);
     if (bound)

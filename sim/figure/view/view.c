@@ -286,15 +286,19 @@ static void define_metric(PlotSheet *sheet, GString *sentence, const char *metri
         g_string_append_printf(sentence, ". %s", whole);
 }
 
+static void replace_matches(GString *text, const char *pattern, const char *replacement)
+{
+    g_autoptr(GRegex) regex = g_regex_new(pattern, G_REGEX_RAW, 0, NULL);
+    g_autofree char *replaced = g_regex_replace(regex, text->str, -1, 0, replacement, 0, NULL);
+    g_string_assign(text, replaced);
+}
+
 /* The axes abbreviate them. */
 static void spell_percentiles(GString *text)
 {
     g_string_replace(text, "(p50, p99)", "(median p50 and 99th percentile p99)", 0);
-    g_string_replace(text, "latency p50", "median latency", 0);
-    g_string_replace(text, "latency p99 ", "99th percentile of the latency ", 0);
-    g_string_replace(text, "latency p99,", "99th percentile of the latency,", 0);
-    if (g_str_has_suffix(text->str, "latency p99"))
-        g_string_replace(text, "latency p99", "99th percentile of the latency", 0);
+    replace_matches(text, "((call |message )?latency) p50", "median \\1");
+    replace_matches(text, "((call |message )?latency) p99(?![^ ,])", "99th percentile of the \\1");
 }
 
 /* The label of a variant keeps its case. */
