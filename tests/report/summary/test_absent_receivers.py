@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Receivers crash at 3.5 s, after four of ten publications have reached them."""
+from by_hand import scenario
+from document_reader import is_numeric, markdown_notes, markdown_tables
+from lab import banyan, check, end, equal
+
+CRASH = "[scenario] replications = 3; [nodes far] members = 2..2; [failure f] kind = crash; at = 3.5 s; "
+
+
+def shown(victims, *options):
+    return banyan("run", scenario(CRASH + victims), "-o", "out", "--fresh", "-j", 1, "--format", "markdown", *options)
+
+
+def first_cells(done):
+    return [table.rows[0][0] for table in markdown_tables(done.stdout)]
+
+
+def all_nodes_crash():
+    during, overall, of_set = first_cells(shown("fraction = 100 %"))
+    check(not is_numeric(during) and overall == during + "*", "the overall ratio does not hide the crash", overall)
+    equal(of_set, "100.0*", "the ratio of a node set is marked")
+
+    done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
+    equal(first_cells(done), ["100.0*", "100.0*", "40.0"], "only the ratio of all members covers all publications")
+    equal(done.stderr, "", "more runs cannot find a worse crash")
+
+
+def node_set_crashes():
+    document = shown("nodes = 2").stdout
+    equal(markdown_tables(document)[-1].rows[0][:2], ["100.0*", "100.0"], "only the crashed set is marked")
+    check(any(note.startswith("*") for note in markdown_notes(document)), "and its mark has a note", document)
+
+
+def node_set_is_source():
+    document = shown("nodes = 1; at = 1 h; [workload w] source = 0, 2", "--metric", "delivery_ratio[nodes.far]")
+    equal(first_cells(document), ["100.0"], "a set does not miss its own publications")
+
+
+all_nodes_crash()
+node_set_crashes()
+node_set_is_source()
+end()
