@@ -58,6 +58,11 @@ def unequal_numbers_of_runs():
     check(abs(float(re.search(r"\d+\.\d+", shown)[0]) - 100 * mean) <= 0.0501,
           "the screen shows the mean of all runs, like `run`", (mean, shown))
 
+    (paired,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree' AND "
+                            "replication IN (SELECT replication FROM run WHERE variant = 'mesh')")
+    check(abs(paired - mean) > 0.001 and f" {100 * paired:.1f} " in " ".join(text("compare", "r").split()),
+          "a note has the mean from which the difference follows", (paired, mean))
+
 
 def differences():
     """Six hops are 6 ms faster.  The loss hits only some runs."""

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The notes below the tables of `compare`. */
+#include <math.h>
+
 #include "report/format/layout.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
@@ -30,12 +32,18 @@ static void append_sentence(ResultNotice *note, const char *sentence)
 /* The winner often depends on the deadline, so the user has to choose it. */
 static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
+    const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
+    if (deadline && !g_str_equal(deadline, "off")) {
+        append_sentence(note,
+                        "To compare speed fairly, use the delivery ratio within the deadline, or the distribution "
+                        "of the latency (figure file \"spread\").");
+        return;
+    }
+
     append_sentence(
         note,
         "A fair comparison of speed needs a deadline, or the distribution of the latency (figure file \"spread\").");
-
-    const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
-    if (!note->advice && (!deadline || g_str_equal(deadline, "off")))
+    if (!note->advice)
         note->advice = g_strdup("Write for example \"deadline" NO_BREAK "=" NO_BREAK "300" NO_BREAK
                                 "ms\" in [scenario]; a late delivery then counts as missed.");
 }
@@ -114,21 +122,56 @@ static void explain_obstacle(const Samples *samples, const Finding *finding, Obs
         table_note(table, "", "Where no pair of runs has both values, there is no difference.");
 }
 
+/* A printed value, and its mean in the paired runs alone. */
+typedef struct {
+    const ComparedQuantity *quantity; /* NULL: there is none */
+    RowId row;
+    double printed, in_pairs;
+    double gap; /* between the two, relative to their size */
+} PairedValue;
+
+static void keep_larger_gap(PairedValue *largest, const Samples *samples, const ComparedQuantity *quantity, RowId row,
+                            double in_pairs)
+{
+    double printed = samples_reported(samples, row.variant, row.point, quantity->metric).value;
+    if (cell_is_median(samples, quantity->metric) ||
+        value_as_printed(printed, quantity->scale) == value_as_printed(in_pairs, quantity->scale))
+        return;
+
+    double gap = fabs(printed - in_pairs) / (fabs(printed) + fabs(in_pairs));
+    if (gap > largest->gap)
+        *largest = (PairedValue){ quantity, row, printed, in_pairs, gap };
+}
+
+static void explain_gap(const Samples *samples, const PairedValue *value, Table *table)
+{
+    g_autofree char *setting = caveat_setting(samples, value->row.variant, value->row.point, "of");
+    g_autofree char *printed = value_text(value->printed, value->quantity->scale);
+    g_autofree char *in_pairs = value_text(value->in_pairs, value->quantity->scale);
+    table_note(
+        table, "",
+        "The printed values cover all runs. In the paired runs alone, for example, the value%s is %s instead of %s.",
+        setting, in_pairs, printed);
+}
+
 /* What the differences of a table have in common. */
 typedef struct {
     RunCount pairs;
+    PairedValue largest_gap;
     bool has_unpaired_runs;
     bool has_test;
     bool has_too_few_pairs;
     bool may_be_chance;
 } Tests;
 
-static void tests_add(Tests *tests, const Samples *samples, const Finding *finding)
+static void tests_add(Tests *tests, const Samples *samples, const ComparedQuantity *quantity, const Finding *finding)
 {
     const Estimate *difference = &finding->paired.difference;
     run_count_include(&tests->pairs, (guint)difference->count);
     tests->has_unpaired_runs |= difference->count < runs_with_value(samples, finding->rows.other, finding->metric) ||
                                 difference->count < runs_with_value(samples, finding->rows.base, finding->metric);
+    keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.other, finding->other.value);
+    keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.base, finding->base.value);
 
     bool is_constant = estimate_is_constant(difference);
     tests->has_test |= !finding->exact;
@@ -141,6 +184,8 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
     if (tests->has_unpaired_runs)
         table_note(table, "", "A difference covers only the runs that both values have (%s).",
                    run_count_text(tests->pairs));
+    if (tests->has_unpaired_runs && tests->largest_gap.quantity)
+        explain_gap(content->samples, &tests->largest_gap, table);
 
     if (tests->has_test)
         table_note(table, "", "The last column names a %s only if the difference is unlikely to be chance.",
@@ -165,7 +210,7 @@ static void explain_differences(const DifferenceTable *content, const ComparedQu
         Obstacle obstacle = finding_obstacle(content->samples, finding);
         has_difference |= obstacle == OBSTACLE_NONE;
         if (obstacle == OBSTACLE_NONE)
-            tests_add(tests, content->samples, finding);
+            tests_add(tests, content->samples, quantity, finding);
         else
             explain_obstacle(content->samples, finding, obstacle, table);
     }
