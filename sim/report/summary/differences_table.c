@@ -182,6 +182,16 @@ static CellText difference_cell(const Samples *samples, const Finding *finding, 
     return cell;
 }
 
+/* Below the heading "better", a swept "yes" or "no" would read as an answer. */
+static char *winner_name(const DifferenceTable *content, RowPair rows, Winner winner)
+{
+    g_autofree char *name = colored_name(content, winner == WINNER_BASE ? rows.base : rows.other);
+    bool is_switch = content->baseline.is_swept && (g_str_equal(name, "yes") || g_str_equal(name, "no"));
+    if (is_switch)
+        return g_strdup(winner == WINNER_BASE ? "baseline" : "this setting");
+    return g_steal_pointer(&name);
+}
+
 /* A narrow table of several quantities has no room for "not comparable", so it leaves that to its notes. */
 static char *verdict_text(const DifferenceTable *content, const Finding *finding, Columns has)
 {
@@ -193,7 +203,7 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
         return g_strdup("unclear");
     if (winner == WINNER_NEITHER)
         return g_strdup("neither");
-    return colored_name(content, winner == WINNER_BASE ? finding->rows.base : finding->rows.other);
+    return winner_name(content, finding->rows, winner);
 }
 
 static void add_row(Table *table, const DifferenceTable *content, Columns has, const ComparedQuantity *quantity,

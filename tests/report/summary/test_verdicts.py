@@ -6,7 +6,7 @@ import re
 
 from by_hand import scenario
 from document_reader import markdown_tables
-from lab import ask, check, end, equal, run, says, text
+from lab import ask, check, end, equal, run, says, text, write
 
 RANDOM = "[network] latency = uniform(10 ms, 20 ms); "
 SHAPES = "[variant chain] overlay.kind = chain; [variant ring] overlay.kind = ring; "
@@ -85,6 +85,15 @@ def sweep():
     equal([one["difference"] for one in records_of("latency_max_ms")], [20], "a key with one value is passed over")
 
 
+def swept_switch():
+    """If the ring is directed, the last node is two hops away instead of one."""
+    write("ring.edges", "0 1\n1 2\n2 0\n")
+    study("[overlay] kind = file; path = ring.edges; [sweep] overlay.directed = yes, no")
+    table, = markdown_tables(text("compare", "out", "--format", "markdown", "--metric", "latency_max_ms"))
+    equal(table.rows[0][:3], ["no", "10.0", "20.0"], "the undirected ring is faster")
+    equal(table.rows[0][-1], table.headings[1], "the verdict names its column, and does not answer 'no'")
+
+
 def latex_labels():
     for what, keys in ("one table", ""), ("a table for each metric", "[sweep] overlay.nodes = 3, 4"):
         study(SHAPES + keys)
@@ -95,5 +104,6 @@ def latex_labels():
 
 for test in constant_difference, exact_difference, crashes_do_not_speed_up, values_of_all_runs, sweep, latex_labels:
     test()
+swept_switch()
 says(0, "Holm", "explain describes the test", "explain", "significant")
 end()
