@@ -54,7 +54,7 @@ char *crossover_text(const Samples *samples, const Crossover *crossover)
     const char *name = sweep_key(samples, last)->heading;
     const char *from = sweep_value(samples, crossover->before, last)->text;
     const char *to = sweep_value(samples, crossover->after, last)->text;
-    const char *doubt = crossover->certain ? "" : "; the differences there are not significant";
+    const char *doubt = crossover->certain ? "" : "; on at least one side, the difference is not significant";
 
     if (crossover->before == crossover->after)
         return g_strdup_printf("at %s = %s%s", name, from, doubt);

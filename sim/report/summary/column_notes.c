@@ -83,8 +83,8 @@ static void explain_missing_runs(const Summary *summary, const GPtrArray *column
     g_autofree char *where = caveat_setting(samples, worst->variant, worst->point, "of");
     g_autofree char *heading = column_heading(samples, metric);
     notices_add(footnotes, NOTICE_FOOTNOTE,
-                "\"%c%s\" covers only %zu of the %zu runs%s. The others missed all of these deliveries.",
-                g_ascii_toupper(*heading), heading + 1, fewest, of, where);
+                "Values such as \"%s\" cover only %zu of the %zu runs%s. The other %s missed all of these deliveries.",
+                heading, fewest, of, where, of - fewest > 1 ? "runs" : "run");
 }
 
 void columns_explain(const Summary *summary, const GPtrArray *columns, guint *earlier, GPtrArray *footnotes)
