@@ -20,6 +20,7 @@
 #include "report/summary/blocks.h"
 #include "report/judge/violation.h"
 #include "scenario/metrics.h"
+#include "scenario/quantity.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
 {
@@ -144,6 +145,16 @@ static bool asks_for_all(const Samples *samples, const PrintOrder *order)
     return order->all || g_strv_contains((const char *const *)names, "all");
 }
 
+static void note_missing_metric(const char *name)
+{
+    g_autofree char *shown = error_text(name);
+    const Quantity *quantity = quantity_of_metric(name);
+    if (quantity && quantity->needs)
+        g_printerr("note: --metric: no run has a value of '%s'; it needs %s\n", shown, quantity->needs);
+    else
+        g_printerr("note: --metric: no run has a value of '%s'\n", shown);
+}
+
 GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 {
     bool all = asks_for_all(samples, order);
@@ -161,9 +172,8 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
         if (could_have(samples, *name)) {
             guint empty = samples_add_empty(samples, *name);
             g_array_append_val(chosen, empty);
-            g_autofree char *shown = error_text(*name);
             if (!samples_extremes(samples, empty, &(double){ 0 }, &(double){ 0 }))
-                g_printerr("note: --metric: no run has a value of '%s'\n", shown);
+                note_missing_metric(*name);
             continue;
         }
         g_autofree char *hint = metric_hint(*name, samples->metrics);

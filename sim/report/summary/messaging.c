@@ -378,10 +378,13 @@ static void omit_repeated_count(const Summary *summary, GPtrArray *counts)
         g_ptr_array_remove_index(counts, index);
 }
 
-static bool drops_exceed_losses(const Summary *summary, const GPtrArray *drops)
+/* Returns a note if some row has more drops than its final states suggest; else NULL. */
+static const char *note_on_drops(const Summary *summary)
 {
     const double rounding = 1e-6;
     const Samples *samples = summary->samples;
+    g_autoptr(GPtrArray) drops = account_drops(samples);
+    const char *note = NULL;
     for (guint i = 0; i < summary->rows->len; i++) {
         const SummaryRow *row = summary_row(summary, i);
         double dropped = 0;
@@ -391,9 +394,14 @@ static bool drops_exceed_losses(const Summary *summary, const GPtrArray *drops)
         double all = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA) +
                      count_in(samples, row, ACCOUNT_UNWANTED);
         if (dropped > all - count_in(samples, row, ACCOUNT_COMPLETED) + rounding)
-            return true;
+            return "A message can be dropped more than once, or be completed although a copy was dropped.";
+
+        double missing = count_in(samples, row, "work_not_received");
+        if (missing > 0 && dropped > missing + count_in(samples, row, ACCOUNT_UNWANTED) + rounding)
+            note = "Not every lost or dropped message counts as \"not received\": its receiver may have got a copy, or "
+                   "its send may have failed.";
     }
-    return false;
+    return note;
 }
 
 void messaging_add_leftovers(Summary *summary, GHashTable *shown)
@@ -410,10 +418,9 @@ void messaging_add_leftovers(Summary *summary, GHashTable *shown)
     for (guint i = 0; i < found->len; i++)
         add_count(&draft, found->pdata[i]);
 
-    g_autoptr(GPtrArray) drops = account_drops(summary->samples);
-    if (work_is_measured(summary->samples) && drops_exceed_losses(summary, drops))
-        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE,
-                    "A message can be dropped more than once, or be completed although a copy was dropped.");
+    const char *note = work_is_measured(summary->samples) ? note_on_drops(summary) : NULL;
+    if (note)
+        notices_add(draft.table->footnotes, NOTICE_FOOTNOTE, "%s", note);
 
     const char *surplus = NULL;
     for (guint i = 0; !surplus && i < summary->rows->len; i++) {

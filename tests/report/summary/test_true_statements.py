@@ -2,8 +2,8 @@
 """What a table says about its numbers agrees with the runs."""
 import csv
 
-from document_reader import markdown_paragraphs, markdown_tables
-from lab import check, end, equal, text, write
+from document_reader import markdown_notes, markdown_paragraphs, markdown_tables
+from lab import check, end, equal, says, text, write
 
 TREE = """
 [scenario]
@@ -56,7 +56,36 @@ def own_metric_is_no_wait():
     check(f"{10 / 12:.3f}" not in cells, "a user's metric does not appear under the built-in heading", shown)
 
 
+def median_among_means_has_a_note():
+    shown = document("[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\nrecover-after = uniform(1 s, 6 s)\n",
+                     "--all")
+    check(any("delivery_drop_ms" in note and "median" in note for note in markdown_notes(shown)),
+          "the list of all metrics names its median", shown)
+
+
+def more_drops_than_missing_messages_have_a_note():
+    """The queue also loses its copy of the message that the consumer is processing."""
+    lines = ("[scenario]; defaults = 3; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; "
+             "nodes = 3; [process a]; node = 0; [process b]; node = 1; [queue q]; node = 2; persistent-default = no; "
+             "[producer p]; processes = a; to = q; count = 100; arrivals = 50 ms; [consumer c]; processes = b; "
+             "from = q; service-time = 200 ms; ack = manual; [failure f]; kind = crash; nodes = 2; at = 3.5 s; "
+             "recover-after = 2 s\n")
+    shown = text("run", write("queue.ini", lines.replace("; ", "\n")), "-o", "queue", "--format", "markdown")
+
+    _, states, drops = markdown_tables(shown)
+    equal(int(drops.rows[0][0]), int(states.rows[0][-2]) + 1, "the queue loses one more than the consumer misses")
+    check(markdown_paragraphs(shown.rpartition("|")[2]), "and a note follows these counts", shown)
+
+
+def missing_metric_names_its_key():
+    says(0, "[record]", "a metric without a value says how to get one", "run", write("tree.ini", TREE), "-o", "out",
+         "--fresh", "--metric", "stress_mean")
+
+
 only_equal_runs_are_listed_as_constant()
 healthy_variant_adds_no_note_on_misses()
 own_metric_is_no_wait()
+median_among_means_has_a_note()
+more_drops_than_missing_messages_have_a_note()
+missing_metric_names_its_key()
 end()
