@@ -345,6 +345,9 @@ void phrase_new_line(Description *setup)
 
 static char *number_text(double value)
 {
+    if (value > 99.99 && value < 100) /* 99.999 % is not all */
+        return digits_format("%.7g", value);
+
     return value >= 1000 ? measure_count(round(value)) : digits_format("%.4g", value);
 }
 

@@ -53,6 +53,7 @@ check("more than once" not in setup(kind="gossip", protocol="infect = forever; r
 check("every 0 s" not in setup("--set", "overlay.kind=complete", kind="memberlist",
                                protocol="gossip-interval = 0 s"), "a timer that is off has no period")
 check("rises" not in setup(more="[failure f]; kind = spike; factor = 0.5"), "a factor below 1 is no rise")
+check("99.999" in setup(more="[failure f]; kind = mute; fraction = 99.999 %"), "a share is not rounded up to all")
 check("in each topic" in setup(workload="group = g", more="[group g]; members = 5; topics = 3"),
       "the pace of a workload is that of one topic")
 check("packets" in setup("--set", "network.loss=5 %", protocol="over = connection"), "connections lose packets")
