@@ -11,6 +11,7 @@ same-set  The time describes exactly the work that the ratio counts.
 deadline  With a deadline d, the ratio is the ratio without it, times the latency CDF at d.
 harm      A longer outage, or more loss, does not improve the headline beyond noise.
 due       The time runs from when the work was due, and a healthy system is not called late.
+          A closed loop shows the time per call instead, so its stored time from due to done is checked.
 absent    A subscriber that is down misses messages on a socket, and none behind a durable queue.
 healthy   A closed loop that no failure hits completes its plan in time, however slow it is.
 all       The ratio is 100 % if and only if the share of publications that reached all nodes is.

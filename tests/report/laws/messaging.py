@@ -161,12 +161,14 @@ class Messaging:
 
     def runs_from_due(self):
         statistic = p99 if "p99" in self.time else statistics.mean
+        from_due = "due_to_done_mean_ms" if self.is_closed else self.time
         for variant, runs in self.runs.items():
             for run in filter(self.done, runs):
                 shown = self.results.value(run, self.time)
                 bound = 1e3 * statistic(self.least_delays(variant)[:int(self.done(run))])
-                if shown < 0.98 * bound:
-                    yield f"{variant}: {self.time} = {shown:.0f}, but {self.done(run):.0f} items need {bound:.0f}"
+                delay = self.results.value(run, from_due)
+                if delay < 0.98 * bound:
+                    yield f"{variant}: {from_due} = {delay:.0f}, but {self.done(run):.0f} items need {bound:.0f}"
                 if self.is_call and variant == "calm" and shown > 100:
                     yield f"calm: {self.time} = {shown:.0f} for calls of 40 ms"
 
