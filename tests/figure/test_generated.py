@@ -141,10 +141,12 @@ class Results:
     def check_differences(self, figure):
         metric, factor = metric_of(re.split("[,:.]", caption(figure))[0]), self.factor(" ".join(texts(figure)))
         swept = sorted({cell[1:] for cell in self.cells}, key=lambda point: point[::-1])
+        listing = markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md", "--metric", metric))[0]
+        marked = {self.cell(row[0], "nodes:", row[1], row[2]) for row in listing.rows if {">", "*"} & set(row[3])}
         for row, point in zip(data(figure), swept, strict=True):
             base, other = (self.of_runs((variant, *point), metric) for variant in VARIANTS)
             mean = factor * statistics.fmean(other[r] - base[r] for r in base if r in other)
-            is_marked = any({">", "*"} & set(self.marks[(variant, *point)][metric]) for variant in VARIANTS)
+            is_marked = any((variant, *point) in marked for variant in VARIANTS)
             same(row["value"], None if is_marked else mean, "difference", point)
 
     def curves(self, figure):
