@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the end of a run, and checks that publications and warm-up end before it. */
+#include "core/duration.h"
 #include "core/key_note.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
@@ -22,7 +23,7 @@ static void check_last(const Making *making, const Part *part, SimTime last)
 {
     SimTime duration = making->scenario->settings.duration;
     if (duration < 0 || last <= duration) return;
-    g_autofree char *when = format_duration(last), *end = format_duration(duration);
+    g_autofree char *when = duration_instant(last), *end = duration_instant(duration);
     const Keys *keys = making_keys(making, "workload", part->name);
     keys_conflict(making_keys(making, "scenario", NULL), "duration", keys, timing_key(keys, part),
                   "the last publication of '%s' is at %s, after the end of the run (%s); use a longer duration or "
@@ -55,7 +56,7 @@ static void check_warmup(const Making *making, const Part *latest)
     const Scenario *scenario = making->scenario;
     const Settings *settings = &scenario->settings;
     if (scenario->end < 0 || settings->warmup < scenario->end) return;
-    g_autofree char *end = format_duration(scenario->end), *warmup = format_duration(settings->warmup);
+    g_autofree char *end = duration_instant(scenario->end), *warmup = duration_instant(settings->warmup);
     const Keys *keys = making_keys(making, "scenario", NULL), *other = keys;
     const char *key = settings->duration >= 0 ? "duration" : "drain";
     if (settings->duration < 0 && latest && !keys_given(keys, "drain")) {

@@ -108,6 +108,7 @@ mentions("nor does one inside two others",
 
 LONG = STREAM + "[failure a] kind = crash; nodes = 2; at = 5 s; recover-after = 100 s; "
 mentions("the end of a crash can come after the run", LONG, "ends at 105 s, after the run ends")
+mentions("an odd time is still given in seconds", LONG.replace("100 s", "100.0000005 s"), "ends at 105.0000005 s")
 lacks("but not after an earlier restart", LONG + "[failure r] kind = host-restart; target = n2; at = 8 s", "ends at")
 mentions("a restart of a running node gets a note", LONG + "[failure r] kind = host-restart; target = n1; at = 8 s",
          "note: the failure 'r' restarted no node")
@@ -117,6 +118,8 @@ check("hit nothing" not in notices and "no effect" not in notices, "nodes that a
 
 CROWD = TEN + "[failure f] kind = arrivals; nodes = 5..9; rate = 5 /s; at = 2 s; "
 mentions("a crowd that is already there gets a note", CROWD + "session = 1 h", "begin = down")
+mentions("also if it begins up", CROWD + "session = 1 h; begin = up", "begin = down")
+lacks("unless nodes leave and make room", CROWD + "session = 500 ms; begin = up", "begin = down")
 lacks("but not one that arrives", CROWD + "session = 1 h; begin = down", "begin = down")
 lacks("nor a steady state that fits", CROWD + "session = 500 ms", "begin = down")
 

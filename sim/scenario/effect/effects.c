@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/duration.h"
 #include "core/key_note.h"
 #include "core/warning.h"
 #include "scenario/sets/sets.h"
@@ -129,7 +130,7 @@ static char *late_start_reason(const Subject *subject, Setting at)
     if (part_has_trait(subject->scenario, subject->part, TRAIT_HAS_HISTORY)) /* nodes are down until they arrive */
         return NULL;
 
-    g_autofree char *end = format_duration(subject->scenario->end);
+    g_autofree char *end = duration_instant(subject->scenario->end);
     if (subject->scenario->settings.drain_is_auto)
         return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s), unless "
                                "deliveries are still pending then; use an earlier time or set a duration",
