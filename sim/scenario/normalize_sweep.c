@@ -2,6 +2,7 @@
 /* The usual spelling of the list or range of a key of [sweep], and warnings about those that have two readings. */
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/key_note.h"
 #include "core/spelling.h"
 #include "core/warning.h"
@@ -110,10 +111,16 @@ static char *normalize_range(const ValueContext *context, const char *text)
                            step ? parts[2] : g_strdelimit(groups[5], ",", '.'));
 }
 
+/* A fanout or a mean degree counts copies or links, although it may have a fraction. */
+static bool key_counts(const Param *key)
+{
+    return key->type == PARAM_COUNT || (key->type == PARAM_NUMBER && key_is(key, KEY_REDUNDANCY));
+}
+
 /* Rewrites "FROM .. TO" of a key that counts.  Returns NULL for other keys and texts. */
 static char *normalize_count_range(const ValueContext *context, const char *text)
 {
-    if (context->param->type != PARAM_COUNT || !g_regex_match_simple("^\\d\\w*\\s*\\.\\.\\s*\\d\\w*$", text, 0, 0))
+    if (!key_counts(context->param) || !g_regex_match_simple("^\\d\\w*\\s*\\.\\.\\s*\\d\\w*$", text, 0, 0))
         return NULL;
 
     g_autofree char *stepped = g_strconcat(text, " step 1", NULL);
