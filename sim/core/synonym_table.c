@@ -242,6 +242,7 @@ const WordAdvice word_advice[] = {
       "loss-burst burst-loss bursty-loss burst-length burstiness" },
 
     { "overlay", "erdos-renyi", "set 'degree' to the link probability times (nodes - 1)", "p probability density" },
+    { "overlay", "file", "the file decides the number of nodes, so remove this key", "nodes" },
     { "overlay", "kary-tree", "the depth follows from 'nodes' and 'arity'", "depth height levels" },
 
     { "protocol", "flood", "use kind = managed-flood, where a node waits for 'hold' before it forwards",
@@ -280,9 +281,14 @@ const WordAdvice word_advice[] = {
     { "failure", "crash", "to crash the most important nodes, use kind = attack", "hubs by strategy budget" },
     { "failure", "crash", "to spread the crashes over time, write for example at = uniform(10 s, 60 s)",
       "stagger staggered rolling spread" },
+    { "failure", "crash", "to crash a whole site, use kind = region with its number or name, such as place = 2",
+      "site zone rack datacenter datacentre" },
     { "failure", "slow",
       "this failure only adds latency; for less bandwidth, add a section [nodes NAME] with 'members' and "
       "network.upload or network.download", "upload download bandwidth uplink rate speed" },
+
+    { "socket-client", NULL, "for several messages on a connection, write for example send = 20 * 100 B; for several "
+      "connections, set 'connections'", "count messages" },
 
     { "expect", NULL, "write metric = delivery_ratio, op = ge and a value, in one section for each condition",
       "delivery delivery-ratio reliability coverage" },

@@ -61,6 +61,11 @@ def one_meaning():
     equal(column(FLOOD + "[failure f]\nkind = crash\n[sweep]\nfailure.f.nodes = 2..4\n", "failure_f_crashed"), [3],
           "a range of nodes is one set")
 
+    one_hop = FLOOD.replace("kind = flood", "kind = gossip\nhop-limit = 1")
+    equal(column(one_hop + "[sweep]\nprotocol.fanout = 2..4\n", "messages"), [2, 3, 4], "a fanout needs no step")
+    says(2, "step missing", "a probability needs one", "check",
+         write("s.ini", FLOOD + "[sweep]\nprotocol.forward-probability = 0..1\n"))
+
     members = PUBLISH + "[protocol]\nkind = memberlist\n[overlay]\nnodes = 3\n"
     equal(column(members, "messages"), column(members + "kind = complete\n", "messages"),
           "memberlist needs no overlay kind")
@@ -79,7 +84,26 @@ def wrong_guesses():
         check(output.startswith(term) and names_example(output), f"explain knows {term}", output)
 
 
+def advised(scenario, pattern):
+    """Returns the line that the error for a scenario suggests."""
+    error = " ".join(banyan("check", write("s.ini", scenario)).stderr.split())
+    return re.search(pattern, error)[0] + "\n"
+
+
+def advice_works():
+    sites = FLOOD.replace("[network]", "[network]\nsites = 3") + "[failure f]\n"
+    place = advised(sites + "kind = crash\nsite = 2\n", r"place = \d")
+    equal(column(sites + "kind = region\n" + place, "failure_f_nodes"), [2], "the advice crashes one of three sites")
+
+    sockets = (NETWORK.replace("[network]", "duration = 5 s\n[network]") + "[overlay]\nnodes = 2\n"
+               "[process a]\nnode = 0\n[process b]\nnode = 1\n[socket-server s]\nprocesses = b\n"
+               "[socket-client c]\nprocesses = a\nserver = s\n")
+    send = advised(sockets + "count = 20\n", r"send = [^;]*")
+    equal(column(sockets + send, "work_completed"), [20], "the advice sends 20 messages")
+
+
 sections_of_one_variant()
 one_meaning()
 wrong_guesses()
+advice_works()
 end()
