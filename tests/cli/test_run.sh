@@ -96,6 +96,6 @@ shows 0 '-delivery-ratio.*-latency-.*-bytes-' "compare prints delivery ratio, la
 shows 0 '^hops_max' "--metric all prints every metric" "$BANYAN" compare j1 --metric all
 shows 2 'did you mean .delivery_ratio' "an unknown metric is an error" "$BANYAN" compare j1/results.db --metric delivery_ration
 shows 2 'unknown variant' "an unknown variant is an error" "$BANYAN" compare j1 --against bush
-shows 2 'nothing to compare' "one variant cannot be compared" "$BANYAN" compare only
+shows 2 'nothing to compare.*no runs' "a single run of a study cannot be compared" "$BANYAN" compare only
 shows 2 'file not found' "missing results are an error" "$BANYAN" compare nowhere
 echo "1..$n"

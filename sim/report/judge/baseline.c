@@ -4,7 +4,9 @@
 #include "core/error.h"
 #include "core/suggest.h"
 #include "report/format/table.h"
+#include "report/stored/settings.h"
 #include "report/stored/sweep_scope.h"
+#include "scenario/layers.h"
 
 /* ---- finding the baseline ---- */
 
@@ -48,6 +50,24 @@ static bool find_value(const Samples *samples, const char *name, Baseline *basel
     return error_set(error, SIM_ERROR_UNKNOWN, "--against: unknown value '%s' of %s%s", name, key->key, hint);
 }
 
+static bool plans_several_rows(const Samples *samples)
+{
+    const struct Layers *layers = settings_layers(samples);
+    for (const Axis *axis = layers->axes; axis->key; axis++)
+        if (g_strv_length(axis->values) > 1)
+            return true;
+    return g_strv_length(layers->variants) > 1;
+}
+
+static bool refuse_single_row(const Samples *samples, GError **error)
+{
+    if (plans_several_rows(samples))
+        return error_set(error, SIM_ERROR_RESULT,
+                         "nothing to compare: the other variants or sweep points have no runs; run the whole scenario");
+    return error_set(error, SIM_ERROR_RESULT,
+                     "nothing to compare: only one variant; add [variant NAME] sections or a [sweep]");
+}
+
 bool baseline_find(const Samples *samples, const char *name, Baseline *baseline, GError **error)
 {
     *baseline = (Baseline){ .is_swept = samples->variants->len == 1 };
@@ -59,8 +79,7 @@ bool baseline_find(const Samples *samples, const char *name, Baseline *baseline,
     while (baseline->key < samples->keys->len && sweep_key(samples, baseline->key)->count < 2)
         baseline->key++;
     if (baseline->key == samples->keys->len)
-        return error_set(error, SIM_ERROR_RESULT,
-                         "nothing to compare: only one variant; add [variant NAME] sections or a [sweep]");
+        return refuse_single_row(samples, error);
     return !name || find_value(samples, name, baseline, error);
 }
 
