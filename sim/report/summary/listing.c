@@ -60,6 +60,30 @@ static void add_with_notes(Listing *listing, const char *title, Table *table, co
 
 /* ---- a table per metric ---- */
 
+/* Where each run is a single trial, equal runs are likely, and "same in all runs" would hide a wide interval. */
+static void explain_equal_trials(Table *table, const Summary *summary, guint metric)
+{
+    const Samples *samples = summary->samples;
+    const char *name = samples_metric(samples, metric);
+    const Estimate *widest = NULL;
+    for (guint i = 0; i < summary->rows->len; i++) {
+        const SummaryRow *row = summary_row(summary, i);
+        JudgedCell shown = cell_judge(samples, row->variant, row->point, name);
+        const CellEstimates *cell = samples_cell(samples, row->variant, row->point, metric);
+        if (!cell_has_equal_runs(&shown) || shown.estimate.cut || cell->trials != (double)cell->mean.count)
+            continue;
+        if (cell->mean.high - cell->mean.low > (widest ? widest->high - widest->low : 0))
+            widest = &cell->mean;
+    }
+    if (!widest)
+        return;
+
+    g_auto(CellText) text = value_cell(widest, cell_scale(samples, name), "");
+    table_note(table, "",
+               "A run gives only a yes or a no, so %s in all %zu runs still has a confidence interval of %s.",
+               text.value, widest->count, text.interval);
+}
+
 static void add_metric_table(Listing *listing, guint metric)
 {
     g_autoptr(GPtrArray) columns = columns_of(listing, &metric, 1, COLUMN_INTERVALS);
@@ -70,6 +94,7 @@ static void add_metric_table(Listing *listing, guint metric)
     Table *table = summary_make_table(&listing->summary, columns);
     if (measure_is_pooled(column->metric) && listing->summary.samples->replications > 1)
         table_note(table, "", MEASURE_POOLED_LEGEND);
+    explain_equal_trials(table, &listing->summary, metric);
     add_with_notes(listing, title, table, columns);
 }
 
