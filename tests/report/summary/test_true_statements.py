@@ -2,6 +2,7 @@
 """What a table says about its numbers agrees with the runs."""
 import csv
 
+from by_hand import scenario
 from document_reader import markdown_notes, markdown_paragraphs, markdown_tables
 from lab import check, end, equal, says, text, write
 
@@ -77,6 +78,24 @@ def more_drops_than_missing_messages_have_a_note():
     check(markdown_paragraphs(shown.rpartition("|")[2]), "and a note follows these counts", shown)
 
 
+def equal_answers_keep_their_interval():
+    """Clopper and Pearson's upper limit for no success in five trials."""
+    limit = f"{100 * (1 - 0.025 ** (1 / 5)):.1f}"
+    for publications in 1, 10:
+        study = scenario("[scenario] replications = 5; [network] loss = 99 %; "
+                         f"[workload w] publications = {publications}")
+        shown = text("run", study, "-o", "out", "--fresh", "--format", "markdown", "--metric", "atomic_ratio")
+        equal(f"0 to {limit}" in shown, publications == 1, f"equal runs of {publications} trials")
+
+
+def idle_failure_does_not_deny_other_losses():
+    for other in "", "; [network] loss = 20 %", "; [failure g] kind = loss; loss = 20 %":
+        study = scenario("[failure f] kind = loss; [sweep] failure.f.loss = 0 %, 50 %" + other)
+        text("run", study, "-o", "out", "--fresh")
+        shown = " ".join(text("why", "out", "--point", 0).split())
+        equal("no messages lost" in shown, not other, f"a swept loss of 0 is not always the only loss{other}")
+
+
 def missing_metric_names_its_key():
     says(0, "[record]", "a metric without a value says how to get one", "run", write("tree.ini", TREE), "-o", "out",
          "--fresh", "--metric", "stress_mean")
@@ -87,5 +106,7 @@ healthy_variant_adds_no_note_on_misses()
 own_metric_is_no_wait()
 median_among_means_has_a_note()
 more_drops_than_missing_messages_have_a_note()
+equal_answers_keep_their_interval()
+idle_failure_does_not_deny_other_losses()
 missing_metric_names_its_key()
 end()
