@@ -11,10 +11,12 @@
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
+#include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"
 #include "report/setup/setup_sections.h"
 #include "scenario/look.h"
+#include "world/features/note_topics.h"
 
 /* Returns NULL if the kind varies, or is that of a plug-in, which need not be loaded when the results are read. */
 static const Variant *built_in_kind(const Description *setup, const Section *section)
@@ -53,11 +55,47 @@ static Range percent_of_all(const Description *setup, const Section *section, co
     return description_values(setup, section->title, key).percent;
 }
 
+static bool spares_sources(const Ini *settings, const Section *section)
+{
+    return g_strcmp0(settings_value(settings, section->title, "spare"), "source") == 0;
+}
+
+/* NaN if it is unknown. */
+static double nodes_of_row(const Description *setup, guint i)
+{
+    const char *written = settings_value(description_settings(setup, i), "overlay", "nodes");
+    double nodes;
+    if (written && parse_number(written, &nodes, NULL))
+        return nodes;
+
+    const RowId *row = description_row(setup, i);
+    return timelines_cached(setup->samples)[row_index(setup->samples, row->variant, row->point)].nodes;
+}
+
+/* The number of spared sources is not stored, but a run has a remark if they leave fewer nodes than `count`. */
+static bool may_lack_targets(const Description *setup, const Section *section)
+{
+    bool spares = false;
+    for (guint i = 0; i < setup->rows->len; i++)
+        spares |= spares_sources(description_settings(setup, i), section);
+
+    g_autofree char *metric = metric_of(section, "nodes");
+    if (!spares || setup_only_source(setup) || description_means(setup, metric).max > 0)
+        return false;
+
+    g_autofree char *topic = g_strconcat(REMARK_FAILURE, section->name, NULL);
+    g_autoptr(sqlite3_stmt) remarks = query_of_runs(
+        setup->samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = ?4 AND " QUERY_RUNS, topic);
+    return remarks && sql_next(remarks);
+}
+
 /* The mean number of nodes that a failure hits in each of its rows; empty if it is unknown for one of them.  A run
- * stores a number only if the failure took nodes down; otherwise the key `count` (may be NULL) gives it. */
+ * stores a number only if the failure took nodes down; otherwise the key `count` (may be NULL) gives it, up to
+ * the number of nodes that can be chosen. */
 static Range nodes_hit(const Description *setup, const Section *section, const Param *count)
 {
     g_autofree char *metric = metric_of(section, "nodes");
+    guint known_sources = setup_only_source(setup) ? 1 : 0;
     Range hit = RANGE_EMPTY;
     for (guint i = 0; i < setup->rows->len; i++) {
         const RowId *row = description_row(setup, i);
@@ -72,6 +110,9 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
         Unit unit;
         if (!stored.count && !(written && look_value(written, &nodes, &unit)))
             return RANGE_EMPTY;
+
+        if (!stored.count)
+            nodes = fmin(nodes, nodes_of_row(setup, i) - (spares_sources(settings, section) ? known_sources : 0));
         range_add(&hit, nodes);
     }
     return hit;
@@ -90,7 +131,7 @@ static bool add_nodes_hit(Description *setup, const Section *section, const Vari
 
     setup->is_singular = hit.min == 1 && hit.max == 1;
     if (hit.min == round(hit.min) && hit.max == round(hit.max))
-        phrase_count(setup, "", hit, "node");
+        phrase_count(setup, may_lack_targets(setup, section) ? "up to " : "", hit, "node");
     else
         phrase_range(setup, "", hit, "nodes on average");
     if (count)

@@ -177,3 +177,10 @@ Timeline *timelines_read(const Samples *samples)
         sqlite3_finalize(reader.queries[i]);
     return timelines;
 }
+
+const Timeline *timelines_cached(const Samples *samples)
+{
+    if (!samples->timelines)
+        ((Samples *)samples)->timelines = timelines_read(samples);
+    return samples->timelines;
+}

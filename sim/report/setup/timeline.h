@@ -26,3 +26,6 @@ typedef struct {
 
 /* Returns a timeline for each row_index().  Free the array. */
 Timeline *timelines_read(const Samples *samples);
+
+/* The same, but reads them only once.  The array belongs to the Samples. */
+const Timeline *timelines_cached(const Samples *samples);

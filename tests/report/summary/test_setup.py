@@ -60,6 +60,10 @@ check("packets" in setup("--set", "network.loss=5 %", protocol="over = connectio
 check("per source" in setup("--set", "network.rate=1 Mbit/s", "--set", "network.burst=9 kB",
                             "--set", "network.shaped=sources"), "a rate limit names the nodes that have it")
 
+for spare, sources, hit in ("none", "0", "15"), ("source", "0", "14"), ("source", "0..4", "up to 15"):
+    describes(f"Failures {hit} nodes", workload=f"source = {sources}",
+              more=f"[failure f]; kind = mute; count = 50; spare = {spare}")
+
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
