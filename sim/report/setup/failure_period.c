@@ -22,12 +22,13 @@ const char *failure_table_title(const Samples *samples)
 
     g_auto(Description) words = description_new(samples, NULL, NULL);
     if (reaches_end) {
-        phrase_range(&words, "Results for the publications sent after the failure began (from ", first, "s");
+        phrase_instant(&words, "Results for the publications sent after the failure began (from ", first);
         g_string_append(words.text, " on)");
     } else {
         g_string_append(words.text, title);
-        phrase_range(&words, " (the first at ", first, "s");
-        phrase_range(&words, ", the last at ", last, "s)");
+        phrase_instant(&words, " (the first at ", first);
+        phrase_instant(&words, ", the last at ", last);
+        g_string_append_c(words.text, ')');
     }
     return g_intern_string(words.text->str);
 }

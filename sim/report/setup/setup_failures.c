@@ -166,7 +166,7 @@ static bool add_common_value(Description *setup, const Section *section, const P
 {
     if (param->type == PARAM_SHARE && description_values(setup, section->title, param->name).text) {
         Range percent = percent_of_all(setup, section, param->name);
-        phrase_range(setup, "", percent, "%");
+        phrase_exact(setup, "", percent, "%");
         return !isnan(percent.min);
     }
 
@@ -583,8 +583,8 @@ static void add_period_covered(Description *setup)
 
     phrase_new_line(setup);
     phrase_count(setup, "; the results during the failures cover ", count, "publication");
-    phrase_range(setup, " from ", first, "s");
-    phrase_range(setup, " to ", last, "s");
+    phrase_instant(setup, " from ", first);
+    phrase_instant(setup, " to ", last);
 }
 
 void setup_add_failures(Description *setup)

@@ -343,15 +343,26 @@ void phrase_new_line(Description *setup)
     g_string_append_c(setup->text, '\n');
 }
 
-static char *number_text(double value)
+static char *rounded_text(double value)
 {
-    if (value > 99.99 && value < 100) /* 99.999 % is not all */
-        return digits_format("%.7g", value);
-
     return value >= 1000 ? measure_count(round(value)) : digits_format("%.4g", value);
 }
 
-void phrase_range(Description *setup, const char *words, Range range, const char *unit)
+/* Omits only the error that the conversion of a unit has added. */
+static char *exact_text(double value)
+{
+    g_autofree char *digits = digits_format("%.15g", value);
+    return digits_grouped(digits);
+}
+
+/* A time in whole milliseconds follows from the settings, unlike a random one. */
+static char *instant_text(double seconds)
+{
+    return round(seconds * 1000) / 1000 == seconds ? exact_text(seconds) : rounded_text(seconds);
+}
+
+static void add_range(Description *setup, const char *words, Range range, const char *unit,
+                      char *(*number_text)(double))
 {
     if (isnan(range.min))
         return;
@@ -364,11 +375,26 @@ void phrase_range(Description *setup, const char *words, Range range, const char
     g_string_append_printf(setup->text, NO_BREAK "%s", unit);
 }
 
+void phrase_range(Description *setup, const char *words, Range range, const char *unit)
+{
+    add_range(setup, words, range, unit, rounded_text);
+}
+
+void phrase_exact(Description *setup, const char *words, Range range, const char *unit)
+{
+    add_range(setup, words, range, unit, exact_text);
+}
+
+void phrase_instant(Description *setup, const char *words, Range seconds)
+{
+    add_range(setup, words, seconds, "s", instant_text);
+}
+
 void phrase_count(Description *setup, const char *words, Range range, const char *noun)
 {
     Range whole = { round(range.min), round(range.max) };
     g_autofree char *unit = g_strconcat(noun, whole.min == 1 && whole.max == 1 ? "" : "s", NULL);
-    phrase_range(setup, words, whole, unit);
+    phrase_exact(setup, words, whole, unit);
 }
 
 bool description_all_have(const Description *setup, const Section *section)

@@ -98,6 +98,10 @@ void phrase_key(Description *setup, const char *words, const char *section, cons
 void phrase_range(Description *setup, const char *words, Range range, const char *unit);      /* "2-16 s" */
 void phrase_count(Description *setup, const char *words, Range range, const char *noun);      /* "1 node", "2 nodes" */
 
+/* phrase_range() rounds, so it is only for measured values.  These are for settings, and for times of publications. */
+void phrase_exact(Description *setup, const char *words, Range range, const char *unit);
+void phrase_instant(Description *setup, const char *words, Range seconds);
+
 /* Like phrase_key(), but leaves a value that differs between variants to their lines. */
 void phrase_amount(Description *setup, const char *words, const char *section, const char *key);
 

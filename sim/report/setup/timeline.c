@@ -117,9 +117,9 @@ static void read_first_run(Reader *reader, guint variant, guint point, Timeline 
     if (!nodes || !parse_number(nodes, &timeline->nodes, NULL))
         timeline->nodes = number_in(first_row(reader, NODES), 0);
 
-    timeline->duration = number_in(first_row(reader, STEPS), 0);
+    timeline->duration = seconds_of(settings, "scenario", "duration");
     if (isnan(timeline->duration))
-        timeline->duration = seconds_of(settings, "scenario", "duration");
+        timeline->duration = number_in(first_row(reader, STEPS), 0);
 
     double settle = seconds_of(settings, "scenario", "settle");
     if (!(settle > 0))

@@ -173,7 +173,7 @@ char *setting_text(Setting setting)
         return time_of(number);
     if (!isnan(number) && type == PARAM_SHARE) {
         char percent[G_ASCII_DTOSTR_BUF_SIZE];
-        return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%g", 100 * number), " %", NULL);
+        return g_strconcat(g_ascii_formatd(percent, sizeof percent, "%.15g", 100 * number), " %", NULL);
     }
     return word_of(setting);
 }

@@ -64,6 +64,13 @@ for spare, sources, hit in ("none", "0", "15"), ("source", "0", "14"), ("source"
     describes(f"Failures {hit} nodes", workload=f"source = {sources}",
               more=f"[failure f]; kind = mute; count = 50; spare = {spare}")
 
+for value, parts in (("12.345 %", {"more": "[failure f]; kind = mute; fraction = 12.345 %"}),
+                     ("99.999999 %", {"more": "[failure f]; kind = mute; fraction = 99.999999 %"}),
+                     ("99.99999 %", {"kind": "flood", "protocol": "forward-probability = 99.99999 %"}),
+                     ("1,234.5 s", {"head": "duration = 1234.5 s"}),
+                     ("100.25 s", {"workload": "start = 100.25 s"})):
+    check(value in setup(**parts), f"the setting {value} is not rounded")
+
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
