@@ -243,6 +243,8 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
         return !description_values(setup, section->title, key).text;
     if (equals)
         return g_strcmp0(description_effective(setup, section->title, param), equals + 1) == 0;
+    if (description_ignores(setup, section->title, key))
+        return false;
     return g_str_has_suffix(name, "?") ? add_any_value(setup, section, param) : add_common_value(setup, section, param);
 }
 

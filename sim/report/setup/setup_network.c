@@ -35,6 +35,9 @@ static const char *separator(const Description *setup)
 /* Appends, for example, "upload 1 Mbit/s per node". */
 static void add_property(Description *setup, const char *name, const char *key, const char *scope)
 {
+    if (description_ignores(setup, "network", key))
+        return;
+
     g_autofree char *value = value_words(description_shared(setup, "network", key));
     bool is_amount = value && g_ascii_isdigit(*value);
     g_autofree char *words = g_strconcat(separator(setup), name, is_amount ? "" : scope, " ", NULL);

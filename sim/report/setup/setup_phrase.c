@@ -144,6 +144,19 @@ const char *description_effective(const Description *setup, const char *section,
     return param->fallback && *param->fallback && strcmp(param->fallback, "off") != 0 ? param->fallback : NULL;
 }
 
+bool description_ignores(const Description *setup, const char *section, const char *key)
+{
+    bool is_written = false;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        if (!settings_entry(description_settings(setup, i), section, key))
+            continue;
+        if (!variant_ignores(setup->samples, description_row(setup, i)->variant, section, key))
+            return false;
+        is_written = true;
+    }
+    return is_written;
+}
+
 Range description_means(const Description *setup, const char *metric)
 {
     Range means = RANGE_EMPTY;
@@ -263,7 +276,7 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
     enum { MAX_VALUE_LENGTH = 60 };
     KeyValues values = description_values(setup, title, key);
     const char *text = values.varies ? values.base : values.text;
-    if (!text)
+    if (!text || description_ignores(setup, title, key))
         return;
 
     const Ini *settings = settings_with(setup, title, key);
@@ -290,6 +303,9 @@ void phrase_other_keys(Description *setup, const Section *section)
 
 bool phrase_known(Description *setup, const char *words, const char *section, const char *key)
 {
+    if (description_ignores(setup, section, key))
+        return false;
+
     KeyValues values = description_values(setup, section, key);
     const char *text = values.varies ? values.base : values.text;
     description_tell(setup, section, key);

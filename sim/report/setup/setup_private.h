@@ -79,6 +79,9 @@ const char *description_shared(const Description *setup, const char *section, co
 /* The same, but the default if no row sets the key.  `param` may be NULL. */
 const char *description_effective(const Description *setup, const char *section, const Param *param);
 
+/* True if a key is written, but has no effect in any of the variants. */
+bool description_ignores(const Description *setup, const char *section, const char *key);
+
 /* True if each of the rows has the section. */
 bool description_all_have(const Description *setup, const Section *section);
 
@@ -131,7 +134,7 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
 /* Records that the text covers these keys, separated by blanks.  phrase_known() and phrase_key() do so themselves. */
 void description_tell(Description *setup, const char *section, const char *keys);
 
-/* Appends a phrase for each other written key of a section, unless it has its default. */
+/* Appends a phrase for each other written key of a section, unless it has its default or no effect. */
 void phrase_other_keys(Description *setup, const Section *section);
 
 /* Describes the first few sections of a kind, such as "failure", and returns the number of all. */
@@ -180,6 +183,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 
 /* Returns NULL if the results have stored none. */
 const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
+
+/* True if a written key has no effect in a variant.  Results before 1.3.0 have not stored this. */
+bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);
 
 /* ---- rules.c ---- */
 

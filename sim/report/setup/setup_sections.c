@@ -88,8 +88,10 @@ static void add_phrases(GPtrArray *clauses, const VariantPhrases *stored, const 
 }
 
 /* A key without a phrase appears if the variants differ in it.  Earlier results have no phrases, and show all keys. */
-static void add_other_keys(GPtrArray *clauses, const Ini *settings, const Section *merged, GHashTable *told)
+static void add_other_keys(GPtrArray *clauses, const Samples *samples, guint variant, const Section *merged,
+                           GHashTable *told)
 {
+    const Ini *settings = settings_of_variant(samples, variant);
     const Section *own = settings_section(settings, merged->title);
     bool is_described = g_hash_table_contains(told, "kind");
     if (!is_described)
@@ -100,6 +102,8 @@ static void add_other_keys(GPtrArray *clauses, const Ini *settings, const Sectio
         if (!entry->value || entry->layer == LAYER_SUPPLIED || g_hash_table_contains(told, entry->key))
             continue;
         if (is_described && value_or(merged, entry->key, NULL))
+            continue;
+        if (variant_ignores(samples, variant, own->title, entry->key))
             continue;
 
         g_autofree char *value = value_words(entry->value);
@@ -142,7 +146,7 @@ static GPtrArray *clauses_of(const Samples *samples, guint variant, const Sectio
 
     g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     add_phrases(clauses, variant_phrases(samples, variant), merged, told);
-    add_other_keys(clauses, settings, merged, told);
+    add_other_keys(clauses, samples, variant, merged, told);
     if (role == ROLE_SENDER && clauses->len && has_several_processes(settings, own))
         g_ptr_array_insert(clauses, 1, g_strdup("from each of its processes"));
     return clauses;

@@ -46,6 +46,13 @@ const VariantPhrases *variant_phrases(const Samples *samples, guint variant)
     return g_hash_table_lookup(samples->descriptions, samples_variant(samples, variant));
 }
 
+bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key)
+{
+    const VariantPhrases *all = variant_phrases(samples, variant);
+    g_autofree char *path = g_strconcat(section, ".", key, NULL);
+    return all && g_hash_table_contains(all->idle, path);
+}
+
 /* Returns phrase number i of a variant; NULL after the last. */
 static const Phrase *phrase_at(const Samples *samples, guint variant, guint i)
 {
@@ -226,17 +233,22 @@ static bool needs_name(const Ini *settings, const Section *section)
 }
 
 /* Two settings are the same item only if their whole values are equal. */
-static void add_setting(GArray *items, const Ini *settings, const char *title, const char *key, const GPtrArray *others)
+static void add_setting(GArray *items, const Samples *samples, guint variant, const char *title, const char *key,
+                        const GPtrArray *others)
 {
+    const Ini *settings = settings_of_variant(samples, variant);
     const Section *section = settings_section(settings, title);
     const char *value = settings_value(settings, title, key);
     g_autofree char *excerpt = value_excerpt(value, others);
     g_autofree char *words = setting_words(settings, section, key, excerpt);
-    g_autofree char *text = needs_name(settings, section)
-                                ? g_strdup_printf("%s (%s \"%s\")", words, section->kind, section->name)
-                                : g_strdup(words);
 
-    Item item = { phrase_unbroken(text), g_strjoin("\n", title, key, value, NULL), TOPIC_COUNT, false,
+    g_autoptr(GString) text = g_string_new(words);
+    if (needs_name(settings, section))
+        g_string_append_printf(text, " (%s \"%s\")", section->kind, section->name);
+    if (variant_ignores(samples, variant, title, key))
+        g_string_append(text, " (no effect)");
+
+    Item item = { phrase_unbroken(text->str), g_strjoin("\n", title, key, value, NULL), TOPIC_COUNT, false,
                   slot_of(title, key) };
     g_array_append_val(items, item);
 }
@@ -249,7 +261,7 @@ static void add_key(Line *line, const Section *section, const Entry *entry)
         return;
 
     g_autoptr(GPtrArray) others = values_of(line->setup->samples, line->variants, section, entry->key);
-    add_setting(line->items, line->settings, section->title, entry->key, others);
+    add_setting(line->items, line->setup->samples, line->variant, section->title, entry->key, others);
 }
 
 static void add_differing_keys(Line *line)
@@ -384,8 +396,8 @@ static bool add_if_different(const Samples *samples, const GArray *variants, con
 
     for (guint i = 0; differs && i < values->len; i++)
         if (values->pdata[i])
-            add_setting(items->pdata[i], settings_of_variant(samples, g_array_index(variants, guint, i)),
-                        section->title, entry->key, values);
+            add_setting(items->pdata[i], samples, g_array_index(variants, guint, i), section->title, entry->key,
+                        values);
     return differs;
 }
 

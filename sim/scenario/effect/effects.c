@@ -7,6 +7,7 @@
 #include "core/duration.h"
 #include "core/key_note.h"
 #include "core/warning.h"
+#include "scenario/layers.h"
 #include "scenario/sets/sets.h"
 
 /* A line of the scenario, or an option --set, that may have no effect. */
@@ -332,6 +333,29 @@ static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings
 void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
 {
     g_ptr_array_unref(find_all(scenarios, settings, false, idle));
+}
+
+GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
+{
+    Faults *ignored = faults_new("");
+    g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
+    for (uint32_t p = 0; p < plan->point_count; p++)
+        g_ptr_array_add(settings, layers_merge(plan->layers, variant, plan->points[p].values, ignored));
+
+    Scenario *const *scenarios = &plan->scenarios[(size_t)variant * plan->point_count];
+    g_autoptr(GPtrArray) all = find_all(scenarios, settings, false, ignored);
+    faults_free(ignored);
+
+    GPtrArray *keys = g_ptr_array_new();
+    for (guint i = 0; i < all->len; i++) {
+        const Finding *finding = all->pdata[i];
+        if (!finding->why || !finding->key || finding->is_of_failure)
+            continue;
+
+        g_autofree char *path = g_strconcat(finding->title, ".", finding->key, NULL);
+        g_ptr_array_add(keys, (gpointer)g_intern_string(path));
+    }
+    return keys;
 }
 
 void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults)

@@ -11,6 +11,10 @@ void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults
 /* Does this for a plan, with warnings.  Also notes each key that has no effect at some points of the sweep. */
 void effects_check_plan(const Plan *plan, const GPtrArray *settings, Faults *faults);
 
+/* Returns the written keys that have no effect at any sweep point of a variant, each as "SECTION TITLE.key".  The texts
+ * are interned; free the array. */
+GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant);
+
 /* swept.c: `idle` and `active` list the scenarios (guint, ascending) in which a key has no effect, and an effect.
  * Names the idle ones in variants that have both, as in "the rows with mode = push"; free it.  Sets *first to the
  * position of the first in `idle`.  Returns NULL if there are none. */

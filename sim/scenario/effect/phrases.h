@@ -18,6 +18,7 @@ typedef struct {
 typedef struct {
     GArray *phrases;      /* Phrase */
     GArray *of_models;    /* the Phrase of the sections of communication models (model/role.h) */
+    GHashTable *idle;     /* the set of effects_idle_keys() */
     bool catches_up;      /* nodes restart, and then fetch earlier publications */
     const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
     bool restarts;        /* nodes restart */

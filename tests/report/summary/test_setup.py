@@ -71,6 +71,17 @@ for value, parts in (("12.345 %", {"more": "[failure f]; kind = mute; fraction =
                      ("100.25 s", {"workload": "start = 100.25 s"})):
     check(value in setup(**parts), f"the setting {value} is not rounded")
 
+CRASH = "[failure f]; kind = crash; nodes = 1"
+PLAIN = setup(more=CRASH)
+for line in "protocol.heartbeat=7 s", "network.queue=7 kB", "failure.f.keep-state=yes", "workload.w.to-topics=random":
+    equal(setup("--set", line, more=CRASH), PLAIN, f"{line} has no effect, and is left out")
+describes("7 s (no effect)", more="[variant a]; [variant b]; protocol.heartbeat = 7 s")
+check("7 s" in setup(protocol="heartbeat = 7 s", more="[sweep]; protocol.repair = none, root"),
+      "a key with an effect in some rows stays")
+MESSAGING = banyan("run", SHIPPED / "ipc/socket-datagram.ini", "-o", "out", "--fresh", "--replications", 1,
+                   "--set", "scenario.warmup=7 ms")
+check(MESSAGING.returncode == 0 and "warm-up" not in MESSAGING.stdout, "messaging has no warm-up", MESSAGING.stderr)
+
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
