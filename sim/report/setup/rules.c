@@ -90,6 +90,11 @@ char *transport_text(const Description *setup, guint place)
     return own ? g_strdup("messages go partly over connections") : NULL;
 }
 
+bool transports_are_connections(const Description *setup)
+{
+    return setup->transports == BY_CONNECTIONS;
+}
+
 bool transports_differ(const Description *setup)
 {
     return (setup->transports & (setup->transports - 1)) != 0;

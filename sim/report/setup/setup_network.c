@@ -84,8 +84,11 @@ static void add_bandwidth(Description *setup)
 /* Connections and communication models split a message into packets, each of which can be lost. */
 static bool loses_packets(const Description *setup)
 {
+    if (choice_of_models(setup->samples) || transports_are_connections(setup))
+        return true;
+
     const char *over = description_shared(setup, "protocol", "over");
-    return choice_of_models(setup->samples) || (over && !g_str_equal(over, "datagram"));
+    return over && !g_str_equal(over, "datagram");
 }
 
 static void add_loss(Description *setup)

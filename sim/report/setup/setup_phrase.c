@@ -276,6 +276,8 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
     enum { MAX_VALUE_LENGTH = 60 };
     KeyValues values = description_values(setup, title, key);
     const char *text = values.varies ? values.base : values.text;
+    if (!values.text) /* "off" can undo a preset or an inherited value */
+        text = settings_value(settings_shared(setup->samples, NULL), title, key);
     if (!text || description_ignores(setup, title, key))
         return;
 

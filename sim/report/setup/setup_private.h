@@ -191,6 +191,7 @@ bool variant_ignores(const Samples *samples, guint variant, const char *section,
 
 /* The set of the transports that the rows have used. */
 guint description_transports(const Description *setup);
+bool transports_are_connections(const Description *setup);
 bool transports_differ(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */

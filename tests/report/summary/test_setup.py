@@ -82,6 +82,11 @@ MESSAGING = banyan("run", SHIPPED / "ipc/socket-datagram.ini", "-o", "out", "--f
                    "--set", "scenario.warmup=7 ms")
 check(MESSAGING.returncode == 0 and "warm-up" not in MESSAGING.stdout, "messaging has no warm-up", MESSAGING.stderr)
 
+check("packets" in setup("--set", "network.loss=5 %", "--set", "overlay.kind=hyparview", kind="flood"),
+      "the connections of an overlay lose packets too")
+check("off" in setup(kind="gossip", protocol="forget-after = 5 s",
+                     more="[nodes a]; members = 1; protocol.forget-after = off"), "a key that is switched off is named")
+
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
