@@ -597,6 +597,10 @@ void setup_add_failures(Description *setup)
     else if (setup->text->len == start)
         g_string_append(setup->text, "; see the variants");
 
+    /* The risk of the sources concerns all failures, not only that of the last line. */
+    const char *text = setup->text->str + start;
+    if (strchr(text, '\n') != strrchr(text, '\n'))
+        phrase_new_line(setup);
     add_source_risk(setup);
     add_period_covered(setup);
 }
