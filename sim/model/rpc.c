@@ -46,7 +46,7 @@ static const Param server_params[] = {
 KEY_PHRASES(server_params,
     { "transport", "uses connections (TCP), which resend lost packets", "transport = stream" },
     { "transport", "uses datagrams (UDP)", "transport = datagram" },
-    { "semantics", "a lost request or reply is not retransmitted", "semantics = maybe" },
+    { "semantics", "a lost request or reply is not retransmitted within an attempt", "semantics = maybe" },
     { "semantics", "a request that is sent again is executed again", "semantics = at-least-once" },
     { "semantics",
       "a request that is sent again is not executed again, unless the server has forgotten it, as in a crash",

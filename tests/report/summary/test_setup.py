@@ -87,6 +87,14 @@ check("packets" in setup("--set", "network.loss=5 %", "--set", "overlay.kind=hyp
 check("off" in setup(kind="gossip", protocol="forget-after = 5 s",
                      more="[nodes a]; members = 1; protocol.forget-after = off"), "a key that is switched off is named")
 
+for mode, is_limited in ("get", False), ("push", True):
+    amqp = ("[scenario]; duration = 1 s; [network]; latency = 1 ms; [overlay]; nodes = 2; [process a]; [broker k]; "
+            "[amqp-queue k.q]; [producer p]; processes = a; to = k.q; count = 1; "
+            f"[consumer c]; processes = a; from = k.q; ack = manual; prefetch = 7; mode = {mode}")
+    ran = banyan("run", write("amqp.ini", amqp.replace("; ", "\n")), "-o", "out", "--fresh", "--replications", 1)
+    equal((ran.returncode, "7" in ran.stdout.partition("\n\n")[0]), (0, is_limited), f"the prefetch limit with {mode}")
+describes("each of them is down", more="[failure f]; kind = arrivals; rate = 1 /s; session = 1 h; begin = down")
+
 IDLE = ("[variant cut]; failure.f.kind = link-cut; failure.f.links = 5-6; "
         "[variant calm]; failure.f.kind = churn; failure.f.session = 1000 h; failure.f.downtime = 1 s")
 describes("warning: cut: the failure 'f' changed nothing: its nodes are not neighbors", more=IDLE)
