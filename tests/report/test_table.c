@@ -39,8 +39,19 @@ static void markdown_from_names_stays_text(void)
 
 static void latex_has_typographic_quotes(void)
 {
-    g_autofree char *text = table_markup("in \"tree\", 5 %", TABLE_LATEX);
-    g_assert_cmpstr(text, ==, "in ``tree'', 5~\\%");
+    static const char *const rows[][2] = {
+        { "in \"tree\", 5 %", "in ``tree'', 5~\\%" },
+        { "\"a \"b\" c\" and \"d\"", "``a ``b'' c'' and ``d''" },
+        { "\"\"a\" or \"b\"\"", "````a'' or ``b''''" },
+        { "\"a=\"b\" c\"", "``a=``b'' c''" },
+        { "\"a node's 'b'\"", "``a node's `b'{}''" },
+        { "19\" of the nodes' \"a\"", "19{\\ttfamily\\symbol{34}} of the nodes' ``a''" },
+        { "a?“b”", "a?{}``b''" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = table_markup(rows[i][0], TABLE_LATEX);
+        g_assert_cmpstr(text, ==, rows[i][1]);
+    }
 }
 
 static void fixed_columns_move_the_rest_of_a_row(void)

@@ -130,6 +130,18 @@ static void append_character(GString *out, gunichar character)
     }
 }
 
+static bool is_one_of(gunichar character, const char *set)
+{
+    return character && g_utf8_strchr(set, -1, character);
+}
+
+/* True if TeX would join two characters into another one, such as the hyphens of "--seed" into a dash. */
+static bool forms_ligature(gunichar first, gunichar second)
+{
+    return (first == '-' && second == '-') || (is_one_of(first, "'’") && is_one_of(second, "'’”")) ||
+           (is_one_of(first, "!?‘") && is_one_of(second, "‘“"));
+}
+
 typedef enum { AS_LABEL, AS_PROSE, AS_CODE } TextUse;
 
 enum {
@@ -160,8 +172,8 @@ static void append_text(GString *out, const char *text, TextUse use)
         else
             append_character(out, g_utf8_get_char(c));
 
-        if (*c == '-' && c[1] == '-')
-            g_string_append(out, "{}"); /* "--seed" must not get a dash */
+        if (forms_ligature(g_utf8_get_char(c), g_utf8_get_char(g_utf8_next_char(c))))
+            g_string_append(out, "{}");
     }
 }
 
@@ -178,6 +190,36 @@ void latex_append_prose(GString *out, const char *text)
 void latex_append_code(GString *out, const char *text)
 {
     append_text(out, text, AS_CODE);
+}
+
+/* A mark without a partner stays straight, and so does an apostrophe within a word. */
+static void pair_marks(gunichar *text, gunichar straight, gunichar opening, gunichar closing)
+{
+    g_autoptr(GPtrArray) unclosed = g_ptr_array_new();
+    bool begins_word = true;
+    for (gunichar *c = text; *c; c++) {
+        if (*c != straight) {
+            begins_word = g_unichar_isspace(*c) || is_one_of(*c, "([“");
+            continue;
+        }
+
+        bool before_word = g_unichar_isalnum(c[1]);
+        if (begins_word ? c[1] && !g_unichar_isspace(c[1]) : before_word && !g_unichar_isalnum(c[-1])) {
+            g_ptr_array_add(unclosed, c);
+        } else if (unclosed->len && !before_word) {
+            gunichar *partner = g_ptr_array_steal_index(unclosed, unclosed->len - 1);
+            *partner = opening;
+            *c = closing;
+        }
+    }
+}
+
+char *latex_pair_quotes(const char *text)
+{
+    g_autofree gunichar *characters = g_utf8_to_ucs4_fast(text, -1, NULL);
+    pair_marks(characters, '"', U'“', U'”');
+    pair_marks(characters, '\'', U'‘', U'’');
+    return g_ucs4_to_utf8(characters, -1, NULL, NULL, NULL);
 }
 
 static char *safe_in_label(const char *name)

@@ -14,6 +14,9 @@ void latex_append_prose(GString *out, const char *text);
 /* The same for a line of code, which also keeps its spaces and straight quotes. */
 void latex_append_code(GString *out, const char *text);
 
+/* Replaces pairs of straight quotation marks, which may be nested, by typographic ones.  Free the result. */
+char *latex_pair_quotes(const char *text);
+
 /* Defines \banyandir as the directory of the file that is being read, with its slash.  LaTeX resolves all paths from the
  * main document; before version 2020-10 it does not know this directory. */
 #define LATEX_DEFINE_DIRECTORY \

@@ -197,15 +197,6 @@ char *table_escape(const char *text, TableStyle style)
     return escape_clean(clean, style);
 }
 
-static char *with_typographic_quotes(const char *text)
-{
-    if (!strchr(text, '"'))
-        return g_strdup(text);
-
-    g_autoptr(GRegex) quotation = g_regex_new("(^|[ (])\"([^\"]+)\"", 0, 0, NULL);
-    return g_regex_replace(quotation, text, -1, 0, "\\1“\\2”", 0, NULL);
-}
-
 char *table_markup(const char *text, TableStyle style)
 {
     g_autofree char *clean = layout_prose(text);
@@ -213,7 +204,7 @@ char *table_markup(const char *text, TableStyle style)
     if (style != TABLE_LATEX)
         return escape_clean(plain, style);
 
-    g_autofree char *quoted = with_typographic_quotes(plain);
+    g_autofree char *quoted = latex_pair_quotes(plain);
     GString *out = g_string_new("");
     latex_append_prose(out, quoted);
     return g_string_free(out, FALSE);
