@@ -55,7 +55,7 @@ holds "$(cells bytes-sent 'NF > 2' '$3' | xargs | cut -d ' ' -f 1) == 2" "the by
 # The first publication floods the graph, and prunes it to a tree.
 draw learning '[network]' 'latency = uniform(10 ms, 80 ms)' '[scenario]' 'replications = 2' "${news[@]}" 'publications = 20' \
     'start = 5 s' '[overlay]' 'kind = random-regular' 'degree = 12' 'nodes = 150' '[protocol]' 'kind = plumtree'
-has overlay "a typical publication is not the first" '1.0 copies/node'
+has overlay "a typical publication is not the first" '1.00 copies/node'
 
 # The source must send 2 copies of 5 kB ten times per second: 800 kbit/s.
 draw short "${base[@]}" 'deadline = 2 s' "${news[@]}" 'publications = 40' 'interval = 100 ms' 'size = 5 kB' "${flood[@]}" \

@@ -67,6 +67,14 @@ says "a map" 'cut link' '20' 'reached (ms)'
 "$BANYAN" report towns.ini -o page.html > /dev/null && tr -d ' \n' < page.html | grep -qE '"places":\[-1000,[0-9]+,1000,[0-9]+,0,-[0-9]+\]'
 outcome $? "the page has the same places"
 
+# Tables have three digits, and round a half up.  100 hops take 2.125 s.
+draw long '[network]' 'latency = 21.25 ms' '[overlay]' 'kind = chain' 'nodes = 101' '[protocol]' 'kind = flood'
+says "a cascade rounds as the tables do" 'last after 2.13 s' '1.00 copies/node'
+draw halves '[network]' 'latency = 12.5 ms' '[overlay]' 'kind = chain' 'nodes = 4' '[protocol]' 'kind = flood'
+says "and so does a map" 12.5 25 37.5
+draw rack '[network]' 'latency = 20 us' '[overlay]' 'kind = chain' 'nodes = 4' '[protocol]' 'kind = flood'
+says "a map of a fast network" 20 40 60 'reached (µs)'
+
 printf '%s\n' 'A B' 'A C' 'B D' 'C D' 'D E' > campus.txt
 draw campus '[overlay]' 'kind = file' 'path = campus.txt' '[protocol]' 'kind = flood' '[variant whole]' '[variant cut]' \
     'failure.f.kind = link-cut' 'failure.f.links = A-B'

@@ -15,7 +15,7 @@ static void texts_have_units_and_three_digits(void)
         { "latency_p99_ms", 212.4, "212 ms" },      { "latency_p99_ms", 3130, "3.13 s" },
         { "latency_p99_ms", 612908, "10 min 13 s" }, { "latency_p99_ms", 7500000, "2 h 5 min" },
         { "messages", 1100, "1,100" },              { "messages", 419234, "419 thousand" },
-        { "bytes", 421e6, "421 MB" },
+        { "bytes", 421e6, "421 MB" },               { "latency_p99_ms", 1125, "1.13 s" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = measure_value(rows[i].metric, rows[i].value), *plain = layout_print(text, false);
