@@ -174,6 +174,20 @@ bool curves_have_bands(const PlotCurves *chart)
            (chart->kind == CURVES_TIME && !would_merge && (chart->split || chart->roles->names->len <= MOST_BANDS));
 }
 
+bool curves_show_intervals(const PlotCurves *chart)
+{
+    if (!curves_have_bands(chart))
+        return false;
+
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++)
+            if (curve_at(curve, i)->low < curve_at(curve, i)->high)
+                return true;
+    }
+    return false;
+}
+
 bool curves_in_column(const PlotCurves *chart)
 {
     return chart->roles->curves_are_metrics && !chart->ask->stacked && chart->roles->titles->len <= MOST_IN_COLUMN;
@@ -260,7 +274,7 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++)
         view_caveat(sheet, roles, *metric);
-    view_statistics(sheet, view_runs(roles, roles->metrics[0]), curves_have_bands(chart) ? "bands" : NULL);
+    view_statistics(sheet, view_runs(roles, roles->metrics[0]), curves_show_intervals(chart) ? "bands" : NULL);
     fit_y(chart, sheet);
     return sheet;
 }

@@ -79,6 +79,9 @@ PlotSheet *curves_of_metrics(PlotCurves *chart);
 PlotSheet *curves_sheet(PlotCurves *chart);
 
 bool curves_have_bands(const PlotCurves *chart);
+
+/* True if one of these bands has a width, which it lacks if all runs are equal. */
+bool curves_show_intervals(const PlotCurves *chart);
 bool curves_in_column(const PlotCurves *chart); /* the panels stand below each other */
 
 /* Writes the data and the layout (curves_write.c).  Returns false if the table has no room. */

@@ -120,13 +120,13 @@ static bool add_rows(Rows *rows, RunCount *pairs)
     return doubtful;
 }
 
-static void explain_significance(PlotSheet *sheet, guint tests)
+static void explain_significance(PlotSheet *sheet, guint tests, bool has_intervals)
 {
     g_autofree char *correction = g_strdup_printf(", after Holm's correction for up to %u comparisons", tests);
     plot_sheet_remark(sheet, "Filled mark: significant at the 5\u00a0%% level.");
     plot_sheet_explain(sheet, "A mark is filled if the difference is significant at the 5\u00a0%% level%s.",
                        tests > 1 ? correction : "");
-    if (tests > 1)
+    if (tests > 1 && has_intervals)
         g_string_append(sheet->statistics, " The intervals have no such correction.");
 }
 
@@ -158,13 +158,13 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     view_caveat(rows.sheet, rows.roles, ask->y);
     if (pairs.most)
-        view_statistics(rows.sheet, pairs, "horizontal lines");
+        view_statistics(rows.sheet, pairs, rows.interval ? "horizontal lines" : NULL);
 
     marks_add(rows.frame.guides, samples, ask, "", &rows.frame.axis, true);
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
 
     if (pairs.most > 1)
-        explain_significance(rows.sheet, tests);
+        explain_significance(rows.sheet, tests, rows.interval);
     if (doubtful)
         plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
 

@@ -172,6 +172,20 @@ static void ends_of(const PlotAxis *axis, const Estimate *mean, double ends[2])
     ends[1] = isnan(mean->high) || mean->cut ? value : fmax(fmin(mean->high * f, axis->high), value);
 }
 
+static bool has_interval(const Estimate *mean)
+{
+    return mean->low < mean->high && !mean->cut;
+}
+
+/* Returns what shows the intervals of these points, for view_statistics(). */
+static const char *interval_shape(const FrontPoint *points, guint count)
+{
+    for (guint i = 0; i < count; i++)
+        if (has_interval(&points[i].x) || has_interval(&points[i].y))
+            return "lines";
+    return NULL;
+}
+
 static void write_point(Front *front, const FrontPoint *point, double ceiling)
 {
     double x = point->x.value * front->x.scale.factor, y = point->y.value * front->y.scale.factor, across[2], up[2];
@@ -273,7 +287,8 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
         plot_sheet_remark(sheet, "Arrow: lower bound.");
 
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
-    view_statistics(sheet, run_count_of_all(front->samples, front->ask->y), "lines");
+    view_statistics(sheet, run_count_of_all(front->samples, front->ask->y),
+                    interval_shape(point_at(front, 0), front->points->len));
 
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
@@ -387,6 +402,6 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     view_caveat(sheet, roles, ask->x);
     view_caveat(sheet, roles, ask->y);
     view_row_caveats(sheet, roles, (const char *const[]){ ask->x, ask->y, NULL });
-    view_statistics(sheet, view_runs(roles, ask->y), "lines");
+    view_statistics(sheet, view_runs(roles, ask->y), interval_shape(points, roles->cells->len));
     return sheet;
 }

@@ -386,7 +386,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     if (binning->trimmed)
         g_string_append(steps, " A curve ends when most of its runs have stopped publishing.");
 
-    if (curves_have_bands(chart) && chart->samples->replications > 1)
+    if (curves_show_intervals(chart))
         plot_sheet_context(sheet, "The bands do not extend beyond the lowest and the highest run.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);

@@ -22,6 +22,7 @@ typedef struct {
     const char *metric;
     PlotAxis axis;
     bool cuts_means;
+    bool has_intervals;
 } MetricChart;
 
 /* The axis has the unit of the tables, unless the scenario gives it a label. */
@@ -55,6 +56,7 @@ static void fit_axis(MetricChart *chart, const GArray *variants, const bool *sho
             continue;
 
         Estimate mean = digits_scaled(cell.estimate, axis->scale.factor);
+        chart->has_intervals |= isfinite(mean.low) && mean.low < mean.high && !mean.cut;
         extent_add(&means, mean.value);
         extent_add(&bands, mean.value);
         extent_add(&bands, mean.value >= 0 && mean.low < 0 ? 0 : mean.low);
@@ -129,9 +131,9 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
     add_cells(json, chart, footnotes);
 
     RunCount runs = run_count_of_all(chart->samples, chart->metric);
+    const char *interval = chart->has_intervals && !runs.are_medians ? " with its 95\u00a0% confidence interval" : "";
     g_autofree char *of_runs =
-        g_strdup_printf(runs.are_medians ? "Median of %s." : "Mean of %s with its 95\u00a0%% confidence interval.",
-                        run_count_text(runs));
+        g_strdup_printf("%s of %s%s.", runs.are_medians ? "Median" : "Mean", run_count_text(runs), interval);
     json_add(json, "runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     for (guint i = 0; i < footnotes->len; i++) {
         g_autofree char *line = notice_line(footnotes->pdata[i]);

@@ -205,6 +205,14 @@ def fixed_seed():
         equal(re.findall("overlay|network", method), parts, f"the method names the parts with a fixed seed: {parts}")
 
 
+def exact_results():
+    for extra, has_interval in ("", False), ("loss = 20 %", True):
+        run_briefly("[overlay];kind = ring;[protocol];kind = flood;"
+                    "[workload w];kind = publish;[sweep];overlay.nodes = 20, 30;[network];latency = 10 ms;" + extra)
+        equal("interval" in replay_data()["metric"]["runs"], has_interval, "the chart names an interval if it has one")
+        equal("bands" in report("md"), has_interval, "and so do the captions")
+
+
 def overload():
     # The source sends 4 copies of 8 kbit twice a second.
     run_briefly(MULTICAST.replace("publications = 10", "publications = 40") + "label = Web;network.upload = 40 kbit/s")
@@ -232,6 +240,7 @@ senders()
 axis_of_misses()
 long_exchange()
 fixed_seed()
+exact_results()
 overload()
 users_text()
 end()
