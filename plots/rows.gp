@@ -20,10 +20,12 @@ interval = each."(shown(end(4))):2:(shown(end(5)) - shown(end(4))):(0) with vect
 marks = interval.own." linewidth 1.2".\
     each."(end(3)):2 with points pointtype (hollow_[b] ? 7 : dot[look_of[b]]) pointsize 1.15*dot_size[look_of[b]]".own.\
     each."(hollow_[b] ? column(3) : NaN):2 with points pointtype 7 pointsize 0.7*dot_size[look_of[b]] linecolor rgb '#ffffff'"
-bars = each."(shown($3)):2:(shown(0)):(shown($3)):($2 - 0.32):($2 + 0.32) with boxxyerror fillstyle solid 0.8 noborder".own.\
+bar_end(a, b) = a == b ? NaN : b               # gnuplot would draw an empty bar as a thin line
+bars = each."(bar_end(shown(0), shown($3))):2:(shown(0)):(shown($3)):($2 - 0.32):($2 + 0.32) ".\
+    "with boxxyerror fillstyle solid 0.8 noborder".own.\
     interval." linecolor rgb ink linewidth 0.8"
 stacks = ", for [k = 1:stack] for [b = first_[p]:last_[p]] data index b using ".\
-    "(edge(k)):2:(edge(k - 1)):(edge(k)):($2 - 0.34):($2 + 0.34) with boxxyerror fillstyle solid 1 noborder ".\
+    "(bar_end(edge(k - 1), edge(k))):2:(edge(k - 1)):(edge(k)):($2 - 0.34):($2 + 0.34) with boxxyerror fillstyle solid 1 noborder ".\
     "linecolor rgb int(number('shade', k))"
 box = each."(shown($3)):2:(shown($6)):(shown($7)):($2 - 0.28):($2 + 0.28) with boxxyerror "
 boxes = each."(shown($4)):2:(shown($6) - shown($4)):(0) with vectors nohead linewidth 0.8".own.\

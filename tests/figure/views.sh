@@ -22,6 +22,9 @@ draw three "${base[@]}" "${news[@]}" 'publications = 2' '[overlay]' 'nodes = 11'
     '[plot odd]' 'y = hops_mean' 'marks = goal 3 s'
 readable
 equals "$(cells bytes 1 '$1, $3, $9, $10, $11')" "star 1 1 0 0 chain 1 1 0 0 all 10 1 9 0" "stacked bars, in kB"
+equals "$(grep -c '<polygon' "$plots/bytes.svg")" 7 "only the 4 parts above 0 are drawn, and 3 in the legend"
+! grep -q 'confidence interval' "$plots"/*.caption.md
+outcome $? "the captions of exact results mention no interval"
 has bytes "and their parts have names" 'first copy' 'other copies' control total 'bytes per delivery (kB)'
 equals "$(label bars xmin) $(cells bars 1 '$3')" "0 10 100 10" "bars begin at 0"
 has bars "an expectation is a goal" 'goal: at most 120 ms'
