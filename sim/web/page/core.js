@@ -64,7 +64,8 @@ const unitOf = (most) => most >= 600e3 ? [60e3, "min"] : most >= 5000 ? [1000, "
 
 /* A time with three digits: "212 ms", "3.13 s", "10 min 13 s". */
 function duration(ms) {
-    if (ms >= 120e3) return `${Math.floor(ms / 60e3)}\u00a0min ${Math.round(ms % 60e3 / 1000)}\u00a0s`;
+    const seconds = Math.round(ms / 1000);
+    if (seconds >= 120) return `${Math.floor(seconds / 60)}\u00a0min ${seconds % 60}\u00a0s`;
     const [size, name] = ms >= 1000 ? [1000, "s"] : ms >= 1 || !ms ? [1, "ms"] : [1e-3, "µs"];
     return `${+(ms / size).toPrecision(3)}\u00a0${name}`;
 }

@@ -92,6 +92,8 @@ async function replay() {
     await wait(300);
     const later = await state();
     result(paused[0] === "Watch it spread" && paused[1].includes("after publication") && String(paused) === String(later), "replay: Space plays and pauses", `${paused}\n${later}`);
+    const carried = await browser.run(`return duration(179.6e3)`);
+    result(/^3\smin 0\ss$/.test(carried), "replay: rounded seconds carry into the minutes", carried);
     await browser.run(`const input = document.querySelector("#time input"); input.value = 0; input.dispatchEvent(new Event("input"))`);
     const start = await state();
     result(/^0 reached/.test(start[2].replace(/\s+/g, " ")), "replay: nobody is reached at 0 ms", start);
