@@ -227,6 +227,19 @@ static void no_offered_kind_lacks_a_key(gconstpointer section)
     }
 }
 
+static void a_tree_of_a_mesh_can_be_replaced(void)
+{
+    static const char *const kinds[] = { "shortest-path-tree", "ring", "minimum-spanning-tree", "kary-tree" };
+    LiveWorld *world = live_world_open(NULL, NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        g_autofree char *message = g_strdup_printf(
+            "{\"do\":\"set\",\"variant\":\"mesh\",\"section\":\"overlay\",\"key\":\"kind\",\"value\":\"%s\"}", kinds[i]);
+        g_autoptr(GPtrArray) answers = ask(world, message);
+        g_assert_cmpstr(said(answers, "problem"), ==, NULL);
+    }
+    live_world_free(world);
+}
+
 static void a_scenario_without_variants_has_choices(void)
 {
     LiveWorld *world = live_world_open("scenarios/arity.ini", NULL);
@@ -403,6 +416,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/all_members_stay_subscribed", all_members_stay_subscribed);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
+    g_test_add_func("/live/a_tree_of_a_mesh_can_be_replaced", a_tree_of_a_mesh_can_be_replaced);
     g_test_add_data_func("/live/no_offered_overlay_lacks_a_key", "overlay", no_offered_kind_lacks_a_key);
     g_test_add_data_func("/live/no_offered_protocol_lacks_a_key", "protocol", no_offered_kind_lacks_a_key);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
