@@ -14,7 +14,7 @@ VALUE = re.compile(rf"(?P<bound>>?)(?P<number>{NUMBER})(?P<marks>[*#!]*)")
 INTERVAL = re.compile(rf"({NUMBER}) to ({NUMBER})")
 LATEX_SYMBOLS = {r"\textgreater": ">", r"\textless": "<", r"\ensuremath{-}": "−", r"\ensuremath{\geq}": "≥",
                  r"\ensuremath{\leq}": "≤", "``": '"', "''": '"', "~": " ", "\\\\": " ", "\\ ": " ",
-                 r"\textasciigrave": "`", r"\ldots": "…"}
+                 "`": "'", r"\textasciigrave": "`", r"\ldots": "…"}
 
 
 def one_line(text):
