@@ -337,6 +337,9 @@ void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults
 
 GPtrArray *effects_idle_keys(const Plan *plan, uint32_t variant)
 {
+    if (!plan->layers) /* a plan that was not read from a file has no written keys */
+        return g_ptr_array_new();
+
     Faults *ignored = faults_new("");
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     for (uint32_t p = 0; p < plan->point_count; p++)
