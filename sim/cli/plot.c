@@ -46,17 +46,45 @@ static void note_image_as_directory(GPtrArray *advice)
                                                 directory, ending + 1));
 }
 
-/* Adds the main figures, or else the others. */
-static void list_figures(Document *document, const GArray *entries, bool unlisted)
+typedef enum { GROUP_MAIN, GROUP_OWN, GROUP_LISTED, GROUP_UNLISTED } FigureGroup;
+
+static FigureGroup group_of(const PlotEntry *entry)
+{
+    if (entry->rank == PLOT_MAIN)
+        return GROUP_MAIN;
+    if (!entry->is_default)
+        return GROUP_OWN;
+    return entry->unlisted ? GROUP_UNLISTED : GROUP_LISTED;
+}
+
+/* Adds a line for each figure of a group, which says what it shows. */
+static void describe_figures(Document *document, const GArray *entries, FigureGroup group)
 {
     for (guint i = 0; i < entries->len; i++) {
         const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
-        if (entry->unlisted != unlisted)
+        if (group_of(entry) != group)
             continue;
 
         g_autofree char *file = g_path_get_basename(entry->path);
-        document_field(document, file, "%s", entry->topic);
+        document_field(document, file, "%s%s", group == GROUP_MAIN ? "the main figure: " : "", entry->topic);
     }
+}
+
+/* Adds the files of the other default figures, the listed ones first. */
+static void name_further_figures(Document *document, const GArray *entries)
+{
+    g_autoptr(GString) files = g_string_new("");
+    for (FigureGroup group = GROUP_LISTED; group <= GROUP_UNLISTED; group++) {
+        for (guint i = 0; i < entries->len; i++) {
+            const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
+            g_autofree char *file = g_path_get_basename(entry->path);
+            if (group_of(entry) == group)
+                g_string_append_printf(files, "%s%s", files->len ? ", " : "", file);
+        }
+    }
+
+    if (files->len)
+        document_paragraph(document, "Further figures: %s", files->str);
 }
 
 static bool has_all_figures(GPtrArray *paths, const GArray *entries)
@@ -86,7 +114,7 @@ static void add_next_commands(Document *document, const char *argument)
     document_command(document, "set a title, labels and ranges", "banyan explain plot");
 }
 
-/* A pipe gets only the paths of the main figures, for scripts.  If there are more, the list goes to standard error. */
+/* A pipe gets only the paths of the listed figures, for scripts.  If there are more, the list goes to standard error. */
 static void print_figures(const GArray *entries, GPtrArray *paths, const char *argument)
 {
     bool is_for_reader = isatty(STDOUT_FILENO) && !animate;
@@ -99,8 +127,14 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const char *a
     g_autoptr(Document) document = document_new();
     g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
     document_title(document, "Figures in %s", place);
-    list_figures(document, entries, false);
-    list_figures(document, entries, true);
+    describe_figures(document, entries, GROUP_MAIN);
+    describe_figures(document, entries, GROUP_OWN);
+    if (is_for_reader) {
+        name_further_figures(document, entries);
+    } else {
+        describe_figures(document, entries, GROUP_LISTED);
+        describe_figures(document, entries, GROUP_UNLISTED);
+    }
     document_closing(document, "Each has its caption in NAME.caption.md.");
     if (has_table(entries))
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
@@ -161,7 +195,9 @@ const Command command_plot = {
     .details =
         "With a SCENARIO, the figures show its stored results with the file's current labels, colours and [plot] "
         "sections; no run is repeated. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
-        "On a terminal, the command lists all figures. A pipe gets only the paths of the main ones. --metric NAME "
+        "On a terminal, the command names the main figure first, and then all others. If a failure begins in "
+        "mid-stream and nothing is swept, the main figure shows its effect over time; otherwise it is 'summary'. "
+        "A pipe gets only the paths of the most important figures. --metric NAME "
         "draws the same as a [plot] section with 'y = NAME'; 'banyan run --all' shows the names.\n\n"
         "A [plot NAME] section of the scenario describes a figure. Its key `x` can have these values:\n"
         "  KEY                 a key of the sweep: curves, or rows if its values are names\n"

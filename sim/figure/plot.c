@@ -115,7 +115,7 @@ static void add_entry(GArray *entries, const PlotAsk *ask, const PlotSheet *shee
 {
     PlotEntry entry = { .path = g_intern_string(path), .topic = topic_of(ask, sheet), .unlisted = ask->unlisted,
                         .has_table = has_table(ask), .name = ask->name, .x = ask->x, .y = ask->y, .make = ask->make,
-                        .width = sheet->width };
+                        .width = sheet->width, .rank = ask->rank };
     g_array_append_val(entries, entry);
 }
 
@@ -188,22 +188,33 @@ static void add_other_defaults(GPtrArray *requests, Samples *samples)
     }
 }
 
-/* A page shows the figure `time` also beside [plot] sections, and has a narrow copy of the summary for phones. */
-static void add_for_page(GPtrArray *requests, Samples *samples)
+/* A report shows the main figure also beside [plot] sections.  A page then shows `time` too, unless a section draws a
+ * curve over time. */
+static void list_for_report(GPtrArray *requests, bool for_page)
 {
-    bool has_time = false;
+    bool lacks_time = for_page;
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (ask->rank != PLOT_FURTHER || (lacks_time && g_str_equal(ask->name, "time")))
+            ask->unlisted = false;
+        lacks_time &= ask->unlisted || ask->make != plot_time;
+    }
+}
+
+/* A page has a narrow copy of the summary for phones. */
+static void add_narrow_summary(GPtrArray *requests)
+{
     for (guint i = 0; i < requests->len; i++) {
         const PlotAsk *ask = requests->pdata[i];
-        has_time |= ask->make == plot_time;
         if (ask->make != plot_summary || strcmp(ask->name, "summary") != 0) continue;
 
         PlotAsk *narrow = g_memdup2(ask, sizeof *ask);
         narrow->name = PLOT_NARROW_SUMMARY;
+        narrow->rank = PLOT_FURTHER;
         narrow->width = PLOT_ONE_COLUMN;
         narrow->height = 0;
         g_ptr_array_add(requests, narrow);
     }
-    if (!has_time) plot_choice_time(requests, samples);
 }
 
 static void explain_absent_ratio(const Samples *samples, GPtrArray *advice)
@@ -233,9 +244,11 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     if (!asked) plot_choice_default(requests, samples);
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
-    else if (order->all_defaults) add_other_defaults(requests, samples);
+    else if (order->all_defaults || order->captions) add_other_defaults(requests, samples);
     if (choice_of_models(samples)) plot_choice_states(requests, samples);
-    if (order->for_page) add_for_page(requests, samples);
+    plot_choice_main(requests, samples);
+    if (order->captions) list_for_report(requests, order->for_page);
+    if (order->for_page) add_narrow_summary(requests);
     if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "")->data = order->why_data;
     return asked;
 }

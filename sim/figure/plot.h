@@ -18,6 +18,7 @@
 typedef struct {
     const char *path;           /* of its image in the first format */
     const char *topic;          /* a few words on what it shows */
+    PlotRank rank;
     bool unlisted;
     bool is_default;            /* neither the scenario nor the command has asked for it */
     bool has_table;             /* summary.table.* were written with it */

@@ -125,7 +125,8 @@ static bool has_overlay(Samples *samples)
     return query_next(samples, rows);
 }
 
-void plot_choice_time(GPtrArray *requests, Samples *samples)
+/* Adds the figure `time` if a failure changes the delivery ratio in mid-stream. */
+static void add_time(GPtrArray *requests, Samples *samples)
 {
     g_autoptr(sqlite3_stmt) rows =
         query_new(samples,
@@ -188,7 +189,7 @@ void plot_choice_baseline(GPtrArray *requests, Samples *samples)
         return;
     }
 
-    plot_choice_time(requests, samples);
+    add_time(requests, samples);
     if (plot_has(histograms, "latency"))
         plot_choice_add(requests, "spread", plot_distribution, "", "latency");
 

@@ -15,6 +15,13 @@ typedef PlotSheet *PlotMaker(Samples *samples, const PlotAsk *ask);
 /* A line across the axis of a metric.  `value` has the unit of the database.  A floor has a grey area below it. */
 typedef struct { const char *metric; double value; const char *name; bool floor; } PlotLine;
 
+/* The place of a figure in the list of `plot` and in a report.  At most one figure has each rank but the first. */
+typedef enum {
+    PLOT_FURTHER,
+    PLOT_MAIN,                  /* it answers the question of the scenario, and comes first */
+    PLOT_AFTER_MAIN,            /* the latency over time, if the main figure is the delivery ratio over time */
+} PlotRank;
+
 /* What to draw.  The texts have the same form as in [plot]. */
 struct PlotAsk {
     const char *name;           /* name of the image files, without extension: letters, digits, - and _ */
@@ -38,6 +45,7 @@ struct PlotAsk {
     const PlotLine *lines;      /* further lines, the last one with the metric NULL; NULL: none */
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
+    PlotRank rank;              /* set by plot_choice_main() */
     bool unlisted;              /* it is written, but neither listed nor shown in reports */
     bool by_name;               /* release 1.1.0 did not draw it, so readers see it, but the lists for programs lack it */
     bool optional;              /* a failure to draw it is only a note */

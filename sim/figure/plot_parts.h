@@ -37,15 +37,16 @@ guint plot_summary_points(Samples *samples); /* the number of sweep points that 
 /* Sorts the default figures, and marks those that are not listed. */
 void plot_choice_list(GPtrArray *requests, Samples *samples);
 
+/* Gives one of the figures the rank PLOT_MAIN.  If a failure begins in mid-stream, and nothing is swept, this is a
+ * figure over time, unless `answer` asks for another metric.  Otherwise it is the summary, or else the first figure. */
+void plot_choice_main(GPtrArray *requests, Samples *samples);
+
 /* The range of the means of a metric over all variants and sweep points; NaN if no run has a value. */
 Extent plot_metric_extent(const Samples *samples, const char *metric);
 bool plot_metric_varies(const Samples *samples, const char *metric);
 
 /* Adds the figures whose files are written even if no other rule selects them. */
 void plot_choice_baseline(GPtrArray *requests, Samples *samples);
-
-/* Adds the figure `time` if a failure changes the delivery ratio in mid-stream. */
-void plot_choice_time(GPtrArray *requests, Samples *samples);
 
 /* Returns the name of the files of a figure of `metric`, such as "nodes-reached".  Free it. */
 char *plot_file_name(const Samples *samples, const char *metric, const char *suffix);

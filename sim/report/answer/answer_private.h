@@ -18,9 +18,6 @@ void parts_add(const Samples *samples, guint point, bool also_latency, GArray *s
 
 /* ---- choice.c ---- */
 
-/* Returns the metrics of `[scenario] answer` that the results have (a GArray of guint); free it. */
-GArray *choice_answer(const Samples *samples);
-
 /* True if the variant that sends the fewest messages at this sweep point sends clearly more bytes than another. */
 bool choice_needs_bytes(const Samples *samples, guint point);
 

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Chooses the main figure, which `plot` names first, and with which the results of a report begin. */
+#include "figure/plot_parts.h"
+#include "report/answer/answer.h"
+#include "report/stored/headline.h"
+#include "report/stored/work.h"
+
+/* A figure over time explains these metrics better than a mark for each variant does. */
+static const char *const explained_over_time[] = {
+    "delivery_ratio",
+    "delivery_ratio_at_send",
+    "delivery_ratio_stayed",
+    "delivery_ratio_all",
+    HEADLINE_OF_FAILURE,
+    HEADLINE_BEFORE,
+    HEADLINE_DURING,
+    HEADLINE_AFTER,
+    HEADLINE_END,
+    WORK_COMPLETED,
+    WORK_RECEIVED,
+    "interruption_ms",
+    NULL,
+};
+
+static bool answer_needs_summary(Samples *samples)
+{
+    const char *first = choice_first_answer(samples);
+    return first && !(measure_is_built_in(first) && g_strv_contains(explained_over_time, first));
+}
+
+/* Returns NULL if no figure has this name, or if it cannot be drawn. */
+static PlotAsk *named(const GPtrArray *requests, const char *name)
+{
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (ask->make && g_str_equal(ask->name, name))
+            return ask;
+    }
+    return NULL;
+}
+
+/* Like named(), for a figure over time.  A [plot] section with the same curves stands in for a default figure. */
+static PlotAsk *over_time(const GPtrArray *requests, const char *name)
+{
+    PlotAsk *usual = named(requests, name);
+    if (!usual || usual->make != plot_time)
+        return NULL;
+
+    for (guint i = 0; !usual->x_is_written && i < requests->len; i++) {
+        PlotAsk *own = requests->pdata[i];
+        if (own->x_is_written && own->make == plot_time && g_str_equal(own->y, usual->y) && !own->variants &&
+            !own->curves && !own->x_axis.range_key)
+            return own;
+    }
+    return usual;
+}
+
+/* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
+static PlotAsk *course_of_failure(const GPtrArray *requests, const Samples *samples)
+{
+    if (choice_of_models(samples))
+        return over_time(requests, "completed-over-time");
+    if (!headline_fails_in_mid_stream(samples))
+        return NULL;
+
+    PlotAsk *ratio = over_time(requests, "time");
+    return ratio ? ratio : over_time(requests, "latency-over-time");
+}
+
+static PlotAsk *first_listed(const GPtrArray *requests)
+{
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (ask->make && !ask->unlisted)
+            return ask;
+    }
+    return NULL;
+}
+
+void plot_choice_main(GPtrArray *requests, Samples *samples)
+{
+    bool may_show_course = samples->points->len == 1 && !answer_needs_summary(samples);
+    PlotAsk *course = may_show_course ? course_of_failure(requests, samples) : NULL;
+    if (!course) {
+        PlotAsk *summary = named(requests, "summary");
+        PlotAsk *chosen = summary ? summary : first_listed(requests);
+        if (chosen)
+            chosen->rank = PLOT_MAIN;
+        return;
+    }
+
+    PlotAsk *latency = over_time(requests, "latency-over-time");
+    if (latency)
+        latency->rank = PLOT_AFTER_MAIN;
+
+    course->rank = PLOT_MAIN;
+    if (course->width == 0)
+        course->width = PLOT_TWO_COLUMNS;
+}
