@@ -7,6 +7,7 @@
 #include "core/units.h"
 #include "experiment/database/sql.h"
 #include "figure/font.h"
+#include "figure/plot_messaging.h"
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
 #include "report/answer/answer.h"
@@ -245,7 +246,11 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     plot_choice_summary(requests, samples);
     if (!asked) plot_choice_list(requests, samples);
     else if (order->all_defaults || order->captions) add_other_defaults(requests, samples);
-    if (choice_of_models(samples)) plot_choice_states(requests, samples);
+    if (choice_of_models(samples)) {
+        plot_choice_states(requests, samples);
+        plot_choice_completed(requests, samples);
+        if (!asked) plot_choice_subscribers(requests, samples);
+    }
     plot_choice_main(requests, samples);
     if (order->captions) list_for_report(requests, order->for_page);
     if (order->for_page) add_narrow_summary(requests);

@@ -117,8 +117,21 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
                       kind == SERIES_COUNTED      ? "; if it is a counter, run the scenario again with this section"
+                      : kind == SERIES_RATE       ? "; run the scenario again with --update"
                       : kind == SERIES_BY_SENDING ? "; run the scenario again with this section and --update"
                                                   : hint);
+}
+
+/* Removes the series that are always 0, such as `deliveries` without publications. */
+static void keep_informative(Samples *samples, char **series)
+{
+    guint kept = 0;
+    for (char **name = series; *name; name++) {
+        g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT 1 FROM series WHERE name = ? AND value <> 0", "s", *name);
+        if (query_next(samples, row)) series[kept++] = *name;
+        else g_free(*name);
+    }
+    series[kept] = NULL;
 }
 
 /* Chooses the function that draws the figure, and checks x and y. */
@@ -138,8 +151,11 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
         return unknown(samples, section, "x", ask->x, all);
     }
     g_auto(GStrv) known = table ? plot_names(samples, table) : NULL, metrics = parse_list(ask->y);
-    for (char **metric = metrics; known && *metric; metric++)
-        if (!plot_has(known, *metric)) return lacks(samples, section, *metric, known, plot_has(measured, *metric));
+    for (char **metric = metrics; known && *metric; metric++) {
+        if (plot_has(known, *metric)) continue;
+        if (ask->make == plot_time) keep_informative(samples, known);
+        return lacks(samples, section, *metric, known, plot_has(measured, *metric));
+    }
     return true;
 }
 

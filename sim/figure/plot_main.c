@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the main figure, which `plot` names first, and with which the results of a report begin. */
-#include "figure/plot_parts.h"
+#include "figure/plot_messaging.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
 #include "report/stored/work.h"
@@ -58,8 +58,10 @@ static PlotAsk *over_time(const GPtrArray *requests, const char *name)
 /* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
 static PlotAsk *course_of_failure(const GPtrArray *requests, const Samples *samples)
 {
-    if (choice_of_models(samples))
-        return over_time(requests, "completed-over-time");
+    if (choice_of_models(samples)) {
+        const PlotAsk *completed = named(requests, PLOT_COMPLETED_OVER_TIME);
+        return completed && !completed->unlisted ? over_time(requests, PLOT_COMPLETED_OVER_TIME) : NULL;
+    }
     if (!headline_fails_in_mid_stream(samples))
         return NULL;
 

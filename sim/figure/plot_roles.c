@@ -615,6 +615,16 @@ static int by_place(gconstpointer a, gconstpointer b, gpointer data)
     return (int)place_on_axis(data, x) - (int)place_on_axis(data, y);
 }
 
+/* True if several metrics are the same one for different sections, such as two consumers. */
+static bool are_of_sections(char **metrics)
+{
+    const MetricName *first = measure_find(*metrics);
+    for (char **metric = metrics; *metric; metric++)
+        if (!strchr(*metric, '[') || measure_find(*metric) != first)
+            return false;
+    return first != NULL;
+}
+
 PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rules)
 {
     g_autoptr(GArray) variants = plot_variants_of(samples, ask), points = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -675,7 +685,8 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     if (rules->references)
         mark_references(roles);
 
-    roles->curves_are_metrics = assignment.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS;
+    roles->curves_are_metrics =
+        assignment.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS && !are_of_sections(roles->metrics);
     roles->curves_are_keys |=
         assignment.of_sets == ROLE_CURVES || (assignment.of_metrics == ROLE_CURVES && !roles->curves_are_metrics);
     return g_steal_pointer(&roles);

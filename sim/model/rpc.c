@@ -5,6 +5,7 @@
 #include "core/metric_text.h"
 #include "model/role.h"
 #include "model/rpc_sections.h"
+#include "model/series.h"
 
 static const Param server_params[] = {
     { "server", PARAM_TEXT, offsetof(RpcServerConfig, server), NULL, 0, 0,
@@ -129,6 +130,12 @@ static void serve(Process *self, void *argument)
     g_assert(served->latest);
 }
 
+static double waiting_calls(const void *subject)
+{
+    const RpcServed *served = subject;
+    return served->latest ? (double)rpc_server_line(served->latest) : 0;
+}
+
 static void *build(const ModelSection *section, ModelScope *scope)
 {
     RpcServed *served = model_new0(scope, RpcServed);
@@ -142,6 +149,8 @@ static void *build(const ModelSection *section, ModelScope *scope)
         g_ptr_array_add(served->places, place);
         program_setup(programs->pdata[i], serve, place);
     }
+
+    model_series(scope, "rpc_line_mean", MODEL_GAUGE, waiting_calls, served);
     return served;
 }
 
@@ -159,7 +168,7 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "rpc_refused", (double)c.refused);
     model_value(scope, "rpc_orphans_killed", (double)c.killed);
     model_value(scope, "rpc_executions_lost", (double)c.lost);
-    Account *account = ipc_account(model_ipc(scope), "rpc", served->name);
+    Account *account = ipc_account(model_ipc(scope), RPC_ACCOUNTS, served->name);
     model_value(scope, "rpc_late_replies", (double)account->dropped[IPC_DROP_LATE_REPLY]);
     if (served->places->len > 1) return;                /* the following metrics are only valid for a single server */
     model_own(scope, "rpc_utilisation", (double)c.busy / (time * threads));
@@ -200,8 +209,9 @@ static const MetricName metrics[] = {
       "executions lost because the server crashed" },
     { "rpc_late_replies", "replies", "late replies", BETTER_LOWER, 0,
       "replies that no caller was still waiting for, for example because the caller had crashed" },
-    { "rpc_utilisation", "%", "server utilization", BETTER_NEITHER, 0,
-      "utilization of the server's threads; with unlimited threads: mean number of busy threads" },
+    { "rpc_utilisation", "%", "server utilization over the whole run", BETTER_NEITHER, 0,
+      "utilization of the server's threads over the whole run, including the time after the last call; with unlimited "
+      "threads: mean number of busy threads" },
     { "rpc_idle_share", "%", "idle time of the server", BETTER_NEITHER, 0,
       "share of time in which the server was idle" },
     { "rpc_line_mean", "calls", "waiting calls", BETTER_LOWER, 0,
@@ -277,5 +287,5 @@ METRIC_FACTS(metrics, { "rpc_success_ratio", METRIC_OF_TRIALS },
 
 const Model model_rpc = {
     .variant = { .name = "rpc", .summary = "remote procedure calls", .source = "RFC 5531; gRPC" },
-    .sections = sections, .metrics = metrics, .books = "rpc",
+    .sections = sections, .metrics = metrics, .books = RPC_ACCOUNTS,
 };

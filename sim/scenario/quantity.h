@@ -54,6 +54,7 @@ const char *quantity_population(const Quantity *quantity);
 typedef enum {
     SERIES_SAMPLED,    /* the value at the end of each step, or the mean in it */
     SERIES_COUNTED,    /* how much was added in each step */
+    SERIES_RATE,       /* how much was added per second in each step */
     SERIES_BY_SENDING, /* the value for the publications that were made in each step */
 } SeriesKind;
 

@@ -139,7 +139,8 @@ static Estimate mean_of(const Reading *readings, guint count, bool share)
 static double stair_start(const PlotCurve *curve, const Binning *binning, int step)
 {
     double length = binning->length, start = fmax(step - 1, 0) * length;
-    if (!curve->points->len || binning->series.kind == SERIES_COUNTED) /* the area below a rate is its count */
+    bool is_rate = binning->series.kind == SERIES_COUNTED || binning->series.kind == SERIES_RATE;
+    if (!curve->points->len || is_rate) /* the area below a rate is its count */
         return start;
 
     bool follows_mixture = first_change(curve, start - length, start) > start - length;
@@ -370,8 +371,11 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
                   chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
-    if (series->about)
-        plot_sheet_explain(sheet, "%s", series->about);
+    for (char **name = chart->roles->metrics; *name; name++) {
+        g_autofree char *base = measure_base(*name);
+        if (quantity_series(base).about)
+            plot_sheet_explain(sheet, "%s", quantity_series(base).about);
+    }
 
     g_autofree char *shortest = duration_text(binning->lengths.least);
     g_autofree char *longest = duration_text(binning->joined * binning->lengths.most);

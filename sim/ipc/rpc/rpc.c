@@ -36,7 +36,7 @@ static guint id_hash(gconstpointer id) { return (guint)((uintptr_t)id >> 32) * 3
 
 Totals *totals_of(Rpc *rpc, const char *name)
 {
-    Account *account = ipc_account(rpc->ipc, "rpc", name);
+    Account *account = ipc_account(rpc->ipc, RPC_ACCOUNTS, name);
     for (guint i = 0; i < rpc->totals->len; i++) {
         Totals *totals = rpc->totals->pdata[i];
         if (totals->account == account) return totals;

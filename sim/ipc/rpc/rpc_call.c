@@ -24,6 +24,7 @@ static RpcFuture *call_new(RpcChannel *channel, const RpcRequest *request)
                            .link.data = future };
     channel->totals->account->published++;
     channel->totals->account->entered++;
+    channel->totals->calls.open++;
     g_queue_push_tail_link(&channel->calls, &future->link);
     return future;
 }
@@ -44,6 +45,7 @@ static void detach(RpcFuture *future)
     ipc_cancel(future->rpc->ipc, &future->again);
     ipc_cancel(future->rpc->ipc, &future->backoff);
     g_queue_unlink(&future->channel->calls, &future->link);
+    future->channel->totals->calls.open--;
     future->channel = NULL;
 }
 

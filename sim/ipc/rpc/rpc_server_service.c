@@ -30,6 +30,18 @@ RpcServerCounts rpc_server_counts(RpcServer *server)
     return server->totals->counts;
 }
 
+uint64_t rpc_server_line(const RpcServer *server)
+{
+    uint64_t calls = 0;
+    GHashTableIter servers;
+    g_hash_table_iter_init(&servers, server->rpc->servers);
+    for (void *value; g_hash_table_iter_next(&servers, NULL, &value);) {
+        const RpcServer *running = value;
+        if (running->totals == server->totals) calls += running->waiting.length;
+    }
+    return calls;
+}
+
 void server_enqueue(RpcServer *server, RpcExecution *execution, bool interrupted)
 {
     server_integrate(server);

@@ -23,6 +23,7 @@ typedef struct Models {
     GHashTable *extended;       /* the set of names for models_extend() */
     struct FailureFreeRun *failure_free;        /* NULL unless a section has asked for it in its report() */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
+    struct ModelSeries *series;
 } Models;
 
 /* Starts the sections of a run that has settled.  Only a carrier runs before the origin. */
@@ -33,7 +34,6 @@ const PacketCounts *models_measured_packets(World *world);
 
 void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
-void models_sample(World *world);       /* adds to the series of the messages that wait; needs World.models */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 
 /* True if 1.1.0 had the metric with this full name, but not for such a run. */

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot_messaging.h"
+
+#include "report/stored/account.h"
+#include "report/stored/headline.h"
+#include "report/stored/query.h"
+#include "report/stored/work.h"
+
+#define ACCOUNT_UNFINISHED "work_unfinished"
+
+/* Some file systems ignore the case of names. */
+static bool is_requested(const GPtrArray *requests, const char *name)
+{
+    for (guint i = 0; i < requests->len; i++)
+        if (g_ascii_strcasecmp(((const PlotAsk *)requests->pdata[i])->name, name) == 0)
+            return true;
+    return false;
+}
+
+/* False if failures begin and end only at time 0, or when all work is completed. */
+static bool failure_meets_work(Samples *samples)
+{
+    g_autoptr(GPtrArray) states = account_states(samples);
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples,
+        "SELECT 1 FROM (SELECT run AS id, min(time_s) AS first FROM event WHERE time_s > 0 GROUP BY run) WHERE ? OR "
+        "EXISTS (SELECT 1 FROM series WHERE run = id AND name = ? AND time_s > first AND value > 0) LIMIT 1",
+        "is", (gint64)(states->len > 1), WORK_RATE);
+    return query_next(samples, row);
+}
+
+void plot_choice_completed(GPtrArray *requests, Samples *samples)
+{
+    g_auto(GStrv) series = plot_names(samples, "series");
+    if (!plot_has(series, WORK_RATE) || !measure_is_built_in(WORK_RATE) || !account_occurs(samples, ACCOUNT_PLANNED) ||
+        is_requested(requests, PLOT_COMPLETED_OVER_TIME))
+        return;
+
+    PlotAsk *ask = plot_choice_add(requests, PLOT_COMPLETED_OVER_TIME, plot_time, WORK_RATE, "time");
+    ask->by_name = true;
+    ask->optional = true;
+    ask->unlisted = !failure_meets_work(samples);
+}
+
+/* Returns the metric ACCOUNT_PROCESSED of each consumer that some row has. */
+static GPtrArray *metrics_of_consumers(const Samples *samples)
+{
+    GPtrArray *metrics = g_ptr_array_new();
+    for (guint v = 0; v < samples->variants->len; v++) {
+        for (guint p = 0; p < samples->points->len; p++) {
+            g_autoptr(GPtrArray) consumers = account_consumers(samples, v, p);
+            for (guint i = 0; consumers->len > 1 && i < consumers->len; i++) {
+                gpointer metric = (gpointer)account_metric(ACCOUNT_PROCESSED, consumers->pdata[i]);
+                if (!g_ptr_array_find(metrics, metric, NULL))
+                    g_ptr_array_add(metrics, metric);
+            }
+        }
+    }
+    return metrics;
+}
+
+void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
+{
+    static const char name[] = "subscribers";
+    bool has_copies = headline_has(samples, ACCOUNT_UNWANTED);
+    if (!has_copies || is_requested(requests, name))
+        return;
+
+    g_autoptr(GPtrArray) metrics = metrics_of_consumers(samples);
+    if (metrics->len < 2 || metrics->len > PLOT_MOST_CURVES)
+        return;
+
+    g_ptr_array_add(metrics, NULL);
+    g_autofree char *list = g_strjoinv(", ", (char **)metrics->pdata);
+    int key = samples->points->len > 1 ? plot_default_x(samples, &(PlotAsk){ 0 }) : -1;
+    PlotAsk *ask = key < 0 ? plot_choice_add(requests, name, plot_sections, ACCOUNT_PROCESSED, "variant")
+                           : plot_choice_add(requests, name, plot_sweep, list, sweep_key(samples, (guint)key)->key);
+    ask->y_axis.label = key < 0 ? NULL : "messages processed";
+    ask->by_name = true;
+    ask->optional = true;
+}
+
+bool plot_misses_only_the_end(Samples *samples)
+{
+    if (!account_is_recorded(samples))
+        return false;
+
+    g_autoptr(GPtrArray) states = account_states(samples);
+    if (states->len != 2 || !g_str_equal(states->pdata[1], ACCOUNT_UNFINISHED))
+        return false;
+
+    g_autoptr(sqlite3_stmt) failure = query_new(samples, "SELECT 1 FROM event LIMIT 1", "");
+    return !query_next(samples, failure);
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The default figures of calls and messages. */
+#pragma once
+#include "figure/plot_parts.h"
+
+#define PLOT_COMPLETED_OVER_TIME "completed-over-time"
+
+/* Adds the completed calls or messages per second, if the runs have this series and no request has the name.  The figure
+ * is listed only if a failure begins or ends during the work. */
+void plot_choice_completed(GPtrArray *requests, Samples *samples);
+
+/* Adds the processed messages of each [consumer] section, if there are several and they get copies. */
+void plot_choice_subscribers(GPtrArray *requests, Samples *samples);
+
+/* True if no failure occurs, and all work that was not completed was still in progress at the end of its run. */
+bool plot_misses_only_the_end(Samples *samples);

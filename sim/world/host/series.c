@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/host/series.h"
+
+#include "ipc/rpc/rpc.h"
+#include "world/host/models.h"
+#include "world/origin.h"
+
+enum { MAX_OBJECTS = 8 }; /* so many accounts, and so many sections per metric, have a series of their own */
+
+typedef struct {
+    SeriesSource source;
+    bool has_own_series;
+    double previous; /* the reading of a counter at the last sample */
+} Probe;
+
+struct ModelSeries {
+    GArray *probes;  /* Probe */
+    SimTime sampled; /* scenario time of the last sample */
+};
+
+ModelSeries *model_series_new(void)
+{
+    ModelSeries *series = g_new0(ModelSeries, 1);
+    series->probes = g_array_new(FALSE, FALSE, sizeof(Probe));
+    return series;
+}
+
+void model_series_free(ModelSeries *series)
+{
+    g_array_unref(series->probes);
+    g_free(series);
+}
+
+void model_series_add(ModelSeries *series, const SeriesSource *source)
+{
+    guint earlier = 0;
+    bool has_namesake = false;
+    for (guint i = 0; i < series->probes->len && earlier < MAX_OBJECTS; i++) {
+        const SeriesSource *other = &g_array_index(series->probes, Probe, i).source;
+        if (!g_str_equal(other->metric, source->metric))
+            continue;
+
+        earlier++;
+        has_namesake |= g_str_equal(other->section, source->section);
+    }
+
+    Probe probe = { .source = *source, .has_own_series = earlier < MAX_OBJECTS || has_namesake };
+    g_array_append_val(series->probes, probe);
+}
+
+/* Adds to the point of the series `name` that this sample has among the rows from `first` on. */
+static void point_add(World *world, guint first, const char *name, double value)
+{
+    GArray *rows = world->result->series;
+    SeriesRow row = { result_text(world->result, name), scenario_seconds(world, world->now), 0 };
+    guint i = first;
+    while (i < rows->len && g_array_index(rows, SeriesRow, i).name != row.name)
+        i++;
+
+    if (i == rows->len)
+        g_array_append_val(rows, row);
+    g_array_index(rows, SeriesRow, i).value += value;
+}
+
+/* Adds to the total, and to the series of `object` unless that is NULL. */
+static void points_add(World *world, guint first, const char *metric, const char *object, double value)
+{
+    point_add(world, first, metric, value);
+    if (!object)
+        return;
+
+    g_autofree char *name = g_strdup_printf("%s[%s]", metric, object);
+    point_add(world, first, name, value);
+}
+
+/* The accounts of RPC also have the replies, whose calls are still open. */
+static double waiting_in(Ipc *ipc, const Account *account)
+{
+    if (g_str_equal(account->model, RPC_ACCOUNTS))
+        return (double)rpc_calls_of(ipc, account->object).open;
+    return (double)account_balance(account);
+}
+
+static void accounts_sample(World *world, guint first)
+{
+    Ipc *ipc = world->models->ipc;
+    for (unsigned i = 0; i < ipc_account_count(ipc); i++) {
+        const Account *account = ipc_account_at(ipc, i);
+        g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
+        points_add(world, first, metric, i < MAX_OBJECTS ? account->object : NULL, waiting_in(ipc, account));
+    }
+}
+
+static void probe_sample(World *world, guint first, Probe *probe, SimTime step)
+{
+    const SeriesSource *source = &probe->source;
+    double reading = source->read(source->subject);
+    double value = reading;
+    if (source->kind == MODEL_COUNTER) {
+        if (!step)
+            return;
+
+        value = (reading - probe->previous) * SIM_S / (double)step;
+        probe->previous = reading;
+    }
+
+    points_add(world, first, source->metric, probe->has_own_series ? source->section : NULL, value);
+}
+
+void models_sample(World *world)
+{
+    ModelSeries *series = world->models->series;
+    SimTime now = scenario_time(world, world->now);
+    guint first = world->result->series->len;
+
+    accounts_sample(world, first);
+    for (guint i = 0; i < series->probes->len; i++)
+        probe_sample(world, first, &g_array_index(series->probes, Probe, i), now - series->sampled);
+    series->sampled = now;
+}
