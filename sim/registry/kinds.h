@@ -142,5 +142,6 @@
     X(costs) \
     X(use) \
     X(sites) \
-    X(groups)
+    X(groups) \
+    X(interruption)
 /* clang-format on */

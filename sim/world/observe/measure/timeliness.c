@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The record of a publication has two lists: the latencies of its deliveries, and the times after which members left
+ * without a copy.  A list has a count and a distance from the previous step for each step that occurs, and ends with the
+ * count 0.  All numbers are in LEB128, so a step usually needs two bytes.  With a deadline, there is only step 0. */
+#include "world/observe/measure/timeliness.h"
+
+#include "world/failure_record.h"
+#include "world/features/subscriptions.h"
+#include "world/modules.h"
+#include "world/origin.h"
+
+enum {
+    STEP_BITS = 3, /* an octave has 8 steps */
+    STEPS = 64 << STEP_BITS,
+    BUCKETS_PER_STEP = HISTOGRAM_STEPS >> STEP_BITS,
+    MAX_NUMBER_BYTES = 5,
+    MAX_LIST_BYTES = 2 * (STEPS + HISTOGRAM_STEPS) * MAX_NUMBER_BYTES,
+};
+
+/* The members that have left without a copy, by the step of their time. */
+typedef struct {
+    uint32_t counts[STEPS];
+    uint32_t first, end; /* the other counts are 0 */
+} Exits;
+
+/* Only the thread that evaluates the publications uses it. */
+typedef struct Timeliness {
+    GPtrArray *records; /* by the index of the publication */
+    Exits exits;        /* of the publication that is being evaluated */
+    uint8_t draft[2 * MAX_LIST_BYTES];
+} Timeliness;
+
+/* ---- steps ---- */
+
+/* The binary logarithm of the width of the step that contains a time. */
+static uint32_t width_bits_of(uint64_t time)
+{
+    return (63 ^ (uint32_t)__builtin_clzll(time | 1U << STEP_BITS)) - STEP_BITS;
+}
+
+static uint32_t step_of(uint64_t time)
+{
+    uint32_t width_bits = width_bits_of(time);
+    return (width_bits << STEP_BITS) + (uint32_t)(time >> width_bits);
+}
+
+SimTime timeliness_round_up(SimTime latency)
+{
+    return latency | (SimTime)((UINT64_C(1) << width_bits_of((uint64_t)latency)) - 1);
+}
+
+/* ---- lists ---- */
+
+typedef struct {
+    uint8_t *next;
+    uint32_t step; /* the last one in the list */
+} ListWriter;
+
+static inline void number_write(ListWriter *writer, uint32_t number)
+{
+    for (; G_UNLIKELY(number >= 0x80); number >>= 7)
+        *writer->next++ = (uint8_t)(number | 0x80);
+    *writer->next++ = (uint8_t)number;
+}
+
+static inline uint32_t number_read(const uint8_t **next)
+{
+    uint32_t number = 0;
+    uint32_t shift = 0;
+    for (; G_UNLIKELY(**next & 0x80); shift += 7)
+        number |= (uint32_t)(*(*next)++ & 0x7f) << shift;
+    return number | (uint32_t)(*(*next)++) << shift;
+}
+
+/* Steps must not decrease, and the count must not be 0. */
+static inline void list_add(ListWriter *writer, uint32_t step, uint32_t count)
+{
+    number_write(writer, count);
+    number_write(writer, step - writer->step);
+    writer->step = step;
+}
+
+static inline void list_end(ListWriter *writer)
+{
+    number_write(writer, 0);
+    writer->step = 0;
+}
+
+/* Returns the sum of the counts up to a step, and moves *next behind the list. */
+static uint64_t list_sum(const uint8_t **next, uint32_t last_step)
+{
+    uint64_t sum = 0;
+    uint32_t step = 0;
+    for (uint32_t count; (count = number_read(next));) {
+        step += number_read(next);
+        if (step <= last_step)
+            sum += count;
+    }
+    return sum;
+}
+
+/* ---- deliveries ---- */
+
+/* In the first octave of a histogram, a step has fewer buckets.  There, each bucket is written by itself. */
+static inline void write_page(ListWriter *writer, const SparsePage *page, uint32_t first_bucket)
+{
+    uint32_t width = first_bucket < HISTOGRAM_STEPS ? 1 : BUCKETS_PER_STEP;
+    for (uint64_t left = page->used; left;) {
+        uint32_t begin = (uint32_t)__builtin_ctzll(left) & -width;
+        uint64_t used = left & ((UINT64_C(1) << width) - 1) << begin;
+        left ^= used;
+
+        uint64_t count = 0;
+        for (; used; used &= used - 1)
+            count += page->buckets[__builtin_ctzll(used)].count;
+        list_add(writer, step_of(histogram_lower_limit(first_bucket + begin)), (uint32_t)count);
+    }
+}
+
+static inline void write_latencies(ListWriter *writer, const SparseHistogram *latencies)
+{
+    uint32_t first = histogram_position(latencies->least).bucket / SPARSE_PAGE_BUCKETS;
+    uint32_t last = histogram_position(latencies->most).bucket / SPARSE_PAGE_BUCKETS;
+    for (uint32_t page = first; page <= last; page++)
+        if (latencies->pages[page])
+            write_page(writer, latencies->pages[page], page * SPARSE_PAGE_BUCKETS);
+}
+
+/* ---- members that leave ---- */
+
+void timeliness_returned(PublicationState *publication, NodeId member)
+{
+    if (!publication->returned)
+        publication->returned = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_array_append_val(publication->returned, member);
+}
+
+void timeliness_collect(PublicationState *whole, PublicationState *own)
+{
+    g_autoptr(GArray) members = g_steal_pointer(&own->returned);
+    for (guint i = 0; members && i < members->len; i++)
+        timeliness_returned(whole, g_array_index(members, NodeId, i));
+}
+
+/* Returns when a member next goes down or unsubscribes; SIM_NEVER if it does not, or is not expected. */
+static inline SimTime exit_of(const World *world, const Publication *publication, NodeId member)
+{
+    const Subscriptions *subscriptions = subscriptions_of(world, publication);
+    if (subscriptions) {
+        const Period *stay = period_at(&subscriptions->stays, member, publication->published);
+        return stay ? stay->end : SIM_NEVER;
+    }
+
+    const Uptime *uptime = own_node_uptime(world, member, publication->published);
+    return uptime->begin <= publication->published ? uptime->end : SIM_NEVER;
+}
+
+static inline void count_exit(const World *world, const Publication *publication, NodeId member, Exits *exits)
+{
+    SimTime time = exit_of(world, publication, member);
+    SimTime deadline = world->scenario->settings.deadline;
+    if (time > world->end || (deadline >= 0 && time - publication->published > deadline))
+        return;
+
+    uint32_t step = deadline >= 0 ? 0 : step_of((uint64_t)(time - publication->published));
+    exits->counts[step]++;
+    exits->first = MIN(exits->first, step);
+    exits->end = MAX(exits->end, step + 1);
+}
+
+static void count_exits(const World *world, const PublicationState *publication, Exits *exits)
+{
+    const Publication *public = &publication->public;
+    for (guint i = 0; publication->returned && i < publication->returned->len; i++)
+        count_exit(world, public, g_array_index(publication->returned, NodeId, i), exits);
+
+    bool may_leave = public->published < world->changes->last_node_change || subscriptions_of(world, public);
+    if (!may_leave || publication->delivered == publication->expected)
+        return;
+
+    for (uint32_t word = 0; word < world->words; word++)
+        for (uint64_t left = audience_of(world, public, word).failing & ~publication->had[word]; left; left &= left - 1)
+            count_exit(world, public, 64 * word + (NodeId)__builtin_ctzll(left), exits);
+}
+
+/* Leaves `exits` empty. */
+static inline void write_exits(ListWriter *writer, Exits *exits)
+{
+    for (uint32_t step = exits->first; step < exits->end; step++) {
+        if (exits->counts[step])
+            list_add(writer, step, exits->counts[step]);
+        exits->counts[step] = 0;
+    }
+
+    exits->first = STEPS;
+    exits->end = 0;
+}
+
+/* ---- publications ---- */
+
+void timeliness_evaluate(World *world, const PublicationState *publication)
+{
+    if (publication->skipped)
+        return;
+
+    Timeliness *timeliness = world->observers.timeliness;
+    count_exits(world, publication, &timeliness->exits);
+
+    ListWriter writer = { .next = timeliness->draft };
+    if (world->scenario->settings.deadline < 0)
+        write_latencies(&writer, publication->latency);
+    else if (publication->latency->count)
+        list_add(&writer, 0, (uint32_t)publication->latency->count);
+    list_end(&writer);
+
+    write_exits(&writer, &timeliness->exits);
+    list_end(&writer);
+
+    guint index = (guint)(publication - world->publications);
+    if (index >= timeliness->records->len)
+        g_ptr_array_set_size(timeliness->records, (gint)world->publication_count);
+    timeliness->records->pdata[index] = g_memdup2(timeliness->draft, (gsize)(writer.next - timeliness->draft));
+}
+
+OnTime timeliness_within(const World *world, const PublicationState *publication, SimTime limit)
+{
+    const uint8_t *next = world->observers.timeliness->records->pdata[publication - world->publications];
+    uint32_t last_step = step_of((uint64_t)limit);
+
+    uint64_t on_time = list_sum(&next, last_step);
+    uint64_t exits = list_sum(&next, last_step);
+    return (OnTime){ .receivers = publication->expected - exits, .on_time = on_time };
+}
+
+/* ---- the module ---- */
+
+static bool may_fail_in_mid_stream(const World *world)
+{
+    bool is_planned = !world->protocol->publishes;
+    if (is_planned && !world->publication_count)
+        return false;
+
+    SimTime first = is_planned ? world->publications[0].public.published : world_origin(world);
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        if (failure_may_begin_within(failure_record(world, i), first, world->end))
+            return true;
+    return false;
+}
+
+static void timeliness_prepare(World *world)
+{
+    if (!may_fail_in_mid_stream(world))
+        return;
+
+    Timeliness *timeliness = g_new0(Timeliness, 1);
+    timeliness->records = g_ptr_array_new_with_free_func(g_free);
+    timeliness->exits.first = STEPS;
+    world->observers.timeliness = timeliness;
+}
+
+static void timeliness_free(World *world)
+{
+    if (!world->observers.timeliness)
+        return;
+
+    g_ptr_array_unref(world->observers.timeliness->records);
+    g_free(world->observers.timeliness);
+}
+
+const Module module_timeliness = { .prepare = timeliness_prepare, .free = timeliness_free };
