@@ -222,11 +222,6 @@ static uint64_t digest_of(const Runs *runs, const RunResult *result)
     return digest;
 }
 
-static double value_in_run(const void *result, const char *metric)
-{
-    return result_metric(result, metric);
-}
-
 static bool ended_early(const RunResult *result)
 {
     return result_has_remark(result, REMARK_END) || result_has_remark(result, REMARK_END_OVERLOADED);
@@ -234,8 +229,8 @@ static bool ended_early(const RunResult *result)
 
 static bool is_lower_bound(const RunResult *result, const char *metric)
 {
-    return (ended_early(result) && time_omits_receivers(metric, value_in_run, result)) ||
-           time_is_unended(metric, value_in_run, result);
+    return (ended_early(result) && time_omits_receivers(metric, metric_in_result, result)) ||
+           time_is_unended(metric, metric_in_result, result);
 }
 
 /* True if a run has no case for the metric to count, such as no crash for the time to detect one. */

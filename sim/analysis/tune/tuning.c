@@ -13,6 +13,7 @@
 #include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
 #include "report/stored/absence.h"
+#include "report/stored/lower_bound.h"
 #include "report/stored/validity.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
@@ -175,6 +176,22 @@ static bool lacks_runs(const Tuning *tuning, const Candidate *setting, const Exp
            estimate_of(tuning, setting, goal, SAMPLES_CONFIDENCE).count < setting->runs;
 }
 
+typedef struct {
+    const Tuning *tuning;
+    const Candidate *setting;
+} SettingRuns;
+
+static double setting_mean(const void *data, const char *metric)
+{
+    const SettingRuns *runs = data;
+    return mean_of(runs->tuning, runs->setting, metric).value;
+}
+
+static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expect *goal)
+{
+    return expectation_needs_end(goal) && time_lacks_end(goal->metric, setting_mean, &(SettingRuns){ tuning, setting });
+}
+
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
     if (!tuning->of_key && lacks_runs(tuning, setting, &(Expect){ .metric = (char *)tuning->metric }))
@@ -295,7 +312,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
             continue;
 
-        setting->endless = lacks_runs(tuner->tuning, setting, goal);
+        setting->endless = lacks_runs(tuner->tuning, setting, goal) || lacks_end(tuner->tuning, setting, goal);
         if (setting->endless) {
             setting->state = CANDIDATE_MISSES;
             setting->goal = goal;

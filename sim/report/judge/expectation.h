@@ -45,6 +45,13 @@ char *expectation_stream_note(const Plan *plan, const Samples *samples);
 /* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
 bool expectation_needs_all_runs(const char *metric);
 
+/* True if the goal sets an upper limit, which a period without an end exceeds (time_lacks_end()). */
+bool expectation_needs_end(const Expect *expect);
+
+/* Says why a verdict fails although its value may meet the limit, such as "4 of 10 runs never recover".  Returns NULL if
+ * that is not the reason.  Free the text. */
+char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
+
 /* True if the value of one of the two variants is a lower bound, so that their true difference could miss the goal. */
 bool expectation_difference_may_miss(const Expect *expect, const Samples *samples, guint variant, guint point);
 

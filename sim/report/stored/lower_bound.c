@@ -7,6 +7,12 @@
 #include "core/metric_text.h"
 #include "report/format/measure.h"
 #include "report/stored/delivery_interval.h"
+#include "world/result.h"
+
+double metric_in_result(const void *runs, const char *metric)
+{
+    return result_metric(runs, metric);
+}
 
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
 {
@@ -27,4 +33,14 @@ bool time_is_unended(const char *metric, MetricLookup *value_of, const void *run
     if (open && measure_is_built_in(open))
         return value_of(runs, open) > 0;
     return ended && value_of(runs, ended) < 1;
+}
+
+bool time_lacks_end(const char *metric, MetricLookup *value_of, const void *runs)
+{
+    const MetricName *declared = measure_find(metric);
+    if (!metric_text(declared, METRIC_UNENDED))
+        return false;
+
+    const MetricCases *cases = metric_cases(declared);
+    return time_is_unended(metric, value_of, runs) || (cases && value_of(runs, cases->share) < 1);
 }

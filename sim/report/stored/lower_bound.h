@@ -6,8 +6,13 @@
 /* Returns a metric of one run, or its mean over several runs; NaN if it has no value. */
 typedef double MetricLookup(const void *runs, const char *metric);
 
+MetricLookup metric_in_result; /* for one RunResult */
+
 /* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs);
 
 /* True for the length of a gap or outage that had not ended in some run. */
 bool time_is_unended(const char *metric, MetricLookup *value_of, const void *runs);
+
+/* True if the metric has METRIC_UNENDED, and a period had not ended in some run.  The value may leave that period out. */
+bool time_lacks_end(const char *metric, MetricLookup *value_of, const void *runs);

@@ -39,6 +39,9 @@ bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
 /* True for the length of a gap or outage that had not ended in some run. */
 bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
 
+/* Returns the number of runs with time_lacks_end(). */
+guint validity_unended_runs(const Samples *samples, guint variant, guint point, const char *metric);
+
 /* True for a cost per delivery that lacks the last rounds of some run. */
 bool validity_cuts_cost(const Samples *samples, guint variant, guint point, const char *metric);
 

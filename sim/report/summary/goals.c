@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "report/judge/cell.h"
 #include "report/judge/expectation.h"
 #include "report/stored/absence.h"
 #include "report/stored/sweep.h"
@@ -90,6 +91,21 @@ static char *row_text(const Samples *samples, const Verdict *verdict)
     return g_string_free(text, FALSE);
 }
 
+/* Adds the value with the marks that it has in other tables, and returns these. */
+static guint add_observed(Table *table, const Samples *samples, const Verdict *verdict, Scale scale)
+{
+    int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
+    int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
+    guint marks = 0;
+    if (variant >= 0 && point >= 0 && !verdict->expect->against && !isnan(verdict->observed))
+        marks = cell_judge(samples, (guint)variant, (guint)point, verdict->expect->metric).marks;
+
+    g_autofree char *number = observed_text(verdict, scale);
+    table_take(table, g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,
+                                  summary_symbols(marks & MARKS_AFTER_NUMBER), NULL));
+    return marks;
+}
+
 static void add_verdict(Table *table, const Samples *samples, const Verdict *verdict)
 {
     const Expect *expect = verdict->expect;
@@ -102,10 +118,17 @@ static void add_verdict(Table *table, const Samples *samples, const Verdict *ver
     g_autofree char *row = row_text(samples, verdict);
     table_add(table, expect->name);
     table_take(table, g_strconcat(heading, *row ? ": " : "", row, NULL));
-    table_take(table, observed_text(verdict, scale));
+    guint marks = add_observed(table, samples, verdict, scale);
     table_take(table, limit_text(expect, scale));
     table_add(table, verdict->holds ? "holds" : "fails");
 
+    g_autoptr(GPtrArray) notes = notices_new();
+    marks_explain(samples, marks, notes);
+    table_add_notes(table, notes);
+
+    g_autofree char *unended = expectation_unended_text(samples, verdict);
+    if (unended)
+        table_note(table, "", "\"%s\" fails, because %s.", expect->name, unended);
     if (expectation_has_mean_cost(expect, samples))
         table_note(table, "", MEAN_COSTS);
 }
