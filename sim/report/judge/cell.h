@@ -7,6 +7,7 @@
 #include "report/stored/samples.h"
 
 #define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
+#define CELL_UNDEFINED "undefined"   /* stands in place of an interruption */
 
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {
@@ -18,6 +19,7 @@ typedef enum {
     MARK_UNTIL_RESTART,
     MARK_CUT_OFF,
     MARK_UNENDED,
+    MARK_GROWING,
     MARK_ROUNDS_LEFT,
     MARK_ENDLESS,
     MARK_OVERLOADED,

@@ -32,9 +32,3 @@ const char *failure_table_title(const Samples *samples)
     }
     return g_intern_string(words.text->str);
 }
-
-bool setup_keeps_failing(const Samples *samples, guint variant)
-{
-    const VariantPhrases *phrases = variant_phrases(samples, variant);
-    return phrases && phrases->keeps_failing;
-}

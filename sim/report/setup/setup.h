@@ -34,6 +34,3 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
 
 /* The title of the table on the publications sent during the failure.  The text is interned. */
 const char *failure_table_title(const Samples *samples);
-
-/* True if a failure of the variant recurs, like churn. */
-bool setup_keeps_failing(const Samples *samples, guint variant);

@@ -50,7 +50,7 @@ void failure_add_phases(TableBuilder *builder, GPtrArray *legend);
 /* Adds the overall ratio, that before the failure, and that after it or else at the end. */
 void failure_add_other_phases(TableBuilder *builder, GPtrArray *legend);
 
-void failure_add_dip(TableBuilder *builder, GPtrArray *legend);
+void failure_add_interruption(TableBuilder *builder, GPtrArray *legend);
 
 /* Appends a footnote if some rows of the table on the failure have none. */
 void failure_table_explain(const Summary *summary, GPtrArray *legend);

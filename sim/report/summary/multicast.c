@@ -67,7 +67,7 @@ static void add_failure_table(TableBuilder *builder)
         const char *heading = column_group(builder->summary, "latency, 99th percentile", HEADLINE_LATENCY);
         builder_add_named(builder, HEADLINE_LATENCY, NULL, heading);
     }
-    failure_add_dip(builder, legend);
+    failure_add_interruption(builder, legend);
     failure_table_explain(builder->summary, legend);
 
     SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));
@@ -91,12 +91,12 @@ static void add_stream_table(TableBuilder *builder)
     notes_on_costs(builder->samples, table->footnotes);
 }
 
-/* The maximum latency reveals a protocol that avoids a dip by delivering late. */
+/* The maximum latency shows how late a protocol delivers to keep its ratios high. */
 static void add_phase_table(TableBuilder *builder)
 {
     g_autoptr(GPtrArray) legend = notices_new();
     failure_add_phases(builder, legend);
-    failure_add_dip(builder, legend);
+    failure_add_interruption(builder, legend);
     if (headline_has(builder->samples, "latency_max_ms"))
         builder_add(builder, "latency_max_ms", 0);
 

@@ -22,7 +22,6 @@ typedef struct {
     bool catches_up;      /* nodes restart, and then fetch earlier publications */
     const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
     bool restarts;        /* nodes restart */
-    bool keeps_failing;   /* a failure such as churn hits again and again, and is not just background to another */
 } VariantPhrases;
 
 void variant_phrases_free(gpointer phrases);
