@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts the copies of publications that are sent.  Most messages carry one.  A batch carries several, a packet is the
- * part of one that its size says, and so are the segments that a connection sends again. */
+ * part of one that its size says, and so are the segments that a connection sends again, and the messages of a
+ * protocol with TRAIT_SENDS_PARTS. */
 #pragma once
 #include "world/world_private.h"
 
@@ -14,6 +15,11 @@ int64_t copies_in_message(const World *world, const Message *message);
  * again.  `count` may be negative.  The second returns the parts that it has added, which are at most 0. */
 void copies_count_batch(World *world, const Message *batch, int count);
 int64_t copies_count_resent(World *world, const Message *message, uint64_t bytes);
+
+/* For TRAIT_SENDS_PARTS.  The first returns the share of its publications that a payload message carries, at most 1.
+ * Call the second in addition to count_sent(), like copies_count_batch(). */
+double message_share(const World *world, const Message *message);
+void copies_count_part(World *world, const Message *message, int count);
 
 /* Returns the number of copies of the publications that count.  Call it before deliveries_end(). */
 double copies_sent(const World *world);
