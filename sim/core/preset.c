@@ -3,29 +3,18 @@
 
 #include <string.h>
 
-/* The entry after the last table stays empty, and ends each search. */
-static struct {
-    const Param *params;
-    const Preset *rows;
-} tables[8];
+static GHashTable *tables; /* maps a table of keys to its presets */
 
 void presets_add(const Param *params, const Preset *rows)
 {
-    size_t i = 0;
-    while (tables[i].params)
-        i++;
-    g_assert(i + 1 < G_N_ELEMENTS(tables));
-
-    tables[i].params = params;
-    tables[i].rows = rows;
+    if (!tables)
+        tables = g_hash_table_new(NULL, NULL);
+    g_hash_table_insert(tables, (gpointer)params, (gpointer)rows);
 }
 
 const Preset *presets_of(const Param *params)
 {
-    size_t i = 0;
-    while (tables[i].params && tables[i].params != params)
-        i++;
-    return tables[i].rows;
+    return tables ? g_hash_table_lookup(tables, params) : NULL;
 }
 
 void preset_apply(const Param *params, const Keys *keys, void *config)

@@ -5,6 +5,8 @@
 
 #include <structmember.h>
 
+#include "protocol/packets.h"
+
 static PyPublication *spare; /* a free list of one object, which saves an allocation per message */
 
 PyObject *publication_lend(NodeId sender, const Message *message)
@@ -154,6 +156,14 @@ static PyObject *get_published(PyObject *self, void *unused)
     return PyFloat_FromDouble((double)((PyPublication *)self)->facts.published / SIM_S);
 }
 
+static PyObject *get_whole(PyObject *self, void *unused)
+{
+    const PyPublication *object = (PyPublication *)self;
+    if (!turn.node || turn.run->serial != object->run)
+        return PyErr_Format(PyExc_ValueError, "this publication belongs to an earlier run");
+    return PyLong_FromUnsignedLong(node_packet(turn.node, object->id).whole);
+}
+
 /* A publication cannot be changed, so it is its own copy. */
 static PyObject *itself(PyObject *self, PyObject *unused)
 {
@@ -169,7 +179,11 @@ static PyMemberDef members[] = {
     { "hops", T_USHORT, offsetof(PyPublication, hops), READONLY, NULL },
     { 0 },
 };
-static PyGetSetDef attributes[] = { { "published", get_published, NULL, NULL, NULL }, { 0 } };
+static PyGetSetDef attributes[] = {
+    { "published", get_published, NULL, NULL, NULL },
+    { "whole", get_whole, NULL, NULL, NULL },
+    { 0 },
+};
 static PyMethodDef methods[] = {
     { "__copy__", itself, METH_NOARGS, NULL },
     { "__deepcopy__", itself, METH_O, NULL },

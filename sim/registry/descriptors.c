@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "core/error.h"
+#include "core/preset.h"
 #include "protocol/fail.h"
 #include "registry.h"
 #include "registry/undeclared.h"
@@ -124,6 +125,8 @@ static const Param *params_completed(const Param *params)
     for (size_t i = 0; i < count; i++)
         if (!copy[i].help)
             copy[i].help = "a key of a plug-in";
+    if (presets_of(params))
+        presets_add(copy, presets_of(params));
     return copy;
 }
 

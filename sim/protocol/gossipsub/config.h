@@ -5,6 +5,8 @@
 #pragma once
 #include <math.h>
 
+#include "core/memory.h"
+#include "protocol/extended.h"
 #include "protocol/gossipsub/score.h"
 #include "protocol/protocol.h"
 
@@ -12,8 +14,17 @@ typedef enum { FIRST_IDONTWANT, FIRST_MESH, FIRST_ALL, FIRST_NONE } ControlFirst
 typedef enum { REFUSES_NONE, REFUSES_INBOUND, REFUSES_ALL } Refusal;
 typedef enum { BUNDLE_NONE, BUNDLE_IHAVE, BUNDLE_ALL } Bundle;
 
+typedef struct Extension Extension; /* a plug-in's protocol that extends GossipSub; see extension_private.h */
+
+enum { OWN_CONFIG_MOST = 4096 }; /* bytes for the keys of an extension */
+
 /* keys.c explains each member. */
 typedef struct {
+    /* These are zero without an extension. */
+    _Alignas(max_align_t) char own[OWN_CONFIG_MOST];
+    const Extension *extension;
+    uint32_t first_counter, first_tag; /* of GossipSub */
+
     uint32_t d, d_low, d_high, d_lazy, mcache_len, mcache_gossip;
     double gossip_factor;
     SimTime heartbeat, fanout_ttl, prune_backoff;
@@ -52,6 +63,46 @@ extern const MetricName gossipsub_counters[], gossipsub_values[];
 extern const Param gossipsub_params[];
 
 void gossipsub_check(void *data, const Keys *keys);
+
+/* ---- sharing a node with an extension ---- */
+
+/* The state of GossipSub is at the end of the node's state.  It fills whole cache lines, so no padding follows it. */
+#define GOSSIPSUB_STATE_SIZE(State) ((sizeof(State) + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE)
+#define GOSSIPSUB_STATE(self, State) ((State *)(void *)((char *)node_state_end(self) - GOSSIPSUB_STATE_SIZE(State)))
+
+static inline void gossipsub_count(Node *self, const Config *config, uint32_t counter, uint64_t amount)
+{
+    node_counter_add(self, config->first_counter + counter, amount);
+}
+
+static inline void gossipsub_after(Node *self, const Config *config, SimTime delay, uint32_t tag)
+{
+    (void)node_after(self, delay, config->first_tag + tag);
+}
+
+/* What each implementation does for the functions of protocol/gossipsub.h. */
+typedef struct {
+    bool (*send)(Node *self, NodeId to, uint32_t publication, bool announces); /* false: nothing was sent */
+    bool (*has_seen)(Node *self, uint32_t publication);
+    bool (*in_mesh)(Node *self, NodeId other, uint32_t group);
+} Relay;
+
+extern const Relay gossipsub_basic_relay, gossipsub_deployed_relay;
+
+bool gossipsub_is_neighbor(const Node *self, NodeId other);
+
+/* These call the rules of an extension. */
+bool extension_forwards(const Extension *extension);
+void extension_forward(Node *self, uint32_t publication, uint16_t hops, NodeId from, NodeId *peers, uint32_t count);
+void extension_duplicate(Node *self, const Message *copy, NodeId from);
+
+/* True if an extension replaces the sending of new publications. */
+static inline bool has_own_forward(const Config *config)
+{
+    return G_UNLIKELY(config->extension != NULL) && extension_forwards(config->extension);
+}
+
+/* ---- what both implementations compute ---- */
 
 /* Returns sum / count, or 0 if `count` is 0.  It rounds to a multiple of 2^-20, so that sums of these means do not
  * depend on their order, and thus on the number of threads. */

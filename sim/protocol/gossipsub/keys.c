@@ -15,7 +15,8 @@
 #define MOST 1e12
 #define YEAR 3.2e16
 
-/* The keys before `preset` are those of basic.c. */
+/* The keys before `preset` are those of basic.c.  A key that is newer than 1.4.0 needs KEY_SINCE, so that it yields to the
+ * key of a plug-in that extends GossipSub. */
 const Param gossipsub_params[] = {
     { "d", PARAM_COUNT, FIELD(d), "6", 0, 1000, "target number of mesh neighbors per group", NULL },
     { "d-low", PARAM_COUNT, FIELD(d_low), "5", 0, 1000,

@@ -25,6 +25,7 @@ class Publication:
     group: int          # the group that receives it; 0: all nodes
     hops: int           # from the source to this node
     published: float    # time of the publication, seconds
+    whole: int          # for a packet of a workload with `packets`, the id of its publication; else the same as id
 
     def __lt__(self, other: Publication) -> bool:
         raise RuntimeError(_OUTSIDE)
@@ -153,11 +154,30 @@ class Node(Member):
         raise RuntimeError(_OUTSIDE)
 
     def opened_connection(self, other: int, /) -> bool:
-        """Return True if this node has opened the connection, False if the other one has."""
+        """Return True if this node has opened the connection.  This is drawn for each pair, on any overlay."""
         raise RuntimeError(_OUTSIDE)
 
     def connection_is_up(self, other: int, /) -> bool:
         """Return False while the connection to a neighbor is broken."""
+        raise RuntimeError(_OUTSIDE)
+
+
+class Router(Node):
+    """The GossipSub of one node."""
+
+    def push(self, to: int, publication: Publication) -> bool:
+        """Send a copy to a neighbor now.  Return False if nothing was sent.
+
+        That happens after the neighbor's IDONTWANT, at a full send queue, if the link is gone, and if the publication
+        is not validated yet or has left the cache."""
+        raise RuntimeError(_OUTSIDE)
+
+    def announce(self, to: int, publication: Publication) -> bool:
+        """Send an IHAVE to a neighbor now; GossipSub answers its IWANT.  The result is as for push()."""
+        raise RuntimeError(_OUTSIDE)
+
+    def in_mesh(self, other: int, group: int | None = None) -> bool:
+        """Return True if a node is in this node's mesh for a group; by default, for any group."""
         raise RuntimeError(_OUTSIDE)
 
 

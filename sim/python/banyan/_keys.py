@@ -8,8 +8,9 @@ import types
 import typing
 from typing import Any, NamedTuple
 
-from . import _mistakes
+from . import _inherited, _mistakes
 from ._source import BASES, OURS, Files, Mistake, Source, owner_of
+from .gossipsub import GossipSub
 
 _PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
 _UNITS = ("duration", "share", "rate", "size")
@@ -111,7 +112,9 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
         raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
                       "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
 
-    is_method = hasattr(BASES[role_of(protocol)], attribute) and attribute not in (*LATER, "connected")
+    base = GossipSub if issubclass(protocol, GossipSub) else BASES[role_of(protocol)]
+    is_method = (hasattr(base, attribute) and attribute not in (*LATER, "connected")
+                 and not _inherited.is_inherited(attribute))
     if attribute in _TAKEN or is_method or role_of(protocol) == "protocol" and re.match("over(_|$)", attribute):
         raise Mistake(f"{where}: Banyan uses this name; give the key another one")
     if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
@@ -178,6 +181,19 @@ def _has_at_end(protocol: type, measures: dict[str, str], code: Source) -> bool:
     return bool(measures)
 
 
+def _sends_parts(protocol: type, keys: set[str], code: Source) -> bool:
+    """A class that was written before 1.4.0 may have a key or a constant of this name."""
+    if getattr(protocol, "sends_parts", None) is not True or role_of(protocol) != "protocol":
+        return False
+    if "sends_parts" not in keys and not code.reads("sends_parts"):
+        return True
+
+    _mistakes.note(f"{protocol.__name__}.sends_parts{code.place('sends_parts')} is the class's own attribute, so each "
+                   "message counts as a whole copy.  To declare parts, write sends_parts = True without an annotation, "
+                   "and do not read it")
+    return False
+
+
 def _rows(metrics: dict[str, str]) -> tuple[tuple[str, str, str], ...]:
     return tuple((name, name.replace("_", " "), text) for name, text in metrics.items())
 
@@ -205,6 +221,14 @@ class Description:
         self.publishes = owner_of(kind, "publish") is not None
         self.creates = self.role == "protocol" and "new_publication" not in keys and code.calls_ours("new_publication")
         self.connected = self.role == "overlay" and "connected" not in keys and bool(getattr(kind, "connected"))
+        self.sends_parts = _sends_parts(kind, keys, code)
+
+        self.extends = issubclass(kind, GossipSub)
+        self.forwards = self.creates or owner_of(kind, "forward") is not None      # it gets the new publications
+        self.sees_duplicates = owner_of(kind, "duplicate") is not None
+        self._forward_place = f"{kind.__name__}.forward(){code.place('forward')}"
+        if self.extends:
+            _inherited.check_subclass(code, keys)
 
         # The methods of LATER that the class must not see, because it may test for an attribute of its own.
         self.hidden: list[str] = []
@@ -226,7 +250,7 @@ class Description:
             _mistakes.check_state(kind)
         elif self.counters or self.measures:
             raise Mistake(f"{kind.__name__}: a banyan.Graph has no counters or measures; use a banyan.Overlay")
-        _mistakes.check_hooks(self.role, code)
+        _mistakes.check_hooks("gossipsub" if self.extends else self.role, code)
 
     def row(self) -> tuple[Any, ...]:
         """Return the description in the form that load.c reads."""
@@ -234,13 +258,17 @@ class Description:
                       "|".join(map(str, key.choices)) or None) for key in self.keys)
         file = self.path.rpartition("/")[2].encode(errors="replace").decode()
         return (self, self.role, self.name, self.summary, file, keys, _rows(self.counters), _rows(self.measures),
-                self.has_at_end, self.detects, self.publishes, self.creates, self.connected)
+                self.has_at_end, self.detects, self.publishes, self.creates, self.connected, self.sends_parts,
+                self.extends, self.forwards, self.sees_duplicates)
 
     def silence(self, topic: str) -> bytes:
         return self._silences[topic].encode(errors="replace")
 
     def advice(self, key: str) -> str | None:
         return self._advice.get(key)
+
+    def refuse_returned_peers(self) -> None:
+        raise Mistake(f"{self._forward_place} must not return the peers; call self.push(peer, publication) for each")
 
     def refuse_key(self, key: str) -> None:
         raise Mistake(f"{self.variable}.{key.replace('-', '_')}: every overlay has this key; give yours another name")

@@ -8,10 +8,12 @@ import types
 from typing import Any
 
 from ._source import BASES, OURS, Mistake, Source, owner_of
+from .gossipsub import GossipSub
 
 # The methods that Banyan calls, and what else people call them.
 HOOKS = {
     "protocol": ("start", "publish", "receive", "neighbor_up", "neighbor_down", "at_end"),
+    "gossipsub": ("start", "forward", "duplicate", "receive", "neighbor_up", "neighbor_down", "at_end"),
     "overlay": ("start", "receive", "unreachable", "at_end"),
     "graph": ("links",),
 }
@@ -19,7 +21,7 @@ _SYNONYMS = {
     "start": "init initialize setup begin boot", "publish": "broadcast multicast", "receive": "message recv msg",
     "neighbor_up": "neighboradded newneighbor peerup linkup", "at_end": "end finish",
     "neighbor_down": "neighborremoved neighborlost peerdown linkdown", "links": "edges build",
-    "unreachable": "neighbordown",
+    "unreachable": "neighbordown", "forward": "relay", "duplicate": "dup",
 }
 _MIN_SIMILARITY = 0.8       # about one wrong letter in five
 
@@ -54,7 +56,7 @@ def misspelt(role: str, source: Source) -> dict[str, str]:
     found = {}
     for base in kind.__mro__:
         for name, value in vars(base).items():
-            is_known = hasattr(BASES[role], name) or name in HOOKS[role]
+            is_known = hasattr(BASES.get(role, GossipSub), name) or name in HOOKS[role]
             if base in OURS or not isinstance(value, types.FunctionType) or is_known or source.mentions(name):
                 continue
             import difflib

@@ -7,11 +7,12 @@ import os
 import sys
 from typing import Iterable, Iterator
 
+from .gossipsub import GossipSub
 from .overlay import Graph, Overlay
 from .protocol import Protocol
 
 BASES = {"protocol": Protocol, "overlay": Overlay, "graph": Graph}
-OURS = {base for role in BASES.values() for base in role.__mro__}
+OURS = {base for role in (*BASES.values(), GossipSub) for base in role.__mro__}
 
 
 class Mistake(Exception):
@@ -41,7 +42,8 @@ class Files:
 
 
 def _subclass_names(kind: type) -> set[str]:
-    return {name for other in type.__subclasses__(kind) for name in (other.__name__, *_subclass_names(other))}
+    others = type.__subclasses__(kind)
+    return {other.__name__ for other in others if other not in OURS}.union(*map(_subclass_names, others))
 
 
 def _walk(node: ast.AST, skipped: set[str]) -> Iterator[ast.AST]:
@@ -85,7 +87,8 @@ class Source:
 
         path, body = self.classes[owner]
         for node in body.body:
-            targets = [node, *(part for target in getattr(node, "targets", []) for part in ast.walk(target))]
+            targets = [node, getattr(node, "target", None),
+                       *(part for target in getattr(node, "targets", []) for part in ast.walk(target))]
             if any(attribute in (getattr(part, "name", None), getattr(part, "id", None)) for part in targets):
                 return f" ({os.path.basename(path)}, line {node.lineno})"
         return ""
@@ -113,7 +116,7 @@ class Source:
         """True if the code uses Banyan's method of this name, and not something of its own that has the same name."""
         owners = [base for base in self.kind.__mro__ if name in vars(base) and base not in OURS]
         if owners:
-            return any(text.startswith("super(") or text.endswith(("Protocol", "Overlay"))
+            return any(text.startswith("super(") or text.endswith(("Protocol", "Overlay", "GossipSub"))
                        for text in self._reads_in(owners[-1], name))
 
         if self.sets(name):

@@ -23,6 +23,7 @@ class Protocol(Node):
 
     name: ClassVar[str]                         # [protocol] kind = NAME; default: the name of the class in lower case
     counters: ClassVar[Collection[str]] = ()    # names for count(); a dict gives each a description
+    sends_parts: ClassVar[bool]                 # True: a message counts as its share of the publication's size
 
     def start(self) -> None:
         """The node comes up.  Create its state here."""

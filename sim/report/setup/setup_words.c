@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/phrase.h"
+#include "protocol/gossipsub/extension.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/stored/settings.h"
@@ -54,7 +55,7 @@ const Param *setting_param(const Ini *settings, const Section *section, const ch
     const Variant *kind = section_variant(section);
     const Param *own = kind ? params_find(kind->params, key) : NULL;
     if (own)
-        return of_plugins || !registry_is_added(kind) ? own : NULL;
+        return of_plugins || !registry_is_added(kind) || extension_inherits_key(kind, key) ? own : NULL;
 
     const Param *common = params_find(section->type->params, key);
     return common || !kind ? common : mesh_param(section, kind, key);

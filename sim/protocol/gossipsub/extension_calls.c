@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The functions that a plug-in calls during a run (protocol/gossipsub.h). */
+#include "core/error.h"
+#include "protocol/built_in.h"
+#include "protocol/fail.h"
+#include "protocol/gossipsub/extension_private.h"
+
+/* Returns NULL, and ends the run, if the protocol is no extension. */
+static Dispatch *dispatch_checked(Node *self, const char *called)
+{
+    if (kind_is_extension(node_protocol_kind(self)))
+        return dispatch_of(self, extension_of(self));
+
+    node_fail(self, "%s() is only for a protocol that extends GossipSub; add EXTENDS_GOSSIPSUB below the Protocol",
+              called);
+    return NULL;
+}
+
+static const Relay *relay_of(const Dispatch *dispatch)
+{
+    return dispatch->base == &protocol_gossipsub ? &gossipsub_deployed_relay : &gossipsub_basic_relay;
+}
+
+/* Binary search. */
+bool gossipsub_is_neighbor(const Node *self, NodeId other)
+{
+    uint32_t degree = node_degree(self), low = 0;
+    for (uint32_t high = degree; low < high;) {
+        uint32_t middle = low + (high - low) / 2;
+        if (node_neighbor(self, middle) < other)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < degree && node_neighbor(self, low) == other;
+}
+
+/* Sets *error if a call has sent nothing because of a mistake.  On a dynamic overlay, a neighbor can leave while the
+ * plug-in waits, so this is none. */
+static void find_mistake(Node *self, const Relay *relay, NodeId to, uint32_t publication, GError **error)
+{
+    if (!relay->has_seen(self, publication) && !node_has(self, publication))
+        error_set(error, SIM_ERROR_RANGE,
+                  "this node does not have publication %u; use one that it got in forward() or duplicate()",
+                  publication);
+    else if (!node_overlay_is_dynamic(self) && !gossipsub_is_neighbor(self, to))
+        error_set(error, SIM_ERROR_RANGE, "node %u is not a neighbor of node %u; use one of the peers or neighbors", to,
+                  node_id(self));
+}
+
+static bool send_checked(Node *self, NodeId to, uint32_t publication, bool announces, GError **error)
+{
+    Dispatch *dispatch = dispatch_of(self, extension_of(self));
+    if (to >= node_count(self) || to == node_id(self))
+        return error_set(error, SIM_ERROR_RANGE, "%u is not the number of another node; use one of the peers", to);
+    if (!node_publication_exists(self, publication))
+        return error_set(error, SIM_ERROR_RANGE,
+                         "there is no publication %u; use one that this node got in forward() or duplicate()",
+                         publication);
+    if (!dispatch->base)
+        return false;
+
+    const Relay *relay = relay_of(dispatch);
+    const char *function = g_steal_pointer(&dispatch->function);
+    bool sent = relay->send(self, to, publication, announces);
+    dispatch->function = function;
+
+    if (!sent)
+        find_mistake(self, relay, to, publication, error);
+    return sent;
+}
+
+bool gossipsub_send_at(const char *place, Node *self, NodeId to, uint32_t publication, bool announces)
+{
+    const char *called = announces ? "gossipsub_announce" : "gossipsub_push";
+    if (!dispatch_checked(self, called))
+        return false;
+
+    g_autoptr(GError) error = NULL;
+    bool sent = send_checked(self, to, publication, announces, &error);
+    if (error)
+        node_fail(self, "%s%s%s(): %s", place ? place : "", place ? ": " : "", called, error->message);
+    return sent;
+}
+
+/* The parentheses keep the macros of these names away. */
+bool(gossipsub_push)(Node *self, NodeId to, uint32_t publication)
+{
+    return gossipsub_send_at(NULL, self, to, publication, false);
+}
+
+bool(gossipsub_announce)(Node *self, NodeId to, uint32_t publication)
+{
+    return gossipsub_send_at(NULL, self, to, publication, true);
+}
+
+bool gossipsub_in_mesh(Node *self, NodeId other, uint32_t group)
+{
+    const Dispatch *dispatch = dispatch_checked(self, "gossipsub_in_mesh");
+    return dispatch && dispatch->base && relay_of(dispatch)->in_mesh(self, other, group);
+}
+
+/* ---- keys ---- */
+
+/* Returns false if the value is no number. */
+static bool read_number(ParamType type, const void *field, double *number)
+{
+    switch (type) {
+    case PARAM_COUNT:
+        *number = *(const uint32_t *)field == PARAM_NO_COUNT ? (double)NAN : *(const uint32_t *)field;
+        return true;
+    case PARAM_SIZE:
+        *number = *(const uint64_t *)field == UINT64_MAX ? NAN : (double)*(const uint64_t *)field;
+        return true;
+    case PARAM_DURATION:
+        *number = *(const SimTime *)field < 0 ? NAN : (double)*(const SimTime *)field;
+        return true;
+    case PARAM_DURATION_LAW:
+        *number = ((const Distribution *)field)->kind == LAW_ABSENT ? NAN : distribution_mean(field);
+        return true;
+    case PARAM_NUMBER:
+    case PARAM_SHARE:
+        *number = *(const double *)field;
+        return true;
+    case PARAM_BOOL:
+        *number = *(const bool *)field;
+        return true;
+    case PARAM_CHOICE:
+        *number = *(const int *)field;
+        return true;
+    default:
+        return false;
+    }
+}
+
+double gossipsub_key(Node *self, const char *key)
+{
+    double number = NAN;
+    if (!dispatch_checked(self, "gossipsub_key"))
+        return number;
+
+    const Param *param = key ? params_find(gossipsub_params, key) : NULL;
+    if (!param)
+        node_fail(self, "gossipsub_key(): unknown key '%s'; 'banyan explain gossipsub' lists the keys", key ? key : "");
+    else if (!read_number(param->type, (const char *)node_config(self) + param->offset, &number))
+        node_fail(self, "gossipsub_key(): '%s' is not a number; give your protocol a key of its own", key);
+    return number;
+}
+
+const GossipSubAccess gossipsub_access = { gossipsub_params, extension_key_yields, send_checked };
