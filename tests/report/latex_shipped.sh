@@ -51,8 +51,8 @@ simulate() {
     [[ -z $events || $events -gt 2000000 ]] || shipped "$1" --replications 2
 }
 
-# One needs compiled plug-ins, and the others leave their protocol to `choose`.
-incomplete="plug-ins/six|questions/(block-crashes|stream-churn|unequal-uplinks)"
+# Some need plug-ins, and the others leave their protocol to `choose`.
+incomplete="plug-ins/|questions/(block-crashes|stream-churn|unequal-uplinks)"
 scenarios="scenarios/tree-vs-mesh.ini scenarios/ipc/rpc-server-crash.ini"
 [[ $* != *slow* ]] || scenarios=$(find scenarios -name '*.ini' -not -path '*/papers/*' | grep -vE "$incomplete" | sort)
 
