@@ -7,7 +7,7 @@
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
-enum { MIN_CONSTANT_PAIRS = 3 }; /* so many equal differences are significant */
+enum { MIN_CONSTANT_PAIRS = 5 }; /* so many equal differences are significant */
 
 /* Returns a Finding for each metric in `chosen` (guint) and each row outside the baseline.  Free the array. */
 GArray *comparison_list(DifferenceKind kind, const Samples *samples, Baseline baseline, const GArray *chosen);

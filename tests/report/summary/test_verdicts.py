@@ -26,11 +26,11 @@ def records_of(metric):
 
 def constant_difference():
     """A flood sends n - 1 copies on a chain, and n + 1 on a ring, whatever the latencies are."""
-    for pairs, significant in (2, "no"), (3, "yes"):
+    for pairs, significant in (4, "no"), (5, "yes"):
         study(RANDOM + SHAPES + "[sweep] overlay.nodes = 3 .. 12 step 1", pairs)
         equal({(one["significant"], one["pooled_significant"]) for one in records_of("bytes_per_byte")},
               {(significant, significant)}, f"{pairs} equal differences in each of ten rows: {significant}")
-        equal([row[-1] == "chain" for row in rows_of("bytes_per_byte")], [pairs == 3] * 10, "the table agrees")
+        equal([row[-1] == "chain" for row in rows_of("bytes_per_byte")], [pairs == 5] * 10, "the table agrees")
 
 
 def exact_difference():
