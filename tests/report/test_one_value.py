@@ -2,7 +2,8 @@
 """`precision`, `compare`, `tune` and [expect] use the statistics that are printed."""
 import json
 import re
-from math import isclose
+from math import isclose, sqrt
+from statistics import covariance, fmean, variance
 
 from document_reader import figures
 from lab import ask, banyan, check, end, equal, query, text, write
@@ -58,10 +59,19 @@ def unequal_numbers_of_runs():
     check(abs(float(re.search(r"\d+\.\d+", shown)[0]) - 100 * mean) <= 0.0501,
           "the screen shows the mean of all runs, like `run`", (mean, shown))
 
-    (paired,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree' AND "
-                            "replication IN (SELECT replication FROM run WHERE variant = 'mesh')")
-    check(abs(paired - mean) > 0.001 and f" {100 * paired:.1f} " in " ".join(text("compare", "r").split()),
-          "a note has the mean from which the difference follows", (paired, mean))
+    tree, mesh = ([value for value, in query("r")("SELECT value FROM outcome WHERE metric = 'delivery_ratio' AND "
+                                                  "variant = ? ORDER BY replication", name)]
+                  for name in ("tree", "mesh"))
+    pairs = min(len(tree), len(mesh))
+    apart = variance(tree) / len(tree) + variance(mesh) / len(mesh)
+    error = sqrt(apart - 2 * covariance(tree[:pairs], mesh[:pairs]) * pairs / len(tree) / len(mesh))
+
+    one, = found
+    check(len(tree) != len(mesh) and isclose(one["difference"], fmean(mesh) - fmean(tree)),
+          "the difference is that of the means of all runs", one)
+    check(1.96 < (one["ci95"][1] - one["difference"]) / error < 2.27,  # Student's t with 9 or more degrees of freedom
+          "its interval allows for the covariance of the pairs", (one, error))
+    check(isclose(one["variance_ratio"], error ** 2 / apart), "and so does the ratio of the variances", one)
 
 
 def differences():

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "report/stored/estimator.h"
+#include "report/stored/precision.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
 #include "report/stored/validity.h"
 
@@ -124,13 +126,20 @@ static bool needs_pooling(const char *metric, const CellEstimates *cell)
     return !isnan(cell->pooled.value) && !are_equal && measure_is_pooled(metric);
 }
 
-/* The value of a cell in those of its runs that have a partner. */
-static Estimate value_in_pairs(const char *metric, const CellEstimates *cell, const GArray *paired, bool pooled)
+/* The value of a cell in those of its runs that a difference has used. */
+static Estimate value_in_runs(const char *metric, const CellEstimates *cell, const GArray *used, bool pooled)
 {
     Estimate all = pooled ? cell->pooled : cell->mean;
-    if (!paired->len || paired->len == all.count)
+    if (!used->len || used->len == all.count)
         return all;
-    return runs_estimate(metric, paired, pooled, NULL, SAMPLES_CONFIDENCE);
+    return runs_estimate(metric, used, pooled, NULL, SAMPLES_CONFIDENCE);
+}
+
+/* The pairs alone would then waste the runs that `precision` has added to one row. */
+static bool precision_gave_unequal_runs(const Samples *samples, EntryKey key)
+{
+    guint runs = row_facts(samples, key.variant, key.point)->runs;
+    return samples_have_precision(samples) && runs != row_facts(samples, key.against, key.against_point)->runs;
 }
 
 static Difference difference_compute(const Samples *samples, EntryKey key)
@@ -143,7 +152,9 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
 
     g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
     g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
-    Paired paired = runs_subtract(name, runs, partners, pooled, SAMPLES_CONFIDENCE);
+    Paired paired = precision_gave_unequal_runs(samples, key)
+                        ? runs_subtract_means(name, runs, partners, pooled, SAMPLES_CONFIDENCE)
+                        : runs_subtract(name, runs, partners, pooled, SAMPLES_CONFIDENCE);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
 
@@ -151,7 +162,7 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
         paired.difference.exact = true;
         paired.difference.low = paired.difference.high = paired.difference.value;
     }
-    return (Difference){ value_in_pairs(name, other, runs, pooled), value_in_pairs(name, base, partners, pooled),
+    return (Difference){ value_in_runs(name, other, runs, pooled), value_in_runs(name, base, partners, pooled),
                          paired };
 }
 

@@ -168,8 +168,8 @@ static void tests_add(Tests *tests, const Samples *samples, const ComparedQuanti
 {
     const Estimate *difference = &finding->paired.difference;
     run_count_include(&tests->pairs, (guint)difference->count);
-    tests->has_unpaired_runs |= difference->count < runs_with_value(samples, finding->rows.other, finding->metric) ||
-                                difference->count < runs_with_value(samples, finding->rows.base, finding->metric);
+    tests->has_unpaired_runs |= finding->other.count < runs_with_value(samples, finding->rows.other, finding->metric) ||
+                                finding->base.count < runs_with_value(samples, finding->rows.base, finding->metric);
     keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.other, finding->other.value);
     keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.base, finding->base.value);
 

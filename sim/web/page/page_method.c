@@ -3,6 +3,7 @@
  * (docs/details/statistics.md). */
 #include "experiment/sign_flip.h"
 #include "report/stored/headline.h"
+#include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
 #include "report/summary/messaging.h"
@@ -136,6 +137,9 @@ static void describe_statistics(const Page *page, RunCount runs, bool has_compar
     if (runs.most >= FEWEST_PAIRS && runs.least <= MOST_PAIRS)
         passage_text(passage, " and a sign-flip permutation test");
     passage_text(passage, ", at the 5 %% level with Holm's correction for each metric.");
+    if (samples_have_precision(page->samples) && runs.least < runs.most)
+        say(passage, "If two values have different numbers of runs, all runs count, and the test is Welch's, with the "
+                     "covariance of the pairs.");
     say(passage, "Their intervals are neither widened nor corrected, so one can exclude 0 although the test is "
                  "undecided. Differences are computed before rounding, and those of percentages are in points.");
 }
