@@ -11,7 +11,7 @@ static void fill(RunResult *result, const RunKey *key)
 {
     bool tree = strcmp(key->variant, "tree") == 0, later = strstr(key->point, "0.2") != NULL;
     double noise = 100 + 50.0 * key->replication;           /* common to both variants */
-    double extra = tree ? 0 : (later ? second : first)[key->replication];
+    double extra = tree ? 0 : (later ? second : first)[key->replication % G_N_ELEMENTS(first)];
     synthetic_metric(result, "latency_mean_ms", noise + extra, NAN, NAN);
     synthetic_metric(result, "equal", 5, NAN, NAN);
     synthetic_metric(result, "shifted", tree ? 2 : 3, NAN, NAN);
@@ -50,6 +50,15 @@ static void names_the_better_variant(Results *results, gconstpointer unused)
     g_assert_cmpint(winner_at(samples, 0, LATENCY, 0), ==, WINNER_BASE);
     g_assert_cmpint(winner_at(samples, 1, LATENCY, 0), ==, WINNER_OTHER);
     g_assert_cmpint(winner_at(samples, 0, EQUAL, 0), ==, WINNER_NEITHER);
+    g_assert_cmpint(winner_at(samples, 0, SHIFTED, 0), ==, WINNER_UNCLEAR);
+    g_assert_cmpfloat(finding_at(samples, 0, SHIFTED, 0).p, ==, 0.25); /* three equal signs */
+}
+
+static void five_equal_differences_decide(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    results->plan->replications = 5;
+    g_autoptr(Samples) samples = results_make(results, fill);
     g_assert_cmpint(winner_at(samples, 0, SHIFTED, 0), ==, WINNER_OTHER); /* without a direction, the higher one */
 }
 
@@ -119,6 +128,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(names_the_better_variant, NULL);
     CASE(many_comparisons_are_judged_together, "swept");
+    CASE(five_equal_differences_decide, NULL);
     CASE(few_pairs_prove_nothing, NULL);
     CASE(a_crossover_names_its_neighbors, "swept");
     CASE(settings_are_sorted_by_value, "swept");
