@@ -17,6 +17,8 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names, { "all_topics_ratio", METRIC_FILE_NAME, "nodes-reached-in-all-their-topics" })
 
+METRIC_FACTS(names, { "all_topics_ratio", METRIC_OF_TRIALS })
+
 /* clang-format off */
 METRIC_CASES(names,
     { "all_topics_p50_ms", "all_topics_ratio", 0.9,

@@ -20,6 +20,8 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names, { "weight_ratio", METRIC_FILE_NAME, "weight-reached" })
 
+METRIC_FACTS(names, { "weight_two_thirds_share", METRIC_OF_TRIALS })
+
 /* clang-format off */
 METRIC_CASES(names,
     { "weight_two_thirds_ms", "weight_two_thirds_share", 1,

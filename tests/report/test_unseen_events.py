@@ -8,9 +8,10 @@ import json
 import math
 import shutil
 import sqlite3
+import statistics
 from pathlib import Path
 
-from lab import SLOW, ask, check, end, run, says, text, write
+from lab import SLOW, ask, check, end, query, run, says, text, write
 
 ONE = "[workload w]; kind = publish; publications = 1"
 CALLS = ("duration = 7 s; [network]; latency = 10 ms; [overlay]; nodes = 10; [process office]; node = 0; "
@@ -82,6 +83,10 @@ CASES = {  # the seed, the metric, its true mean, and the scenario
     "also in a single publication": (1, "delivery_ratio", 1 - 0.08 * 10 / 19, f"{CLIQUES}loss = 8 %; {ONE}"),
     "so does a crash at its ends": (
         2, "delivery_ratio", 1 - (10 + 9) / 18 / 19, f"{CLIQUES}{ONE}; [failure f]; kind = crash; count = 1"),
+    "a hub that forwards by chance stops a whole publication": (
+        2, "delivery_ratio", (1 + 0.99 * 98) / 99,
+        "[network]; latency = 10 ms; [overlay]; kind = star; nodes = 100; [protocol]; kind = flood; "
+        f"forward-probability = 99 %; {STREAM}10; source = 1"),
     "a random overlay can isolate a node": (
         5, "atomic_ratio", 0.85 ** 3 + 3 * 0.85 ** 2 * 0.15,
         "[network]; latency = 10 ms; [overlay]; kind = erdos-renyi; nodes = 3; degree = 1.7; "
@@ -154,6 +159,40 @@ use("drain = 1 s; [network]; latency = 10 ms; loss = 1 %; [overlay]; kind = kary
     f"[protocol]; kind = tree; {STREAM}200" + "".join(f"; [variant v{i}]; {keys}" for i, keys in enumerate(IDLE_KEYS)))
 intervals = [row["metrics"]["delivery_ratio"]["ci95"] for row in ask("run", "s.ini", "--fresh", "-j", 1)["variants"]]
 check(intervals == intervals[:1] * len(IDLE_KEYS), "defaults and idle failures change no interval", intervals)
+
+# A publication stops if none of the source's neighbors forwards it.  This seed has no such publication.
+use("[network]; latency = uniform(10 ms, 100 ms); [workload news]; kind = publish; [overlay]; kind = k-out; "
+    "degree = 2; nodes = 300; [protocol]; kind = flood; forward-probability = 80 %")
+found = estimate(3, "delivery_ratio")
+stopped = sum(math.exp(-2) * 2 ** extra / math.factorial(extra) * 0.2 ** (2 + extra) for extra in range(20))
+truth = (1 - stopped) ** 2  # a receiver is missed for the same reason; stops further out cost 0.2 points more
+check(found["min"] > 0.98 and covers(found, truth - 0.002), "a flood that forwards by chance can stop", found)
+if SLOW:
+    covered = sum(covers(one, truth - 0.002) for one in experiments("delivery_ratio") if one["n"] == 10)
+    check(covered >= 180, f"{covered} of 200 intervals contain {truth - 0.002:.4f}")
+
+# Without a miss, the limit is -ln(0.025) receivers in 10 runs.
+use(f"[network]; latency = 10 ms; loss = 1 %; {STREAM}10; [overlay]; kind = random-regular; degree = 8; nodes = 101; "
+    "[protocol]; kind = flood")
+check(width(estimate(1, "delivery_ratio")) < 3.69 / 1000, "eight copies are too rarely lost together to count")
+
+use(f"[network]; latency = 10 ms; {STREAM}200; group = sink; [group sink]; members = 3..3; [overlay]; kind = ring; "
+    "nodes = 7; [protocol]; kind = tree; repair = root; heartbeat = 200 ms; timeout = 1 s; "
+    "[failure f]; kind = link-cut; links = 2-3; at = 5 s; until = 15 s")
+found = estimate(1, "delivery_ratio_failure")
+ratios = [value for value, in query("out")("SELECT value FROM outcome WHERE metric = 'delivery_ratio_failure'")]
+students = 2 * 2.262 * statistics.stdev(ratios) / math.sqrt(10)
+check(0.99 * students < width(found) < 3 * students, "a fixed failure cannot cost one receiver its whole run", found)
+
+use(f"replications = 5; [network]; latency = 10 ms; {ONE}; [overlay]; kind = chain; nodes = 30; [protocol]; "
+    "kind = flood; [failure f]; kind = crash; count = 10")
+for metric in "reach_all_share", "reach_99_share":
+    check(math.isclose(estimate(1, metric)["ci95"][1], 1 - 0.025 ** (1 / 5)), f"{metric}: five failures prove no 0 %")
+says(0, "0.0 0 to 52.2", "the screen shows this interval", "run", "s.ini", "-o", "out", "--seed", 1, "--metric", metric)
+
+use(f"[network]; latency = uniform(10 ms, 20 ms); {ONE}; [overlay]; kind = chain; nodes = 3; [protocol]; kind = flood; "
+    "[expect e]; metric = reach_all_share; op = ge; value = 99 %")
+says(0, "is met, but not proven", "a goal for it gets a note, and no warning", "run", "s.ini", "--fresh", "--strict")
 
 for what, (seed, metric, truth, scenario) in CASES.items():
     use(scenario)

@@ -70,7 +70,9 @@ static void explain_equal_trials(Table *table, const Summary *summary, guint met
         const SummaryRow *row = summary_row(summary, i);
         JudgedCell shown = cell_judge(samples, row->variant, row->point, name);
         const CellEstimates *cell = samples_cell(samples, row->variant, row->point, metric);
-        if (!cell_has_equal_runs(&shown) || shown.estimate.cut || cell->trials != (double)cell->mean.count)
+        bool shows_interval = shown.estimate.low < shown.estimate.high;
+        if (!cell_has_equal_runs(&shown) || shows_interval || shown.estimate.cut ||
+            cell->trials != (double)cell->mean.count)
             continue;
         if (cell->mean.high - cell->mean.low > (widest ? widest->high - widest->low : 0))
             widest = &cell->mean;

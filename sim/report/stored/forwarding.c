@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/forwarding.h"
+
+#include <math.h>
+
+#include "registry.h"
+#include "registry/plugins.h"
+#include "report/stored/drawn_values.h"
+#include "report/stored/settings.h"
+#include "report/stored/written.h"
+
+/* The nodes that share their values of the protocol's keys. */
+typedef struct {
+    const Variant *kind;
+    const Section *protocol;
+    const Section *set; /* a section [nodes]; NULL: the nodes outside all sets */
+    bool is_complete;   /* all nodes are neighbors */
+    bool may_be_narrow; /* the overlay is a tree or a file, so a single neighbor can be the source's only way out */
+} Relays;
+
+/* Returns NULL if the protocol lacks the key. */
+static const char *value_of(const Relays *relays, const char *key)
+{
+    const Param *param = params_find(relays->kind->params, key);
+    if (!param)
+        return NULL;
+
+    g_autofree char *path = g_strconcat("protocol.", key, NULL);
+    const char *text = written_value(relays->set, path);
+    if (!text)
+        text = written_value(relays->protocol, key);
+    return text ? text : param->fallback;
+}
+
+static bool has_choice(const Relays *relays, const char *key, const char *choice)
+{
+    const char *text = value_of(relays, key);
+    return text && g_ascii_strcasecmp(text, choice) == 0;
+}
+
+static Forwarding forwarding_of_flood(const Relays *relays)
+{
+    double probability = value_constant(value_of(relays, "forward-probability"));
+    if (!(probability > 0 && probability < 1))
+        return FORWARDING_CERTAIN;
+    return relays->may_be_narrow ? FORWARDING_TO_FEW : FORWARDING_BY_CHANCE;
+}
+
+static Forwarding forwarding_of_gossip(const Relays *relays)
+{
+    bool repeats = has_choice(relays, "infect", "forever");
+    double rounds = repeats ? value_constant(value_of(relays, "rounds")) : 1;
+    if (!has_choice(relays, "mode", "push") || !isfinite(rounds))
+        return FORWARDING_CERTAIN;
+
+    /* Unless the receivers are distinct, one copy may go to the same neighbor as another. */
+    bool is_distinct = true;
+    (void)parse_bool(value_of(relays, "distinct"), &is_distinct, NULL);
+    double copies = floor(value_constant(value_of(relays, "fanout"))) * rounds - (!is_distinct || rounds > 1);
+
+    /* With two copies, three nodes can send only to each other, which is likely enough if they have few neighbors. */
+    return copies < (relays->is_complete ? 2 : 3) ? FORWARDING_TO_FEW : FORWARDING_TO_SOME;
+}
+
+static Forwarding forwarding_of_rumour(const Relays *relays)
+{
+    bool may_stop_at_once = has_choice(relays, "stop", "coin") || value_constant(value_of(relays, "k")) < 2;
+    return may_stop_at_once ? FORWARDING_TO_FEW : FORWARDING_TO_SOME;
+}
+
+static Forwarding forwarding_of(const Relays *relays)
+{
+    if (g_str_equal(relays->kind->name, "flood"))
+        return forwarding_of_flood(relays);
+    if (g_str_equal(relays->kind->name, "gossip"))
+        return forwarding_of_gossip(relays);
+    if (g_str_equal(relays->kind->name, "rumour"))
+        return forwarding_of_rumour(relays);
+    return FORWARDING_CERTAIN;
+}
+
+Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay)
+{
+    const Section *protocol = settings_section(setting, "protocol");
+    bool is_file = overlay && ((const Overlay *)overlay)->from_file;
+    Relays relays = { .kind = written_kind(protocol),
+                      .protocol = protocol,
+                      .is_complete = kind_always_has(overlay, TRAIT_ALL_LINKED),
+                      .may_be_narrow = is_file || kind_always_has(overlay, TRAIT_NO_CHOICE_OF_TREE) };
+    if (!relays.kind || registry_is_added(relays.kind))
+        return FORWARDING_CERTAIN;
+
+    Forwarding worst = forwarding_of(&relays);
+    for (guint i = 0; i < setting->sections->len; i++) {
+        relays.set = setting->sections->pdata[i];
+        Forwarding own = section_borrows(relays.set->type) ? forwarding_of(&relays) : FORWARDING_CERTAIN;
+        worst = MAX(worst, own);
+    }
+    return worst;
+}
