@@ -4,6 +4,7 @@
  * A source that restarts counts from 0 again, so each of its incarnations is a stream of its own.  A gap stays known
  * until it is filled or has left the buffers: until the largest buffer is full of later publications.  The stream of an
  * earlier incarnation stays just as long. */
+#include "protocol/store_note.h"
 #include "protocol/tree/tree.h"
 
 uint64_t tree_number(Node *self, uint32_t tree)
@@ -83,6 +84,12 @@ bool tree_stream_reach(Node *self, const TreeView *view, TreeStream *stream, uin
         return false;
 
     uint32_t oldest = trim_gaps(self, stream, end);
+    if (stream->end < oldest && ((const TreeConfig *)node_config(self))->recover) {
+        bool has_begun = stream->end > 0 && view->kept.count > 0;
+        node_note_small_store(self, "buffer", node_id(self),
+                              has_begun ? held_at(&view->kept, 0)->publication : PUBLICATION_NONE);
+    }
+
     for (uint32_t number = MAX(stream->end, oldest); number < end; number++) {
         list_grow(stream->missing, stream->missing_count, stream->missing_capacity);
         stream->missing[stream->missing_count++] = number;

@@ -20,6 +20,8 @@ static const struct {
     { REMARK_NOTE "over-idle", "protocol", "over-idle" },
     { REMARK_NOTE "suspicions", "protocol", "timeout suspect-busy" },
     { REMARK_LATE_REPAIR, "protocol", "heartbeat" },
+    { REMARK_NOTE REMARK_STORE "buffer", "protocol", "buffer" },
+    { REMARK_NOTE REMARK_STORE "keep", "protocol", "keep" },
     { REMARK_NOTE "timeout", "protocol", "timeout" },
     { REMARK_NOTE "send-window", "protocol", "timeout" },
     { REMARK_NOTE "degree", "protocol", "max-degree" },

@@ -274,4 +274,5 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes)
     explain_transport(&setup, footnotes);
     explain_carriers(&setup, footnotes);
     explain_catch_up(&setup, footnotes);
+    explain_unfair_settings(&setup, footnotes);
 }

@@ -200,6 +200,10 @@ char *transport_text(const Description *setup, guint place);
 /* True if other variants catch up after a restart, while that of row number `place` does not, and has no key for it. */
 bool cannot_catch_up(const Description *setup, guint place);
 
+/* ---- unfair.c ---- */
+
+void explain_unfair_settings(const Description *setup, GPtrArray *footnotes);
+
 /* ---- excerpt.c ---- */
 
 /* Returns a value in a form that differs from `others` (const char *; an element may be NULL).  A long one is cut

@@ -2,6 +2,7 @@
 /* Evaluates the phrases (core/phrase.h) of the variants of a plan.  The results store them as JSON, so that they keep
  * their description when a later release has other defaults. */
 #pragma once
+#include "scenario/effect/hidden.h"
 #include "scenario/plan.h"
 
 #define META_PHRASES "phrases" /* their key in the table `meta` */
@@ -22,6 +23,7 @@ typedef struct {
     bool catches_up;      /* nodes restart, and then fetch earlier publications */
     const char *catch_up; /* if they restart and do not: the line of [protocol] that changes this, or else "" */
     bool restarts;        /* nodes restart */
+    HiddenDefaults hidden;
 } VariantPhrases;
 
 void variant_phrases_free(gpointer phrases);

@@ -38,6 +38,9 @@ static inline bool result_has_remark(const RunResult *result, const char *topic)
 /* The topic of the remark that the first publication precedes the overlay. */
 #define REMARK_FORMING "forming"
 
+/* The topic of the note that a store for recovery was too small is REMARK_NOTE, this, and the key of the store. */
+#define REMARK_STORE "store "
+
 /* The topic of the note that all deliveries were over before the first repair. */
 #define REMARK_LATE_REPAIR REMARK_NOTE "late repair"
 

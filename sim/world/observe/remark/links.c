@@ -3,6 +3,7 @@
 #include "core/error.h"
 #include "core/name_list.h"
 #include "graph/arrows.h"
+#include "network/file_links.h"
 #include "protocol/built_in.h"
 #include "protocol/note.h"
 #include "scenario/effect/effects.h"
@@ -104,6 +105,24 @@ char *remark_node_text(const World *world, NodeId node)
     return g_strdup_printf("'%s'", shown);
 }
 
+/* Says what a message is spared if it leaves the links of the file. */
+static const char *escaped_text(const NetworkSettings *network)
+{
+    bool has_loss = false;
+    bool has_limit = false;
+    for (uint32_t i = 0; i < network->link_count; i++) {
+        const LinkRule *rule = &network->links[i];
+        has_loss |= file_link_of(network, rule)->has_loss;
+        has_limit |= file_link_of(network, rule)->has_bandwidth && rule->bandwidth.kind != LAW_ABSENT;
+    }
+
+    if (has_loss && has_limit)
+        return "  Such messages escape the loss and the bandwidth limit of the links, so they can look too good.";
+    if (has_loss)
+        return "  Such messages escape the loss of the links, so they can look too good.";
+    return has_limit ? "  Such messages escape the bandwidth limit of the links, so they can look too good." : "";
+}
+
 static void note_unlinked(World *world)
 {
     const Unlinked *first = world->observers.unlinked;
@@ -115,9 +134,10 @@ static void note_unlinked(World *world)
     g_autofree char *to = remark_node_text(world, first->to);
     g_autofree char *keeping = protocols_with_trait(TRAIT_KEEPS_TO_LINKS);
     node_note(&world->self, "new-links",
-              "publications passed between nodes that the %s does not link, such as %s and %s.  To keep to its links, "
-              "use %s%s.",
-              is_derived ? "file" : "overlay", from, to, is_derived ? "kind = file in [overlay], and " : "", keeping);
+              "publications passed between nodes that the %s does not link, such as %s and %s.%s  To keep to its "
+              "links, use %s%s.",
+              is_derived ? "file" : "overlay", from, to, escaped_text(&world->scenario->network),
+              is_derived ? "kind = file in [overlay], and " : "", keeping);
 }
 
 /* Names the first source from which the arrows do not lead to all nodes. */

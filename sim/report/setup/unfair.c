@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes on defaults and shared keys that treat the variants differently. */
+#include "core/declared.h"
+#include "report/format/layout.h"
+#include "report/setup/setup_private.h"
+#include "report/stored/drawn_values.h"
+#include "scenario/advice.h"
+
+enum { TIMEOUT_FACTOR = 2 }; /* default timeouts that differ by more get a note */
+
+static guint variant_at(const Description *setup, guint i)
+{
+    return description_row(setup, i)->variant;
+}
+
+static HiddenDefaults hidden_of(const Description *setup, guint i)
+{
+    const VariantPhrases *phrases = variant_phrases(setup->samples, variant_at(setup, i));
+    return phrases ? phrases->hidden : (HiddenDefaults){ 0 };
+}
+
+static char *quoted_label(const Description *setup, guint i)
+{
+    g_autofree char *label = phrase_unbroken(samples_label(setup->samples, variant_at(setup, i)));
+    return g_strdup_printf("\"%s\"", label);
+}
+
+/* Returns "key = value", in which no line breaks.  Free it. */
+static char *line_text(const char *key, const char *value)
+{
+    g_autofree char *line = g_strconcat(key, " = ", value, NULL);
+    return phrase_unbroken(line);
+}
+
+/* ---- the settling time ---- */
+
+static void explain_settling(const Description *setup, GPtrArray *footnotes)
+{
+    g_autoptr(GPtrArray) needing = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) preventing = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < setup->variants; i++) {
+        HiddenDefaults hidden = hidden_of(setup, i);
+        if (hidden.needs_settling)
+            g_ptr_array_add(needing, quoted_label(setup, i));
+        if (hidden.prevents_settling)
+            g_ptr_array_add(preventing, quoted_label(setup, i));
+    }
+    if (!needing->len || !preventing->len)
+        return;
+
+    g_autofree char *unsettled = layout_list(needing);
+    g_autofree char *reason = layout_list(preventing);
+    ResultNotice *footnote = notices_add(
+        footnotes, NOTICE_FOOTNOTE,
+        "Because of %s, no variant has a settling time. So %s can look worse than alone: the stream begins while the "
+        "nodes still choose their neighbors.",
+        reason, unsettled);
+
+    g_autofree char *line = line_text("settle", key_fact_value(params_find(settings_params, "settle"), KEY_TRY));
+    footnote->advice = g_strdup_printf("Setting [scenario]" NO_BREAK "%s lets all variants settle.", line);
+}
+
+/* ---- keys of [network] ---- */
+
+static char *network_key_advice(const Description *setup, const Param *param)
+{
+    Edit edit = { .section = "network", .key = param->name };
+    Layer layer = advice_layer(settings_layers(setup->samples), &edit);
+    g_autofree char *place = advice_place(layer == LAYER_VARIANT ? LAYER_FILE : layer, NULL, &edit);
+    g_autofree char *path = layer == LAYER_SWEEP || layer == LAYER_SET ? advice_path(&edit) : g_strdup(param->name);
+    if (!param->fallback || !*param->fallback)
+        return g_strdup_printf("To compare without it, remove %s, which is set %s.", path, place);
+
+    g_autofree char *line = line_text(path, param->fallback);
+    const char *instead = key_fact_value(param, KEY_INSTEAD);
+    return g_strdup_printf("To compare without it, set %s %s%s%s.", line, place, instead ? "; " : "",
+                           instead ? instead : "");
+}
+
+/* True if a row has another value than the default, and not from its own variant. */
+static bool inherits_key(const Description *setup, guint place, const Param *param)
+{
+    for (guint i = place; i < setup->rows->len; i += setup->variants) {
+        const RowId *row = description_row(setup, i);
+        const Ini *settings = settings_of(setup->samples, row->variant, row->point);
+        const Entry *entry = settings_entry(settings, "network", param->name);
+        if (entry && entry->layer != LAYER_VARIANT && entry->layer != LAYER_SUPPLIED &&
+            !value_is_default(param, entry->value))
+            return true;
+    }
+    return false;
+}
+
+static void explain_network_key(const Description *setup, const Param *param, GPtrArray *footnotes)
+{
+    g_autoptr(GPtrArray) ignoring = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < setup->variants; i++)
+        if (variant_ignores(setup->samples, variant_at(setup, i), "network", param->name) &&
+            inherits_key(setup, i, param))
+            g_ptr_array_add(ignoring, quoted_label(setup, i));
+    if (!ignoring->len)
+        return;
+
+    bool has_effect = false;
+    for (guint i = 0; i < setup->variants; i++)
+        has_effect |= !variant_ignores(setup->samples, variant_at(setup, i), "network", param->name) &&
+                      inherits_key(setup, i, param);
+    if (!has_effect)
+        return;
+
+    g_autofree char *variants = layout_list(ignoring);
+    ResultNotice *footnote =
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "The network's %s applies to only some variants: it has no effect in %s.", param->name, variants);
+    footnote->advice = network_key_advice(setup, param);
+}
+
+/* ---- timeouts ---- */
+
+static char *timer_line(const char *key, SimTime time)
+{
+    g_autofree char *path = g_strconcat("protocol.", key, NULL);
+    g_autofree char *value = format_duration(time);
+    return line_text(path, value);
+}
+
+static char *timeout_text(const Description *setup, guint i, SimTime timeout)
+{
+    g_autofree char *label = quoted_label(setup, i);
+    g_autofree char *time = format_duration(timeout);
+    g_autofree char *unbroken = phrase_unbroken(time);
+    return g_strdup_printf("%s in %s", unbroken, label);
+}
+
+/* Returns the first row of the variant whose default timeouts are the shortest; setup->variants if none has any. */
+static guint fastest_variant(const Description *setup)
+{
+    guint fastest = setup->variants;
+    for (guint i = 0; i < setup->variants; i++) {
+        SimTime timeout = hidden_of(setup, i).slowest.timeout;
+        if (timeout > 0 && (fastest == setup->variants || timeout < hidden_of(setup, fastest).slowest.timeout))
+            fastest = i;
+    }
+    return fastest;
+}
+
+static void explain_timeouts(const Description *setup, GPtrArray *footnotes)
+{
+    guint fastest = fastest_variant(setup);
+    if (fastest == setup->variants)
+        return;
+
+    HeartbeatTimers timers = hidden_of(setup, fastest).slowest;
+    g_autoptr(GPtrArray) slower = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) places = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < setup->variants; i++) {
+        SimTime timeout = hidden_of(setup, i).fastest.timeout;
+        if (timeout / TIMEOUT_FACTOR <= timers.timeout)
+            continue;
+
+        g_autofree char *name = phrase_unbroken(samples_variant(setup->samples, variant_at(setup, i)));
+        g_ptr_array_add(slower, timeout_text(setup, i, timeout));
+        g_ptr_array_add(places, g_strdup_printf("[variant" NO_BREAK "%s]", name));
+    }
+    if (!slower->len)
+        return;
+
+    g_autofree char *short_one = timeout_text(setup, fastest, timers.timeout);
+    g_autofree char *long_ones = layout_list(slower);
+    ResultNotice *footnote =
+        notices_add(footnotes, NOTICE_FOOTNOTE, "The default timeout is %s, but %s. A longer one delays each repair.",
+                    short_one, long_ones);
+
+    g_autofree char *heartbeat = timer_line(HEARTBEAT_KEY, timers.heartbeat);
+    g_autofree char *timeout = timer_line(TIMEOUT_KEY, timers.timeout);
+    g_autofree char *sections = layout_list(places);
+    footnote->advice = g_strdup_printf("For equal timers, set %s and %s in %s.", heartbeat, timeout, sections);
+}
+
+void explain_unfair_settings(const Description *setup, GPtrArray *footnotes)
+{
+    explain_settling(setup, footnotes);
+    for (const Param *param = network_params; param->type; param++)
+        explain_network_key(setup, param, footnotes);
+    explain_timeouts(setup, footnotes);
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/effect/hidden.h"
+
+#include "scenario/defaults/supply.h"
+#include "scenario/effect/effects.h"
+#include "scenario/layers.h"
+#include "workload/publish.h"
+
+#define SETTLED (60 * SIM_S) /* a stream that starts so late needs no settling time */
+
+static const Entry *entry_of(const Ini *setting, const char *section, const char *key)
+{
+    const Section *found = ini_section(setting, section_kind(section), NULL);
+    return found ? section_entry(found, key) : NULL;
+}
+
+/* ---- the settling time ---- */
+
+static bool forms_structure(const Scenario *scenario)
+{
+    const Protocol *protocol = scenario_protocol(scenario);
+    if (scenario_overlay(scenario)->live)
+        return true;
+    return protocol && protocol->start && !protocol_has_trait(scenario, TRAIT_LEARNS_NOTHING);
+}
+
+static bool publishes_early(const Scenario *scenario)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(workload->variant, workload->config, &schedule) || schedule.first < (double)SETTLED)
+            return true;
+    }
+    return false;
+}
+
+static bool needs_settling(const Scenario *scenario, const Ini *setting)
+{
+    if (!scenario->settle_obstacle || settings_defaults(&scenario->settings) == 1 ||
+        entry_of(setting, "scenario", "settle"))
+        return false;
+
+    Subject subject;
+    (void)subject_unnamed(scenario, "scenario", &subject);
+    return setting_applies(&subject, subject_setting(&subject, "settle").param) && forms_structure(scenario) &&
+           publishes_early(scenario);
+}
+
+/* ---- timeouts ---- */
+
+/* A variant with a heartbeat of its own has chosen the timeout that follows from it. */
+static bool chooses_timeout(const Ini *setting)
+{
+    const Entry *heartbeat = entry_of(setting, "protocol", HEARTBEAT_KEY);
+    bool has_own_heartbeat = heartbeat && (heartbeat->layer == LAYER_VARIANT || heartbeat->layer == LAYER_SWEEP);
+    return has_own_heartbeat || entry_of(setting, "protocol", TIMEOUT_KEY);
+}
+
+static void timers_include(HiddenDefaults *hidden, const Scenario *scenario, const Ini *setting)
+{
+    HeartbeatTimers timers;
+    if (!scenario->failures->len || chooses_timeout(setting) || !heartbeat_timers_find(scenario, &timers))
+        return;
+
+    if (!hidden->fastest.timeout || timers.timeout < hidden->fastest.timeout)
+        hidden->fastest = timers;
+    if (timers.timeout > hidden->slowest.timeout)
+        hidden->slowest = timers;
+}
+
+HiddenDefaults hidden_defaults_of(const Plan *plan, uint32_t variant)
+{
+    HiddenDefaults hidden = { 0 };
+    if (!plan->layers || plan->variant_count < 2)
+        return hidden;
+
+    for (uint32_t p = 0; p < plan->point_count; p++) {
+        const Scenario *scenario = plan->scenarios[(size_t)variant * plan->point_count + p];
+        g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[p].values, NULL);
+        if (defaults_settle_obstacle(setting))
+            hidden.prevents_settling = true;
+        else
+            hidden.needs_settling |= needs_settling(scenario, setting);
+        timers_include(&hidden, scenario, setting);
+    }
+    return hidden;
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The note that a store for recovery was too small. */
+#include "protocol/note.h"
+#include "protocol/store_note.h"
+#include "scenario/effect/effects.h"
+#include "world/availability.h"
+#include "world/features/note_topics.h"
+#include "world/observe/remark/remarks.h"
+#include "world/origin.h"
+
+/* Returns a value with which the store holds all publications of the run.  Free it. */
+static char *sufficient_value(const World *world, const Param *key)
+{
+    if (key->type != PARAM_COUNT)
+        return g_strdup(key_fact_value(key, KEY_CAPACITY));
+    return g_strdup_printf("%u", MIN(world->publication_count, (uint32_t)key->max));
+}
+
+void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication)
+{
+    /* A node does not count as a receiver of what was published while it was down. */
+    const World *world = self->world;
+    SimTime since =
+        publication == PUBLICATION_NONE ? world_origin(world) : node_publication(self, publication)->published;
+    if (up_since(world, receiver, world->now) > since || up_since(world, self->id, world->now) > since)
+        return;
+
+    SimTime deadline = world->scenario->settings.deadline;
+    if (deadline >= 0 && world->now - since > deadline)
+        return;
+
+    const Param *param = params_find(world->scenario->protocol.variant->params, key);
+    g_autofree char *limit = setting_text((Setting){ param, (const char *)node_config(self) + param->offset });
+    g_autofree char *enough = sufficient_value(world, param);
+    g_autofree char *topic = g_strconcat(REMARK_STORE, key, NULL);
+    node_note(self, topic,
+              "some publications could not be recovered, because a node stores only %s %s.  To store all, set "
+              "%s = %s in [protocol].",
+              param->type == PARAM_COUNT ? "the last" : "those of the last", limit, key, enough);
+}
+
+void remarks_of_stores(World *world)
+{
+    if (world->seen.all.delivered < world->seen.all.expected)
+        return;
+
+    GArray *remarks = world->result->remarks;
+    for (guint i = remarks->len; i-- > 0;)
+        if (g_str_has_prefix(g_array_index(remarks, RemarkRow, i).topic, REMARK_NOTE REMARK_STORE))
+            g_array_remove_index(remarks, i);
+}

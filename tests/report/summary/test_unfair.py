@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A default or a shared key that can decide a comparison gets a note, and the line of that note removes the cause."""
+import re
+
+from by_hand import scenario
+from lab import HERE, banyan, check, end, equal, query, write
+
+PARTITION = ("[overlay] kind = star; [protocol] kind = tree; recover = yes; buffer = 8; "
+             "[workload w] publications = 40; interval = 100 ms; [failure f] kind = partition; nodes = 2; ")
+TREES = ("[overlay] kind = pastry; nodes = 8; [protocol] kind = scribe; [workload w] publications = 2; "
+         "[variant scribe]; [variant split] protocol.kind = splitstream; protocol.stripes = 2; ")
+CRASH = "[failure f] kind = crash; nodes = 3; at = 0.5 s; "
+MESH = ("[overlay] kind = ring; nodes = 6; [workload w] publications = 1; "
+        "[variant mesh] protocol.kind = gossipsub; [variant mine] protocol.kind = hold; ")
+PLUGIN = "--plugin", f"{HERE}/claims/held.py"
+
+
+def screen(keys, *options, command="run"):
+    """Notes must not make --strict fail."""
+    file = scenario(keys)
+    done = banyan("run", file, "-o", "out", "--fresh", "-j", 1, "--strict", *options)
+    if command != "run":
+        done = banyan(command, "out", *options)
+    if done.returncode:
+        check(False, f"{keys} passes --strict", done.stderr)
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def ratio():
+    return query("out")("SELECT min(value) FROM metric WHERE name = 'delivery_ratio'")[0][0]
+
+
+def advised_buffer(keys):
+    found = re.search(r"could not be recovered.* set (buffer = \d+)", screen(keys))
+    return found and found[1]
+
+
+def small_buffer():
+    """Node 2 misses 20 publications, of which its parent still has 8."""
+    for what, keys in ("in mid-stream", "at = 0.95 s; until = 2.95 s"), ("from the start", "at = 0 s; until = 1.95 s"):
+        equal(advised_buffer(PARTITION + keys), "buffer = 40", f"a partition {what} exceeds the buffer")
+        check(ratio() < 1, "so publications are missing")
+        equal((advised_buffer(f"{PARTITION}{keys}; [protocol] buffer = 40"), ratio()), (None, 1), "the line helps")
+
+    two_sources = "at = 0.95 s; until = 2.15 s; [workload w] source = 0, 1"
+    equal(advised_buffer(PARTITION + two_sources), "buffer = 40", "two sources share the buffer")
+
+    restart = PARTITION + "kind = crash; at = 0.905 s; recover-after = 2 s"
+    check(not advised_buffer(restart) and ratio() < 1, "a node that was down is no receiver of what it cannot recover")
+    check(not advised_buffer(PARTITION + "at = 0.95 s; until = 2.95 s; [scenario] deadline = 500 ms"),
+          "a larger buffer cannot help after the deadline")
+
+    slow = ("[overlay] kind = ring; nodes = 4; [protocol] kind = plumtree; [workload w] publications = 5; "
+            "[failure f] kind = crash; nodes = 1; at = 2.5 s; [protocol] keep = ")
+    check("set keep = 1 h" in screen(slow + "1 ms") and ratio() < 1, "plumtree's store gets the note too")
+    check("could not be recovered" not in screen(slow + "1 h") and ratio() == 1, "and its line helps")
+
+
+def settling_time():
+    for command in "run", "compare":
+        shown = screen(MESH, *PLUGIN, command=command)
+        check(re.search(r'"mine", no variant has a settling time.*"mesh".*settle = 60 s', shown), f"{command} names it",
+              shown)
+
+    for what, keys in (("a written settle", "[scenario] settle = 60 s"), ("a late stream", "[workload w] start = 60 s"),
+                       ("a flood", "[variant mesh] protocol.kind = flood"),
+                       ("defaults = 1", "[scenario] defaults = 1")):
+        check("settling time" not in screen(MESH + keys, *PLUGIN), f"{what} gets no note")
+
+
+def network_keys():
+    write("links.csv", "source,target\n0,1\n1,2\n")
+    variants = "[variant own] overlay.kind = file; overlay.path = links.csv; [variant generated]; "
+    shown = screen(variants + "[network] link-bandwidth = 1 Mbit/s", command="compare")
+    check(re.search(r'no effect in "generated".*link-bandwidth = unlimited', shown), "a shared limit skips one", shown)
+
+    for what, keys in (("the advised line", "[network] link-bandwidth = unlimited"),
+                       ("a variant's own key", "[variant own] network.link-bandwidth = 1 Mbit/s")):
+        check("no effect" not in screen(variants + keys), f"{what} gets no note")
+
+    shown = screen("[network] upload = 1 Mbit/s; sharing = equal; [variant a]; [variant b] protocol.over = connection")
+    check(re.search(r'sharing applies to only some variants.*"b"', shown), "so does any key with a condition", shown)
+
+
+def links_of_a_file():
+    write("lossy.csv", "source,target,loss\n0,1,1\n1,2,1\n")
+    unicast = "[overlay] kind = file; path = lossy.csv; [protocol] kind = unicast; "
+    check("escape the loss of the links" in screen(unicast + "[network] loss = link(loss, %)"), "shortcuts lose none")
+    check("escape" not in screen(unicast + "[network] loss = 1 %"), "but the loss of the network applies to them")
+
+
+def timeouts():
+    shown = screen(TREES + CRASH)
+    lines = re.search(r'3\.5 s in "scribe", but 30 s in "split".* set (.*?) and (.*?) in \[variant split\]', shown)
+    equal(lines and lines.groups(), ("protocol.heartbeat = 1 s", "protocol.timeout = 3.5 s"), "default timeouts differ")
+
+    for what, keys in (("these lines", CRASH + "[variant split] protocol.heartbeat = 1 s; protocol.timeout = 3.5 s"),
+                       ("a chosen heartbeat", CRASH + "[variant scribe] protocol.heartbeat = 200 ms"),
+                       ("a study without failures", "")):
+        check("default timeout" not in screen(TREES + keys), f"no note for {what}")
+
+
+small_buffer()
+settling_time()
+network_keys()
+links_of_a_file()
+timeouts()
+end()
