@@ -12,6 +12,7 @@ typedef struct {
     const char *verb;   /* such as "raise"; NULL: the advice gives the value */
     KeyFactKind fact;   /* 0 unless a kind has declared it */
     const char *effect; /* what it does, in a few words; may be NULL */
+    bool is_swept;      /* the study has runs with this value */
 } RemedyCandidate;
 
 typedef struct {
@@ -52,6 +53,15 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
 
 /* Returns false if a longer run cannot help, or would only hide an overload. */
 bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate);
+
+/* Sets a much shorter timeout, and a heartbeat that suits it.  Returns false if slow repairs do not cause the misses. */
+bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
+                          RemedyCandidate *heartbeat);
+
+/* ---- remedy_sweep.c ---- */
+
+/* Puts the swept values first that have helped in the stored runs. */
+void remedy_prepend_swept(GArray *candidates, const Samples *samples, const MissTable *table, uint32_t variant);
 
 /* ---- remedy_text.c ---- */
 

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The changes that may prevent misses: lifted limits, the keys that protocols and overlays declare (core/facts.h), and the
  * settings that are suspected of delays. */
+#include <math.h>
+
 #include "analysis/why/remedies.h"
 #include "analysis/why/why_text.h"
 #include "scenario/effect/effects.h"
+#include "scenario/effect/timers.h"
 #include "scenario/groups.h"
+#include "workload/publish.h"
 
 enum { LIMITS_MOST = 8 };
 
@@ -17,7 +21,7 @@ static void candidate_add(GArray *candidates, const char *verb, KeyFactKind fact
             return;
     }
 
-    g_array_append_vals(candidates, &(RemedyCandidate){ edit, verb, fact, effect }, 1);
+    g_array_append_vals(candidates, &(RemedyCandidate){ edit, verb, fact, effect, false }, 1);
 }
 
 /* Says what core/facts.h promises of a key with this fact. */
@@ -141,6 +145,59 @@ static void add_capacities(GArray *candidates, const Scenario *scenario, const M
     }
 }
 
+static SimTime longest_run(const MissColumn *column)
+{
+    SimTime length = 0;
+    for (uint32_t i = 0; i < column->count; i++)
+        length = MAX(length, column->runs[i].mechanisms.length);
+    return length;
+}
+
+/* Returns infinity if a plug-in publishes. */
+static double all_packets(const Scenario *scenario)
+{
+    double packets = scenario_protocol(scenario)->publishes ? INFINITY : 0;
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishLoad load;
+        packets += publish_load(workload->variant, workload->config, SIM_S, &load) ? load.packets : INFINITY;
+    }
+    return packets;
+}
+
+/* Returns a value with which a store holds all publications; NULL if it already does, or if the key limits no store.
+ * Memory bounds a store, so it is never unlimited.  Free the text. */
+static char *larger_store(const Scenario *scenario, const MissColumn *column, Setting setting)
+{
+    const char *largest = key_fact_value(setting.param, KEY_CAPACITY);
+    double most;
+    if (largest && setting.param->type == PARAM_DURATION)
+        return *(const SimTime *)setting.field < longest_run(column) ? g_strdup(largest) : NULL;
+    if (!largest || setting.param->type != PARAM_COUNT || !parse_number(largest, &most, NULL))
+        return NULL;
+
+    double enough = fmin(all_packets(scenario), most);
+    return *(const uint32_t *)setting.field < enough ? g_strdup_printf("%.0f", enough) : NULL;
+}
+
+static void add_stores(GArray *candidates, const Scenario *scenario, const MissColumn *column)
+{
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+    for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
+        g_autofree char *value = larger_store(scenario, column, subject_setting(&protocol, param->name));
+        if (value && setting_applies(&protocol, param))
+            candidate_add(candidates, "raise", KEY_CAPACITY,
+                          (Edit){ .section = "protocol", .key = param->name, .value = value },
+                          "a node stores publications for longer");
+    }
+}
+
+static bool waits_for_timers(const MissColumn *column)
+{
+    return column->shares[MISS_LATE] + column->shares[MISS_REPAIRING] >= REMEDY_HELPS * column->missed;
+}
+
 static void add_shorter_waits(GArray *candidates, const Scenario *scenario)
 {
     g_autoptr(GArray) waits = why_shorter_waits(scenario);
@@ -178,13 +235,36 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
                       "lost data is sent again");
 
     /* Against other misses, a timer would help only by chance. */
-    if (column->shares[MISS_LATE] + column->shares[MISS_REPAIRING] >= REMEDY_HELPS * column->missed)
+    if (waits_for_timers(column))
         add_shorter_waits(candidates, scenario);
     if (why && why->late)
         add_blamed(candidates, why->late->causes);
     if (why && !why_is_about_latency(why))
         add_blamed(candidates, why->miss_causes);
+    add_stores(candidates, scenario, column);
     return candidates;
+}
+
+static RemedyCandidate timer_candidate(const char *key, SimTime time, const char *effect)
+{
+    g_autofree char *value = format_duration(time);
+    return (RemedyCandidate){ .edit = { .section = "protocol", .key = key, .value = g_intern_string(value) },
+                              .effect = effect };
+}
+
+bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
+                          RemedyCandidate *heartbeat)
+{
+    enum { FACTOR = 4 };
+    const SimTime longest_timeout = 2 * SIM_S; /* the usual stream lasts only a few times as long */
+    HeartbeatTimers timers;
+    if (!scenario->failures->len || !waits_for_timers(column) || !heartbeat_timers_find(scenario, &timers))
+        return false;
+
+    SimTime shorter = MIN(timers.timeout / FACTOR, longest_timeout);
+    *timeout = timer_candidate(TIMEOUT_KEY, shorter, "a failure is noticed sooner");
+    *heartbeat = timer_candidate(HEARTBEAT_KEY, MIN(timers.heartbeat, shorter / FACTOR), NULL);
+    return true;
 }
 
 bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate)
@@ -192,14 +272,12 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
     if (!(column->shares[MISS_RUN_ENDED] > 0) || is_overloaded(column))
         return false;
 
-    SimTime length = 0;
-    for (uint32_t i = 0; i < column->count; i++)
-        length = MAX(length, column->runs[i].mechanisms.length);
-
-    g_autofree char *value = format_duration(2 * MIN(length, SIM_NEVER / 2));
+    g_autofree char *value = format_duration(2 * MIN(longest_run(column), SIM_NEVER / 2));
     const char *key = scenario->settings.duration >= 0 ? "duration" : "drain";
-    *candidate = (RemedyCandidate){
-        { .section = "scenario", .key = key, .value = g_intern_string(value) }, "raise", 0, "the run lasts longer"
-    };
+    *candidate = (RemedyCandidate){ { .section = "scenario", .key = key, .value = g_intern_string(value) },
+                                    "raise",
+                                    0,
+                                    "the run lasts longer",
+                                    false };
     return true;
 }

@@ -86,7 +86,10 @@ static void explain_effects(Table *rows, const Remedies *remedies)
     for (guint i = 0; i < remedies->helpful->len; i++) {
         const Remedy *remedy = remedies->helpful->pdata[i];
         for (const RemedyCandidate *part = remedy->parts; part < remedy->parts + remedy->part_count; part++)
-            if (part->effect)
+            if (part->is_swept)
+                g_string_append_printf(text, " The sweep already has %s" NO_BREAK "=" NO_BREAK "%s.", part->edit.key,
+                                       part->edit.value);
+            else if (part->effect)
                 g_string_append_printf(text, " With %s\"%s\", %s.", part->verb ? "this " : "", part->edit.key,
                                        part->effect);
     }

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The values of the study's own sweep that already prevent the misses. */
+#include <math.h>
+
+#include "analysis/why/remedies.h"
+#include "report/stored/headline.h"
+#include "scenario/layers.h"
+
+/* Returns NaN if the results lack this row. */
+static double stored_missed(const Samples *samples, const MissTable *table, uint32_t variant, uint32_t point)
+{
+    int v = samples_find(samples->variants, table->plan->variants[variant]);
+    int p = samples_find(samples->points, table->plan->points[point].json);
+    if (v < 0 || p < 0)
+        return NAN;
+
+    double ratio = table->during_failure ? samples_named(samples, (guint)v, (guint)p, HEADLINE_OF_FAILURE).value : NAN;
+    return 1 - (isnan(ratio) ? samples_named(samples, (guint)v, (guint)p, "delivery_ratio").value : ratio);
+}
+
+static bool differs_only_in(const Plan *plan, const Point *point, const Point *other, uint32_t axis)
+{
+    for (uint32_t i = 0; i < plan->axis_count; i++)
+        if ((point->values[i] != other->values[i]) != (i == axis))
+            return false;
+    return true;
+}
+
+/* Returns the value of a swept key with the fewest misses, if the other keys stay; NULL if none helps. */
+static const char *best_value(const Samples *samples, const MissTable *table, uint32_t variant, uint32_t axis)
+{
+    const Plan *plan = table->plan;
+    const char *best = NULL;
+    double fewest = (1 - REMEDY_HELPS) * stored_missed(samples, table, variant, table->point);
+    for (uint32_t p = 0; p < plan->point_count; p++) {
+        if (!differs_only_in(plan, &plan->points[table->point], &plan->points[p], axis))
+            continue;
+
+        double missed = stored_missed(samples, table, variant, p);
+        if (missed < fewest) {
+            best = plan->points[p].values[axis];
+            fewest = missed;
+        }
+    }
+    return best;
+}
+
+/* Fewer failures, or a smaller workload, would be no remedy. */
+static bool may_be_changed(const GArray *candidates, const Edit *edit)
+{
+    for (guint i = 0; i < candidates->len; i++)
+        if (edits_have_same_key(&g_array_index(candidates, RemedyCandidate, i).edit, edit))
+            return true;
+    return g_str_equal(edit->section, "protocol");
+}
+
+void remedy_prepend_swept(GArray *candidates, const Samples *samples, const MissTable *table, uint32_t variant)
+{
+    for (uint32_t axis = table->plan->axis_count; axis-- > 0;) {
+        const Section *swept = table->plan->layers->swept->sections->pdata[axis];
+        Edit edit = { .section = g_intern_string(swept->kind),
+                      .name = g_intern_string(swept->name),
+                      .key = g_intern_string(g_array_index(swept->entries, Entry, 0).key),
+                      .value = g_intern_string(best_value(samples, table, variant, axis)) };
+        if (!edit.value || !may_be_changed(candidates, &edit))
+            continue;
+
+        RemedyCandidate candidate = { .edit = edit, .is_swept = true };
+        g_array_prepend_val(candidates, candidate);
+    }
+}
