@@ -154,6 +154,7 @@ const Overlay overlay_k_out = {
         .summary = "each node picks its own peers, as in Bitcoin; a link works in both directions",
         .source = "T. I. Fenner and A. M. Frieze, \"On the connectivity of random m-orientable graphs and digraphs\", "
                   "Combinatorica 2, 1982",
+        .omits = "replacing a peer that has failed, as Bitcoin Core does; the links never change",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .fits = fits, .degree = degree, .build = build, .build_by_latency = build_by_latency,
@@ -161,7 +162,7 @@ const Overlay overlay_k_out = {
 
 KIND_PHRASE(overlay_k_out, "each node picks {degree} [neighbor/neighbors], and links work in both directions"
                            "|each node picks some neighbors, and links work in both directions")
-KEY_PHRASES(params,
+KEY_PHRASES(params, { "degree", "the overlay does not replace a failed neighbor", "the scenario has failures" },
             { "nearest", "it picks the nearest {nearest} by latency, and any others at random", "nearest is set" },
             { "nearest", "the choice is random", NULL })
 KEY_FACTS(params, { "degree", KEY_REDUNDANCY, NULL }, { "nearest", KEY_VARIED_IF_WRITTEN, NULL })
