@@ -10,6 +10,7 @@
 #include "experiment/outputs.h"
 #include "graph/analyse.h"
 #include "graph/arrows.h"
+#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"
@@ -192,7 +193,7 @@ static void print_quantity(const OverlayFile *file, Unit kind)
 
     g_autofree char *line = link_quantity_line(&guess);
     row("in [network]", "%s", line);
-    if (guess.unit)
+    if (guess.unit && !format_defined_unit(file->details.format, guess.column, kind))
         row("", "the file has no unit; check that it is %s", guess.unit);
 }
 
@@ -202,6 +203,7 @@ static void print_advice(const Topology *topology, const OverlayFile *file, cons
     g_autoptr(Topology) largest = connected ? NULL : topology_largest(topology);
     LinkAdvice advice;
     if (topology_advise(largest ? largest : topology, &advice)) {
+        if (file) link_advice_follow_format(&advice, file->details.format);
         g_autofree char *latency = link_advice_text(&advice);
         row("latency", "latency = %s", latency);
         if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);

@@ -233,6 +233,13 @@ static bool has_host_title(const NodeTable *table)
     return false;
 }
 
+/* A single column can have no links. */
+static bool is_list_of_names(const char *path)
+{
+    g_auto(Sheet) table = { .has_texts = true };
+    return sheet_open(&table, path, 1, NULL) && table.width == 1 && table.rows > 1 && !sheet_has_numbers(&table, 0, 0);
+}
+
 GError *topology_node_table_fault(const char *path, bool *is_table)
 {
     *is_table = false;
@@ -242,7 +249,8 @@ GError *topology_node_table_fault(const char *path, bool *is_table)
     GError *reason = NULL;
     g_autoptr(NodeTable) rows = node_table_read_rows(path, &reason);
     if (!rows) {
-        if (!g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN) && !is_document(path))
+        *is_table = is_list_of_names(path);
+        if (!*is_table && !g_error_matches(reason, SIM_ERROR, SIM_ERROR_UNKNOWN) && !is_document(path))
             g_clear_error(&reason);
         return reason;
     }

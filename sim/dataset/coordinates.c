@@ -6,6 +6,7 @@
 
 #include "core/spelling.h"
 #include "core/table/sheet.h"
+#include "core/table/title_unit.h"
 #include "core/xml.h"
 
 static bool is_separator(char c) { return c == ' ' || c == ',' || c == ';' || c == '\t'; }
@@ -54,12 +55,13 @@ static bool read_coordinate(Sheet *table, guint row, guint column, double scale,
 }
 
 /* Sets the size in ms of a bare number on each axis.  A unit in only one title holds for both. */
-static void find_scales(const Sheet *table, const guint axes[2], const char **unit, double scales[2])
+static void find_scales(Sheet *table, const guint axes[2], const char **unit, double scales[2])
 {
     const char *titled[2] = { NULL, NULL };
-    for (int i = 0; i < 2 && table->titles && !*unit; i++) {
+    for (int i = 0; i < 2 && table->titles; i++) {
         g_autofree char *title = g_ascii_strdown(axes[i] < table->width ? table->titles[axes[i]] : "", -1);
-        titled[i] = title_unit(title, UNIT_TIME);       /* in X_US, US is no country */
+        if (*unit) sheet_note_unit(table, title, UNIT_TIME, unit_size_of(*unit, UNIT_TIME));
+        else titled[i] = title_unit(title, UNIT_TIME);  /* in X_US, US is no country */
     }
 
     if (!*unit) *unit = titled[0] ? titled[0] : titled[1];

@@ -3,22 +3,20 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
 #include "dataset/latencies_form.h"
 
 enum { UNITS_LATEST = 4 }; /* the last row that can have the units */
 
 static bool differs_from_scenario(const char *unit, const LatencyFile *file)
 {
-    g_autofree char *one = g_strconcat("1 ", unit, NULL);
-    double ns;
-    return unit && file->unit_ns && parse_quantity(one, UNIT_TIME, &ns, NULL) && ns != file->unit_ns;
+    double ns = unit_size_of(unit, UNIT_TIME);
+    return ns > 0 && file->unit_ns && ns != file->unit_ns;
 }
 
 void latency_check_unit(Sheet *table, const char *title, const LatencyFile *file)
 {
-    const char *unit = title_unit(title, UNIT_TIME);
-    if (differs_from_scenario(unit, file))
-        sheet_note(table, "the title '%s' says %s, but the unit of the scenario is used", title, unit);
+    sheet_note_unit(table, title, UNIT_TIME, file->unit_ns);
 }
 
 bool latency_check_unit_member(Sheet *table, const char *text, const LatencyFile *file)

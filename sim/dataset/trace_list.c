@@ -336,6 +336,15 @@ static RowStates states_in(Sheet *table, guint column, bool is_sure)
     return ROWS_UP;
 }
 
+/* True if a column such as incident_id numbers the rows. */
+static bool lists_incidents(const Sheet *table)
+{
+    for (guint c = 0; c < table->width; c++)
+        if (title_match(table->titles[c], "incidentid|incidentnumber|outageid|outagenumber") > TITLE_PART)
+            return true;
+    return false;
+}
+
 /* The user decides first, then the titles of the times, then a column of states, which becomes at[STATE]. */
 static RowStates find_states(List *list)
 {
@@ -361,7 +370,7 @@ static RowStates find_states(List *list)
         sheet_role(table, "event", c);
         return states;
     }
-    return ROWS_UP;
+    return lists_incidents(table) ? ROWS_DOWN : ROWS_UP;
 }
 
 static void describe_states(const List *list, RowStates states)
@@ -374,6 +383,8 @@ static void describe_states(const List *list, RowStates states)
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
+    else if (list->at[STATE] == SHEET_NONE && lists_incidents(&list->table))
+        draft->opposite = "for uptimes, write table(FILE, start = COLUMN, event = none)";
     else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
         draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
     else if (list->at[STATE] == SHEET_NONE) draft->opposite = "for uptimes, name the columns start and end";
@@ -638,8 +649,13 @@ static bool assign_columns(List *list, bool sessions)
     }
 
     guint found[ROLES];
-    if (!sheet_assign_columns(&list->table, wanted, count, found, list->draft->error))
+    if (!sheet_assign_columns(&list->table, wanted, count, found, list->draft->error)) {
+        if (!sessions && !table_source_value(&list->table.source, "time") &&
+            !table_source_value(&list->table.source, "event"))
+            error_append(list->draft->error, "if each row is an outage, write table(FILE, node = COLUMN, outage_start = "
+                                             "COLUMN, outage_end = COLUMN); if it is an uptime, use start and end");
         return false;
+    }
     for (guint i = 0; i < count; i++)
         list->at[roles[i]] = found[i];
     return true;

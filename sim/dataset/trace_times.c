@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
 #include "dataset/trace_reader.h"
 
 enum {
@@ -50,6 +51,9 @@ static void take_stated_unit(TimeColumn *times)
         unit = "us"; /* also in capitals */
     if (!unit && !times->draft->unit)
         return;
+
+    if (unit && times->draft->unit && unit_ns(unit) != times->draft->unit)
+        sheet_note(times->table, TITLE_UNIT_CONFLICT, title_of(times), unit);
 
     times->unit = times->draft->unit ? times->draft->unit : unit_ns(unit);
     times->assumed = NULL;

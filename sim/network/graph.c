@@ -6,6 +6,7 @@
 #include "core/phrase.h"
 #include "core/table/source.h"
 #include "graph/analyse.h"
+#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
 #include "graph/places.h"
 #include "graph/routers.h"
@@ -79,6 +80,8 @@ static void check(void *data, const Keys *keys)
                    "routers; add disconnected = largest", config->path, components, largest->nodes, all->nodes);
         return;
     }
+    g_autofree char *conflict = latency_unit_conflict(all, config->attribute, units[config->unit]);
+    if (conflict) g_string_append_printf(all->notes, "\n%s", conflict);
     config->notes = notes_new(config, all, largest ? largest->nodes : all->nodes, filled);
     if (largest) topology_latencies(largest, config->attribute, units[config->unit], ns, NULL);
     Topology *used = config->topology = largest ? g_steal_pointer(&largest) : g_steal_pointer(&all);

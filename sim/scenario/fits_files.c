@@ -7,6 +7,7 @@
 #include "core/name_list.h"
 #include "core/table/sheet.h"
 #include "failure/churn.h"
+#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
@@ -185,6 +186,7 @@ static void note_delays(const Making *making, const OverlayFile *file)
         !topology_advise(file->used, &advice) || !advice.delays)
         return;
 
+    link_advice_follow_format(&advice, file->details.format);
     g_autofree char *line = link_advice_text(&advice);
     g_autofree char *note = g_strdup_printf("the column '%s' is not used; to take the latencies from it, write "
                                             "'latency = %s' in [network]",

@@ -6,6 +6,7 @@
 
 #include "core/spelling.h"
 #include "core/table/split.h"
+#include "core/table/title_unit.h"
 
 #define MAX_EXACT_INTEGER 0x1p53 /* above it, a double cannot represent every integer */
 
@@ -132,11 +133,9 @@ static double unit_size(Sheet *table, const char *word, Unit unit)
     if (table->last.unit == unit && strcmp(table->last.word, word) == 0)
         return table->last.size;
 
-    g_autofree char *one = g_strconcat("1 ", word, NULL);
+    bool fits = g_strlcpy(table->last.word, word, sizeof table->last.word) < sizeof table->last.word;
     table->last.unit = unit;
-    if (g_strlcpy(table->last.word, word, sizeof table->last.word) >= sizeof table->last.word ||
-        !parse_quantity(one, unit, &table->last.size, NULL))
-        table->last.size = 0;
+    table->last.size = fits ? unit_size_of(word, unit) : 0;
     return table->last.size;
 }
 
@@ -157,7 +156,9 @@ bool sheet_quantity_in(Sheet *table, guint row, guint column, Unit unit, const c
 
     bool bare = found && !*numeral.rest && table->titles && column < table->width;
     const char *default_unit = found && !*numeral.rest && unit != UNIT_SHARE ? chosen : NULL;
-    if (bare && !default_unit)
+    if (bare && default_unit)
+        sheet_note_unit(table, table->titles[column], unit, unit_size(table, default_unit, unit));
+    else if (bare)
         default_unit = title_unit(table->titles[column], unit);
 
     if (found && unit != UNIT_SHARE && *numeral.plain != '-') {

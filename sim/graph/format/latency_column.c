@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/table/sheet.h"
+#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
 #include "graph/places.h"
 
@@ -26,23 +27,13 @@ static int rank_name(const char *name)
     return title_says(name, "weight") ? RANK_WEIGHT : 0;
 }
 
-/* Returns the unit at the end of a name such as "delay_ms" or "length (km)"; NULL if there is none. */
-static const char *unit_in_name(const char *name)
-{
-    const char *spelled = title_unit(name, UNIT_TIME);
-    g_autofree char *words = title_words(name);
-    if (g_str_has_suffix(words, "|km|"))
-        return "km";
-    return spelled && strlen(spelled) < 3 && g_str_has_suffix(spelled, "s") ? spelled : NULL;
-}
-
 /* Fills *advice for a column, guessing its unit if necessary.  Returns true if all its values are then valid latencies.
  * `ns` is scratch space, with one element per directed link. */
 static bool try_column(const Topology *topology, const LinkColumn *column, int rank, double *ns, LinkAdvice *advice)
 {
     uint32_t links = topology->graph->first[topology->nodes], large = 0;
     *advice = (LinkAdvice){ .column = column,
-                            .unit = unit_in_name(column->name),
+                            .unit = latency_unit_in_name(column->name),
                             .round_trip = title_is_round_trip(column->name) };
 
     bool has_unit = topology_latencies(topology, column->name, advice->unit, ns, NULL);

@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
 #include "graph/format/draft.h"
 
 static const char *unit_of_title(const char *title, Unit kind)
@@ -128,6 +129,16 @@ static void note_bare_losses(const Reader *reader)
     file_note(reader->draft->text->file, shown, "");
 }
 
+static void note_overridden_title(const Reader *reader)
+{
+    const LinkQuantity *quantity = reader->quantity;
+    g_autofree char *note =
+        title_unit_conflict(quantity->column, quantity->kind, unit_size_of(quantity->unit, quantity->kind));
+    g_autofree char *shown = note ? error_text(note) : NULL;
+    if (shown)
+        file_note(reader->draft->text->file, shown, "");
+}
+
 static const DraftColumn *column_named(const Draft *draft, const char *title)
 {
     for (guint i = 0; i < draft->columns->len; i++) {
@@ -157,6 +168,7 @@ bool draft_keep_quantity(Draft *draft, const LinkQuantity *quantity)
     }
     if (reader.largest_bare > 0)
         note_bare_losses(&reader);
+    note_overridden_title(&reader);
     if (draft->is_matrix)
         file_note(draft->text->file,
                   "in a matrix, 0, negative numbers and empty cells mean no link; for links without a loss or limit, "
@@ -207,6 +219,15 @@ static const char *guess_unit(Unit kind, double largest)
     return largest < 1e6 ? "Mbit/s" : "bit/s";
 }
 
+const char *format_defined_unit(TopologyFormat format, const char *column, Unit kind)
+{
+    if (format == FORMAT_REPETITA && kind == UNIT_BANDWIDTH && g_str_equal(column, "bw"))
+        return "kbit/s";
+    if (format == FORMAT_REPETITA && kind == UNIT_TIME && g_str_equal(column, "delay"))
+        return "us";
+    return NULL;
+}
+
 bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit kind, LinkQuantity *guess)
 {
     /* The capacity of a payment channel is an amount of money. */
@@ -221,7 +242,9 @@ bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit k
         if (isnan(largest))
             continue;
 
-        const char *unit = unit_of_title(column->name, kind) ? NULL : guess_unit(kind, largest);
+        const char *unit = format_defined_unit(format, column->name, kind);
+        if (!unit && !unit_of_title(column->name, kind))
+            unit = guess_unit(kind, largest);
         *guess = (LinkQuantity){ column->name, kind, unit };
         best_rank = rank;
     }

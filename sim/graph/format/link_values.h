@@ -9,6 +9,9 @@ typedef struct {
     const char *unit;   /* the user's unit for bare numbers; NULL: that of the title */
 } LinkQuantity;
 
+/* Returns the unit that the definition of a format gives a column; else NULL. */
+const char *format_defined_unit(TopologyFormat format, const char *column, Unit kind);
+
 /* Finds the column whose title most likely means a loss or a bandwidth.  Sets guess->unit only if the file does not tell
  * it.  Returns false if there is no such column. */
 bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit kind, LinkQuantity *guess);

@@ -7,7 +7,10 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
+#include "core/table/title_unit.h"
+#include "graph/format/latency_unit.h"
 #include "network/file_links.h"
+#include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
 
@@ -56,6 +59,36 @@ void file_links_defer(const Making *making)
             keys_replace(section->keys, link_keys[i].name, link_keys[i].stand_in);
 }
 
+static void note_overridden_format(const OverlayFile *file, const char *column, Unit kind, const char *unit)
+{
+    const char *defined = format_defined_unit(file->details.format, column, kind);
+    if (!unit || !defined || unit_size_of(unit, kind) == unit_size_of(defined, kind))
+        return;
+
+    g_autofree char *note =
+        g_strdup_printf("in this format, '%s' is in %s, but the unit of the scenario is used", column, defined);
+    file_note(file->path, note, "");
+}
+
+/* A run reads the latencies, but only the check of a scenario can give notes on files. */
+static void note_latency_unit(const Scenario *scenario, const OverlayFile *file)
+{
+    const Part *latency = &scenario->latency;
+    if (!latency->variant || !latency->config || !g_str_equal(latency->variant->name, "link"))
+        return;
+
+    Subject subject = { .scenario = scenario, .part = latency };
+    g_autofree char *attribute = setting_text(subject_setting(&subject, "attribute"));
+    g_autofree char *unit = setting_text(subject_setting(&subject, "unit"));
+    if (!attribute || !unit || g_str_equal(unit, "own"))
+        return;
+
+    g_autofree char *note = latency_unit_conflict(file->used, attribute, unit);
+    if (note)
+        file_note(file->path, note, "");
+    note_overridden_format(file, attribute, UNIT_TIME, unit);
+}
+
 static const double *read_column(const OverlayFile *file, const LinkKey *key, const char *text, GError **error)
 {
     g_auto(GStrv) arguments = split_unquoted(text, ',');
@@ -73,7 +106,11 @@ static const double *read_column(const OverlayFile *file, const LinkKey *key, co
 
     g_autofree char *title = quotes_removed(arguments[0]);
     const LinkColumn *column = topology_find_column(file->used, title, error);
-    return column ? overlay_file_values(file, &(LinkQuantity){ column->name, key->kind, unit }, error) : NULL;
+    if (!column)
+        return NULL;
+
+    note_overridden_format(file, column->name, key->kind, unit);
+    return overlay_file_values(file, &(LinkQuantity){ column->name, key->kind, unit }, error);
 }
 
 /* A variant or sweep point that replaces the key does so on purpose. */
@@ -85,10 +122,11 @@ static void note_unused(const Making *making, const OverlayFile *file, const Lin
         !link_quantity_guess(file->used, file->details.format, key->kind, &guess))
         return;
 
+    bool is_guessed = guess.unit && !format_defined_unit(file->details.format, guess.column, key->kind);
     g_autofree char *line = link_quantity_line(&guess);
     g_autofree char *note =
         g_strdup_printf("the column '%s' is not used; to take the %s from it, write '%s' in [network]%s", guess.column,
-                        key->plural, line, guess.unit ? ", if that is its unit" : "");
+                        key->plural, line, is_guessed ? ", if that is its unit" : "");
     g_autofree char *shown = error_text(note);
     file_note(file->path, shown, "");
 }
@@ -220,6 +258,9 @@ void file_links_fill(const Making *making)
         return;
 
     const OverlayFile *file = scenario_file(scenario);
+    if (file)
+        note_latency_unit(scenario, file);
+
     const double *losses = values_of(making, file, &link_keys[LOSS]);
     const double *rates = values_of(making, file, &link_keys[BANDWIDTH]);
     if (!file || (!losses && !rates && network->link_bandwidth.kind == LAW_ABSENT))

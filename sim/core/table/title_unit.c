@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/table/title_unit.h"
+
+double unit_size_of(const char *unit, Unit kind)
+{
+    g_autofree char *one = g_strconcat("1 ", unit, NULL);
+    double size;
+    return unit && parse_quantity(one, kind, &size, NULL) ? size : 0;
+}
+
+char *title_unit_conflict(const char *title, Unit kind, double used_size)
+{
+    const char *unit = used_size > 0 ? title_unit(title, kind) : NULL;
+    double size = unit_size_of(unit, kind);
+    return size > 0 && size != used_size ? g_strdup_printf(TITLE_UNIT_CONFLICT, title, unit) : NULL;
+}
+
+void sheet_note_unit(Sheet *table, const char *title, Unit kind, double used_size)
+{
+    g_autofree char *note = title_unit_conflict(title, kind, used_size);
+    if (note)
+        sheet_note(table, "%s", note);
+}

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A file that is no graph gets the message of its own reader, and a log of incidents has outages."""
+from by_hand import scenario
+from lab import end, says, write
+
+write("peers.csv", "12D3alpha1\n12D3beta22\n12D3c3\n")
+says(2, "table(FILE, name = NUMBER)", "a list of names", "topology", "peers.csv")
+
+rows = "".join(" ".join(str(20 + (row + column) % 50) for column in range(30)) + "\n" for row in range(40))
+says(2, "more lines than the 30 columns", "a matrix that is not square", "topology", write("delays", rows))
+
+# Two nodes are down for 3 of their 100 hours.
+write("log.csv", "incident_id,provider,start_timestamp,close_timestamp\nk1,east,2025-03-01 00:00,2025-03-01 01:00\n"
+                 "k2,west,2025-03-02 08:00,2025-03-02 09:00\nk3,east,2025-03-03 01:00,2025-03-03 02:00\n")
+TRACE = "[failure f] kind = churn; trace = table(log.csv, node = provider{})"
+TIMES = ", start = start_timestamp, end = close_timestamp"
+OFFER = "outage_start = COLUMN, outage_end = COLUMN"
+says(2, OFFER, "incidents are no nodes", "topology", "log.csv")
+says(2, OFFER, "the error offers the columns of outages", "check", scenario(TRACE.format("")))
+says(0, "nodes are up 97 %", "incidents are outages", "check", scenario(TRACE.format(TIMES)))
+says(0, "nodes are up 3 %", "unless the scenario objects", "check", scenario(TRACE.format(TIMES + ", event = none")))
+end()
