@@ -25,6 +25,7 @@ typedef enum {
 /* What to draw.  The texts have the same form as in [plot]. */
 struct PlotAsk {
     const char *name;           /* name of the image files, without extension: letters, digits, - and _ */
+    const char *remark;         /* for the user who draws it; NULL: none */
     PlotMaker *make;
     void *data;                 /* for a maker of a higher layer */
     const char *fault;          /* why the [plot] section cannot be drawn; NULL: no reason is known */
@@ -45,8 +46,10 @@ struct PlotAsk {
     const PlotLine *lines;      /* further lines, the last one with the metric NULL; NULL: none */
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
+    const GPtrArray *parts;     /* then `y` (char *) of each of them; else NULL */
     PlotRank rank;              /* set by plot_choice_main() */
     bool unlisted;              /* it is written, but neither listed nor shown in reports */
+    bool adapts;                /* the summary shows `answer` first, and leaves out flat curves */
     bool by_name;               /* release 1.1.0 did not draw it, so readers see it, but the lists for programs lack it */
     bool optional;              /* a failure to draw it is only a note */
     bool listed_if_map;         /* it becomes unlisted if the overlay is too large for a map */

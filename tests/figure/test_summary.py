@@ -91,6 +91,18 @@ def expected_rows(text, results):
     return rows
 
 
+def without_flat(text, rows):
+    """In a sweep over numbers, a metric that is the same in all runs has no panel, unless all are."""
+    def is_flat(metric):
+        own = [row for row in rows if row["metric"] == metric]
+        values = [float(row[end]) for row in own for end in ("min", "max")]
+        return len(own) == cells and math.isclose(min(values), max(values)) and f"answer = {metric}" not in text
+
+    cells = len({(row["variant"], row["point"]) for row in rows})
+    has_curves = "[sweep]" in text and "protocol.over" not in text
+    return [row for row in rows if not (has_curves and is_flat(row["metric"]))] or rows
+
+
 def pooled_interval(row, results):
     """The interval of a ratio of sums, by the delta method."""
     db = sqlite3.connect(results / "results.db")
@@ -106,7 +118,11 @@ def pooled_interval(row, results):
 def check_summary(text, results):
     with open(results / "plots/data/summary.tsv", newline="") as file:
         drawn = list(csv.DictReader(file, delimiter="\t"))
-    expected = expected_rows(text, results)
+    expected = without_flat(text, expected_rows(text, results))
+    if answer := re.search(r"answer = (\w+)", text):
+        assert drawn[0]["metric"] == answer[1], f"the first panel shows {drawn[0]['metric']}"
+        drawn = [row for row in drawn if row["metric"] != answer[1] or answer[1] == latency_of(text)]
+
     with open(results / "summary.csv", newline="") as file:
         ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in csv.DictReader(file)
                   if row["metric"] == headline_of(text) and row["mean"]}
@@ -148,6 +164,9 @@ def check_completed(results):
     with open(results / "summary.csv", newline="") as file:
         expected = [(row["metric"], float(row["mean"])) for row in csv.DictReader(file)
                     if row["metric"] in shown]
+
+    if expected.count(("completed_ratio", 1)) == 2:
+        expected = [row for row in expected if row[0] != "completed_ratio"]  # a flat curve has no panel
 
     assert len(drawn) == len(expected) > 0, drawn
     for mark, row in zip(drawn, sorted(expected, key=lambda row: shown.index(row[0]))):

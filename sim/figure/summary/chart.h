@@ -33,7 +33,8 @@ typedef struct {
     GArray *x_guides; /* the FrameGuide across the first of them */
     SummaryPanel *panels;
     guint panel_count;
-    bool adds_recovery; /* the second panel is an additional one, with the delivery ratio after the failure */
+    const char *headline; /* the metric of the first panel, before `answer` and flat curves change the panels */
+    bool adds_recovery;   /* there is an additional panel, with the delivery ratio after the failure */
 } SummaryChart;
 
 #define SUMMARY_DATA_HEADER "name\tplace\tmean\tlow\thigh\thollow\trounded\tunit\tmetric\tvariant\tsweep point"

@@ -5,6 +5,8 @@
 
 enum { MAX_PARTS = 12 }; /* node sets, workloads or sections with columns of their own */
 
+#define ANSWER_CAPTION "The metrics that the scenario asks for"
+
 typedef struct {
     Summary *summary;
     const Samples *samples;
@@ -13,6 +15,8 @@ typedef struct {
     guint marks;        /* of the finished tables */
     guint sections;     /* the number of wanted columns that are about one section each */
     GPtrArray *zeros;   /* the headings (char *) of the columns that this table omits, because they are always 0 */
+
+    SummaryTable *answers; /* the table of `answer`, if one precedes the main table */
 } TableBuilder;
 
 TableBuilder builder_begin(Summary *summary);

@@ -10,6 +10,33 @@
 
 #define MESSAGE_COST "all_messages_per_delivery"
 
+/* ---- the table of `answer` ---- */
+
+static bool has_column(const GPtrArray *columns, const char *metric)
+{
+    for (guint i = 0; i < columns->len; i++)
+        if (g_strcmp0(((const SummaryColumn *)columns->pdata[i])->metric, metric) == 0)
+            return true;
+    return false;
+}
+
+/* Puts a table with the metrics of `answer` before the one that is being built, unless that has them all.  The usual
+ * tables keep their columns. */
+static void lead_with_answers(TableBuilder *builder)
+{
+    TableBuilder answers = builder_begin(builder->summary);
+    builder_add_answers(&answers);
+
+    bool adds_metric = false;
+    for (guint i = 0; i < answers.columns->len; i++)
+        adds_metric |= !has_column(builder->columns, ((const SummaryColumn *)answers.columns->pdata[i])->metric);
+
+    if (adds_metric)
+        builder->answers = builder_end_table(&answers, "answer", ANSWER_CAPTION);
+    builder->marks |= answers.marks;
+    builder_end(&answers);
+}
+
 /* ---- the leading tables ---- */
 
 static void add_headline(TableBuilder *builder)
@@ -53,6 +80,7 @@ static void add_main_table(TableBuilder *builder)
     add_latencies(builder);
     add_costs(builder);
 
+    lead_with_answers(builder);
     SummaryTable *table = builder_end_table(builder, "results", "Delivery ratio, latency and cost");
     table->is_headline = true;
     notes_on_deliveries(builder->samples, table->footnotes);
@@ -70,6 +98,7 @@ static void add_failure_table(TableBuilder *builder)
     failure_add_interruption(builder, legend);
     failure_table_explain(builder->summary, legend);
 
+    lead_with_answers(builder);
     SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));
     table->is_headline = true;
     notices_merge(table->footnotes, legend);
@@ -149,12 +178,17 @@ static void add_members_table(TableBuilder *builder)
 static void add_further_table(TableBuilder *builder, bool has_failure_table)
 {
     builder_add_answers(builder);
+    bool had_answers = builder->columns->len > 0;
+    g_ptr_array_set_size(builder->columns, 0); /* the first table has them */
+
     bool has_stayed = !has_failure_table && notes_need_stayed(builder->samples);
     if (has_stayed)
         builder_add(builder, "delivery_ratio_stayed", 0);
     builder_add_group(builder, SUMMARY_IF_MEASURED);
 
     SummaryTable *table = builder_end_table(builder, "further", "Further metrics");
+    if (!table && had_answers && builder->answers)
+        builder->answers->subject = "further"; /* documents refer to these metrics by this LaTeX label */
     if (table && has_stayed && !notes_group_has(builder->samples, "session"))
         notices_add(
             table->footnotes, NOTICE_FOOTNOTE,
