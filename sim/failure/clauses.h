@@ -15,8 +15,10 @@
  *     {#drawn}      ", chosen at random," if the section names no nodes, and not all rows have its kind; else ""
  *     {#permanent}  "" if no other section can restart nodes
  *     {#s}, {#es}   the ending of a verb, if its subject is a single node
+ *     {#is}         "is" or "are"
  *
- * Written keys that the sentence has not printed follow it, in the words of their help. */
+ * Written keys that the sentence has not printed follow it, in the words of their help.  A figure labels the failure
+ * with the sentence up to the first clause that has {at}, or with the name if that is too long. */
 #pragma once
 #include "core/phrase.h"
 

@@ -37,6 +37,7 @@ typedef struct {
     double top;                 /* where the present part begins, mm */
     gsize key_start;            /* where its sentences begin in `key` */
     gsize size_start;           /* where the labels with the size of the paper begin in `labels` */
+    const char *legend;         /* interned: the names in the legend of the last part; the next does not repeat them */
     bool block_empty;           /* true if no row was added since the last call of plot_sheet_block() */
 } PlotSheet;
 

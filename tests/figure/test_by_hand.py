@@ -74,14 +74,14 @@ def failure_bands():
 
     draw("workload w.publications=60; failure f.kind=churn; failure f.session=exponential(300 s)",
          "failure f.downtime=2 s; plot t.x=time")
-    check("whole time: churn" in caption("t"), "light churn has no band", caption("t"))
+    check("whole time: nodes leave and rejoin (churn)" in caption("t"), "light churn has no band", caption("t"))
 
     variants = [f"{OUTAGE}; failure f.at={at} s".replace("failure f", f"variant at{at}.failure.f") for at in (10, 40)]
     draw("workload w.publications=60; variant healthy.label=healthy", *variants,
          "plot t.x=time; plot t.panels=variant; plot one.x=time; plot one.curves=variant")
     for figure in ("t", "time"):
         equal(failures(figure), [[], [(10, 15)], [(40, 45)]], f"each panel of '{figure}' has its own failures")
-    check("2 nodes crash (at40)" in " ".join(texts("one")), "in one panel, a failure names its curve", texts("one"))
+    check("nodes 1, 2 crash (at40)" in " ".join(texts("one")), "in one panel, a failure names its curve", texts("one"))
 
     draw("failure f.kind=crash; failure f.fraction=100 %; failure f.at=5.5 s", report=True)
     check("before the failure" in caption("overlay"), "an intact overlay says that the failure came later")

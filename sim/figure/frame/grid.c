@@ -104,7 +104,7 @@ static void choose_ends(GridLayout *layout)
 {
     const Grid *grid = layout->grid;
     guint last = grid->panels->len - 1;
-    layout->at_ends = grid->column || (!grid->aligned && ends_fit(layout) && !ends_meet(grid));
+    layout->at_ends = grid->column || (!grid->aligned && ends_fit(layout) && (grid->ends_differ || !ends_meet(grid)));
     layout->guides_at_ends = !grid->named_points && !grid->aligned && (layout->at_ends || last == 0);
 
     if (layout->at_ends)
@@ -225,7 +225,15 @@ static double write_legend(const GridLayout *layout, double top, bool annotated)
             g_array_append_val(names, name);
     }
 
-    return names->len ? 1 + frame_legend(layout->sheet, names, top + 1, grid->lines, grid->marks) : 0;
+    g_autoptr(GString) texts = g_string_new("");
+    for (guint i = 0; i < names->len; i++)
+        g_string_append_printf(texts, "%s\n", g_array_index(names, FrameName, i).text);
+
+    const char *above = layout->sheet->legend;
+    layout->sheet->legend = g_intern_string(texts->str);
+    if (!names->len || layout->sheet->legend == above)
+        return 0;
+    return 1 + frame_legend(layout->sheet, names, top + 1, grid->lines, grid->marks);
 }
 
 /* Writes all that stands above the panels, and returns its height. */

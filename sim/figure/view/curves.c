@@ -6,12 +6,13 @@
 
 enum {
     MOST_TOGETHER = 8,  /* greatest number of curves with bands in one picture */
-    MOST_BANDS = 4,     /* a time series shows confidence bands only up to this number of curves */
+    MOST_NOISY = 4,     /* so many noisy curves that are tangled get a panel each */
     MOST_IN_COLUMN = 4, /* so many panels with several metrics stand below each other */
 };
 
 #define SAME_HEIGHT 0.01 /* of the y axis; lines that are closer than this hide each other */
 #define LOG_AXIS_MARGIN 1.5
+#define FLOOR_ROOM 0.15 /* of the range of shares over time; stays free below them, so that none looks like 0 */
 
 static void curve_free(gpointer data)
 {
@@ -53,7 +54,9 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
         return curve;
 
     curve = g_new(PlotCurve, 1);
-    *curve = (PlotCurve){ .cell = cell, .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)) };
+    *curve = (PlotCurve){ .cell = cell,
+                          .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)),
+                          .shift = FRAME_NO_SHIFT };
     g_ptr_array_add(curves, curve);
     return curve;
 }
@@ -116,28 +119,6 @@ static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
     return true;
 }
 
-/* True if the bands of all curves cover a common range of values. */
-static bool bands_overlap(const PlotCurves *chart)
-{
-    double low = -INFINITY, high = INFINITY;
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
-        Extent band = EXTENT_EMPTY;
-        for (guint i = 0; i < curve->points->len; i++) {
-            if (curve_at(curve, i)->low < curve_at(curve, i)->high) {
-                extent_add(&band, curve_at(curve, i)->low);
-                extent_add(&band, curve_at(curve, i)->high);
-            }
-        }
-        if (!(band.least < band.most))
-            return false;
-
-        low = fmax(low, band.least);
-        high = fmin(high, band.most);
-    }
-    return low < high;
-}
-
 /* True if each curve needs a panel of its own, because the curves would hide each other on the y axis. */
 static bool needs_split(const PlotCurves *chart)
 {
@@ -156,8 +137,10 @@ static bool needs_split(const PlotCurves *chart)
         return false; /* they would be too narrow */
     if (chart->kind == CURVES_TIME && marks_are_automatic(chart->ask) && curves_fail_apart(chart))
         return true;
-    if (chart->noisy && curves->len > 2 && curves->len <= MOST_BANDS && bands_overlap(chart))
+    if (chart->noisy && curves->len > 2 && curves->len <= MOST_NOISY && curves_are_tangled(chart))
         return true;
+    if (chart->kind == CURVES_TIME)
+        return false; /* curves_separate() keeps equal curves visible */
 
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
@@ -171,7 +154,7 @@ bool curves_have_bands(const PlotCurves *chart)
     /* The metrics of one variant have one colour, so their bands would merge. */
     bool would_merge = chart->roles->curves_are_metrics && chart->roles->panels_are_variants;
     return chart->kind == CURVES_SWEEP || chart->bands ||
-           (chart->kind == CURVES_TIME && !would_merge && (chart->split || chart->roles->names->len <= MOST_BANDS));
+           (chart->kind == CURVES_TIME && !would_merge && (chart->split || !chart->bands_mix));
 }
 
 bool curves_show_intervals(const PlotCurves *chart)
@@ -245,6 +228,8 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
     Extent all = curves_extent(chart, curves_have_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
     if (chart->y.is_share && means.most <= 100)
         all.most = fmin(all.most, 100);
+    if (chart->y.is_share && chart->kind == CURVES_TIME && !chart->y.wish.range_key && chart->y.wish.scale != AXIS_LOG)
+        all.least = fmin(all.least, fmax(means.least - FLOOR_ROOM * (means.most - means.least), 0));
     if (!chart->y.wish.range_key)
         marks_extend(chart->guides, &chart->y, false, &all);
 
@@ -270,11 +255,14 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
     marks_add(chart->guides, chart->samples, chart->ask, chart->ask->y, &chart->y, false);
     /* A first fit decides whether the curves are split into panels, which in turn decides whether they have bands. */
     fit_y(chart, NULL);
+    chart->bands_mix = chart->kind == CURVES_TIME && curves_bands_mix(chart);
 
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++)
         view_caveat(sheet, roles, *metric);
     view_statistics(sheet, view_runs(roles, roles->metrics[0]), curves_show_intervals(chart) ? "bands" : NULL);
+    if (chart->bands_mix && !chart->split && view_runs(roles, roles->metrics[0]).most > 1)
+        plot_sheet_explain(sheet, "Confidence bands are omitted, because they would hide the curves.");
     fit_y(chart, sheet);
     return sheet;
 }

@@ -31,6 +31,7 @@ typedef struct {
     GArray *failures;              /* array of FailureSpan; NULL unless x is the time */
     double numbers[CURVE_NUMBERS]; /* of the whole curve, for further columns of the data */
     const char *printed;           /* these numbers, formatted */
+    FrameShift shift;              /* keeps it from hiding another curve */
 } PlotCurve;
 
 typedef struct {
@@ -46,6 +47,7 @@ typedef struct {
     const char *numbers; /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
     const char *heading; /* words next to the title, before those of the roles; NULL: none */
     bool bands;          /* a distribution shows its confidence intervals */
+    bool bands_mix;      /* those of a time series could not be told apart */
     bool noisy;          /* the curves of a time series are averaged, and go up and down by chance */
     bool split;          /* each curve has a panel of its own; set by curves_sheet() */
 } PlotCurves;
@@ -86,6 +88,15 @@ bool curves_in_column(const PlotCurves *chart); /* the panels stand below each o
 
 /* Writes the data and the layout (curves_write.c).  Returns false if the table has no room. */
 bool curves_finish(PlotCurves *chart, PlotSheet *sheet);
+
+/* True if the bands of a time series could not be told apart in their panels (overlap.c). */
+bool curves_bands_mix(const PlotCurves *chart);
+
+/* True if the band of each curve overlaps another one for much of the time. */
+bool curves_are_tangled(const PlotCurves *chart);
+
+/* Shifts the curves over time that would hide each other, and says so in the caption.  The y axis may grow. */
+void curves_separate(PlotCurves *chart, PlotSheet *sheet);
 
 /* Returns the FailureSpan values of a cell, in the order of time (failures.c). */
 GArray *curves_read_failures(Samples *samples, const PlotCell *cell);

@@ -159,7 +159,8 @@ static void write_curve(CurveWriter *writer, guint c)
     Paint paint = plot_cell_paint(chart->samples, roles, cell);
     int look = frame_look(writer->sheet, &paint, width_of(roles, cell));
     frame_block(writer->sheet, look, !has_points(chart, curve));
-    double last = write_points(writer, curve, look);
+    frame_shift(writer->sheet, &curve->shift);
+    double last = frame_shifted(&curve->shift, write_points(writer, curve, look));
     add_panel(writer, c, look);
 
     if (chart->table)
@@ -208,6 +209,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
                                      .table = chart->table,
                                      .column = curves_in_column(chart),
                                      .named_points = chart->kind == CURVES_TRADEOFF,
+                                     .ends_differ = chart->kind == CURVES_TIME,
                                      .aligned = chart->ask->stacked,
                                      .height = chart->ask->stacked ? PART_HEIGHT : 0 } };
 

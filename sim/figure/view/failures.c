@@ -14,7 +14,7 @@ enum { MAX_NAMED = 3 }; /* a label names so many curves */
 
 #define NEAR_START 0.03 /* of the axis; failures from here to its end would colour the whole panel */
 
-/* Labels for failures, such as "200 nodes crash".  Other failures are labelled with the name of their kind. */
+/* Labels by the kind of event, for a section whose kind differs between the curves. */
 static const struct {
     const char *kind, *one, *many;
 } words[] = {
@@ -134,11 +134,20 @@ typedef struct {
     bool is_shared;   /* all panels have it */
 } Band;
 
+static void add_once(GArray *indices, guint index)
+{
+    for (guint i = 0; i < indices->len; i++)
+        if (g_array_index(indices, guint, i) == index)
+            return;
+    g_array_append_val(indices, index);
+}
+
 /* Widens the band to the matching spans of its panel, adds these to `used`, and names it. */
 static void gather_band(const PlotCurves *chart, Band *band, GHashTable *used)
 {
     const FailureSpan like = band->span;
     g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autoptr(GString) names = g_string_new("");
     guint members = 0;
     for (guint c = 0; c < chart->curves->len; c++) {
@@ -149,7 +158,8 @@ static void gather_band(const PlotCurves *chart, Band *band, GHashTable *used)
         if (!own)
             continue;
 
-        g_array_append_val(variants, cell->variant);
+        add_once(variants, cell->variant);
+        add_once(points, cell->point);
         band->span.count *= own->count == like.count;
         if (!is_inside)
             continue;
@@ -160,9 +170,9 @@ static void gather_band(const PlotCurves *chart, Band *band, GHashTable *used)
         g_string_append_printf(names, "%s%s", members++ ? ", " : "", (char *)chart->roles->names->pdata[cell->curve]);
     }
 
-    g_autofree char *name = words_of(like.kind, band->span.count);
+    g_autofree char *name = setup_failure_name(chart->samples, variants, points, like.section);
     if (!name)
-        name = setup_failure_name(chart->samples, variants, like.section);
+        name = words_of(like.kind, band->span.count);
     if (!name)
         name = g_strdelimit(g_strdup(*like.kind ? like.kind : "failures"), "-_", ' ');
     g_autofree char *whose = g_strdup_printf("%s (%s)", name, members > MAX_NAMED ? "not all curves" : names->str);

@@ -318,7 +318,7 @@ static double mean_between(const GArray *readings, double length, double from, d
 /* Gives hollow marks to the stairs in which a metric leaves out cases, as far as they do not crowd each other. */
 static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCurve *curve, Binning binning)
 {
-    enum { MOST_MARKS = 20 };
+    enum { MOST_MARKS = 6 };
     const PlotCell *cell = curve->cell;
     const char *metric = plot_cell_metric(chart->roles, cell);
     int share = caveat_share(chart->samples, metric);
@@ -396,19 +396,49 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_append(sheet->statistics, steps->str);
 }
 
+/* Returns false, and sets samples->error, if the figure names something that the results lack. */
+static bool read_curves(PlotCurves *chart, Binning *binning, Samples *samples, const PlotAsk *ask)
+{
+    RoleRules rules = { .of_metrics = true, .most_settings = PLOT_MOST_SETTINGS };
+    if (!curves_begin(chart, samples, ask, rules))
+        return false;
+
+    g_autofree char *base = measure_base(*chart->roles->metrics ? chart->roles->metrics[0] : "");
+    *binning = (Binning){ .series = quantity_series(base), .joined = 1, .lengths = EXTENT_EMPTY };
+    binning->stairs = binning->series.kind != SERIES_SAMPLED;
+    if (*base)
+        add_curves(chart, binning);
+    return true;
+}
+
+/* The times at which any part of a stacked figure has data, s. */
+static Extent times_of_all_parts(Samples *samples, const PlotAsk *ask)
+{
+    Extent all = EXTENT_EMPTY;
+    for (guint i = 0; i < ask->parts->len; i++) {
+        PlotAsk part = *ask;
+        part.y = ask->parts->pdata[i];
+
+        g_auto(PlotCurves) chart = { .kind = CURVES_TIME };
+        Binning binning;
+        if (!read_curves(&chart, &binning, samples, &part))
+            break;
+
+        Extent times = curves_extent(&chart, EXTENT_X, 1);
+        extent_add(&all, times.least);
+        extent_add(&all, times.most);
+    }
+    return all;
+}
+
 PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
 {
     g_auto(PlotCurves) chart = { .kind = CURVES_TIME };
-    RoleRules rules = { .of_metrics = true, .most_settings = PLOT_MOST_SETTINGS };
-    if (!curves_begin(&chart, samples, ask, rules))
+    Binning binning;
+    if (!read_curves(&chart, &binning, samples, ask))
         return NULL;
 
-    g_autofree char *base = measure_base(*chart.roles->metrics ? chart.roles->metrics[0] : "");
-    Binning binning = { .series = quantity_series(base), .joined = 1, .lengths = EXTENT_EMPTY };
     bool by_sending = binning.series.kind == SERIES_BY_SENDING;
-    binning.stairs = binning.series.kind != SERIES_SAMPLED;
-    if (*base)
-        add_curves(&chart, &binning);
     if (binning.last <= 0) {
         query_fail(samples, SIM_ERROR_RESULT, "no run recorded the series '%s'%s", ask->y,
                    chart.roles->has_sets ? " for sets of nodes" : "");
@@ -419,17 +449,14 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     PlotSheet *sheet = curves_of_metrics(&chart);
 
     chart.x = axis_new(by_sending ? "publication time" : "time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
-    Extent times = curves_extent(&chart, EXTENT_X, chart.x.scale.factor);
+    Extent times = ask->parts ? times_of_all_parts(samples, ask) : curves_extent(&chart, EXTENT_X, 1);
     double first, end;
     axis_ends(&times, &first, &end);
-    if (ask->stacked) {
-        first = 0;
-        end = STEPS * binning.lengths.most * chart.x.scale.factor; /* the same in all parts */
-    }
     axis_span(&chart.x, first, end, false, &times, sheet, samples);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
 
     describe(&chart, sheet, &binning);
+    curves_separate(&chart, sheet);
     for (guint c = 0; by_sending && c < chart.curves->len; c++)
         mark_partial(&chart, sheet, chart.curves->pdata[c], binning);
     if (marks_are_automatic(ask))

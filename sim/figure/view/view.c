@@ -125,6 +125,7 @@ static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrAr
         part.y = g_intern_string(lists->pdata[i]);
         part.above = sheet;
         part.stacked = true;
+        part.parts = lists;
         part.height = height * (i + 1) / lists->len;
         part.y_axis = wish_of_part(ask, part.y);
         if (i)

@@ -20,8 +20,8 @@ GPtrArray *setup_planned_fields(const Samples *samples);
  * results NULL or sentences that follow its line. */
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments);
 
-/* Names the failure of a section in a few words, such as "15 % loss" or "churn"; NULL if its kind varies. */
-char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section);
+/* Says what a failure does, but not when, such as "20 % of the nodes crash"; NULL if its kind varies.  Free the text. */
+char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title);
 
 /* Such as "means of 10 runs". */
 char *setup_runs(const Samples *samples, const Timeline *timelines);

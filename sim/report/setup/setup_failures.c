@@ -226,6 +226,10 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
         g_string_append(setup->text, setup->is_singular ? name + 1 : "");
         return true;
     }
+    if (strcmp(name, "#is") == 0) {
+        g_string_append(setup->text, setup->is_singular ? "is" : "are");
+        return true;
+    }
     if (strcmp(name, "#permanent") == 0)
         return !has_restart_section(setup);
     if (strcmp(name, "#drawn") == 0) {
@@ -269,12 +273,18 @@ static bool add_alternative(Description *setup, const Section *section, const Va
     return true;
 }
 
+typedef enum {
+    FORM_SENTENCE,
+    FORM_EVENT, /* the sentence up to the clause with its time */
+    FORM_NAME,
+} PhraseForm;
+
 /* Appends the phrase of a failure whose kind does not vary. */
-static void add_phrase(Description *setup, const Section *section, bool only_name)
+static void add_phrase(Description *setup, const Section *section, PhraseForm form)
 {
     const Variant *kind = built_in_kind(setup, section);
     g_auto(GStrv) forms = g_strsplit(kind && kind_phrase(kind) ? kind_phrase(kind) : "", "\n", 2);
-    bool is_sentence = forms[0] && forms[1] && !only_name;
+    bool is_sentence = forms[0] && forms[1] && form != FORM_NAME;
     g_auto(GStrv) parts = g_strsplit_set(forms[0] ? forms[is_sentence] : "", "[]", -1);
 
     setup->is_singular = false;
@@ -283,7 +293,10 @@ static void add_phrase(Description *setup, const Section *section, bool only_nam
         phrase_value(setup, "", g_strdelimit(name, "-", ' '));
     }
 
-    for (guint i = 0; parts[i] && (i == 0 || !only_name); i++) {
+    for (guint i = 0; parts[i] && (i == 0 || form != FORM_NAME); i++) {
+        if (form == FORM_EVENT && strstr(parts[i], "{at}"))
+            break;
+
         g_auto(GStrv) alternatives = g_strsplit(parts[i], "|", -1);
         for (char **text = alternatives; *text; text++)
             if (add_alternative(setup, section, kind, *text))
@@ -291,23 +304,26 @@ static void add_phrase(Description *setup, const Section *section, bool only_nam
     }
 }
 
-/* Returns NULL if the kind varies.  Free the name. */
-static char *failure_name(const Description *setup, const Section *section)
+/* Free the text. */
+static char *phrase_of(const Description *setup, const Section *section, PhraseForm form)
 {
-    if (!section || !description_shared(setup, section->title, "kind"))
-        return NULL;
-
-    Description name = *setup;
-    name.text = g_string_new("");
-    add_phrase(&name, section, true);
-    g_string_replace(name.text, NO_BREAK, " ", 0);
-    return g_string_free(name.text, FALSE);
+    Description phrase = *setup;
+    phrase.text = g_string_new("");
+    add_phrase(&phrase, section, form);
+    g_string_replace(phrase.text, NO_BREAK, " ", 0);
+    return g_string_free(phrase.text, FALSE);
 }
 
-char *setup_failure_name(const Samples *samples, const GArray *variants, const char *section)
+char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title)
 {
-    g_auto(Description) setup = description_new(samples, variants, NULL);
-    return failure_name(&setup, settings_section(settings_shared(samples, NULL), section));
+    enum { MAX_LENGTH = 72 }; /* characters; about one line of a figure in one column */
+    g_auto(Description) setup = description_new(samples, variants, points);
+    const Section *section = settings_section(settings_shared(samples, NULL), title);
+    if (!section || !description_shared(&setup, title, "kind"))
+        return NULL;
+
+    g_autofree char *event = phrase_of(&setup, section, FORM_EVENT);
+    return g_utf8_strlen(event, -1) <= MAX_LENGTH ? g_steal_pointer(&event) : phrase_of(&setup, section, FORM_NAME);
 }
 
 /* ---- the set-up ---- */
@@ -358,7 +374,7 @@ static void add_swept_kind(const Description *setup, const Section *section, gui
     const RowId *row = description_row(setup, first);
     const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
     description_tell(&own, keys->title, "kind");
-    add_phrase(&own, keys, false);
+    add_phrase(&own, keys, FORM_SENTENCE);
     phrase_other_keys(&own, keys);
 }
 
@@ -487,7 +503,7 @@ static void add_failure(Description *setup, const Section *section)
     }
 
     description_tell(setup, section->title, "kind");
-    add_phrase(setup, section, false);
+    add_phrase(setup, section, FORM_SENTENCE);
 
     const Variant *kind = built_in_kind(setup, section);
     bool spares_none = kind && g_strcmp0(description_shared(setup, section->title, "spare"), "none") == 0;

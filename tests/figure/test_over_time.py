@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Curves over time can be read: none hides another, each is named at its end, and the failure is named as written.
+
+If node k of a chain is down, the k - 1 nodes before it are reached.  A ring and a star reach all nodes that are up."""
+import itertools
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from drawn import caption, data, points, table, texts
+from lab import HERE, SLOW, check, end, equal, run, text, write
+
+if not shutil.which("gnuplot"):
+    print("1..0 # SKIP gnuplot is not installed")
+    sys.exit()
+
+BASE = """[scenario]
+defaults = 3
+replications = {runs}
+[network]
+latency = 10 ms
+[overlay]
+kind = chain
+nodes = 12
+[protocol]
+kind = flood
+[workload news]
+kind = publish
+publications = 41
+interval = 500 ms
+[failure f]
+at = 9750 ms
+"""
+CRASH = "kind = crash\nnodes = 8\n"
+THREE = "[variant chain]\n[variant ring]\noverlay.kind = ring\n[variant star]\noverlay.kind = star\n"
+LINE_WIDTH = 1.5 * 25.4 / 72  # mm
+
+
+def draw(sections, runs=1):
+    run(write("s.ini", BASE.format(runs=runs) + sections), "-j", 1)
+    text("plot", "out")
+
+
+def layout(figure, kind):
+    return [[float(cell) for cell in row[1:7]] for row in table(figure + ".layout") if row[0] == kind]
+
+
+def final_heights(figure):
+    """Where the longest lines of the SVG end, in mm from its top."""
+    svg = Path(f"out/plots/{figure}.svg").read_text(encoding="utf-8")
+    drawn = re.findall(r"<path stroke='rgb[^>]*? d='([^']*)'", "".join(re.findall(r'<g id="Figure_plot.*', svg, re.S)))
+    ends = [re.findall(r"([\d.]+),([\d.]+)", path)[-1] for path in drawn]
+    right = max(float(x) for x, _ in ends)
+    return sorted({float(y) * 25.4 / 96 for x, y in ends if right - float(x) < 1})
+
+
+draw(CRASH + THREE + "[plot both]\nx = time\ny = delivery_ratio, latency_p99_ms\n"
+     "[plot fixed]\nx = time\ny-range = 50 % .. 100 %\nvariants = ring, star\n")
+equal([points("time", name)[-1][1] for name in ("chain", "ring", "star")], [70, 100, 100], "the data are not shifted")
+(left, top, width, height, *_), = layout("time", "panel")
+(low, high, *_), = layout("time", "yaxis")
+check(low <= 65 and high < 105, "the axis has room below the lowest curve", f"{low} to {high}")
+
+ends = final_heights("time")
+drawn = [high - (y - top) / height * (high - low) for y in ends]
+check(len(ends) == 3 and all(b - a >= LINE_WIDTH for a, b in itertools.pairwise(ends)), "no curve hides another", str(ends))
+check(100 <= drawn[1] < drawn[0] < 102 and abs(drawn[2] - 70) < 0.05 and "stacked" in caption("time"),
+      "only the curves at 100 % are raised, as the caption says", str(drawn))
+
+names = {row[7]: float(row[1]) for row in table("time.layout") if row[0] == "text"}
+check(all(names[name] > left + width for name in ("chain", "ring", "star")), "the names stand at the ends", str(names))
+
+equal(layout("fixed", "yaxis")[0][:2], [50, 100], "a written range stays")
+equal(len(final_heights("fixed")), 2, "and both curves are inside it")
+
+equal(texts("both").count("ring"), 1, "two metrics have one legend")
+equal([axis[:2] for axis in layout("both", "xaxis")], [layout("time", "xaxis")[0][:2]] * 2, "their axis ends with the data")
+
+draw(CRASH + "[variant one]\n[variant same]\n")
+(_, top, _, height, *_), = layout("time", "panel")
+(low, high, *_), = layout("time", "yaxis")
+drawn = [high - (y - top) / height * (high - low) for y in final_heights("time")]
+stated = float(re.search(r"shifted .*? ([\d.]+) percentage points", caption("time"))[1])
+check(len(drawn) == 2 and all(0.8 * stated < abs(y - 70) < stated + 0.02 for y in drawn),
+      "equal curves below 100 % are shifted by what the caption states", f"{drawn}, {stated}")
+
+for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes crash"),
+                       (CRASH, "node 8 crashes"),
+                       ("kind = crash\ncount = 3\n", "3 nodes crash"),
+                       ("kind = slow\nnodes = 1\ndelay = 200 ms\n", "node 1 is slow"),
+                       ("kind = partition\nfraction = 50 %\n", "a partition cuts off 50 % of the nodes")]:
+    draw(failure + "[plot t]\nx = time\n")
+    check(label in texts("t"), f"the failure is named as written: {label}", str(texts("t")))
+
+# The runs lose different nodes, so the bands of the three equal variants coincide.
+for count, has_bands in (2, True), (3, False):
+    draw("kind = crash\ncount = 1\n" + "".join(f"[variant v{i}]\n" for i in range(count)), runs=4)
+    bands = next(row[3] for row in table("time.labels") if row[0] == "bands")
+    equal((bands == "1", "omitted" in caption("time")), (has_bands, not has_bands), f"{count} bands that overlap")
+
+LABELS = ["tree", "a tree with repair and retransmission", "WWWWWWWW", "mesh", "gossip-with-hyphens-and-no-blanks",
+          "f", "the seventh", "push-pull, every 500 ms"]
+for count in range(1, 9) if SLOW else (4, 8):
+    variants = "".join(f"[variant v{i}]\nlabel = {LABELS[i]}\noverlay.kind = {('chain', 'ring', 'star')[i % 3]}\n"
+                       for i in range(count))
+    run(write("s.ini", BASE.format(runs=1) + CRASH + variants + "[failure g]\nkind = partition\nfraction = 25 %\n"
+              "at = 14 s\nuntil = 17 s\n" * (count % 3 == 2)), "-j", 1)
+    for columns in 1, 2:
+        text("plot", "out", "--columns", columns)
+        figures = [f"out/plots/{name}.svg" for name in ("time", "latency-over-time", "summary")]
+        found = subprocess.run([f"{HERE}/texts", *filter(lambda path: Path(path).exists(), figures)],
+                               capture_output=True, encoding="utf-8", check=False)
+        curves = {row["curve"] for row in data("time")}
+        check(found.returncode == 0 and len(curves) == count, f"{count} variants in {columns} columns: no texts touch",
+              found.stdout)
+end()
