@@ -13,6 +13,12 @@ equals "$(grep -c '^line' "$data/ends.layout.tsv") $(grep -c '^mark' "$data/ends
     "displaced names have a leader line, but no mark that looks like data"
 has log "a logarithmic axis has a tick at its top" 1 5000
 
+draw quoted '[network]' 'latency = 10 ms' '[workload w]' 'kind = publish' '[protocol]' 'kind = flood' '[overlay]' \
+    'kind = chain' 'nodes = 3' '[variant a]' 'label = "Tree # 1"  # a comment' 'color = "#d95f02"' '[variant b]' \
+    'label = "fast" or "slow"'
+has summary "quotes around a label are removed, and others stay" 'Tree # 1' '"fast" or "slow"'
+grep -q 'rgb(217, *95, *2)' "$plots/summary.svg"; outcome $? "a colour may stand in quotes"
+
 # U+2FFFD is not assigned, so no font has it.
 png() { sed "s/树形/tree $1/" "$here/cases/glyphs.ini" > glyphs.ini && draw glyphs 'format = png'; }
 png '?'
