@@ -87,4 +87,21 @@ has "$plots/f.caption.md" 'front leaves out.* 99 %' "a front says why it lacks a
 draw calls 'kind = complete' '[process s]' '[process c]' 'node = 1' '[rpc r]' 'server = s' \
     '[rpc-client c]' 'processes = c' 'rpc = r' '[plot l]' 'x = variant' 'y = rpc_latency_p99_ms[c]'
 has "$plots/l.caption.md" 'percentile of the call latency' "a percentile keeps the name of its quantity whole"
+
+# down NAME LINE...: node 0 of a ring is down from the start; these lines may add a workload
+down() {
+    printf '%s\n' '[scenario]' 'replications = 1' 'duration = 15 s' '[network]' 'latency = 10 ms' '[overlay]' 'kind = ring' \
+        'nodes = 6' '[protocol]' 'kind = flood' '[failure f]' 'kind = crash' 'nodes = 0' "${overlay[@]}" "${@:2}" > "$1.ini"
+    plots=results/$1/plots
+    "$BANYAN" run "$1.ini" -j 1 > answer 2> said
+    "$BANYAN" plot "$1.ini" > list 2>> said
+}
+down commented '#[workload w]' '#kind = publish'
+lacks "$plots/o.caption.md" 'source is down in this run' "a workload in a comment has no source"
+down varied '[variant only]' 'workload.w.kind = publish'
+has "$plots/o.caption.md" 'source is down in this run' "the workload of a variant has one"
+
+printf '%s\n' node,outage_start,outage_end 0,2,6 1,4,8 > outages.csv
+draw traced 'kind = ring' '[failure f]' 'kind = churn' 'trace = outages.csv' 'nodes = 5..6' 'mapping = in-order'
+has "$plots/summary.caption.md" 'nodes 5 to 6 leave.*first selected node gets' "a trace in order begins at the first selected node"
 echo "1..$n"
