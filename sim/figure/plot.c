@@ -130,6 +130,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (order->captions) ask->caption = false;          /* a report prints the caption itself */
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return !*error;
+    if (ask->remark) plot_sheet_advise(sheet, "%s", ask->remark);
     ask->unlisted |= ask->listed_if_map && !sheet->is_map;
     if (ask->unlisted && order->captions) return true;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);

@@ -219,6 +219,14 @@ static void choose_panels(PlotAsk *ask, const Samples *samples, const char *sect
     if (!*ask->y || plot_has_several_axes(ask)) ask->make = plot_summary;
 }
 
+/* Documents include the files, so their names stay as they are. */
+static const char *ascii_advice(const char *section)
+{
+    g_autofree char *advice = g_strdup_printf("this is the file name of [%s], because only ASCII letters, digits, - and _ "
+                                              "are kept; rename the section, and use `title` for other letters", section);
+    return g_intern_string(advice);
+}
+
 static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
 {
     g_auto(GStrv) answer = plot_answer(samples);
@@ -231,6 +239,7 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     g_auto(GStrv) metrics = look_metrics(y, &bars);
     g_autofree char *list = *metrics ? g_strjoinv(", ", metrics) : g_strdup(y);
     PlotAsk *ask = plot_choice_add(requests, name, NULL, list, x);
+    if (!g_str_is_ascii(name)) ask->remark = ascii_advice(section);
     ask->bars = bars;
     ask->x_is_written = x != NULL;
     read_look(ask, samples, section);

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which figure is the main one, how `plot` lists it, and where the metrics of `answer` stand.
+
+In a chain of five nodes with 10 ms per link, a flood takes 1 to 4 hops, and 2.5 on average."""
+import os
+import pty
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from document_reader import markdown_tables
+from drawn import caption, data, texts
+from lab import BANYAN, banyan, check, end, equal, run, text, write
+
+if not shutil.which("gnuplot"):
+    print("1..0 # SKIP gnuplot is not installed")
+    sys.exit()
+
+CHAIN = """[network]
+latency = 10 ms
+[overlay]
+kind = chain
+nodes = 5
+[protocol]
+kind = flood
+[workload news]
+kind = publish
+publications = 20
+interval = 1 s
+"""
+CRASH = "[failure f]\nkind = crash\nnodes = 2\nat = 9500 ms\n"
+SLOW_NODE = "[failure f]\nkind = slow\nnodes = 2\ndelay = 300 ms\nat = 9500 ms\n"
+RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
+
+
+def study(sections, answer=""):
+    settings = "[scenario]\ndefaults = 3\nreplications = 1\n" + (f"answer = {answer}\n" if answer else "")
+    run(write("s.ini", settings + CHAIN + sections), "-j", 1)
+
+
+def on_terminal():
+    """The lines in which `plot` names figures."""
+    reader, terminal = pty.openpty()
+    subprocess.run([BANYAN, "plot", "out"], stdout=terminal, stderr=subprocess.DEVNULL, check=True)
+    screen = os.read(reader, 1 << 16).decode()
+    os.close(terminal)
+    os.close(reader)
+    return [line for line in screen.splitlines() if ".svg" in line]
+
+
+def files(lines):
+    return re.findall(r"([\w-]+)\.svg", " ".join(lines))
+
+
+def panels():
+    return list(dict.fromkeys(row["metric"] for row in data("summary")))
+
+
+def tables():
+    return markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md"))
+
+
+study(CRASH + RING)
+lines = on_terminal()
+equal(files(lines)[0], "time", "a crash in mid-stream is shown over time")
+check("delivery ratio" in lines[0], "the list says what the main figure shows", lines[0])
+equal(sorted(files(lines)), sorted(path.stem for path in Path("out/plots").glob("*.svg")), "it names each figure once")
+check(len(lines) <= 4 < len(files(lines)), "and the others in a few lines", "\n".join(lines))
+equal(files([text("plot", "out")])[0], "summary", "a pipe keeps its order")
+
+for sections, answer, main, what in [
+        (SLOW_NODE, "", "latency-over-time", "only the latency changes"),
+        (CRASH.replace("nodes = 2", "nodes = 4").replace("crash", "mute"), "", "summary", "a failure changes nothing"),
+        (CRASH.replace("9500 ms", "0 s"), "", "summary", "the failure precedes the stream"),
+        (CRASH + "[sweep]\nnetwork.latency = 10 ms, 20 ms\n", "", "summary", "a key is swept"),
+        (CRASH, "delivery_ratio_stayed, hops_mean", "time", "answer begins with a delivery ratio")]:
+    study(sections, answer)
+    equal(files(on_terminal())[0], main, f"the main figure if {what}")
+
+study(CRASH + "[plot mine]\ny = hops_mean\n")
+equal(files(on_terminal())[:2], ["time", "mine"], "the user's figure follows the main one")
+text("report", "out", "--format", "md")
+check("plots/time.svg" in Path("out/report.md").read_text(encoding="utf-8"),
+      "a report has the main figure also beside a [plot] section")
+
+study(CRASH + "[plot dip]\nx = time\ntitle = My dip\n")
+equal(files(on_terminal())[0], "dip", "the user's figure of the same curves stands in for the default one")
+
+study(CRASH + RING, "hops_mean")
+equal(files(on_terminal())[0], "summary", "answer asks for another metric")
+equal(panels(), ["hops_mean", "delivery_ratio_failure", "latency_failure_p99_ms", "bytes_per_byte"], "which gets the first panel")
+
+study(RING, "hops_mean, latency_p99_ms")
+first, second = tables()[:2]
+equal([float(row[1]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")
+equal([float(row[1]) for row in second.rows], [100, 100], "and the usual table follows")
+compared = text("compare", "out").lower()
+check(compared.index("hops") < compared.index("delivery ratio"), "compare begins with it too", compared)
+
+study(RING, "latency_p99_ms")
+text("plot", "out")
+equal(panels(), ["latency_p99_ms", "delivery_ratio", "bytes_per_byte"], "a metric that has a panel moves")
+equal(len(tables()), 1, "and needs no table if the first one has it")
+
+study(RING + "[plot summary]\ntitle = Mine\n", "hops_mean")
+text("plot", "out")
+equal(panels(), ["delivery_ratio", "latency_p99_ms", "bytes_per_byte"], "[plot summary] keeps its panels")
+
+SIZES = "[sweep]\noverlay.nodes = 3, 4, 5\n"
+study(SIZES)
+text("plot", "out")
+equal(panels(), ["latency_p99_ms"], "a curve that is flat gets no panel")
+for words in (" ".join(texts("summary")), caption("summary")):
+    check(re.search(r"ratio \(100\.0 %\).*delivered \(1\.00\)", words), "but its value is stated", words)
+
+study(SIZES + "[plot summary]\n")
+text("plot", "out")
+equal(len(panels()), 3, "[plot summary] keeps flat curves")
+
+study("[plot Größe]\ny = bytes\n[plot size]\ny = bytes\n")
+notes = [line for line in banyan("plot", "out").stderr.splitlines() if "ASCII" in line]
+check(len(notes) == 1 and "Größe" in notes[0] and "Gr----e" in notes[0] and Path("out/plots/Gr----e.svg").exists(),
+      "a name that loses letters keeps its file, and gets a note", str(notes))
+end()
