@@ -3,6 +3,7 @@
 #include "figure/plot_messaging.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
+#include "report/stored/query.h"
 #include "report/stored/work.h"
 
 /* A figure over time explains these metrics better than a mark for each variant does. */
@@ -55,12 +56,24 @@ static PlotAsk *over_time(const GPtrArray *requests, const char *name)
     return usual;
 }
 
+/* Without this, the rate over time has no level to fall from, as if a consumer empties its queue after the failure. */
+static bool completes_before_failure(Samples *samples)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples,
+        "SELECT 1 FROM (SELECT run AS id, min(time_s) AS first FROM event WHERE time_s > 0 GROUP BY run) WHERE "
+        "EXISTS (SELECT 1 FROM series WHERE run = id AND name = ? AND time_s <= first AND value > 0) LIMIT 1",
+        "s", WORK_RATE);
+    return query_next(samples, row);
+}
+
 /* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
-static PlotAsk *course_of_failure(const GPtrArray *requests, const Samples *samples)
+static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
 {
     if (choice_of_models(samples)) {
         const PlotAsk *completed = named(requests, PLOT_COMPLETED_OVER_TIME);
-        return completed && !completed->unlisted ? over_time(requests, PLOT_COMPLETED_OVER_TIME) : NULL;
+        bool is_in_mid_stream = completed && !completed->unlisted && completes_before_failure(samples);
+        return is_in_mid_stream ? over_time(requests, PLOT_COMPLETED_OVER_TIME) : NULL;
     }
     if (!headline_fails_in_mid_stream(samples))
         return NULL;

@@ -79,6 +79,38 @@ for sections, answer, main, what in [
     study(sections, answer)
     equal(files(on_terminal())[0], main, f"the main figure if {what}")
 
+QUEUE = """[scenario]
+defaults = 3
+replications = 1
+duration = 20 s
+[network]
+latency = 2 ms
+[overlay]
+nodes = 2
+[process shop]
+node = 0
+[process clerk]
+node = 1
+[queue orders]
+node = 0
+[producer selling]
+processes = shop
+to = orders
+count = 100
+arrivals = 100 ms
+[failure f]
+kind = crash
+nodes = 0
+at = 5 s
+recover-after = 2 s
+[consumer office]
+processes = clerk
+from = orders
+"""
+for start, main in ("0 s", "completed-over-time"), ("15 s", "summary"):
+    run(write("s.ini", QUEUE + f"start = {start}\n"), "-j", 1)
+    equal(files(on_terminal())[0], main, f"the main figure if a consumer starts at {start}, and its queue fails at 5 s")
+
 study(CRASH + "[plot mine]\ny = hops_mean\n")
 equal(files(on_terminal())[:2], ["time", "mine"], "the user's figure follows the main one")
 text("report", "out", "--format", "md")
