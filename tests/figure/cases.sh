@@ -84,7 +84,7 @@ equals "$(texts near | grep ' to ')" "20 to 40" "points that cover each other sh
 draw few '[scenario]' 'replications = 4' "${network[@]}" '[overlay]' 'kind = complete' 'nodes = 20' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 10' '[failure f]' 'kind = crash' 'at = 5 s' \
     'probability = 30 %' 'spare = source' '[plot t]' 'x = time'
-equals "$(texts t | grep crash)" "nodes crash" "the count of one run does not stand for all"
+equals "$(texts t | grep crash)" "nodes, each with probability 30 %, crash" "the count of one run does not stand for all"
 
 draw sizes '[scenario]' 'replications = 1' 'answer = reach_90_ms' "${network[@]}" '[overlay]' 'kind = ring' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 10, 20'

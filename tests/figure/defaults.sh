@@ -31,7 +31,7 @@ draw churn "${base[@]}" "${news[@]}" 'publications = 30' 'interval = 500 ms' '[p
     'kind = kary-tree' 'arity = 2' 'nodes = 40' '[failure f]' 'kind = churn' 'session = exponential(10 s)' \
     'downtime = exponential(3 s)' 'begin = up' 'at = 6 s' 'spare = source'
 equals "$(label time from) $(label time until) $(label time bands)" "6 $(label time xmax) 1" "churn is shaded from its start"
-has time "and no message is called late" churn 'delivery ratio (%)'
+has time "and no message is called late" 'nodes leave and rejoin (churn)' 'delivery ratio (%)'
 
 draw slow "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[failure f]' 'kind = spike' \
     'extra = 30 ms' 'at = 4.5 s' 'until = 7.5 s'

@@ -30,14 +30,18 @@ equals "$(grep -c 'blocked/.*\.svg' said) $(grep -c '3 figures in all could not 
 draw churned '[scenario]' 'replications = 1' 'duration = 300 s' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' \
     'nodes = 5' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'duration = 60 s' '[failure c]' 'kind = churn' \
     'session = uniform(20 s, 30 s)' 'downtime = 2 s' 'begin = up' 'spare = source' '[plot t]' 'x = time'
-says t 'whole time: churn' "churn does not begin with its first departure"
+says t 'whole time: nodes leave' "churn does not begin with its first departure"
 
 # A star delivers what is not lost: about 99.98 % and 90 %.
 draw shares '[scenario]' 'replications = 1' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 1001' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 100' '[sweep]' \
     'network.loss = 0.02 %, 10 %' '[plot p]'
 has p "values that a linear axis tells apart are not drawn as misses" 'delivery ratio (%)'
-draw time-ticks-and-key
+draw apart '[scenario]' 'replications = 1' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain' 'nodes = 10' \
+    '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[failure f]' 'kind = crash' 'spare = source' \
+    '[variant early]' 'failure.f.at = 2.5 s' '[variant middle]' 'failure.f.at = 4.5 s' '[variant late]' \
+    'failure.f.at = 6.5 s' '[sweep]' 'failure.f.fraction = 0 %, 20 %'
 equals "$(texts time | grep -c '20.*%; grey: other curves')" 1 "grey curves have their key beside the sweep point"
+draw time-ticks-and-key
 has latency-over-time "a logarithmic axis has a tick below the lowest curve" 0.1
 echo "1..$n"

@@ -70,7 +70,7 @@ draw zipped '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' 'uploa
     'kind = publish' 'interval = 100 ms' 'publications = 40' '[protocol]' 'kind = flood' '[overlay]' 'nodes = 5' \
     '[variant tree]' 'overlay.kind = kary-tree' '[variant mesh]' 'overlay.kind = random-regular' '[sweep]' \
     'overlay.arity = 2, 4' 'overlay.degree = 2, 4' 'zip = yes' '[plot p]' 'x = overlay.arity'
-equals "$(count summary '^children per node /') $(count summary 'varied|verload') $(count p verload)" "3 1 0" \
+equals "$(count summary '^children per node /') $(count summary 'varied|verload') $(count p verload)" "2 1 0" \
     "the axis names both zipped keys, and only the summary names the overload"
 overload=$("$BANYAN" run zipped.ini --format markdown 2> /dev/null | sed -n 's/^\\\?! \(.*\)\.$/\1/p')
 for figure in summary p; do

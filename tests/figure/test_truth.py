@@ -317,9 +317,10 @@ class Figure:
         crashed = {row[0] for row in self.db.execute(
             "SELECT count(DISTINCT node) FROM event JOIN run ON id = run WHERE point = ? AND kind = 'down' "
             "GROUP BY run", (self.point,))}
+        (nodes,), = self.db.execute("SELECT max(node) + 1 FROM node")
         for text in list(self.open):
-            if found := re.fullmatch(r"(?:red: )?(\d+) nodes crash", text):
-                self.explain(text, {int(found[1])} == crashed, "failure")
+            if found := re.fullmatch(r"(?:red: )?(\d+) % of the nodes crash", text):
+                self.explain(text, all(abs(count - int(found[1]) / 100 * nodes) <= 1 for count in crashed), "failure")
 
     def check_spread(self):
         """A curve ends at the share of all expected deliveries that have a latency."""
