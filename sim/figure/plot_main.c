@@ -19,7 +19,7 @@ static const char *const explained_over_time[] = {
     HEADLINE_END,
     WORK_COMPLETED,
     WORK_RECEIVED,
-    "interruption_ms",
+    HEADLINE_INTERRUPTION,
     NULL,
 };
 
