@@ -68,6 +68,9 @@ typedef struct {
 
 void document_figure(Document *document, DocumentFigure figure);
 
+/* The HTML id of the caption of a figure, by its number.  An image cites it as its name for screen readers. */
+#define DOCUMENT_CAPTION_ID "caption-%u"
+
 /* Adds markup that only HTML has, unescaped. */
 void document_html(Document *document, const char *html);
 
@@ -113,10 +116,11 @@ void document_command(Document *document, const char *purpose, const char *forma
 /* Lays the document out for `width` columns, of which running text takes at most 100. */
 char *document_terminal(const Document *document, guint width, bool colored);
 
+/* In LaTeX, each form compiles alone, and within another document. */
 typedef enum {
-    FORM_TEXT,   /* tables stand in the text, so users can wrap it in a float; it also compiles alone */
+    FORM_TEXT,   /* tables stand in the text, so users can wrap it in a float */
     FORM_FLOATS, /* a part of the user's document, without a title; tables are floats */
-    FORM_REPORT, /* numbered sections, tables and figures; it also compiles alone */
+    FORM_REPORT, /* numbered sections, tables and figures */
 } DocumentForm;
 
 typedef struct {

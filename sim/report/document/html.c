@@ -44,7 +44,7 @@ static void write_code(Writer *writer, const Block *block)
 static void write_caption(Writer *writer, const char *kind, guint number, const Block *block)
 {
     g_autofree char *text = block_whole_text(block);
-    g_string_append_printf(writer->out, "<figcaption><b>%s %u:</b> ", kind, number);
+    g_string_append_printf(writer->out, "<b>%s %u:</b> ", kind, number);
     put(writer, "", text, "</figcaption>\n");
 }
 
@@ -52,7 +52,7 @@ static void write_table(Writer *writer, const Block *block)
 {
     if (*block->text) {
         guint number = ++writer->written[FLOAT_TABLE];
-        g_string_append_printf(writer->out, "<figure class=\"table\" id=\"table-%u\">\n", number);
+        g_string_append_printf(writer->out, "<figure class=\"table\" id=\"table-%u\">\n<figcaption>", number);
         write_caption(writer, "Table", number, block);
     } else {
         g_string_append(writer->out, "<figure class=\"table\">\n");
@@ -71,6 +71,7 @@ static void write_figure(Writer *writer, const Block *block)
     guint number = ++writer->written[FLOAT_FIGURE];
     g_string_append_printf(writer->out, "<figure id=\"figure-%u\" class=\"%s\" data-name=\"%s\">\n%s", number,
                            block->is_wide ? "full-width" : "half-width", block->name, block->html);
+    g_string_append_printf(writer->out, "<figcaption id=\"" DOCUMENT_CAPTION_ID "\">", number);
     write_caption(writer, "Figure", number, block);
     g_string_append(writer->out, "</figure>\n");
 }

@@ -299,18 +299,16 @@ static void write_section(Writer *writer, const DocumentSection *section)
 static void write_opening(Writer *writer)
 {
     GString *out = writer->out;
-    switch (writer->frame.form) {
-    case FORM_FLOATS:
-        g_string_append_printf(out, "%% Include this file with \\input.\n%s", latex_table_macros);
-        break;
-    case FORM_TEXT:
-        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_text_macros);
+    g_string_append_printf(out, "%% Compile this file, or include it with \\input%s.\n%s%s",
+                           writer->frame.form == FORM_FLOATS ? "" : "; then it needs \\usepackage{graphicx}",
+                           latex_preamble, latex_table_macros);
+
+    if (writer->frame.form == FORM_TEXT) {
+        g_string_append(out, latex_text_macros);
         put(writer, "\\begingroup\\sloppy\n\n\\section*{", writer->frame.title, "}\n\n");
-        break;
-    case FORM_REPORT:
-        g_string_append_printf(out, "%s%s%s", latex_preamble, latex_table_macros, latex_report_macros);
+    } else if (writer->frame.form == FORM_REPORT) {
+        g_string_append(out, latex_report_macros);
         put(writer, LATEX_DEFINE_DIRECTORY "\\begingroup\\sloppy\n\n\\section{", writer->frame.title, "}\n\n");
-        break;
     }
 }
 
@@ -324,6 +322,6 @@ char *document_latex(const Document *document, DocumentFrame frame)
             write_section(&writer, document->sections->pdata[i]);
 
     if (frame.form != FORM_FLOATS)
-        g_string_append(writer.out, "\\par\\endgroup\n\\banyanend\n");
-    return g_string_free(writer.out, FALSE);
+        g_string_append(writer.out, "\\par\\endgroup\n");
+    return g_string_free(g_string_append(writer.out, "\\banyanend\n"), FALSE);
 }

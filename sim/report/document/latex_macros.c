@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/document/latex_macros.h"
 
-/* Within a document, LaTeX has already set \@nodocument to \relax. */
+/* Within a document, LaTeX has already set \@nodocument to \relax.  XeLaTeX and LuaLaTeX, which define \Umathcode, would
+ * print wrong letters with 8-bit fonts. */
 const char latex_preamble[] =
-    "% Compile this file with pdflatex, or include it with \\input; then it needs \\usepackage{graphicx}.\n"
     "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"
     "\\documentclass[a4paper]{article}\\usepackage[utf8]{inputenc}\\usepackage{graphicx}\n"
-    "\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\n"
+    "\\ifdefined\\Umathcode\\else\\IfFileExists{lmodern.sty}{\\usepackage[T1]{fontenc}\\usepackage{lmodern}}{}\\fi\n"
     "\\IfFileExists{float.sty}{\\usepackage{float}\\floatplacement{figure}{H}\\floatplacement{table}{H}}{}\n"
     "\\IfFileExists{caption.sty}{\\usepackage[font=small,labelfont=bf,skip=4pt]{caption}}{}\n"
     "\\renewenvironment{table*}{\\table}{\\endtable}\\renewenvironment{figure*}{\\figure}{\\endfigure}\n"
@@ -15,14 +15,17 @@ const char latex_preamble[] =
     "\\setlength\\parindent{0pt}\\setlength\\parskip{1ex}\\setlength\\intextsep{8pt}\\frenchspacing\n"
     "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
 
+/* Slides have no floats across two columns.  Some classes, such as llncs, leave almost no gap between columns. */
 const char latex_table_macros[] =
+    "\\expandafter\\ifx\\csname table*\\endcsname\\relax\\newenvironment{table*}{\\table}{\\endtable}\\fi\n"
+    "\\expandafter\\ifx\\csname figure*\\endcsname\\relax\\newenvironment{figure*}{\\figure}{\\endfigure}\\fi\n"
     "\\def\\banyanrule#1{\\noalign{\\kern.4ex\\hrule height#1\\kern.6ex}}%\n"
     "\\def\\banyanspan#1{\\banyanspanof#1\\relax}%\n"
     "\\def\\banyanspanof#1-#2\\relax{\\ifnum#1>1 \\banyanskip{\\numexpr#1-1\\relax}\\fi\\multispan{\\numexpr#2-#1+1\\relax}%\n"
     "\\kern\\tabcolsep\\leaders\\hrule height.3pt\\hfill\\kern\\tabcolsep\\cr\\noalign{\\kern-.3pt}}%\n"
     "\\def\\banyanskip#1\\fi{\\fi\\multispan{#1}&}%\n"
     "\\def\\banyanrise#1{\\raisebox{0pt}[\\dimexpr\\height-\\normalbaselineskip\\relax]{#1}}%\n"
-    "\\def\\banyantable#1{\\sbox0{\\small#1}%\n"
+    "\\def\\banyantable#1{\\sbox0{\\small\\tabcolsep6pt#1}%\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\footnotesize\\tabcolsep4.5pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\sbox0{\\scriptsize\\tabcolsep2.5pt#1}\\fi\n"
     "\\ifdim\\wd0>\\linewidth\\ifdefined\\resizebox\\sbox0{\\resizebox{\\linewidth}{!}{\\usebox0}}\\fi\\fi\n"

@@ -52,18 +52,19 @@ static void write_title(Writer *writer, const Block *table)
         put(writer, "", table->caption, "\n\n");
 }
 
-/* For pandoc, a paragraph that begins with a colon is the caption of the table below it. */
-static void write_caption(Writer *writer, const Block *table)
+/* GitHub has no syntax for captions, so a caption is a paragraph.  pandoc gives it the style of Word that the element
+ * names, and GitHub ignores that. */
+static void write_caption(Writer *writer, const char *word, guint number, const char *style, const Block *block)
 {
-    g_autofree char *text = block_whole_text(table);
-    g_string_append_printf(writer->out, ": Table %u: ", ++writer->written[FLOAT_TABLE]);
-    put(writer, "", text, "\n\n");
+    g_autofree char *text = block_whole_text(block);
+    g_string_append_printf(writer->out, "<div custom-style=\"%s\">\n\n**%s %u:** ", style, word, number);
+    put(writer, "", text, "\n\n</div>\n\n");
 }
 
 static void write_table(Writer *writer, const Block *block)
 {
     if (writer->form == FORM_REPORT && *block->text)
-        write_caption(writer, block);
+        write_caption(writer, "Table", ++writer->written[FLOAT_TABLE], "Table Caption", block);
     else
         write_title(writer, block);
 
@@ -72,12 +73,12 @@ static void write_table(Writer *writer, const Block *block)
     markup_append_notes(writer->out, TABLE_MARKDOWN, "", table_notes(block->table), "\n\n");
 }
 
-/* pandoc takes the caption from the text of the image. */
+/* Without the space, pandoc would print the text of the image as a second caption. */
 static void write_figure(Writer *writer, const Block *block)
 {
-    g_string_append_printf(writer->out, "![Figure %u: ", ++writer->written[FLOAT_FIGURE]);
-    put(writer, "", block->text, "]");
-    g_string_append_printf(writer->out, "(plots/%s.svg)\n\n", block->name);
+    guint number = ++writer->written[FLOAT_FIGURE];
+    g_string_append_printf(writer->out, "![Figure %u](plots/%s.svg)&nbsp;\n\n", number, block->name);
+    write_caption(writer, "Figure", number, "Image Caption", block);
 }
 
 static void write_section(Writer *writer, const DocumentSection *section)

@@ -157,7 +157,8 @@ static void add_figure(const Page *page, guint index, const PlotEntry *narrow)
     const PlotEntry *figure = &g_array_index(page->figures->entries, PlotEntry, index);
     const ReportCaption *caption = page->figures->captions->pdata[index];
 
-    g_autofree char *html = page->figures->temporary ? page_image(figure, narrow, index) : NULL;
+    guint number = document_count(page->document, FLOAT_FIGURE) + 1;
+    g_autofree char *html = page->figures->temporary ? page_image(figure, narrow, number) : NULL;
     document_figure(page->document,
                     (DocumentFigure){ figure->name, caption->text, html, figure->width > widest_in_column });
 }

@@ -72,7 +72,7 @@ const char *page_figures_fault(const PageFigures *figures);
 
 /* ---- only in HTML; free the texts ---- */
 
-/* Returns the image of a figure with its data.  `narrow` is its copy for phones, or NULL. */
+/* Returns the image of the figure with this number, and its data.  `narrow` is its copy for phones, or NULL. */
 char *page_image(const PlotEntry *figure, const PlotEntry *narrow, guint number);
 
 /* Returns the style rules for the colours of the variants. */
