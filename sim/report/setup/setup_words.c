@@ -135,7 +135,7 @@ static const struct {
     { "normal", "around {1} (normal distribution, deviation {2})" },
     { "lognormal", "around {1} (log-normal distribution, sigma {2})" },
     { "pareto", "at least {1} (Pareto distribution, shape {2})" },
-    { "weibull", "around {1} (Weibull distribution, shape {2})" },
+    { "weibull", "a random value (Weibull distribution, scale {1}, shape {2})" },
     { "gamma", "{1} on average (gamma distribution, shape {2})" },
     { "empirical", "a random value from {1}" },
     { "gilbert-elliott", "{4} in bursts and {3} otherwise (per message, a burst begins with probability {1} and ends "

@@ -417,6 +417,44 @@ static bool add_first_difference(const Samples *samples, const GArray *variants,
     return false;
 }
 
+/* Returns the first named section of a variant that another of `variants` lacks, or NULL. */
+static const Section *own_section(const Samples *samples, const GArray *variants, guint variant)
+{
+    const GPtrArray *sections = settings_of_variant(samples, variant)->sections;
+    for (guint s = 0; s < sections->len; s++) {
+        const Section *section = sections->pdata[s];
+        for (guint v = 0; section->name && v < variants->len; v++)
+            if (!settings_section(settings_of_variant(samples, g_array_index(variants, guint, v)), section->title))
+                return section;
+    }
+    return NULL;
+}
+
+/* If each of these variants has a section of its own, appends its name to the items of each.  Else returns false. */
+static bool add_section_names(const Samples *samples, const GArray *variants, const GPtrArray *items)
+{
+    g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint v = 0; v < variants->len; v++) {
+        const Section *section = own_section(samples, variants, g_array_index(variants, guint, v));
+        if (!section)
+            return false;
+        g_hash_table_add(titles, (gpointer)section->title);
+    }
+    if (g_hash_table_size(titles) < 2)
+        return false;
+
+    for (guint v = 0; v < variants->len; v++) {
+        const Section *section = own_section(samples, variants, g_array_index(variants, guint, v));
+        g_autofree char *text = g_strdup_printf("the %s is named \"%s\"", section->kind, section->name);
+        Item item = { phrase_unbroken(text), g_strdup(text), TOPIC_COUNT, false, NULL };
+        if (has_item(items->pdata[v], &item, false))
+            item_clear(&item);
+        else
+            g_array_append_val(items->pdata[v], item);
+    }
+    return true;
+}
+
 /* Phrases are short, so variants with different settings can have the same.  Adds a setting to each group of variants
  * whose `lines` are equal.  Returns false if there is no such group. */
 static bool tell_apart(const Samples *samples, const GArray *variants, const GPtrArray *lines, const GPtrArray *all)
@@ -437,7 +475,7 @@ static bool tell_apart(const Samples *samples, const GArray *variants, const GPt
             g_array_append_val(group, g_array_index(variants, guint, other));
             g_ptr_array_add(items, all->pdata[other]);
         }
-        has_added |= add_first_difference(samples, group, items);
+        has_added |= add_section_names(samples, group, items) || add_first_difference(samples, group, items);
     }
     return has_added;
 }

@@ -5,34 +5,26 @@
 
 #include "scenario/ini.h"
 
-static void block_clear(gpointer block) { g_string_free(((CommentBlock *)block)->text, TRUE); }
-
-GArray *comment_blocks(const char *scenario)
+/* The shipped scenarios state their expected results below the question, after "Expect:" or "Expect (SOURCE):". */
+static bool begins_expectation(const char *text)
 {
-    g_auto(GStrv) lines = g_strsplit(scenario, "\n", -1);
-    GArray *blocks = g_array_new(FALSE, FALSE, sizeof(CommentBlock));
-    g_array_set_clear_func(blocks, block_clear);
-    CommentBlock open = { 0 };
-    for (guint i = 0; lines[i] && *g_strchug(lines[i]) != '['; i++) {
-        const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#;/");
-        bool is_table = g_str_has_prefix(text, "   ");
-        if (*text == ' ') text++;
-        if (!*text) open.text = NULL;
-        else if (open.text && is_table == open.is_table && !g_str_has_prefix(text, "Expect"))
-            g_string_append_printf(open.text, "%s%s", is_table ? "\n" : " ", text);
-        else {
-            open = (CommentBlock){ g_string_new(text), is_table };
-            g_array_append_val(blocks, open);
-        }
-    }
-    return blocks;
+    return g_str_has_prefix(text, "Expect:") || g_str_has_prefix(text, "Expect (");
 }
 
 char *comment_question(const char *scenario)
 {
-    g_autoptr(GArray) blocks = comment_blocks(scenario);
-    const CommentBlock *first = blocks->len ? &g_array_index(blocks, CommentBlock, 0) : NULL;
-    return g_strdup(first && !first->is_table && !g_str_has_prefix(first->text->str, "Expect") ? first->text->str : "");
+    g_auto(GStrv) lines = g_strsplit(scenario, "\n", -1);
+    GString *question = g_string_new("");
+    for (guint i = 0; lines[i] && *g_strchug(lines[i]) != '['; i++) {
+        const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#;/");
+        bool is_indented = g_str_has_prefix(text, "   ");
+        text += strspn(text, " ");
+        if (question->len && (!*text || is_indented || begins_expectation(text)))
+            break;
+
+        g_string_append_printf(question, "%s%s", question->len ? " " : "", text);
+    }
+    return g_string_free(question, FALSE);
 }
 
 /* Returns the start of the line before `line`. */
