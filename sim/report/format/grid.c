@@ -256,12 +256,18 @@ static void widen_divided_groups(TableGrid *grid, guint width)
     }
 }
 
-/* Returns the column after the part that begins at `first`.  Only a group that is too wide by itself is divided. */
+/* Returns the column after the group or the joined columns that begin at `first`. */
+static guint unit_end(const TableGrid *grid, guint first)
+{
+    return first + grid->table->joined == grid->count ? grid->count : grid_group_end(grid, first);
+}
+
+/* Returns the column after the part that begins at `first`.  Only a unit that is too wide by itself is divided. */
 static guint part_end(const TableGrid *grid, guint first, guint width)
 {
     guint end = first;
-    while (end < grid->count && part_width(grid, first, grid_group_end(grid, end)) <= width)
-        end = grid_group_end(grid, end);
+    while (end < grid->count && part_width(grid, first, unit_end(grid, end)) <= width)
+        end = unit_end(grid, end);
     if (end > first)
         return end;
 
@@ -308,7 +314,7 @@ GArray *grid_parts(const Table *table, guint width)
         if (add_whole(parts, table, spacings[i], width, true))
             return parts;
 
-    GridSpacing spacing = spacings[0];
+    GridSpacing spacing = spacings[table->joined ? READABLE_SPACINGS - 1 : 0];
     spacing.word_width = width / 4;
     g_auto(TableGrid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);

@@ -109,6 +109,29 @@ void table_set_labels(Table *table, guint count)
     table->labels = count;
 }
 
+void table_join_last_columns(Table *table, guint count)
+{
+    table->joined = count;
+}
+
+Table table_view(const Table *table, guint count)
+{
+    Table view = { .columns = g_array_remove_range(g_array_copy(table->columns), 0, count),
+                   .cells = g_array_new(FALSE, FALSE, sizeof(TableCell)),
+                   .labels = table->labels - MIN(count, table->labels),
+                   .joined = table->joined,
+                   .first_total = table->first_total };
+    for (guint row = 0; row <= table_rows(table); row++)
+        g_array_append_vals(view.cells, table_cell(table, row, count), view.columns->len);
+    return view;
+}
+
+void table_view_clear(Table *view)
+{
+    g_array_unref(view->columns);
+    g_array_unref(view->cells);
+}
+
 void table_begin_totals(Table *table)
 {
     table->first_total = table_rows(table) + 1;

@@ -45,6 +45,10 @@ void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
 /* Declares that the first `count` columns name the rows.  Without this call, only the first one does. */
 void table_set_labels(Table *table, guint count);
 
+/* Declares that the last `count` columns must be read together.  If the table is too wide, a screen then prints row
+ * labels above their rows.  If it must still be divided, these columns share a part. */
+void table_join_last_columns(Table *table, guint count);
+
 /* Declares that the rows that are added from now on are totals.  A screen draws a line above them. */
 void table_begin_totals(Table *table);
 

@@ -285,12 +285,8 @@ static bool add_with_subheadings(GArray *tabulars, const Table *table)
     if (!table_column_at(table, 0)->is_prose)
         return false;
 
-    g_autoptr(GArray) columns = g_array_remove_index(g_array_copy(table->columns), 0);
-    g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(TableCell)); /* borrowed */
-    for (guint row = 0; row <= table_rows(table); row++)
-        g_array_append_vals(cells, table_cell(table, row, 1), columns->len);
-
-    Table rest = { .columns = columns, .cells = cells, .first_total = table->first_total };
+    g_auto(Table) rest = table_view(table, 1);
+    rest.labels = 0;
     g_autoptr(GArray) parts = fitting_parts(&rest);
     if (parts->len == 1)
         add_tabulars(tabulars, &g_array_index(parts, TableGrid, 0), table);

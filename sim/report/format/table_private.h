@@ -15,6 +15,7 @@ struct Table {
     GArray *columns;   /* TableColumn */
     GArray *cells;     /* TableCell, row by row; row 0 has the headings */
     guint labels;      /* the number of columns that name the rows */
+    guint joined;      /* the number of last columns that must share a part */
     guint first_total; /* the row at which the totals begin, or 0 */
     GPtrArray *notes;  /* ResultNotice * */
 };
@@ -28,6 +29,12 @@ static inline TableColumn *table_column_at(const Table *table, guint column)
 {
     return &g_array_index(table->columns, TableColumn, column);
 }
+
+/* Returns the table without its first `count` columns, and without its notes.  It borrows the texts, and must be cleared
+ * with table_view_clear(). */
+Table table_view(const Table *table, guint count);
+void table_view_clear(Table *view);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Table, table_view_clear)
 
 static inline TableCell *table_cell(const Table *table, guint row, guint column)
 {

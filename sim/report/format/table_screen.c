@@ -77,10 +77,11 @@ static void write_headings(GString *out, const TableGrid *part)
         layout_end_line(g_string_append(out, ((GString *)lines->pdata[i - 1])->str));
 }
 
-static void write_row(GString *out, const TableGrid *part, guint row)
+/* Leaves out the first `omitted` cells. */
+static void write_row(GString *out, const TableGrid *part, guint row, guint omitted)
 {
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(line_free);
-    for (guint c = grid_repeated_labels(part, row); c < part->count; c++) {
+    for (guint c = omitted; c < part->count; c++) {
         const GridColumn *column = &part->columns[c];
         g_autofree char *text = grid_cell_text(part->table, column, row);
         guint x = column_x(part, c);
@@ -100,23 +101,69 @@ static void write_row(GString *out, const TableGrid *part, guint row)
         layout_end_line(g_string_append(out, ((GString *)lines->pdata[i])->str));
 }
 
-static void write_part(GString *out, const TableGrid *part)
+/* Returns the first `count` labels of a row with their headings, such as "nodes: 10, degree: 4".  Free the text. */
+static char *subheading_of(const Table *table, guint row, guint count)
 {
-    g_autofree char *rule = rule_new(grid_span_width(part, 0, part->count));
+    GString *text = g_string_new("");
+    for (guint c = 0; c < count; c++)
+        g_string_append_printf(text, "%s%s: %s", c ? ", " : "", table_cell(table, 0, c)->text,
+                               table_cell(table, row, c)->unbroken);
+    return g_string_free(text, FALSE);
+}
+
+/* Returns false if the row has the subheading of the previous one, or none. */
+static bool write_subheading(GString *out, const Table *table, guint row, guint count, guint width)
+{
+    g_autofree char *text = subheading_of(table, row, count);
+    g_autofree char *previous = row > 1 ? subheading_of(table, row - 1, count) : g_strdup("");
+    if (g_str_equal(text, previous))
+        return false;
+
+    g_autoptr(GPtrArray) lines = layout_wrap(text, width);
+    for (guint i = 0; i < lines->len; i++)
+        layout_end_line(g_string_append(out, lines->pdata[i]));
+    return true;
+}
+
+/* The part may lack the first columns of `whole`.  They then stand above their rows. */
+static void write_part(GString *out, const TableGrid *part, const Table *whole, guint lifted)
+{
+    guint width = grid_span_width(part, 0, part->count);
+    g_autofree char *rule = rule_new(width);
     write_headings(out, part);
+
     for (guint row = 1; row <= table_rows(part->table); row++) {
         if (row == 1 || row == part->table->first_total)
             g_string_append_printf(out, "%s\n", rule);
-        write_row(out, part, row);
+
+        bool has_subheading = write_subheading(out, whole, row, lifted, width);
+        write_row(out, part, row, has_subheading ? 0 : grid_repeated_labels(part, row));
     }
+}
+
+/* Turns the first labels into subheadings.  Returns false if the rest would still have to be divided. */
+static bool write_with_subheadings(GString *out, const Table *table, guint width)
+{
+    for (guint lifted = 1; lifted < table->labels; lifted++) {
+        g_auto(Table) rest = table_view(table, lifted);
+        g_autoptr(GArray) parts = grid_parts(&rest, width);
+        if (parts->len == 1) {
+            write_part(out, &g_array_index(parts, TableGrid, 0), table, lifted);
+            return true;
+        }
+    }
+    return false;
 }
 
 void table_write_screen(const Table *table, guint width, GString *out)
 {
     g_autoptr(GArray) parts = grid_parts(table, width);
+    if (parts->len > 1 && table->joined && write_with_subheadings(out, table, width))
+        return;
+
     for (guint i = 0; i < parts->len; i++) {
         if (i)
             g_string_append_c(out, '\n');
-        write_part(out, &g_array_index(parts, TableGrid, i));
+        write_part(out, &g_array_index(parts, TableGrid, i), table, 0);
     }
 }

@@ -13,6 +13,7 @@
 #include "report/summary/goals.h"
 #include "report/setup/setup.h"
 #include "report/summary/summary_private.h"
+#include "report/summary/sweep_column.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
@@ -83,7 +84,7 @@ Table *table_with_row_labels(const Samples *samples)
     table_set_labels(table, samples->keys->len + has_variants);
 
     for (guint k = 0; k < samples->keys->len; k++)
-        table_column(table, sweep_key(samples, k)->numeric ? 'r' : 'l', sweep_key(samples, k)->heading, "");
+        sweep_column_add(table, sweep_key(samples, k));
     if (has_variants)
         table_column(table, 'l', "variant", "");
     return table;

@@ -5,6 +5,7 @@
 #include "report/stored/work.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/differences_private.h"
+#include "report/summary/sweep_column.h"
 
 enum {
     MAX_NAME_WIDTH = 16,    /* of a word in the heading of a variant */
@@ -34,9 +35,11 @@ bool quantity_has_direction(const ComparedQuantity *quantity)
 
 char *differences_name(const DifferenceTable *content, RowId row)
 {
+    const Samples *samples = content->samples;
+    guint key = content->baseline.key;
     if (content->baseline.is_swept)
-        return g_strdup(sweep_value(content->samples, row.point, content->baseline.key)->text);
-    return g_strdup(samples_label(content->samples, row.variant));
+        return g_strdup(sweep_column_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
+    return g_strdup(samples_label(samples, row.variant));
 }
 
 static char *colored_name(const DifferenceTable *content, RowId row)
@@ -85,11 +88,6 @@ static bool is_compared_key(const DifferenceTable *content, guint key)
     return content->baseline.is_swept && key == content->baseline.key;
 }
 
-static void add_key_column(Table *table, const SweepKey *key)
-{
-    table_column(table, key->numeric ? 'r' : 'l', key->heading, "");
-}
-
 static void add_label_columns(Table *table, const DifferenceTable *content, Columns has)
 {
     const Samples *samples = content->samples;
@@ -100,10 +98,10 @@ static void add_label_columns(Table *table, const DifferenceTable *content, Colu
         table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "metric");
     for (guint key = 0; key < samples->keys->len; key++)
         if (!is_compared_key(content, key))
-            add_key_column(table, sweep_key(samples, key));
+            sweep_column_add(table, sweep_key(samples, key));
 
     if (content->baseline.is_swept)
-        add_key_column(table, sweep_key(samples, content->baseline.key));
+        sweep_column_add(table, sweep_key(samples, content->baseline.key));
     if (has_variants)
         table_column(table, 'l', "variant", "");
 }
@@ -142,7 +140,7 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
 {
     const Samples *samples = content->samples;
     for (guint key = 0; key < samples->keys->len; key++) {
-        const char *value = sweep_value(samples, rows.other.point, key)->text;
+        const char *value = sweep_column_text(sweep_key(samples, key), sweep_value(samples, rows.other.point, key));
         if (!is_compared_key(content, key))
             table_add(table, differences_key_concerns(samples, rows, key) ? value : SWEEP_ANY_VALUE);
     }
@@ -237,6 +235,7 @@ Table *differences_make_table(const DifferenceTable *content)
     add_number_columns(table, content, has);
     if (has.verdict)
         table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, verdict_heading(content));
+    table_join_last_columns(table, has.difference + has.interval + has.verdict);
 
     for (guint q = 0; q < content->quantities->len; q++)
         for (guint pair = 0; pair < content->pairs->len; pair++)
