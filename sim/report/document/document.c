@@ -24,6 +24,8 @@ static void section_free(gpointer data)
     g_free(section->title);
     g_ptr_array_unref(section->blocks);
     g_ptr_array_unref(section->notes);
+    for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
+        g_ptr_array_unref(section->kept_labels[kind]);
     g_free(section);
 }
 
@@ -55,6 +57,8 @@ void document_section(Document *document, const char *title, bool is_folded)
     section->is_folded = is_folded;
     section->blocks = g_ptr_array_new_with_free_func(block_free);
     section->notes = notices_new();
+    for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
+        section->kept_labels[kind] = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(document->sections, section);
 }
 
@@ -164,6 +168,11 @@ void document_figure(Document *document, DocumentFigure figure)
     block->is_wide = figure.is_wide;
 }
 
+void document_keep_label(Document *document, FloatKind kind, const char *name)
+{
+    g_ptr_array_add(current_section(document)->kept_labels[kind], g_strdup(name));
+}
+
 void document_html(Document *document, const char *html)
 {
     add_block(document, BLOCK_HTML, "")->html = g_strdup(html);
@@ -207,16 +216,21 @@ void document_command(Document *document, const char *purpose, const char *forma
 
 /* ---- passages ---- */
 
+guint document_section_count(const DocumentSection *section, FloatKind kind)
+{
+    guint count = 0;
+    for (guint i = 0; i < section->blocks->len; i++) {
+        const Block *block = section->blocks->pdata[i];
+        count += kind == FLOAT_FIGURE ? block->kind == BLOCK_FIGURE : block->kind == BLOCK_TABLE && *block->text;
+    }
+    return count;
+}
+
 guint document_count(const Document *document, FloatKind kind)
 {
     guint count = 0;
-    for (guint s = 0; s < document->sections->len; s++) {
-        const DocumentSection *section = document->sections->pdata[s];
-        for (guint i = 0; i < section->blocks->len; i++) {
-            const Block *block = section->blocks->pdata[i];
-            count += kind == FLOAT_FIGURE ? block->kind == BLOCK_FIGURE : block->kind == BLOCK_TABLE && *block->text;
-        }
-    }
+    for (guint s = 0; s < document->sections->len; s++)
+        count += document_section_count(document->sections->pdata[s], kind);
     return count;
 }
 

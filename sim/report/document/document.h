@@ -90,6 +90,10 @@ typedef enum { FLOAT_TABLE, FLOAT_FIGURE, FLOAT_KINDS } FloatKind;
 /* Returns the number of the last figure so far, or of the last table with a title.  The first has the number 1. */
 guint document_count(const Document *document, FloatKind kind);
 
+/* Keeps the LaTeX label of a table or figure that is left out; `name` is as in document_table_label() or DocumentFigure.
+ * It goes to the first of its kind in this section, or else in the document. */
+void document_keep_label(Document *document, FloatKind kind, const char *name);
+
 /* A paragraph that can be written after the blocks that follow it.  It belongs to the document, and may stay empty. */
 typedef struct Block Passage;
 

@@ -42,6 +42,7 @@ typedef struct {
     bool is_folded;
     GPtrArray *blocks; /* Block * */
     GPtrArray *notes;  /* ResultNotice * */
+    GPtrArray *kept_labels[FLOAT_KINDS]; /* the names (char *) of the tables and figures that it leaves out */
 } DocumentSection;
 
 struct Document {
@@ -52,6 +53,9 @@ struct Document {
 
 /* True if the section has nothing that this format shows. */
 bool document_section_is_empty(const DocumentSection *section, TableStyle style);
+
+/* Returns the number of its figures, or of its tables with a title. */
+guint document_section_count(const DocumentSection *section, FloatKind kind);
 
 /* Returns the number of consecutive fields from index `first` on: of all, or of those with the same label. */
 guint blocks_count_fields(const GPtrArray *blocks, guint first);

@@ -17,6 +17,7 @@ typedef struct {
     DocumentFrame frame;
     guint written[FLOAT_KINDS];
     guint floats; /* so far */
+    GPtrArray *waiting[FLOAT_KINDS]; /* the names (const char *) whose labels go to the next caption */
 } Writer;
 
 static void put(Writer *writer, const char *before, const char *text, const char *after)
@@ -31,6 +32,38 @@ static void count_float(Writer *writer, const char *flush)
     g_string_append_c(writer->out, '\n');
 }
 
+/* ---- labels ---- */
+
+static void write_label(Writer *writer, char *label)
+{
+    g_string_append_printf(writer->out, "%s\n", label);
+    g_free(label);
+}
+
+static void write_named_label(Writer *writer, FloatKind kind, const char *name)
+{
+    const char *stem = writer->frame.stem;
+    if (kind == FLOAT_FIGURE)
+        write_label(writer, latex_figure_labels(stem, name));
+    else
+        write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
+}
+
+static void write_waiting_labels(Writer *writer, FloatKind kind)
+{
+    for (guint i = 0; i < writer->waiting[kind]->len; i++)
+        write_named_label(writer, kind, writer->waiting[kind]->pdata[i]);
+    g_ptr_array_set_size(writer->waiting[kind], 0);
+}
+
+/* Takes the kept labels of the kinds that the section has, or else of those that it lacks. */
+static void take_kept_labels(Writer *writer, const DocumentSection *section, bool has_kind)
+{
+    for (FloatKind kind = 0; kind < FLOAT_KINDS; kind++)
+        if ((document_section_count(section, kind) > 0) == has_kind)
+            g_ptr_array_extend(writer->waiting[kind], section->kept_labels[kind], NULL, NULL);
+}
+
 /* ---- tables ---- */
 
 /* The tabulars of one table that share a page. */
@@ -40,12 +73,6 @@ typedef struct {
     guint number; /* from 1 */
     bool is_wide;
 } TablePage;
-
-static void write_label(Writer *writer, char *label)
-{
-    g_string_append_printf(writer->out, "%s\n", label);
-    g_free(label);
-}
 
 static void write_caption(Writer *writer, const Block *block)
 {
@@ -59,10 +86,9 @@ static void write_caption(Writer *writer, const Block *block)
 
     if (writer->frame.form == FORM_REPORT)
         write_label(writer, latex_table_label(stem, ++writer->written[FLOAT_TABLE]));
-    for (guint i = 0; i < block->labels->len; i++) {
-        const char *name = block->labels->pdata[i];
-        write_label(writer, *name ? latex_named_table_label(stem, name) : latex_table_label(stem, 0));
-    }
+    for (guint i = 0; i < block->labels->len; i++)
+        write_named_label(writer, FLOAT_TABLE, block->labels->pdata[i]);
+    write_waiting_labels(writer, FLOAT_TABLE);
 }
 
 /* A table keeps its number on further pages, so that all formats count alike. */
@@ -220,7 +246,8 @@ static void write_image_and_caption(Writer *writer, const Block *block)
 {
     g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
     put(writer, "\\caption{", block->text, "}");
-    write_label(writer, latex_figure_labels(writer->frame.stem, block->name));
+    write_named_label(writer, FLOAT_FIGURE, block->name);
+    write_waiting_labels(writer, FLOAT_FIGURE);
     writer->written[FLOAT_FIGURE]++;
 }
 
@@ -258,6 +285,7 @@ static bool is_float(const GPtrArray *blocks, guint index)
 
 static void write_section(Writer *writer, const DocumentSection *section)
 {
+    take_kept_labels(writer, section, true);
     bool has_number = writer->frame.form == FORM_REPORT && !section->is_folded;
     if (section->title)
         put(writer, has_number ? "\\subsection{" : "\\subsection*{", section->title, "}\n\n");
@@ -314,12 +342,20 @@ static void write_opening(Writer *writer)
 
 char *document_latex(const Document *document, DocumentFrame frame)
 {
-    Writer writer = { .out = g_string_new(""), .frame = frame };
+    g_autoptr(GPtrArray) tables = g_ptr_array_new();
+    g_autoptr(GPtrArray) figures = g_ptr_array_new();
+    Writer writer = { .out = g_string_new(""), .frame = frame, .waiting = { tables, figures } };
+    for (guint i = 0; i < document->sections->len; i++)
+        take_kept_labels(&writer, document->sections->pdata[i], false);
     write_opening(&writer);
 
     for (guint i = 0; i < document->sections->len; i++)
         if (!document_section_is_empty(document->sections->pdata[i], TABLE_LATEX))
             write_section(&writer, document->sections->pdata[i]);
+
+    /* Without any caption, a reference yields the number of the section. */
+    for (FloatKind kind = 0; frame.form != FORM_TEXT && kind < FLOAT_KINDS; kind++)
+        write_waiting_labels(&writer, kind);
 
     if (frame.form != FORM_FLOATS)
         g_string_append(writer.out, "\\par\\endgroup\n");

@@ -49,6 +49,12 @@ bool differences_headings_have_names(const DifferenceTable *content);
 bool differences_key_concerns(const Samples *samples, RowPair rows, guint key);
 bool quantity_has_direction(const ComparedQuantity *quantity);
 
+/* ---- differences_equal.c ---- */
+
+/* Returns a sentence with the value of a quantity if that is the same in all rows of the results, and no run differs from
+ * its partner; else NULL.  Ignores content->quantities.  Free the text. */
+char *differences_equal_sentence(const DifferenceTable *content, const ComparedQuantity *quantity);
+
 /* ---- differences_notes.c ---- */
 
 /* Adds the notes on the marks, words and verdicts of a table. */

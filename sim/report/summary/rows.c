@@ -31,6 +31,16 @@ guint summary_distinct_rows(const Samples *samples)
     return count;
 }
 
+const char *summary_all_rows(const Samples *samples)
+{
+    bool has_sweep = samples->points->len > 1;
+    if (samples->variants->len == 1)
+        return has_sweep ? "at all points of the sweep" : "";
+    if (samples->variants->len == 2)
+        return has_sweep ? "for both variants at all points of the sweep" : "for both variants";
+    return has_sweep ? "for all variants at all points of the sweep" : "for all variants";
+}
+
 /* Brings together the rows that the same keys concern.  The sort is stable. */
 static int by_concerning_keys(gconstpointer a, gconstpointer b, gpointer data)
 {

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sentence that replaces a table of `compare` without any difference. */
+#include "report/summary/differences_private.h"
+#include "report/summary/summary_private.h"
+
+static bool has_only_ties(const DifferenceTable *content, const ComparedQuantity *quantity)
+{
+    for (guint i = 0; i < content->pairs->len; i++) {
+        const Finding *finding = differences_finding(content, quantity, i);
+        if (finding_obstacle(content->samples, finding) != OBSTACLE_NONE || finding_winner(finding) != WINNER_NEITHER)
+            return false;
+    }
+    return true;
+}
+
+/* Returns the number that all rows print; NULL if they differ, or if one needs a note on its mark.  Free it. */
+static char *common_value(const Samples *samples, const ComparedQuantity *quantity)
+{
+    g_auto(CellText) first = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
+    for (guint v = 0; v < samples->variants->len; v++) {
+        for (guint p = 0; p < samples->points->len; p++) {
+            g_auto(CellText) cell = cell_text(samples, v, p, quantity->metric, quantity->scale);
+            if (cell.is_empty || *cell.mark || !g_str_equal(cell.value, first.value))
+                return NULL;
+        }
+    }
+    return g_steal_pointer(&first.value);
+}
+
+char *differences_equal_sentence(const DifferenceTable *content, const ComparedQuantity *quantity)
+{
+    const Samples *samples = content->samples;
+    bool is_tie = quantity->findings && has_only_ties(content, quantity);
+    g_autofree char *number = is_tie ? common_value(samples, quantity) : NULL;
+    if (!number)
+        return NULL;
+
+    g_autofree char *name = column_heading(samples, quantity->metric);
+    g_autofree char *value = value_with_unit(number, quantity->scale);
+    return g_strdup_printf("There is no difference in \"%s\": it is %s %s.", name, value, summary_all_rows(samples));
+}
