@@ -34,18 +34,17 @@ static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
 {
     const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
     if (deadline && !g_str_equal(deadline, "off")) {
-        append_sentence(note,
-                        "To compare speed fairly, use the delivery ratio within the deadline, or the distribution "
-                        "of the latency (figure file \"spread\").");
+        append_sentence(
+            note,
+            "To compare speed fairly, use the delivery ratio within the deadline, or the distribution of the latency.");
         return;
     }
 
-    append_sentence(
-        note,
-        "A fair comparison of speed needs a deadline, or the distribution of the latency (figure file \"spread\").");
+    append_sentence(note, "A fair comparison of speed needs a deadline, or the distribution of the latency.");
     if (!note->advice)
         note->advice = g_strdup("Write for example \"deadline" NO_BREAK "=" NO_BREAK "300" NO_BREAK
-                                "ms\" in [scenario]; a late delivery then counts as missed.");
+                                "ms\" in [scenario]; a late delivery then counts as missed. "
+                                "'banyan plot' draws the distribution as \"spread\".");
 }
 
 static void explain_stars(const Samples *samples, const char *metric, guint stars, Table *table)

@@ -58,8 +58,7 @@ static void divide_rows(Draft *draft, SectionsOf *sections_of, const char *headi
     }
 
     if (omits)
-        notices_add(table->footnotes, NOTICE_FOOTNOTE, "Only the first %d %ss are shown; summary.csv has all.",
-                    MAX_SECTIONS, heading);
+        notes_on_omission(table->footnotes, "Only the first %d %ss are shown.", MAX_SECTIONS, heading);
     draft->view = summary_with_rows_of(&draft->view, table);
 }
 
