@@ -149,8 +149,20 @@ char *plot_roles_heading(const PlotRoles *roles)
     return g_strconcat(*roles->by ? "by " : "", roles->by, *roles->by && *roles->where ? "; " : "", roles->where, NULL);
 }
 
+static void record_cells(const PlotRoles *roles, PlotSheet *sheet)
+{
+    g_array_append_vals(sheet->cells, roles->cells->data, roles->cells->len);
+    for (char **metric = roles->metrics; *metric; metric++)
+        g_ptr_array_add(sheet->metrics, (gpointer)g_intern_string(*metric));
+
+    const SweepKey *x = roles->x_keys->len ? sweep_key(roles->samples, g_array_index(roles->x_keys, guint, 0)) : NULL;
+    sheet->has_swept_axis = x && !plot_key_is_names(x);
+}
+
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
 {
+    record_cells(roles, sheet);
+
     g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < roles->cells->len; i++)
         if (g_hash_table_add(seen, GUINT_TO_POINTER(plot_cell(roles, i)->point)))

@@ -64,7 +64,7 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     return g_strv_builder_end(paragraphs);
 }
 
-ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet)
+ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet)
 {
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
     add_own_paragraphs(builder, ask, sheet);
@@ -72,12 +72,14 @@ ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet
 
     ReportCaption *caption = g_new(ReportCaption, 1);
     caption->text = g_strjoinv(" ", paragraphs);
+    caption->sheet = g_rc_box_acquire(sheet);
     return caption;
 }
 
 void report_caption_free(ReportCaption *caption)
 {
     g_free(caption->text);
+    plot_sheet_free(caption->sheet);
     g_free(caption);
 }
 

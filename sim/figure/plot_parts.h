@@ -74,9 +74,10 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
 /* A caption without the set-up, which a report states once at its top. */
 typedef struct {
     char *text;
+    PlotSheet *sheet; /* of its figure */
 } ReportCaption;
 
-ReportCaption *plot_caption_in_report(const PlotAsk *ask, const PlotSheet *sheet);
+ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet);
 void report_caption_free(ReportCaption *caption);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(ReportCaption, report_caption_free)
 

@@ -8,6 +8,7 @@
 #include "core/formula.h"
 #include "core/units.h"
 #include "figure/font.h"
+#include "figure/plot_roles.h"
 #include "report/format/table.h"
 
 PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
@@ -20,6 +21,8 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->omitted = g_string_new(NULL);
     sheet->advice = g_ptr_array_new_with_free_func(g_free);
     sheet->points = g_array_new(FALSE, FALSE, sizeof(guint));
+    sheet->cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
+    sheet->metrics = g_ptr_array_new();
     sheet->data = g_string_new(header);
     sheet->labels = g_string_new(NULL);
     sheet->key = g_string_new(NULL);
@@ -43,6 +46,8 @@ static void sheet_clear(gpointer data)
     g_string_free(sheet->omitted, TRUE);
     g_ptr_array_unref(sheet->advice);
     g_array_unref(sheet->points);
+    g_array_unref(sheet->cells);
+    g_ptr_array_unref(sheet->metrics);
     g_free(sheet->svg);
 }
 

@@ -28,6 +28,9 @@ typedef struct {
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     GArray *points;             /* the sweep points that it shows (guint); empty: not known */
+    GArray *cells;              /* the PlotCell of all its parts, for the text of a report; may be empty */
+    GPtrArray *metrics;         /* the metrics or series of these cells (interned) */
+    bool has_swept_axis;        /* the cells of a curve differ in a swept number */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
     bool shows_misses;          /* it has the logarithmic axis of misses */

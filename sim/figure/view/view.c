@@ -295,7 +295,7 @@ static void replace_matches(GString *text, const char *pattern, const char *repl
 }
 
 /* The axes abbreviate them. */
-static void spell_percentiles(GString *text)
+void view_spell_percentiles(GString *text)
 {
     g_string_replace(text, "(p50, p99)", "(median p50 and 99th percentile p99)", 0);
     replace_matches(text, "((call |message )?latency) p50", "median \\1");
@@ -329,7 +329,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
         g_string_append(text, ", for each node set");
-    spell_percentiles(text);
+    view_spell_percentiles(text);
     define_metric(sheet, text, metric, !by && !*roles->by && !roles->has_sets);
     append_fixed_parameters(text, roles);
 

@@ -263,10 +263,21 @@ void passage_emphasis(Passage *passage, const char *text)
     add_span(passage, (Span){ .text = g_strdup(text), .is_emphasized = true });
 }
 
+static bool paragraph_is_empty(const Passage *passage)
+{
+    return !passage->spans->len || g_array_index(passage->spans, Span, passage->spans->len - 1).is_break;
+}
+
 void passage_next_sentence(Passage *passage)
 {
-    if (passage->spans->len)
+    if (!paragraph_is_empty(passage))
         passage_text(passage, " ");
+}
+
+void passage_next_paragraph(Passage *passage)
+{
+    if (!paragraph_is_empty(passage))
+        add_span(passage, (Span){ .is_break = true });
 }
 
 void passage_cite(Passage *passage, FloatKind kind, guint first, guint last)

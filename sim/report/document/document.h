@@ -101,8 +101,9 @@ Passage *document_passage(Document *document);
 void passage_text(Passage *passage, const char *format, ...) G_GNUC_PRINTF(2, 3);
 void passage_emphasis(Passage *passage, const char *text);
 
-/* Appends a space unless the passage is empty. */
+/* Append a space, or end the paragraph, unless that is empty. */
 void passage_next_sentence(Passage *passage);
+void passage_next_paragraph(Passage *passage);
 
 /* Appends "Table 2", "Tables 2 and 3" or "Tables 2 to 4". */
 void passage_cite(Passage *passage, FloatKind kind, guint first, guint last);

@@ -19,6 +19,7 @@ typedef enum {
 typedef struct {
     char *text; /* NULL: the number of a table or figure */
     bool is_emphasized;
+    bool is_break; /* it stands between two paragraphs, and has no text */
     FloatKind kind;
     guint number;
 } Span;

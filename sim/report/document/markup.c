@@ -67,7 +67,12 @@ void markup_append_passage(GString *out, TableStyle style, const Passage *passag
     g_string_append(out, style == TABLE_HTML ? "<p>" : "");
     for (guint i = 0; i < passage->spans->len; i++) {
         const Span *span = &g_array_index(passage->spans, Span, i);
-        if (!span->text)
+        if (span->is_break && i + 1 == passage->spans->len)
+            break;
+
+        if (span->is_break)
+            g_string_append(out, style == TABLE_HTML ? "</p>\n<p>" : "\n\n");
+        else if (!span->text)
             append_number(out, style, span, written[span->kind]);
         else if (span->is_emphasized)
             append_emphasized(out, style, span->text);

@@ -1,228 +1,42 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sentences with which the results begin.  They restate cells of the summary that have no mark, and name no winner. */
-#include "report/format/layout.h"
-#include "report/stored/account.h"
+/* Chooses the values that the text of a report states: those that a figure shows, and the main ones that none does. */
+#include "figure/plot_parts.h"
 #include "report/stored/headline.h"
-#include "report/stored/row_facts.h"
 #include "report/stored/sweep_scope.h"
 #include "report/stored/work.h"
-#include "web/page/page_private.h"
+#include "scenario/quantity.h"
+#include "web/page/page_values.h"
 
-enum { MAX_VALUES = 6 }; /* more make a sentence hard to read */
-
+/* What the text on one figure is about. */
 typedef struct {
-    const char *metric;
-    const char *subject; /* follows "the" */
-    const char *unit;    /* follows only the first value; NULL: each has the unit of the column */
-} Wording;
+    GPtrArray *metrics; /* const char * */
+    GArray *first;      /* the RowId at the left end of each curve; without curves, all rows */
+    GArray *last;       /* those at the right ends; empty without curves */
+    GPtrArray *curves;  /* a GArray with all RowId of each */
+} Topic;
 
-typedef struct {
-    Passage *passage;
-    Summary view; /* with the rows of the column's table */
-    const SummaryColumn *column;
-    Wording wording;
-} Statement;
-
-const SummaryColumn *page_find_column(const Summary *summary, const char *metric, guint *table)
+static GArray *rows_new(void)
 {
-    for (guint t = 0; t < summary->tables->len; t++) {
-        const GPtrArray *columns = ((const SummaryTable *)summary->tables->pdata[t])->columns;
-        for (guint c = 0; c < columns->len; c++) {
-            const SummaryColumn *column = columns->pdata[c];
-            if (g_strcmp0(column->metric, metric) != 0)
-                continue;
-
-            if (table)
-                *table = t;
-            return column;
-        }
-    }
-    return NULL;
+    return g_array_new(FALSE, FALSE, sizeof(RowId));
 }
 
-static bool is_plain_value(const Statement *statement, guint index)
+static Topic topic_new(void)
 {
-    const SummaryRow *row = summary_row(&statement->view, index);
-    const SummaryCell *cell = summary_cell(statement->column, index);
-    const char *metric = account_metric(statement->wording.metric, row->section);
-    bool is_bound = cell_judge(statement->view.samples, row->variant, row->point, metric).estimate.cut;
-    return !cell->is_empty && !is_bound && !*cell->mark && !*summary_symbols(row->marks);
+    GPtrArray *curves = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    return (Topic){ g_ptr_array_new(), rows_new(), rows_new(), curves };
 }
 
-/* Returns the indices (guint) of the rows to restate for a sweep point.  Free the array. */
-static GArray *rows_at(const Statement *statement, guint point)
+static void topic_clear(Topic *topic)
 {
-    const Samples *samples = statement->view.samples;
-    GArray *rows = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint i = 0; i < statement->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&statement->view, i);
-        if (row->point == sweep_original(samples, row->variant, point) && is_plain_value(statement, i))
-            g_array_append_val(rows, i);
-    }
-
-    if (rows->len > MAX_VALUES)
-        g_array_set_size(rows, 0);
-    return rows;
+    g_ptr_array_unref(topic->metrics);
+    g_array_unref(topic->first);
+    g_array_unref(topic->last);
+    g_ptr_array_unref(topic->curves);
 }
 
-static void name_row(const Statement *statement, const SummaryRow *row)
-{
-    const Samples *samples = statement->view.samples;
-    bool has_sender = statement->view.section_heading && row->section;
-    if (has_sender) {
-        passage_text(statement->passage, " for ");
-        passage_emphasis(statement->passage, row->section);
-    }
-    if (samples->variants->len > 1) {
-        passage_text(statement->passage, has_sender ? " in " : " for ");
-        passage_emphasis(statement->passage, samples_label(samples, row->variant));
-    }
-}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Topic, topic_clear)
 
-/* Such as "58.1 % for tree and 100.0 % for mesh". */
-static void list_values(const Statement *statement, const GArray *rows)
-{
-    const char *unit = statement->wording.unit;
-    Scale scale = cell_scale(statement->view.samples, statement->wording.metric);
-
-    for (guint i = 0; i < rows->len; i++) {
-        guint index = g_array_index(rows, guint, i);
-        const char *number = summary_cell(statement->column, index)->value;
-        g_autofree char *value =
-            unit ? g_strjoin(NO_BREAK, number, i ? NULL : unit, NULL) : value_with_unit(number, scale);
-
-        if (i > 0)
-            passage_text(statement->passage, i + 1 < rows->len ? ", " : " and ");
-        passage_text(statement->passage, "%s", value);
-        name_row(statement, summary_row(&statement->view, index));
-    }
-}
-
-typedef struct {
-    Passage *passage;
-    const Summary *summary;
-    guint point;      /* of the sweep */
-    bool names_point; /* a sentence has named it */
-    bool omits_marked;
-    guint cited;   /* the number of the table that the last sentence is about; 0: there is no sentence yet */
-    guint covered; /* all tables up to this number have been cited */
-} Findings;
-
-static bool has_marked_value(const Statement *statement, guint point)
-{
-    for (guint i = 0; i < statement->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&statement->view, i);
-        bool is_at_point = row->point == sweep_original(statement->view.samples, row->variant, point);
-        if (is_at_point && !summary_cell(statement->column, i)->is_empty && !is_plain_value(statement, i))
-            return true;
-    }
-    return false;
-}
-
-static void begin_sentence(Findings *findings, const char *subject)
-{
-    g_autofree char *setting = sweep_phrase(findings->summary->samples, findings->point);
-    passage_next_sentence(findings->passage);
-    if (*setting && !findings->names_point)
-        passage_text(findings->passage, "With %s, the %s is ", setting, subject);
-    else
-        passage_text(findings->passage, "The %s is ", subject);
-    findings->names_point = true;
-}
-
-/* `table` is the index of the table that the sentence restates. */
-static void end_sentence(Findings *findings, guint table)
-{
-    if (findings->cited != table + 1) {
-        findings->cited = table + 1;
-        findings->covered += findings->covered == table;
-        passage_text(findings->passage, " (");
-        passage_cite(findings->passage, FLOAT_TABLE, findings->cited, findings->cited);
-        passage_text(findings->passage, ")");
-    }
-    passage_text(findings->passage, ".");
-}
-
-/* Returns why the rows at a point have no value, such as "source down"; NULL unless all have the same reason. */
-static const char *common_absence(const Statement *statement, guint point)
-{
-    const char *reason = NULL;
-    for (guint i = 0; i < statement->view.rows->len; i++) {
-        const SummaryRow *row = summary_row(&statement->view, i);
-        if (row->point != sweep_original(statement->view.samples, row->variant, point))
-            continue;
-
-        const SummaryCell *cell = summary_cell(statement->column, i);
-        if (!cell->is_empty || !*cell->value || (reason && !g_str_equal(reason, cell->value)))
-            return NULL;
-        reason = cell->value;
-    }
-    return reason;
-}
-
-/* Returns false if the summary lacks this column. */
-static bool state(Findings *findings, Wording wording)
-{
-    const Summary *summary = findings->summary;
-    guint table = 0;
-    const SummaryColumn *column = page_find_column(summary, wording.metric, &table);
-    if (!column || !measure_is_built_in(wording.metric))
-        return false;
-
-    Statement statement = { findings->passage, summary_with_rows_of(summary, summary->tables->pdata[table]), column,
-                            wording };
-    findings->omits_marked |= has_marked_value(&statement, findings->point);
-
-    g_autoptr(GArray) rows = rows_at(&statement, findings->point);
-    const char *absence = common_absence(&statement, findings->point);
-    if (!rows->len && !absence)
-        return true;
-
-    begin_sentence(findings, wording.subject);
-    if (absence)
-        passage_text(findings->passage, "not available: %s", absence);
-    else
-        list_values(&statement, rows);
-    end_sentence(findings, table);
-    return true;
-}
-
-/* Where nothing fails, the values "during the failure" cover the whole stream. */
-static bool has_failure_period(const Findings *findings)
-{
-    const Samples *samples = findings->summary->samples;
-    for (guint v = 0; v < samples->variants->len; v++) {
-        const RowFacts *facts = row_facts(samples, v, findings->point);
-        if (facts->unharmed < facts->runs)
-            return headline_is_of_failure(samples);
-    }
-    return false;
-}
-
-static const char *latency_subject(const Findings *findings)
-{
-    const Samples *samples = findings->summary->samples;
-    if (headline_compares_periods(samples))
-        return "maximum latency";
-    if (!has_failure_period(findings))
-        return "99th percentile of the latency";
-    if (g_str_equal(headline_latency(samples), HEADLINE_LATENCY))
-        return "99th percentile of the latency during the failure";
-    return "99th percentile of the latency over the whole stream";
-}
-
-static void state_multicast(Findings *findings)
-{
-    const Samples *samples = findings->summary->samples;
-    bool is_of_failure = has_failure_period(findings);
-    const char *ratio = is_of_failure ? "delivery ratio during the failure" : "delivery ratio";
-    state(findings, (Wording){ headline_metric(samples), ratio, NULL });
-    state(findings, (Wording){ headline_latency(samples), latency_subject(findings), NULL });
-
-    const char *cost = is_of_failure ? "cost over the whole stream" : "cost";
-    if (!state(findings, (Wording){ "bytes_per_byte", cost, "bytes sent per byte delivered" }))
-        state(findings, (Wording){ "all_messages_per_delivery", cost, "messages per delivery" });
-}
+/* ---- metrics ---- */
 
 /* Losing slow work can raise the throughput, so `compare` refuses some such pairs. */
 static bool completes_equal_shares(const Summary *summary)
@@ -234,78 +48,231 @@ static bool completes_equal_shares(const Summary *summary)
     return true;
 }
 
-static void state_messaging(Findings *findings)
+static void add_metric(Topic *topic, const Page *page, const char *metric)
 {
-    const char *item = account_common_item(findings->summary->samples);
-    g_autofree char *items = item ? g_strconcat(item, "s", NULL) : g_strdup("calls or messages");
-    g_autofree char *completed = g_strdup_printf("share of completed %s", items);
-    g_autofree char *time = g_strdup_printf("mean time per %s", item ? item : "call or message");
-    g_autofree char *rate = g_strdup_printf("%s per second", items);
+    if (g_str_equal(metric, "bytes_per_byte") && !page_find_column(page->summary, metric, NULL))
+        metric = "all_messages_per_delivery"; /* the tables omit the bytes if the two are equal */
 
-    state(findings, (Wording){ WORK_COMPLETED, completed, NULL });
-    state(findings, (Wording){ WORK_RECEIVED, "share of received messages", NULL });
-    state(findings, (Wording){ WORK_TIME, time, NULL });
-    if (completes_equal_shares(findings->summary))
-        state(findings, (Wording){ WORK_RATE, "throughput", rate });
-    state(findings, (Wording){ "consumer_duplicates", "number of duplicates received", NULL });
+    bool may_mislead =
+        g_str_equal(metric, WORK_RATE) && page->samples->variants->len > 1 && !completes_equal_shares(page->summary);
+    if (!may_mislead)
+        g_ptr_array_add(topic->metrics, (gpointer)metric);
 }
 
-static bool is_small_study(const Samples *samples)
+/* The tables have no series, so the metrics of the failure stand for them. */
+static void add_metrics_of_series(Topic *topic, const Page *page, const char *series)
 {
-    return samples->variants->len <= MAX_STATED_VARIANTS && samples->keys->len <= 1;
+    const MetricName *declared = measure_find(series);
+    if (declared && metric_is_reach(declared)) {
+        add_metric(topic, page, headline_metric(page->samples));
+        add_metric(topic, page, HEADLINE_AFTER);
+        add_metric(topic, page, HEADLINE_END);
+        add_metric(topic, page, PAGE_INTERRUPTION);
+    } else if (declared && metric_is_delivery_latency(declared)) {
+        add_metric(topic, page, headline_latency(page->samples));
+    }
 }
 
-static void mention_marked_values(const Findings *findings)
+static void add_metrics_of_figure(Topic *topic, const Page *page, const ReportFigure *figure)
 {
-    if (!findings->omits_marked)
+    const PlotEntry *entry = figure->entry;
+    const GPtrArray *shown = figure->sheet->metrics;
+    if (entry->make == plot_distribution || entry->make == plot_box) {
+        if (g_strcmp0(entry->x, "latency") == 0)
+            add_metric(topic, page, "latency_p50_ms");
+    } else if (entry->make == plot_time) {
+        for (guint i = 0; i < shown->len; i++)
+            add_metrics_of_series(topic, page, shown->pdata[i]);
+        if (entry->rank == PLOT_MAIN && !topic->metrics->len && work_is_measured(page->samples))
+            add_metric(topic, page, *work_metrics(page->samples));
+    } else if (entry->make == plot_summary || plot_shows_means(&(PlotAsk){ .make = entry->make })) {
+        for (guint i = 0; i < shown->len; i++)
+            add_metric(topic, page, shown->pdata[i]);
+    }
+}
+
+/* ---- rows ---- */
+
+static void add_row(GArray *rows, const Samples *samples, guint variant, guint point)
+{
+    RowId row = { .variant = variant, .point = sweep_original(samples, variant, point) };
+    for (guint i = 0; i < rows->len; i++)
+        if (g_array_index(rows, RowId, i).variant == row.variant && g_array_index(rows, RowId, i).point == row.point)
+            return;
+    g_array_append_val(rows, row);
+}
+
+static void add_rows_of_figure(Topic *topic, const Samples *samples, const ReportFigure *figure)
+{
+    const GArray *cells = figure->sheet->cells;
+    PlotMaker *make = figure->entry->make;
+    bool has_curves = figure->sheet->has_swept_axis && (make == plot_summary || make == plot_sweep);
+
+    const PlotCell *previous = NULL;
+    for (guint i = 0; i < cells->len; i++) {
+        const PlotCell *cell = &g_array_index(cells, PlotCell, i);
+        if (*cell->set && make != plot_summary) /* the main tables cover all nodes */
+            continue;
+
+        if (has_curves && (!previous || previous->panel != cell->panel || previous->curve != cell->curve))
+            g_ptr_array_add(topic->curves, rows_new());
+        add_row(has_curves ? topic->curves->pdata[topic->curves->len - 1] : topic->first, samples, cell->variant,
+                cell->point);
+        previous = cell;
+    }
+
+    for (guint c = 0; c < topic->curves->len; c++) {
+        const GArray *curve = topic->curves->pdata[c];
+        RowId first = g_array_index(curve, RowId, 0);
+        RowId last = g_array_index(curve, RowId, curve->len - 1);
+        add_row(topic->first, samples, first.variant, first.point);
+        add_row(topic->last, samples, last.variant, last.point);
+    }
+}
+
+/* ---- between the ends of a curve ---- */
+
+static JudgedCell cell_of_curve(const Samples *samples, const GArray *curve, guint i, const char *metric)
+{
+    RowId row = g_array_index(curve, RowId, i);
+    return cell_judge(samples, row.variant, row.point, metric);
+}
+
+/* True if `low` is at least a tenth smaller than `high`, and their intervals do not overlap. */
+static bool is_clearly_below(JudgedCell low, JudgedCell high)
+{
+    bool is_marked = *summary_symbols(low.marks | high.marks) != '\0';
+    return !is_marked && low.estimate.value < 0.9 * high.estimate.value && !(low.estimate.high >= high.estimate.low);
+}
+
+/* Returns the place of the curve's minimum, or else maximum, if it differs clearly from both ends; else 0. */
+static guint find_turn(const Samples *samples, const GArray *curve, const char *metric, bool is_minimum)
+{
+    guint found = 0;
+    JudgedCell first = cell_of_curve(samples, curve, 0, metric);
+    JudgedCell turn = first;
+    for (guint i = 1; i < curve->len; i++) {
+        JudgedCell cell = cell_of_curve(samples, curve, i, metric);
+        if (is_minimum ? cell.estimate.value < turn.estimate.value : cell.estimate.value > turn.estimate.value) {
+            turn = cell;
+            found = i;
+        }
+    }
+
+    JudgedCell last = cell_of_curve(samples, curve, curve->len - 1, metric);
+    if (is_minimum)
+        return is_clearly_below(turn, first) && is_clearly_below(turn, last) ? found : 0;
+    return is_clearly_below(first, turn) && is_clearly_below(last, turn) ? found : 0;
+}
+
+/* Two similar ends would suggest a flat curve. */
+static void state_turns(ValueText *text, const Topic *topic, const char *metric, bool is_minimum)
+{
+    const Samples *samples = text->page->samples;
+    g_autoptr(GArray) rows = rows_new();
+    for (guint c = 0; c < topic->curves->len; c++) {
+        const GArray *curve = topic->curves->pdata[c];
+        guint place = find_turn(samples, curve, metric, is_minimum);
+        if (place)
+            g_array_append_val(rows, g_array_index(curve, RowId, place));
+    }
+
+    text->rows = rows;
+    text->names_setting = false;
+    values_state_as(text, wording_of(text, metric), is_minimum ? "has a minimum of" : "has a maximum of");
+    text->rows = NULL;
+}
+
+/* ---- text ---- */
+
+/* A metric that is equal in all rows gets one sentence for the whole sweep. */
+static void state_equal_metrics(ValueText *text, const Topic *topic)
+{
+    text->rows = topic->last;
+    for (guint i = 0; i < topic->metrics->len; i++)
+        values_state_if_equal(text, wording_of(text, topic->metrics->pdata[i]));
+}
+
+static void state_rows(ValueText *text, const Topic *topic, const GArray *rows)
+{
+    text->rows = rows;
+    text->names_setting = false;
+    for (guint i = 0; i < topic->metrics->len; i++)
+        values_state(text, wording_of(text, topic->metrics->pdata[i]));
+}
+
+static void end_paragraph(ValueText *text)
+{
+    values_give_reasons(text);
+    if (text->sentences)
+        passage_next_paragraph(text->passage);
+    text->sentences = 0;
+}
+
+static void state_topic(const Page *page, Passage *passage, const Topic *topic)
+{
+    g_autoptr(GPtrArray) reasons = g_ptr_array_new();
+    ValueText text = { .page = page, .passage = passage, .reasons = reasons };
+    page->text->last_cited = 0;
+    if (topic->last->len)
+        state_equal_metrics(&text, topic);
+
+    guint general = text.sentences;
+    state_rows(&text, topic, topic->first);
+    if (text.sentences > general + 1)
+        end_paragraph(&text);
+    state_rows(&text, topic, topic->last);
+
+    for (guint i = 0; i < topic->metrics->len; i++) {
+        state_turns(&text, topic, topic->metrics->pdata[i], true);
+        state_turns(&text, topic, topic->metrics->pdata[i], false);
+    }
+    end_paragraph(&text);
+}
+
+void page_describe_figure(const Page *page, Passage *passage, const ReportFigure *figure)
+{
+    g_auto(Topic) topic = topic_new();
+    add_metrics_of_figure(&topic, page, figure);
+    if (topic.metrics->len)
+        add_rows_of_figure(&topic, page->samples, figure);
+    state_topic(page, passage, &topic);
+}
+
+static void add_main_metrics(Topic *topic, const Page *page)
+{
+    const Samples *samples = page->samples;
+    add_metric(topic, page, headline_metric(samples));
+    add_metric(topic, page, PAGE_INTERRUPTION);
+    add_metric(topic, page, headline_latency(samples));
+    add_metric(topic, page, headline_cost(samples));
+    if (!work_is_measured(samples))
         return;
 
-    g_autofree char *setting = sweep_phrase(findings->summary->samples, findings->point);
-    if (findings->names_point)
-        passage_text(findings->passage, " The other values come with a caveat; see the tables.");
-    else if (*setting)
-        passage_text(findings->passage, "With %s, all values come with a caveat; see the tables.", setting);
+    for (const char *const *metric = work_metrics(samples); *metric; metric++)
+        add_metric(topic, page, *metric);
+    add_metric(topic, page, "consumer_duplicates");
 }
 
-/* Moves on from the first sweep point to the last.  Returns false if it is there already. */
-static bool next_point(Findings *findings)
+void page_state_other_findings(const Page *page, Passage *passage)
 {
-    const Samples *samples = findings->summary->samples;
-    guint last = samples->order[samples->points->len - 1];
-    if (findings->point == last)
-        return false;
-
-    findings->point = last;
-    findings->names_point = false;
-    findings->omits_marked = false;
-    return true;
-}
-
-guint page_state_findings(Document *document, const Summary *summary)
-{
-    if (!is_small_study(summary->samples))
-        return 0;
-
-    Findings findings = { .summary = summary, .point = summary->samples->order[0] };
-    do {
-        findings.passage = document_passage(document);
-        state_multicast(&findings);
-        if (work_is_measured(summary->samples))
-            state_messaging(&findings);
-        mention_marked_values(&findings);
-    } while (next_point(&findings));
-
-    return findings.covered;
-}
-
-void page_state_median_latency(Passage *passage, const Summary *summary)
-{
-    if (!is_small_study(summary->samples))
+    const Samples *samples = page->samples;
+    if (samples->keys->len > 1)
         return;
 
-    Findings findings = { .passage = passage, .summary = summary, .point = summary->samples->order[0] };
-    do {
-        const char *subject = has_failure_period(&findings) ? "median latency over the whole stream" : "median latency";
-        state(&findings, (Wording){ "latency_p50_ms", subject, NULL });
-    } while (next_point(&findings));
+    g_auto(Topic) topic = topic_new();
+    add_main_metrics(&topic, page);
+    for (guint i = topic.metrics->len; i-- > 0;)
+        if (values_are_stated(page, topic.metrics->pdata[i]))
+            g_ptr_array_remove_index(topic.metrics, i);
+
+    guint points = samples->points->len;
+    bool has_ends = points > 1 && !plot_key_is_names(sweep_key(samples, 0));
+    for (guint v = 0; v < samples->variants->len; v++) {
+        for (guint p = 0; p < (has_ends ? 1 : points); p++)
+            add_row(topic.first, samples, v, samples->order[p]);
+        if (has_ends)
+            add_row(topic.last, samples, v, samples->order[points - 1]);
+    }
+    state_topic(page, passage, &topic);
 }

@@ -8,6 +8,14 @@
 
 typedef struct PageFigures PageFigures;
 
+/* What the sentences of a report have said so far. */
+typedef struct {
+    GHashTable *stated; /* the SummaryCell * that they have restated */
+    guint last_cited;   /* the number of a table; 0: none */
+    guint latency_cdf;  /* the number of the figure with the distribution of the latency; 0: none */
+    guint covered;      /* all tables up to this number have been cited */
+} PageText;
+
 typedef struct {
     Document *document;
     Samples *samples;
@@ -17,6 +25,7 @@ typedef struct {
     guint start;            /* the sweep point that the replay shows first */
     struct PageWhy *why;    /* repeats runs to explain their misses */
     PageFigures *figures;
+    PageText *text;
     const char *replay; /* its HTML, or NULL */
 } Page;
 
@@ -34,10 +43,23 @@ void page_add_sections(const Page *page);
 
 enum { MAX_STATED_VARIANTS = 4 }; /* more make a sentence hard to read */
 
-/* Restates the leading cells of the summary, whose tables must be the first of the document.  Returns the number up to
- * which it cites all of them, or 0. */
-guint page_state_findings(Document *document, const Summary *summary);
-void page_state_median_latency(Passage *passage, const Summary *summary);
+typedef struct {
+    const PlotEntry *entry;
+    const PlotSheet *sheet;
+    const char *caption;
+} ReportFigure;
+
+/* Adds sentences with the values that a figure shows, as far as the tables of the summary have them. */
+void page_describe_figure(const Page *page, Passage *passage, const ReportFigure *figure);
+
+/* Adds sentences on the main metrics that have none so far. */
+void page_state_other_findings(const Page *page, Passage *passage);
+
+/* Adds the tables of the summary, which must be the first of the document. */
+void page_add_tables(const Page *page);
+
+/* Appends " (Table 2)" for the table of the summary with this index, unless it was cited last, or is left out. */
+void page_cite_table(const Page *page, Passage *passage, guint index);
 
 /* Returns the first column with this metric, or NULL.  Sets *table to the index of its table, unless that is NULL. */
 const SummaryColumn *page_find_column(const Summary *summary, const char *metric, guint *table);
@@ -48,8 +70,27 @@ void page_add_appendix(const Page *page);
 
 /* ---- the figures of `banyan plot` (page_figures.c) ---- */
 
+/* Draws the figures that `banyan plot` lists: for HTML into a temporary directory, otherwise into plots/.  Returns NULL
+ * if a document would get none of them because of an error. */
+PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError **error);
+void page_figures_free(PageFigures *figures);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
+
+/* Returns all figures (ReportFigure), in the order of `plot`. */
+const GArray *page_figures_list(const PageFigures *figures);
+
+/* True if the document embeds the images. */
+bool page_figures_are_embedded(const PageFigures *figures);
+
+/* Says why a figure is missing; NULL if none is. */
+const char *page_figures_fault(const PageFigures *figures);
+
+/* ---- their places in the report (page_subjects.c) ---- */
+
 typedef enum {
-    SUBJECT_SUMMARY,
+    SUBJECT_MAIN,
+    SUBJECT_AFTER_MAIN,
+    SUBJECT_SUMMARY, /* unless it is the main figure */
     SUBJECT_RESULTS, /* the user's figures, and those of further metrics */
     SUBJECT_MISSES,
     SUBJECT_LATENCY,
@@ -58,17 +99,8 @@ typedef enum {
     SUBJECT_EXAMPLE,
 } FigureSubject;
 
-/* Draws the figures that `banyan plot` lists: for HTML into a temporary directory, otherwise into plots/.  Returns NULL
- * if a document would get none of them because of an error. */
-PageFigures *page_figures_new(const Page *page, const PageOrder *order, GError **error);
-void page_figures_free(PageFigures *figures);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(PageFigures, page_figures_free)
-
-/* Adds the figures on a subject, and a sentence on each to `introduction`. */
+/* Adds the figures on a subject, and sentences on each to `introduction`.  Leaves out those that add nothing. */
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction);
-
-/* Says why a figure is missing; NULL if none is. */
-const char *page_figures_fault(const PageFigures *figures);
 
 /* ---- only in HTML; free the texts ---- */
 

@@ -3,6 +3,7 @@
 #include "experiment/database/history.h"
 #include "experiment/database/inventory.h"
 #include "report/judge/expectation.h"
+#include "report/stored/headline.h"
 #include "report/summary/blocks.h"
 #include "report/summary/differences.h"
 #include "report/summary/goals.h"
@@ -82,15 +83,15 @@ static void add_goals(const Page *page)
 static void add_results(const Page *page)
 {
     document_section(page->document, "Results", false);
-    guint first = next_table(page);
-    g_assert(first == 1);
+    for (FigureSubject subject = SUBJECT_MAIN; subject <= SUBJECT_SUMMARY; subject++)
+        page_add_figures(page, subject, document_passage(page->document));
 
-    guint cited = page_state_findings(page->document, page->summary);
     Passage *passage = document_passage(page->document);
-    page_add_figures(page, SUBJECT_SUMMARY, passage);
-    summary_add_tables(page->document, page->summary, true);
-    if (introduce_tables(page, passage, first + cited, "list"))
-        passage_text(passage, cited ? "further results." : "the results.");
+    page_state_other_findings(page, passage);
+    guint covered = page->text->covered;
+    page_add_tables(page);
+    if (introduce_tables(page, passage, covered + 1, "list"))
+        passage_text(passage, covered ? "further results." : "the results.");
 
     page_add_figures(page, SUBJECT_RESULTS, document_passage(page->document));
     if (page_figures_fault(page->figures))
@@ -128,18 +129,30 @@ static void add_differences(const Page *page, guint against, int variant)
     passage_text(passage, ", run by run.");
 }
 
-/* Returns false if there is nothing to compare.  The runs of a search are no complete sweep. */
-static bool add_comparison(const Page *page)
+/* Returns a passage below the tables; NULL if there is none.  The runs of a search are no complete sweep. */
+static Passage *add_comparison(const Page *page)
 {
     if (inventory_is_of_search(page->samples->db))
-        return false;
+        return NULL;
 
     guint first = next_table(page);
     document_section(page->document, "Comparison", false);
     add_differences(page, 0, ALL_VARIANTS);
     if (page->samples->variants->len == 3)
         add_differences(page, 1, 2);
-    return next_table(page) > first;
+    return next_table(page) > first ? document_passage(page->document) : NULL;
+}
+
+/* The note below a compared latency that leaves out missed deliveries recommends this figure. */
+static void cite_latency_cdf(const Page *page, Passage *passage)
+{
+    const SummaryColumn *latency = page_find_column(page->summary, headline_latency(page->samples), NULL);
+    if (!page->text->latency_cdf || !latency || !(latency->marks & 1U << MARK_DELIVERED_ONLY))
+        return;
+
+    passage_text(passage, "The distribution of the latency is in ");
+    passage_cite(passage, FLOAT_FIGURE, page->text->latency_cdf, page->text->latency_cdf);
+    passage_text(passage, ".");
 }
 
 /* ---- figures by subject ---- */
@@ -158,16 +171,6 @@ static void add_misses(const Page *page)
     page_add_figures(page, SUBJECT_MISSES, passage);
 }
 
-static void add_latency(const Page *page)
-{
-    document_section(page->document, "Latency", false);
-    Passage *passage = document_passage(page->document);
-    guint before = document_count(page->document, FLOAT_FIGURE);
-    page_add_figures(page, SUBJECT_LATENCY, passage);
-    if (document_count(page->document, FLOAT_FIGURE) > before)
-        page_state_median_latency(passage, page->summary);
-}
-
 static void add_subject(const Page *page, const char *title, FigureSubject subject)
 {
     document_section(page->document, title, false);
@@ -184,14 +187,16 @@ void page_add_sections(const Page *page)
         document_html(page->document, page->replay);
     }
 
-    bool has_comparison = add_comparison(page);
+    Passage *below_comparison = add_comparison(page);
     add_misses(page);
     add_subject(page, "Final states", SUBJECT_STATES);
-    add_latency(page);
+    add_subject(page, "Latency", SUBJECT_LATENCY);
     add_subject(page, "Load", SUBJECT_LOAD);
     add_subject(page, "Example run", SUBJECT_EXAMPLE);
+    if (below_comparison)
+        cite_latency_cdf(page, below_comparison);
 
-    page_add_method(page, has_comparison);
+    page_add_method(page, below_comparison != NULL);
     page_add_appendix(page);
     document_drop_repeated_notes(page->document);
 }

@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Puts the figures into the sections of a report, and introduces them. */
+#include "figure/plot_parts.h"
+#include "figure/view/view.h"
+#include "report/answer/answer.h"
+#include "scenario/quantity.h"
+#include "web/page/page_private.h"
+#include "web/page/page_why.h"
+
+/* ---- subjects ---- */
+
+static FigureSubject subject_of_series(const Samples *samples, const char *list)
+{
+    g_auto(GStrv) series = parse_list(list);
+    const MetricName *metric = *series ? measure_find(*series) : NULL;
+    if (metric && metric_is_reach(metric))
+        return SUBJECT_MISSES;
+    if (metric && metric_is_delivery_latency(metric))
+        return SUBJECT_LATENCY;
+    return choice_of_models(samples) ? SUBJECT_LOAD : SUBJECT_RESULTS;
+}
+
+static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
+{
+    if (figure->rank != PLOT_FURTHER)
+        return figure->rank == PLOT_MAIN ? SUBJECT_MAIN : SUBJECT_AFTER_MAIN;
+    if (g_str_equal(figure->name, "summary"))
+        return SUBJECT_SUMMARY;
+    if (!figure->is_default)
+        return SUBJECT_RESULTS;
+
+    if (figure->make == page_why_figure)
+        return SUBJECT_MISSES;
+    if (figure->make == plot_time)
+        return subject_of_series(samples, figure->y);
+    if (figure->make == plot_rank)
+        return SUBJECT_LOAD;
+    if (figure->make == plot_overlay || figure->make == plot_sequence)
+        return SUBJECT_EXAMPLE;
+    if (g_str_equal(figure->name, PLOT_STATES))
+        return SUBJECT_STATES;
+    return g_strcmp0(figure->x, "latency") == 0 ? SUBJECT_LATENCY : SUBJECT_RESULTS;
+}
+
+/* Returns NULL if there is none. */
+static const ReportFigure *figure_named(const Page *page, const char *name)
+{
+    const GArray *figures = page_figures_list(page->figures);
+    for (guint i = 0; i < figures->len; i++)
+        if (g_str_equal(g_array_index(figures, ReportFigure, i).entry->name, name))
+            return &g_array_index(figures, ReportFigure, i);
+    return NULL;
+}
+
+/* ---- figures that add nothing ---- */
+
+static bool has_cell(const PlotSheet *sheet, const PlotCell *wanted)
+{
+    for (guint i = 0; i < sheet->cells->len; i++) {
+        const PlotCell *cell = &g_array_index(sheet->cells, PlotCell, i);
+        if (cell->variant == wanted->variant && cell->point == wanted->point && g_str_equal(cell->set, wanted->set))
+            return true;
+    }
+    return false;
+}
+
+static bool is_panel_of(const PlotSheet *sheet, const PlotSheet *summary)
+{
+    if (sheet->metrics->len != 1 || !g_ptr_array_find(summary->metrics, sheet->metrics->pdata[0], NULL))
+        return false;
+
+    for (guint i = 0; i < sheet->cells->len; i++)
+        if (!has_cell(summary, &g_array_index(sheet->cells, PlotCell, i)))
+            return false;
+    return true;
+}
+
+/* A summary of one row has a single mark in each panel. */
+static bool has_one_mark(const ReportFigure *figure)
+{
+    return figure->entry->make == plot_summary && figure->sheet->cells->len == 1;
+}
+
+static bool adds_nothing(const Page *page, const ReportFigure *figure)
+{
+    const PlotEntry *entry = figure->entry;
+    if (!entry->is_default || entry->rank != PLOT_FURTHER)
+        return false;
+
+    const ReportFigure *summary = figure_named(page, "summary");
+    bool may_repeat = summary && !has_one_mark(summary) && (entry->make == plot_sweep || entry->make == plot_variants);
+    return has_one_mark(figure) || (may_repeat && is_panel_of(figure->sheet, summary->sheet));
+}
+
+/* ---- the document ---- */
+
+/* The figures from number `first` to `last` have the same topic. */
+static void introduce(Passage *passage, const ReportFigure *figure, guint first, guint last)
+{
+    passage_next_sentence(passage);
+    passage_cite(passage, FLOAT_FIGURE, first, last);
+    passage_text(passage, first == last ? " shows " : " each show ");
+
+    g_autoptr(GString) topic = g_string_new(figure->sheet->topic);
+    view_spell_percentiles(topic);
+    if (figure->entry->make == page_why_figure)
+        passage_text(passage, "the missed deliveries by cause.");
+    else if (figure->entry->make == plot_overlay)
+        passage_text(passage, "the overlay in one run.");
+    else if (topic->len)
+        passage_text(passage, "the %s.", topic->str);
+    else
+        passage_text(passage, "further results.");
+}
+
+static void add_figure(const Page *page, const ReportFigure *figure)
+{
+    const double widest_in_column = 1.15 * PLOT_ONE_COLUMN; /* its labels of 8 pt then shrink to about 7 pt */
+    const PlotEntry *entry = figure->entry;
+    const ReportFigure *narrow = g_str_equal(entry->name, "summary") ? figure_named(page, PLOT_NARROW_SUMMARY) : NULL;
+    guint number = document_count(page->document, FLOAT_FIGURE) + 1;
+
+    bool is_embedded = page_figures_are_embedded(page->figures);
+    g_autofree char *html = is_embedded ? page_image(entry, narrow ? narrow->entry : NULL, number) : NULL;
+    bool is_wide = entry->rank == PLOT_MAIN || entry->width > widest_in_column;
+    document_figure(page->document, (DocumentFigure){ entry->name, figure->caption, html, is_wide });
+
+    if (entry->is_default && entry->make == plot_distribution && g_str_equal(entry->name, "spread"))
+        page->text->latency_cdf = number;
+}
+
+/* Adds consecutive figures (const ReportFigure *) with one topic, and empties the array. */
+static void add_group(const Page *page, GPtrArray *group, Passage *introduction)
+{
+    if (!group->len)
+        return;
+
+    guint first = document_count(page->document, FLOAT_FIGURE) + 1;
+    introduce(introduction, group->pdata[0], first, first + group->len - 1);
+    for (guint i = 0; i < group->len; i++) {
+        page_describe_figure(page, introduction, group->pdata[i]);
+        add_figure(page, group->pdata[i]);
+    }
+    g_ptr_array_set_size(group, 0);
+}
+
+void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
+{
+    const GArray *figures = page_figures_list(page->figures);
+    g_autoptr(GPtrArray) group = g_ptr_array_new();
+    for (guint i = 0; i < figures->len; i++) {
+        ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
+        if (g_str_equal(figure->entry->name, PLOT_NARROW_SUMMARY) || subject_of(page->samples, figure->entry) != subject)
+            continue;
+        if (adds_nothing(page, figure)) {
+            document_keep_label(page->document, FLOAT_FIGURE, figure->entry->name);
+            continue;
+        }
+
+        if (group->len && !g_str_equal(((const ReportFigure *)group->pdata[0])->entry->topic, figure->entry->topic))
+            add_group(page, group, introduction);
+        g_ptr_array_add(group, figure);
+    }
+    add_group(page, group, introduction);
+}
