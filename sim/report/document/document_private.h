@@ -41,8 +41,8 @@ typedef struct Block {
 typedef struct {
     char *title; /* NULL for what precedes the first heading */
     bool is_folded;
-    GPtrArray *blocks; /* Block * */
-    GPtrArray *notes;  /* ResultNotice * */
+    GPtrArray *blocks;                   /* Block * */
+    GPtrArray *notes;                    /* ResultNotice * */
     GPtrArray *kept_labels[FLOAT_KINDS]; /* the names (char *) of the tables and figures that it leaves out */
 } DocumentSection;
 

@@ -16,7 +16,7 @@ typedef struct {
     GString *out;
     DocumentFrame frame;
     guint written[FLOAT_KINDS];
-    guint floats; /* so far */
+    guint floats;                    /* so far */
     GPtrArray *waiting[FLOAT_KINDS]; /* the names (const char *) whose labels go to the next caption */
 } Writer;
 

@@ -242,6 +242,15 @@ static void fit_parts(TableGrid *grid, guint width)
             narrow(&grid->columns[c], part_width(grid, c, c + 1) - width, MIN_LABEL_WIDTH);
 }
 
+/* Wraps the last of the joined columns, if they then share a part. */
+static void fit_joined(TableGrid *grid, guint width)
+{
+    GridColumn *last = &grid->columns[grid->count - 1];
+    guint needed = grid->table->joined ? part_width(grid, grid->count - grid->table->joined, grid->count) : 0;
+    if (needed > width && last->width >= MIN_LABEL_WIDTH + needed - width)
+        narrow(last, needed - width, MIN_LABEL_WIDTH);
+}
+
 /* Each column of a group that must be divided can end up alone below its heading. */
 static void widen_divided_groups(TableGrid *grid, guint width)
 {
@@ -318,6 +327,7 @@ GArray *grid_parts(const Table *table, guint width)
     spacing.word_width = width / 4;
     g_auto(TableGrid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);
+    fit_joined(&grid, width);
     widen_divided_groups(&grid, width);
     for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width))
         add_part(parts, &grid, first, part_end(&grid, first, width));

@@ -141,29 +141,32 @@ static void write_part(GString *out, const TableGrid *part, const Table *whole, 
     }
 }
 
-/* Turns the first labels into subheadings.  Returns false if the rest would still have to be divided. */
-static bool write_with_subheadings(GString *out, const Table *table, guint width)
+/* Returns how many labels must become subheadings so that the table is not divided, or else so that its joined columns are
+ * not.  The last label always remains.  Returns 0 if neither helps. */
+static guint labels_to_lift(const Table *table, guint width)
 {
-    for (guint lifted = 1; lifted < table->labels; lifted++) {
+    int keeps_joined = -1;
+    for (guint lifted = 0; table->joined && lifted < table->labels; lifted++) {
         g_auto(Table) rest = table_view(table, lifted);
         g_autoptr(GArray) parts = grid_parts(&rest, width);
-        if (parts->len == 1) {
-            write_part(out, &g_array_index(parts, TableGrid, 0), table, lifted);
-            return true;
-        }
+        if (parts->len == 1)
+            return lifted;
+
+        const TableGrid *last = &g_array_index(parts, TableGrid, parts->len - 1);
+        if (keeps_joined < 0 && last->count - last->labels >= table->joined)
+            keeps_joined = (int)lifted;
     }
-    return false;
+    return (guint)MAX(keeps_joined, 0);
 }
 
 void table_write_screen(const Table *table, guint width, GString *out)
 {
-    g_autoptr(GArray) parts = grid_parts(table, width);
-    if (parts->len > 1 && table->joined && write_with_subheadings(out, table, width))
-        return;
-
+    guint lifted = labels_to_lift(table, width);
+    g_auto(Table) rest = table_view(table, lifted);
+    g_autoptr(GArray) parts = grid_parts(&rest, width);
     for (guint i = 0; i < parts->len; i++) {
         if (i)
             g_string_append_c(out, '\n');
-        write_part(out, &g_array_index(parts, TableGrid, i), table, 0);
+        write_part(out, &g_array_index(parts, TableGrid, i), table, lifted);
     }
 }

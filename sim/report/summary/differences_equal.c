@@ -27,7 +27,7 @@ static char *common_value(const Samples *samples, const ComparedQuantity *quanti
     return g_steal_pointer(&first.value);
 }
 
-char *differences_equal_sentence(const DifferenceTable *content, const ComparedQuantity *quantity)
+char *differences_equal_words(const DifferenceTable *content, const ComparedQuantity *quantity)
 {
     const Samples *samples = content->samples;
     bool is_tie = quantity->findings && has_only_ties(content, quantity);
@@ -37,5 +37,5 @@ char *differences_equal_sentence(const DifferenceTable *content, const ComparedQ
 
     g_autofree char *name = column_heading(samples, quantity->metric);
     g_autofree char *value = value_with_unit(number, quantity->scale);
-    return g_strdup_printf("There is no difference in \"%s\": it is %s %s.", name, value, summary_all_rows(samples));
+    return g_strdup_printf("no difference in \"%s\": it is %s %s", name, value, summary_all_rows(samples));
 }

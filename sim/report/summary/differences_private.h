@@ -51,9 +51,9 @@ bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_equal.c ---- */
 
-/* Returns a sentence with the value of a quantity if that is the same in all rows of the results, and no run differs from
+/* Returns "no difference in …" with the value of a quantity if that is the same in all rows of the results, and no run differs from
  * its partner; else NULL.  Ignores content->quantities.  Free the text. */
-char *differences_equal_sentence(const DifferenceTable *content, const ComparedQuantity *quantity);
+char *differences_equal_words(const DifferenceTable *content, const ComparedQuantity *quantity);
 
 /* ---- differences_notes.c ---- */
 

@@ -228,8 +228,7 @@ static void add_part_table(TableBuilder *builder, const char *kind, guint minimu
     if (table && headline_is_of_failure(builder->samples))
         notices_add(table->footnotes, NOTICE_FOOTNOTE, "This table covers all publications.");
     if (table && parts > MAX_PARTS)
-        notes_on_omission(table->footnotes, "Only %d of %u are shown.", MAX_PARTS,
-                    parts);
+        notes_on_omission(table->footnotes, "Only %d of %u are shown.", MAX_PARTS, parts);
 }
 
 void multicast_add_tables(TableBuilder *builder)

@@ -32,8 +32,9 @@ static double append_image(GString *out, const char *file, const char *class, gu
     const char *box = strstr(start, "viewBox=\"0 0 ");
     double width = box ? g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL) : 0;
     g_string_append_printf(out, "<div class=\"%s\" style=\"--legible:%.0fpx\">", class, width);
-    g_string_append_printf(out, "<svg font-family=\"Arial\" role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>",
-                           number, plain ? plain : "></svg>");
+    g_string_append_printf(
+        out, "<svg font-family=\"Arial\" role=\"img\" aria-labelledby=\"" DOCUMENT_CAPTION_ID "\"%s</div>", number,
+        plain ? plain : "></svg>");
     return width;
 }
 

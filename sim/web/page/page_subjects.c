@@ -150,7 +150,8 @@ void page_add_figures(const Page *page, FigureSubject subject, Passage *introduc
     g_autoptr(GPtrArray) group = g_ptr_array_new();
     for (guint i = 0; i < figures->len; i++) {
         ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
-        if (g_str_equal(figure->entry->name, PLOT_NARROW_SUMMARY) || subject_of(page->samples, figure->entry) != subject)
+        if (g_str_equal(figure->entry->name, PLOT_NARROW_SUMMARY) ||
+            subject_of(page->samples, figure->entry) != subject)
             continue;
         if (adds_nothing(page, figure)) {
             document_keep_label(page->document, FLOAT_FIGURE, figure->entry->name);

@@ -15,7 +15,7 @@ typedef struct {
     guint table;  /* its index in the summary */
     Summary view; /* with the rows of that table */
     const SummaryColumn *column;
-    GArray *cells; /* the indices (guint) of the cells to restate */
+    GArray *cells;  /* the indices (guint) of the cells to restate */
     bool has_blank; /* a selected row has neither a value nor a reason */
 } Statement;
 
@@ -98,8 +98,9 @@ bool values_are_stated(const Page *page, const char *metric)
 static bool cells_are_equal(const Statement *statement)
 {
     for (guint i = 1; i < statement->cells->len; i++) {
-        bool has_same_marks = g_str_equal(cell_at(statement, i)->mark, cell_at(statement, 0)->mark) &&
-                              summary_symbols(row_at(statement, i)->marks) == summary_symbols(row_at(statement, 0)->marks);
+        bool has_same_marks =
+            g_str_equal(cell_at(statement, i)->mark, cell_at(statement, 0)->mark) &&
+            summary_symbols(row_at(statement, i)->marks) == summary_symbols(row_at(statement, 0)->marks);
         if (!has_same_marks || !g_str_equal(cell_at(statement, i)->value, cell_at(statement, 0)->value))
             return false;
     }

@@ -17,7 +17,8 @@ static const struct {
     { HEADLINE_END, "delivery ratio at the end of the stream", NULL, NULL },
     { PAGE_INTERRUPTION, "interruption per receiver, a measure of the recovery,", NULL, NULL },
     { "latency_p50_ms", "median latency", "median latency over the whole stream", NULL },
-    { "latency_p99_ms", "99th percentile of the latency", "99th percentile of the latency over the whole stream", NULL },
+    { "latency_p99_ms", "99th percentile of the latency", "99th percentile of the latency over the whole stream",
+      NULL },
     { HEADLINE_LATENCY, "99th percentile of the latency", "99th percentile of the latency during the failure", NULL },
     { "latency_max_ms", "mean of the runs' maximum latencies", NULL, NULL },
     { "bytes_per_byte", "cost", "cost over the whole stream", "bytes sent per byte delivered" },
@@ -53,7 +54,8 @@ static Wording wording_of_work(const Samples *samples, const char *metric)
     if (g_str_equal(metric, WORK_COMPLETED))
         return (Wording){ metric, interned(g_strdup_printf("share of completed %s", items)), NULL };
     if (g_str_equal(metric, WORK_TIME))
-        return (Wording){ metric, interned(g_strdup_printf("mean time per %s", item ? item : "call or message")), NULL };
+        return (Wording){ metric, interned(g_strdup_printf("mean time per %s", item ? item : "call or message")),
+                          NULL };
     if (g_str_equal(metric, WORK_RATE))
         return (Wording){ metric, "throughput", interned(g_strdup_printf("%s per second", items)) };
     return (Wording){ metric, NULL, NULL };
