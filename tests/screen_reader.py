@@ -3,6 +3,7 @@
 import re
 
 PHRASE = re.compile(r"\S+(?: \S+)*")
+SUBHEADING = re.compile(r"[^\s:]+(?: [^\s:]+)*: \d\S*(?: \S+)*")    # swept values above their rows
 
 
 def words(screen):
@@ -62,6 +63,7 @@ def rows_of(block):
     # A group of all columns has such a rule too, and so have totals.
     first = rules[1] if rules[1:] and not lines[rules[1] + 1].startswith("total") else rules[0]
     head, body = lines[:first], [line for line in lines[first:] if not line.startswith("─")]
+    body = [line for line in body if not SUBHEADING.fullmatch(line)]
     spans = column_spans(head[-1:] + body)
     return [{heading_of(span, head): line[span[0]:span[1] + 1].strip() for span in spans} for line in body]
 

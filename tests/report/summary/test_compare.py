@@ -84,6 +84,8 @@ def check_screen(rows, screen, names, sweep):
     shown = markdown_rows(text("compare", "out", "--against", names[0], "--format", "markdown"))
     records = ask("compare", "out", "--against", names[0])["comparisons"]
     wanted = list(itertools.product(METRICS, *sweep.values(), names[1:]))
+    if not sweep and set(stored_values(rows, names, {}, METRICS[0])) == {1}:
+        wanted = [row for row in wanted if row[0] != METRICS[0]]    # a sentence has it
     names_rows = len(names) > 2 or names[0] in LONG
     assert max(map(len, screen.splitlines())) <= 80 and len(shown) == len(wanted)
     assert numeric_cells(terminal_rows(screen)) == numeric_cells(shown)
@@ -115,7 +117,7 @@ def exports():
     for form, read in ("markdown", markdown_rows), ("latex", latex_rows):
         document = text("compare", "out", "--format", form)
         equal(numeric_cells(read(document)), shown, f"{form} has the numbers of the screen")
-        check("deadline" in document and "spread" in document and "--all" not in document,
+        check("deadline" in document and "distribution" in document and not re.search("spread|--all", document),
               "it names the fair comparisons, and gives no instructions", document)
 
     everything = text("compare", "out", "--all")

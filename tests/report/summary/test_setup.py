@@ -37,6 +37,11 @@ for failure, expected in (
     describes(expected, more=f"[failure f]; kind = {failure}")
 
 describes("of 1 kB from a random choice of 1 of the nodes", workload="source = random(1)")
+describes("scale 60 s", more="[failure f]; kind = churn; session = weibull(60 s, 0.34); downtime = 1 s")
+
+TWINS = screen(more="[variant a]; failure.one.kind = crash; failure.one.fraction = 30 %; "
+                    "[variant b]; failure.two.kind = crash; failure.two.fraction = 30 %")
+check('"one"' in TWINS and '"two"' in TWINS, "variants that differ only in the name of a failure both name it", TWINS)
 
 
 def setup(*words, **parts):

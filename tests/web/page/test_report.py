@@ -8,7 +8,7 @@ import sys
 import zipfile
 from pathlib import Path
 
-from document_reader import (NUMBER, html_rows, html_text, is_numeric, latex_rows, markdown_tables, markdown_text,
+from document_reader import (html_rows, html_text, is_numeric, latex_rows, markdown_tables, markdown_text,
                              number, one_line)
 from lab import ask, check, end, equal, run, text, write
 
@@ -65,11 +65,6 @@ class Report:
     def rows(self, section):
         return html_rows(self.sections[section])
 
-    def stated(self, section):
-        """Returns the names and values in the paragraphs, which have "VALUE UNIT for NAME"."""
-        prose = "".join(re.findall("<p>.*?</p>", self.sections[section]))
-        return [(name, value) for value, name in re.findall(rf"({NUMBER})[^\d<,]*<em>(.*?)</em>", prose)]
-
     def check_chart(self, column):
         cells = json.loads(re.search(r'id="data">(.*?)</script>', self.html)[1])["metric"]["cells"]
         equal(sorted(cell[3].split()[0] for cell in cells), sorted(row[column] for row in printed("run")[:len(cells)]),
@@ -103,18 +98,14 @@ def sweep():
     check(max(exact) > 20 and all(abs(a - b) <= 0.0501 for a, b in zip(exact, shown, strict=True)),
           "a difference is as precise as its values", (exact, shown))
 
-    ends = [[row for row in printed("run") if row[0] == point] for point in ("0 %", "40 %")]
-    for section, columns in ("results", (2, 5, -1)), ("latency", (4,)):
-        equal(made.stated(section),
-              [(row[1], row[c]) for rows in ends for c in columns for row in rows if "*" not in row[c]],
-              f"{section}: the sentences restate the unmarked cells at both ends of the sweep")
-
     why = text("why", "out", "-j", 1)
     causes = made.rows("missed-deliveries")
     check(causes and all(f" {' '.join(row)} " in one_line(why) for row in causes), "the causes are those of why", why)
     example = html_text(re.findall("<p>(.*?)</p>", made.sections["missed-deliveries"])[-1])
     check("→" in example and example in one_line(why), "and so is the example", (example, why))
     word(made)
+    github(made)
+    screen_readers(made)
 
 
 def word(made):
@@ -126,6 +117,7 @@ def word(made):
     captions = [html_text(caption) for caption in re.findall(r'"ImageCaption" />(.*?)</w:p>', body)]
     check(len(images) == len(captions) == made.markdown.count("](plots/") > 1, "Word has all figures", images)
     check(all(len(caption.split()) > 4 and ".svg" not in caption for caption in captions), "with captions", captions)
+    equal([html_text(body).count(caption) for caption in captions], [1] * len(captions), "each of them once")
 
     tables = markdown_tables(made.markdown)
     equal((body.count("<w:tbl>"), body.count('"TableCaption"')), (len(tables),) * 2, "and all tables with theirs")
@@ -134,6 +126,21 @@ def word(made):
     widths = map(int, re.findall(r'gridCol w:w="(\d+)"', body))
     longest = [max(map(len, " ".join(column).split())) for column in zip(tables[0].headings, *tables[0].rows)]
     check(all(width >= 90 * letters for width, letters in zip(widths, longest)), "a column has room for its words")
+
+
+def github(made):
+    page = subprocess.run(["pandoc", "-f", "gfm", "--wrap=none"], input=made.markdown, capture_output=True,
+                          encoding="utf-8", check=True).stdout
+    paragraphs = [html_text(words) for words in re.findall("<p>(.*?)</p>", page)]
+    captions = [html_text(words) for words in re.findall("<figcaption.*?>(.*?)</figcaption>", made.html)]
+    check(len(captions) > 5 and set(captions) <= set(paragraphs), "GitHub's Markdown shows each caption", paragraphs)
+
+
+def screen_readers(made):
+    figures = re.findall(r'<figure id="figure-.*?</figure>', made.html, re.S)
+    names = [set(re.findall(r'<svg[^>]* role="img"(?: aria-labelledby="(.*?)")?', figure)) for figure in figures]
+    captions = [set(re.findall(r'<figcaption id="(.*?)"', figure)) for figure in figures]
+    check(figures and names == captions, "the caption of a figure is the name of its images", (names, captions))
 
 
 def churn():
@@ -155,7 +162,7 @@ def late_failure():
     title = re.search("<h1>(.*?)</h1>", made.html)[1]
     check("tree" in title and "mesh" in title, "a study without a title is named after its variants", title)
 
-    paragraphs = re.findall("<p>(.*?)</p>", made.sections["results"])
+    paragraphs = re.findall("<p>(?:Figure.*?\\. )?(.*?)</p>", made.sections["results"])
     equal(["failure" in words for words in paragraphs[:2]], [False, True], "no period is named where nothing fails")
 
     notes = re.findall(r'<p class="note">(\w.*?)</p>', made.sections["comparison"])
@@ -173,14 +180,13 @@ def senders():
     made.check_formats()
     check("comparison" not in made.sections and "latency" not in made.sections, "empty sections are left out")
 
-    # The server is down for 10 of the 30 calls, so their time has a star.
     time = made.rows("results")[1][4]
     unit = re.search(r"\((\w+)\)", markdown_tables(made.markdown)[0].headings[4])[1]
-    equal(made.stated("results")[:3], [("direct", "66.7"), ("queued", "100.0"), ("queued", time)], "senders stay apart")
+    check("66.7 % for direct and 100.0 % for queued" in html_text(made.sections["results"]), "senders stay apart")
     check(f"{time} {unit} " in html_text(made.sections["results"]), "a sentence has the unit of the heading")
 
-    captions = [html_text(caption) for caption in re.findall("<figcaption><b>Figure.*?</b>(.*)", made.html)]
-    check(captions and all(f": {caption}]" in markdown_text(made.markdown) for caption in captions),
+    captions = [html_text(caption) for caption in re.findall("<figcaption[^>]*><b>Figure.*?</b>(.*)", made.html)]
+    check(captions and all(f": {caption} </div>" in markdown_text(made.markdown) for caption in captions),
           "the page has whole captions", captions)
 
 

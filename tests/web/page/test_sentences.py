@@ -1,0 +1,132 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The results of a report open with the main figure.  Its sentences have the cells of the rows that their figure shows."""
+import re
+import shutil
+import sys
+from pathlib import Path
+
+from by_hand import scenario
+from document_reader import markdown_tables, markdown_text
+from lab import check, end, equal, run, text, write
+
+if not shutil.which("gnuplot"):
+    print("1..0 # SKIP gnuplot is not installed")
+    sys.exit()
+
+BASE = ("[scenario] defaults = 3; replications = 3; [network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 30; "
+        "[workload w] publications = 5; ")
+TREE = "[variant tree] overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
+MESH = "[variant mesh] overlay.kind = random-regular; overlay.degree = 4; "
+CRASHES = "[failure f] kind = crash; at = 0 s; [sweep] failure.f.fraction = 0 %, 20 %, 40 %"
+MID_STREAM = ("[workload w] publications = 60; interval = 100 ms; [failure f] kind = crash; nodes = 1; at = 2.05 s; "
+              "[variant repaired] overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
+              "protocol.repair = grandparent; protocol.heartbeat = 200 ms; protocol.timeout = 600 ms; ")
+
+
+class Report:
+    def __init__(self, lines):
+        run(scenario(lines), "-j", 1)
+        self.markdown = self.read("md")
+        self.figures = re.findall(r"\]\(plots/(.*)\.svg\)", self.markdown)
+        self.tables = markdown_tables(self.markdown)
+
+    def read(self, form):
+        return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
+
+    def above(self, figure):
+        """Returns the text between a figure and the preceding heading or caption."""
+        return markdown_text(re.split(r"\n## .*|</div>", self.markdown.partition(f"](plots/{figure}.svg)")[0])[-1])
+
+    def caption(self, figure):
+        return markdown_text(self.markdown.partition(f"](plots/{figure}.svg)")[2].partition("</div>")[0])
+
+    def column(self, *words):
+        """Returns the cells below the first heading with these words, by the first two cells of their row."""
+        for table in self.tables:
+            for c, heading in enumerate(table.headings):
+                if all(word in heading for word in words):
+                    return {(row[0], row[1]): row[c] for row in table.rows}
+        return {}
+
+
+def stated(words):
+    """Returns each value with its mark, and the name that follows it."""
+    found = re.findall(r"(>?\d[\d.,]*)(?: (?:%|m?s))?(\*?)(?: [a-z]+){0,5}? for (\w+)", words)
+    return [(number + mark, name) for number, mark, name in found]
+
+
+def sweep():
+    made = Report(BASE + TREE + MESH + CRASHES)
+    equal(made.figures[0], "summary", "a sweep opens with the summary")
+
+    ratio, latency, cost = made.column("ratio"), made.column("99th"), made.column("messages")
+    wanted = [("100.0", "both")] + [(column[point, name], name)
+                                    for point, columns in (("0 %", (latency, cost)), ("40 %", (ratio, latency, cost)))
+                                    for column in columns for name in ("tree", "mesh")]
+    opening = made.above("summary")
+    equal(stated(opening), wanted, "the sentences have both ends of each curve")
+
+    reason = markdown_text(re.search(r"^\\\* (.*)", made.markdown, re.M)[1])
+    check("*" in latency["40 %", "tree"] and reason in opening, "a marked value comes with the note of its table", opening)
+
+    point = re.search(r": (\d+ %)", made.caption("spread"))[1]
+    medians = [(made.column("median")[point, name], name) for name in ("tree", "mesh")]
+    equal(stated(made.above("spread")), medians, f"the medians belong to the point of their figure: {point}")
+
+    prose = re.sub(r"\]\(plots/.*", "", made.markdown.partition("## Appendix")[0])
+    check(not re.search(r'"spread"|\.(svg|csv)', prose), "the text names no file", prose)
+
+
+def failure():
+    made = Report(BASE + TREE + MID_STREAM)
+    equal((made.figures[0], len(set(made.figures))), ("time", len(made.figures)), "a crash opens with the time, once")
+
+    for words in ("ratio",), ("at the end",), ("interruption",):
+        cells = [(cell, name) for (name, _), cell in made.column(*words).items()]
+        check(len(cells) == 2 and set(cells) <= set(stated(made.above("time"))), f"its text has {words[0]}", cells)
+
+    first = re.search(r"\\subsection\{Results.*?\\begin\{(figure\*?|table\*?)\}", made.read("tex"), re.S)[1]
+    equal(first, "figure*", "it spans both columns of a paper")
+
+    slow = MID_STREAM.replace("[failure f]", "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s; [failure f]")
+    equal(Report(BASE + TREE + slow).figures[:2], ["time", "latency-over-time"], "the latency over time follows")
+
+
+def one_row():
+    made = Report(BASE + MID_STREAM)
+    latex = made.read("tex")
+    first = latex[latex.index("plots/time.pdf"):].partition(r"\end{figure")[0]
+    check("summary" not in made.figures and r"\label{fig:s-summary}" in first,
+          "a summary of one row is left out, and the first figure has its label", made.figures)
+
+
+def many_variants():
+    made = Report(BASE + "".join(f"[variant d{d}] overlay.kind = random-regular; overlay.degree = {d}; "
+                                 for d in range(3, 11)))
+    cost = {name: cell for (name, _), cell in made.column("messages").items()}
+    equal(stated(made.above("summary"))[-2:], [(cost["d3"], "d3"), (cost["d10"], "d10")],
+          "of eight variants, the text has the extremes")
+
+
+def flat_curves():
+    """A wider tree has fewer levels, but its nodes need longer to send their copies."""
+    made = Report("[scenario] defaults = 3; replications = 2; [network] latency = 10 ms; upload = 1 Mbit/s; "
+                  "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; [sweep] overlay.arity = 1, 3, 39")
+    results = markdown_text(made.markdown.partition("## Results")[2].partition("## Comparison")[0].partition("\n|")[0])
+    equal(results.count("100.0 %"), 1, "a ratio that is equal in all rows is stated once")
+
+    latency = [cell for cell in made.column("99th").values()]
+    check(all(f" {cell} " in made.above("summary") for cell in latency), "a minimum between the ends is stated", latency)
+
+
+def opening_comment():
+    for comment, wanted in ("Expected load: is it met?", "Expected load: is it met?"), ("Why?\n# Expect: 5", "Why?"):
+        lines = Path(scenario(BASE + MESH)).read_text(encoding="utf-8")
+        run(write("s.ini", f"# {comment}\n{lines}"), "-j", 1)
+        markdown = Path(text("report", "out", "--format", "md").strip()).read_text(encoding="utf-8")
+        equal(markdown_text(markdown.split("\n\n")[1]), wanted, "the report begins with the user's question")
+
+
+for test in sweep, failure, one_row, many_variants, flat_curves, opening_comment:
+    test()
+end()
