@@ -98,6 +98,6 @@ const Command command_report = {
         "slider or the arrow keys to choose the variant or sweep point that its replay shows. The first comment of the "
         "scenario appears as a question at the top.\n\n"
         "The formats md and tex are for the appendix of a paper. Their figures are written into plots/ next to the "
-        "report. Compile report.tex with pdflatex, or load it with \\input. For Word, convert report.md with pandoc.",
+        "report. Compile report.tex with pdflatex or xelatex, or load it with \\input. For Word, convert report.md with pandoc.",
     .options = options, .least = 1, .most = 1, .run = run,
 };
