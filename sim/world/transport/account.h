@@ -31,6 +31,7 @@ typedef enum {
     LEFT_PROCESSING,   /* received messages that it has handled */
     ASKED_CONNECTIONS, /* bytes that the connections of the node were given; they are not in ASKED_UPLOAD */
     LEFT_CONNECTIONS,  /* bytes that the connections of the node have sent */
+    HELD_BY_CRASH,     /* bytes of ASKED_CONNECTIONS that never left, because an end of the connection went down */
     ENTRIES
 } AccountEntry;
 
