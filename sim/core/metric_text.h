@@ -20,6 +20,7 @@ typedef enum {
     METRIC_POOLED,          /* it is a cost per this thing, which tables and figures pool over the runs */
     METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
+    METRIC_TAIL,            /* it is TAIL_P99 or TAIL_MAXIMUM of its cases, so omitted cases make it look too good */
     METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
 
     /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these. */
@@ -39,6 +40,9 @@ typedef enum {
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload
  * even if the run has found none, because the load or its node was gone at the end. */
 #define PEAK_LOAD_EXCESSIVE 1.5
+
+#define TAIL_P99 "p99"
+#define TAIL_MAXIMUM "maximum"
 
 /* With publications: */
 #define SUMMARY_IF_MEASURED "measured" /* it has a value only if the scenario asks for it */

@@ -48,6 +48,8 @@ METRIC_TEXTS(names,
     { "detection_min_ms", METRIC_FILE_NAME, "shortest-time-to-detect-a-crash" },
     { "detection_max_ms", METRIC_FILE_NAME, "longest-time-to-detect-a-crash" })
 
+METRIC_TEXTS(names, { "detection_max_ms", METRIC_TAIL, TAIL_MAXIMUM })
+
 METRIC_CASES(names,
     { "detection_ms detection_min_ms detection_max_ms detection_first_ms", "detected_share", 0.9,
       "Time to detect counts only the crashes that were detected." })

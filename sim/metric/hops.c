@@ -14,6 +14,8 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names, { "hops_max", METRIC_FILE_NAME, "most-hops" })
 
+METRIC_TEXTS(names, { "hops_max", METRIC_TAIL, TAIL_MAXIMUM })
+
 METRIC_CASES(names,
     { "hops_mean hops_max", "delivery_ratio", 0.9, "Hops cover successful deliveries only." })
 

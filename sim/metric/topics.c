@@ -19,6 +19,8 @@ METRIC_TEXTS(names, { "all_topics_ratio", METRIC_FILE_NAME, "nodes-reached-in-al
 
 METRIC_FACTS(names, { "all_topics_ratio", METRIC_OF_TRIALS })
 
+METRIC_TEXTS(names, { "all_topics_p99_ms", METRIC_TAIL, TAIL_P99 })
+
 /* clang-format off */
 METRIC_CASES(names,
     { "all_topics_p50_ms", "all_topics_ratio", 0.9,

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/departures.h"
+
+#include "world/observe/deliveries.h"
+
+void departures_add_late(World *world, const Publication *publication, NodeId member)
+{
+    if (!member_is_expected(world, publication, member))
+        return;
+
+    const Subscriptions *subscriptions = subscriptions_of(world, publication);
+    SimTime published = publication->published;
+    SimTime departure = subscriptions ? period_at(&subscriptions->stays, member, published)->end
+                                      : own_node_uptime(world, member, published)->end;
+    departures_add(&world->observers.subtotals->departures, departure - published);
+}
+
+void departures_merge(Departures *into, const Departures *from)
+{
+    if (!from->counts)
+        return;
+
+    if (!into->counts)
+        into->counts = g_new0(uint64_t, DEPARTURE_BUCKETS);
+    for (int i = 0; i < DEPARTURE_BUCKETS; i++)
+        into->counts[i] += from->counts[i];
+}
+
+void departures_clear(Departures *departures)
+{
+    g_clear_pointer(&departures->counts, g_free);
+}
+
+static bool members_can_depart(const World *world)
+{
+    for (uint32_t g = 0; g < world->group_count; g++)
+        if (world->groups[g].subscriptions)
+            return true;
+    return world->scenario->failures->len > 0;
+}
+
+/* Includes the whole bucket of `limit`. */
+static uint64_t count_up_to(const Departures *departures, double limit)
+{
+    if (limit < 1)
+        return 0;
+
+    uint64_t sum = 0;
+    for (uint64_t i = 0, last = departure_bucket(limit); i <= last; i++)
+        sum += departures->counts[i];
+    return sum;
+}
+
+void departures_report(const World *world, Report *report)
+{
+    const Deliveries *all = &world->seen.all;
+    if (!all->publications || !members_can_depart(world))
+        return;
+
+    const Departures *departures = &world->observers.subtotals->departures;
+    uint64_t count = departures->counts ? count_up_to(departures, histogram_quantile(&all->latency, 0.99)) : 0;
+    report_value(report, "missed_by_departure", (double)count);
+}
