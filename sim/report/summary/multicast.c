@@ -55,7 +55,7 @@ static void add_latencies(TableBuilder *builder)
     builder_add_named(builder, "latency_p50_ms", group, "median");
     builder_add_named(builder, "latency_p99_ms", group, "99th percentile");
     if (headline_compares_periods(builder->samples))
-        builder_add_named(builder, "latency_max_ms", group, "maximum");
+        builder_add_named(builder, "latency_max_ms", group, "maximum in a run");
 }
 
 static bool print_the_same(const SummaryColumn *one, const SummaryColumn *other)
