@@ -8,6 +8,7 @@
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/plan_fields.h"
+#include "report/judge/winner.h"
 #include "scenario/sites.h"
 
 static const Standing *standings_end(const Choice *choice)
@@ -344,7 +345,7 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     }
     if (standing->unproven.runs_needed > 0)
         add_member(json, "runs_needed", standing->unproven.runs_needed);
-    if (cell_is_lower_bound(standing_cell(standing, choice->metric))) {
+    if (cell_is_open_cost(standing_cell(standing, choice->metric), choice->metric)) {
         json_add(json, "cost_is_bound:");
         json_builder_add_boolean_value(json, true);
     }

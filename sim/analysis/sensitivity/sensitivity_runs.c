@@ -12,6 +12,7 @@
 #include "core/declared.h"
 #include "core/plain.h"
 #include "experiment/trials.h"
+#include "report/judge/departures.h"
 #include "report/format/measure.h"
 #include "report/stored/delivery_interval.h"
 #include "report/stored/lower_bound.h"
@@ -248,9 +249,9 @@ static double omitted_share(const RunResult *result, const char *metric)
         return 0;
 
     g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
-    double covered = result_metric(result, own);
+    double covered = run_share_without_departures(result, own);
     if (isnan(covered))
-        covered = result_metric(result, cases->share);
+        covered = run_share_without_departures(result, cases->share);
     return isnan(covered) ? 0 : 1 - covered;
 }
 

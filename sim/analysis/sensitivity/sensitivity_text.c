@@ -53,7 +53,7 @@ static bool has_variants(const Sensitivity *sensitivity)
 /* Returns "*", and adds its note, if the value leaves out cases; else "". */
 static const char *mark_partial(Document *document, const char *metric, Reading reading)
 {
-    if (reading.omitted <= 1 - CAVEAT_FULL_COVERAGE + 1e-12)
+    if (!caveat_share_earns_mark(1 - reading.omitted, metric))
         return "";
 
     document_note(document, "*", "%s", caveat_sentence(metric));

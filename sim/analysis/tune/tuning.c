@@ -12,6 +12,7 @@
 #include "report/judge/overload.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
+#include "report/judge/winner.h"
 #include "report/stored/absence.h"
 #include "report/stored/lower_bound.h"
 #include "report/stored/validity.h"
@@ -216,7 +217,7 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
     JudgedCell cell = cell_judge(tuning->samples, v, p, tuning->metric);
     setting->cost = estimate_of(tuning, setting, &cost, SAMPLES_CONFIDENCE);
     setting->cost.cut = cell.estimate.cut;
-    setting->cost_is_bound = cell_is_lower_bound(cell);
+    setting->cost_is_bound = cell_is_open_cost(cell, tuning->metric);
 }
 
 /* True if a goal allows overloaded or overflowing nodes. */

@@ -31,7 +31,7 @@ typedef struct {
     uint32_t unseen;         /* the replications from this one on confirm it; 0: it is not being confirmed */
     Estimate cost;           /* as `run` shows it: a cost per delivery is pooled */
     Estimate mean_cost;      /* the mean over the runs */
-    bool cost_is_bound;      /* see cell_is_lower_bound() */
+    bool cost_is_bound;      /* see cell_is_open_cost() */
     const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;          /* its value for that goal, in all its runs */
     Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;

@@ -48,9 +48,31 @@ static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Fin
     row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
 }
 
-/* Returns the words in place of a difference, and explains them. */
-static const char *explain_obstacle(const Rows *rows, Obstacle obstacle)
+static const char *verdict_words(Rows *rows, const Finding *finding)
 {
+    Winner winner = finding_winner(finding);
+    if (winner == WINNER_UNCLEAR)
+        return "unclear";
+
+    RowId row = winner == WINNER_BASE ? finding->rows.base : finding->rows.other;
+    return rows_keep(rows, g_strconcat(samples_label(rows->samples, row.variant), " better", NULL));
+}
+
+static const char *why_not_comparable(Obstacle obstacle)
+{
+    if (obstacle == OBSTACLE_CATCH_UP)
+        return OBSTACLE_CATCH_UP_REASON;
+    return obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
+                                     : "the variant with the higher rate completes less";
+}
+
+/* Returns the words in place of a difference, and explains them. */
+static const char *explain_obstacle(Rows *rows, const Finding *finding, Obstacle obstacle)
+{
+    if (obstacle == OBSTACLE_TOO_GOOD) {
+        plot_sheet_caveat(rows->sheet, OBSTACLE_TOO_GOOD_LEGEND);
+        return verdict_words(rows, finding);
+    }
     if (obstacle == OBSTACLE_NO_PAIR)
         return "–";
     if (obstacle == OBSTACLE_UNFINISHED) {
@@ -58,8 +80,7 @@ static const char *explain_obstacle(const Rows *rows, Obstacle obstacle)
         return CELL_UNFINISHED;
     }
 
-    const char *reason = obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
-                                                   : "the variant with the higher rate completes less";
+    const char *reason = why_not_comparable(obstacle);
     plot_sheet_caveat(rows->sheet, "\"Not comparable\" means that %s.", reason);
     plot_sheet_remark(rows->sheet, "Not comparable: %s.", reason);
     return "not comparable";
@@ -101,7 +122,7 @@ static bool add_rows(Rows *rows, RunCount *pairs)
         Obstacle obstacle = finding_obstacle(rows->samples, &findings[i]);
         if (obstacle != OBSTACLE_NONE) {
             row.value = row.low = row.high = NAN;
-            row.words = explain_obstacle(rows, obstacle);
+            row.words = explain_obstacle(rows, &findings[i], obstacle);
             rows_add(rows, row);
             continue;
         }

@@ -322,7 +322,7 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
     const PlotCell *cell = curve->cell;
     const char *metric = plot_cell_metric(chart->roles, cell);
     int share = caveat_share(chart->samples, metric);
-    if (share < 0)
+    if (share < 0 || caveat_coverage(chart->samples, cell->variant, cell->point, metric) == 1)
         return;
 
     g_autoptr(GArray) shares =
@@ -332,7 +332,7 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
         PlotCurvePoint *start = &g_array_index(curve->points, PlotCurvePoint, i);
         start->hollow = start->x >= free_from && isfinite(start->value) &&
-                        mean_between(shares, binning.length, start->x, start[1].x) < CAVEAT_FULL_COVERAGE - TOLERANCE;
+                        caveat_share_earns_mark(mean_between(shares, binning.length, start->x, start[1].x), metric);
         if (!start->hollow)
             continue;
 

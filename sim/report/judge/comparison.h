@@ -24,6 +24,7 @@ typedef struct {
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
     guint marks;                /* of its two values, those that follow a number */
     bool is_void;               /* the difference has no value, because cells_have_difference() is false */
+    Paired of_bounds;           /* if it is void: `paired` of the lower bounds, with the adjusted p-value */
 } Finding;
 
 typedef enum {

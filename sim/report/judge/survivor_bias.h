@@ -25,8 +25,20 @@ char *caveat_setting(const Samples *samples, guint variant, guint point, const c
 
 #define CAVEAT_FULL_COVERAGE 0.99 /* with fewer cases, a p99 says nothing about all of them */
 
-/* True if a metric covers fewer of its cases in this row.  Tables and figures mark such a value. */
+/* The share of its cases that a metric covers in a row, without the misses of departures.h; NaN if it is unknown. */
+double caveat_coverage(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True if a share of the cases is below CAVEAT_FULL_COVERAGE. */
+bool caveat_share_is_low(double share);
+
+/* The same, but a maximum needs all its cases. */
+bool caveat_share_earns_mark(double share, const char *metric);
+
+/* True if caveat_coverage() earns a mark.  Tables and figures show it. */
 bool caveat_is_partial(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True if a value is unmarked, although its share would be low with the misses by departure. */
+bool caveat_omits_many_departures(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Says why caveat_is_partial() holds in a row, such as "delivery ratio below 99 %".  The text is never freed. */
 const char *caveat_condition(const Samples *samples, guint variant, guint point, const char *metric);

@@ -63,7 +63,7 @@ static void explain_stars(const Samples *samples, const char *metric, guint star
     if (stars & 1U << MARK_DELIVERED_ONLY && measure_is_time(metric))
         name_fair_comparisons(samples, last);
     else
-        append_sentence(last, "Such a value cannot be compared.");
+        append_sentence(last, "Such a value cannot win a comparison.");
     table_add_notes(table, notes);
 }
 
@@ -111,6 +111,10 @@ static void explain_obstacle(const Samples *samples, const Finding *finding, Obs
 {
     if (obstacle == OBSTACLE_UNFINISHED)
         table_note(table, "", "%s", mark_meaning(samples, MARK_NO_DIFFERENCE));
+    if (obstacle == OBSTACLE_TOO_GOOD)
+        table_note(table, "", OBSTACLE_TOO_GOOD_LEGEND);
+    if (obstacle == OBSTACLE_CATCH_UP)
+        table_note(table, "", "Values are not compared where " OBSTACLE_CATCH_UP_REASON ".");
     if (obstacle == OBSTACLE_LESS_WORK)
         table_note(table, "",
                    "The numbers per second are not compared where the higher one comes with less completed work, "
@@ -208,6 +212,7 @@ static void explain_differences(const DifferenceTable *content, const ComparedQu
         const Finding *finding = differences_finding(content, quantity, i);
         Obstacle obstacle = finding_obstacle(content->samples, finding);
         has_difference |= obstacle == OBSTACLE_NONE;
+        tests->has_test |= obstacle == OBSTACLE_TOO_GOOD && !finding->exact;
         if (obstacle == OBSTACLE_NONE)
             tests_add(tests, content->samples, quantity, finding);
         else

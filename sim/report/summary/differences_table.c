@@ -193,7 +193,8 @@ static char *winner_name(const DifferenceTable *content, RowPair rows, Winner wi
 /* A narrow table of several quantities has no room for "not comparable", so it leaves that to its notes. */
 static char *verdict_text(const DifferenceTable *content, const Finding *finding, Columns has)
 {
-    if (finding_obstacle(content->samples, finding) != OBSTACLE_NONE)
+    Obstacle obstacle = finding_obstacle(content->samples, finding);
+    if (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD)
         return g_strdup(has.quantity && has.interval && !content->is_wide ? "" : "not comparable");
 
     Winner winner = finding_winner(finding);

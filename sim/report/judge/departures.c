@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/departures.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/compare.h"
+#include "report/format/measure.h"
+
+#define DEPARTED "missed_by_departure"
+#define WHOLE "delivery_ratio"
+
+static bool applies_to(const char *share)
+{
+    g_autofree char *base = measure_base(share);
+    bool counts_departures = g_str_equal(base, WHOLE) || g_str_equal(base, "delivery_ratio_failure");
+    return counts_departures && measure_is_built_in(base) && measure_is_built_in(DEPARTED);
+}
+
+/* `other_misses` are those of the whole run.  If they are unknown, the ratio stays. */
+static double ratio_without_departures(double ratio, double delivered, double other_misses)
+{
+    return fmax(ratio, delivered / (delivered + other_misses));
+}
+
+static double other_misses_in(const Samples *samples, guint variant, guint point, uint32_t replication)
+{
+    guint count;
+    const Sample *runs = samples_of(samples, variant, point, (guint)samples_find(samples->metrics, WHOLE), &count);
+    const Sample *run = count ? bsearch(&replication, runs, count, sizeof *runs, compare_u32) : NULL;
+    double departed = samples_at(samples, variant, point, (guint)samples_find(samples->metrics, DEPARTED), replication);
+    return run && departed > 0 ? run->denominator - run->numerator - departed : NAN;
+}
+
+double share_without_departures(const Samples *samples, guint variant, guint point, guint share)
+{
+    double mean = samples_mean(samples, variant, point, share).value;
+    if (!(mean < 1) || !(samples_value(samples, variant, point, DEPARTED) > 0) ||
+        !applies_to(samples_metric(samples, share)))
+        return mean;
+
+    guint count;
+    const Sample *runs = samples_of(samples, variant, point, share, &count);
+    double sum = 0;
+    for (const Sample *run = runs; run < runs + count; run++) {
+        double other_misses = other_misses_in(samples, variant, point, run->replication);
+        sum += ratio_without_departures(run->value, run->numerator, other_misses);
+    }
+    return sum / count;
+}
+
+static const MetricRow *find_row(const RunResult *result, const char *name)
+{
+    for (guint i = 0; i < result->metrics->len; i++)
+        if (strcmp(g_array_index(result->metrics, MetricRow, i).name, name) == 0)
+            return &g_array_index(result->metrics, MetricRow, i);
+    return NULL;
+}
+
+double run_share_without_departures(const RunResult *result, const char *share)
+{
+    const MetricRow *own = find_row(result, share), *whole = find_row(result, WHOLE);
+    const MetricRow *departed = find_row(result, DEPARTED);
+    if (!own || !whole || !departed || !(departed->value > 0) || !applies_to(share))
+        return own ? own->value : NAN;
+
+    double other_misses = whole->denominator - whole->numerator - departed->value;
+    return ratio_without_departures(own->value, own->numerator, other_misses);
+}
+
+/* Any protocol can have a copy in flight while a node restarts, but that copy is about as fast as the others.  The
+ * runs decide, because a protocol need not declare that it catches up. */
+bool row_serves_restarted_nodes(const Samples *samples, guint variant, guint point)
+{
+    const double negligible_share = 0.001;
+    const double much_later = 2;
+
+    double count = samples_value(samples, variant, point, "caught_up");
+    double latency = samples_value(samples, variant, point, "catch_up_mean_ms");
+    return count > negligible_share * samples_value(samples, variant, point, "deliveries") &&
+           latency > much_later * samples_value(samples, variant, point, "latency_p50_ms");
+}

@@ -1,0 +1,120 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which values get a star, and which verdicts remain if a value is marked."""
+import os
+
+from by_hand import scenario
+from document_reader import markdown_tables
+from lab import ask, check, end, equal, run, text
+
+P99, MAXIMUM, MEDIAN = "latency_p99_ms", "latency_max_ms", "latency_p50_ms"
+NONE = "not comparable"
+
+
+def study(keys):
+    return run(scenario(keys), "-j", 1, "--replications", 6)
+
+
+def row_of(metric, *options):
+    return markdown_tables(text("compare", "out", "--format", "markdown", "--metric", metric, *options))[0].rows[0]
+
+
+def stars_and_verdict(metric):
+    first, second, *_, verdict = row_of(metric)
+    return "*" in first, "*" in second, verdict
+
+
+def starred_tails_can_lose():
+    """The chain 0-1-2-3-4 is cut before its last node.  A star takes one hop."""
+    cut = "[overlay] nodes = 5; [variant cut] failure.f.kind = link-cut; failure.f.links = 3-4; failure.f.at = 0 s; "
+    study(cut + "[variant star] overlay.kind = star")
+    for metric in P99, MAXIMUM:
+        equal(row_of(metric), ["30.0*", "10.0", "star"], f"{metric}: an unmarked value beats a larger starred one")
+    equal(row_of(P99, "--against", "star"), ["10.0", "30.0*", "star"], "also as the baseline")
+    equal([row_of(metric)[-1] for metric in (MEDIAN, "latency_mean_ms")], [NONE] * 2, "a median or mean does not")
+
+    study(cut + "[variant whole]")
+    equal(row_of(P99), ["30.0*", "40.0", NONE], "a smaller starred value does not win")
+    study(cut + "[variant short] failure.f.kind = link-cut; failure.f.links = 1-2; failure.f.at = 0 s")
+    equal(row_of(P99), ["30.0*", "10.0*", NONE], "two starred values are not compared")
+
+
+def lower_bounds_can_lose():
+    """Node 2 is cut off from 2.5 s on.  A cut that never heals stalls it from the publication at 3 s to the last."""
+    gap = "delivery_gap_max_ms"
+    cut = "[failure f] kind = link-cut; links = 1-2; at = 2.5 s; [variant endless]; "
+    study(cut + "[variant healed] failure.f.until = 4.5 s")
+    equal(row_of(gap), [">6.00", "2.02", "healed"], "an unmarked value beats a larger lower bound")
+    equal([(one["difference"], one["p"]) for one in ask("compare", "out", "--metric", gap)["comparisons"]],
+          [(None, None)], "their difference stays unknown")
+
+    study(cut + "[variant healed] failure.f.until = 12.5 s; workload.w.publications = 20")
+    equal(row_of(gap)[-1], NONE, "a smaller lower bound does not win")
+    study(cut + "[variant later] failure.f.at = 6.5 s")
+    equal(row_of(gap)[-1], NONE, "two lower bounds are not compared")
+
+
+# A cut costs node 2 one of 200 publications.  With `recover`, that one comes a second late.
+ONE_MISS = ("[workload w] publications = 200; [failure f] kind = link-cut; links = 1-2; at = 4.5 s; until = 5.5 s; "
+            "[protocol] kind = tree; repair = grandparent; ")
+
+
+def one_miss_hides_the_maximum():
+    study(ONE_MISS + "[variant drops]; [variant recovers] protocol.recover = yes")
+    equal(stars_and_verdict(MAXIMUM), (True, False, NONE), "a single miss gives the maximum a star")
+    equal(stars_and_verdict("hops_max")[:2], (True, False), "also the maximum of the hops")
+    equal(stars_and_verdict(P99)[:2], (False, False), "but not the 99th percentile")
+
+    file = scenario(ONE_MISS + "[sweep] protocol.recover = no, yes; [expect e] metric = delivery_ratio; op = ge; "
+                    "value = 90 %")
+    found = ask("tune", file, "--minimize", MAXIMUM, "-j", 1)
+    equal((list(found["best"]["point"].values()), found["proven"]), (["yes"], False),
+          "dropping does not win the search of tune")
+
+
+def report_names_the_mean_of_maxima():
+    study("[failure f] kind = crash; nodes = 2; at = 2.5 s; [variant a]; [variant b] overlay.kind = ring; "
+          "[sweep] failure.f.recover-after = 2 s, 4 s")
+    text("report", "out", "--format", "md")
+    with open(os.path.join("out", "report.md"), encoding="utf-8") as file:
+        report = file.read().lower()
+    check("maximum latenc" in report and "the maximum latency is" not in report, "a mean of maxima is not the maximum")
+
+
+# Node 3 of a chain goes down 5 ms after the fifth publication, and returns after 2 s.  That is one of 28 deliveries.
+REBOOT = ("[overlay] nodes = 4; [failure f] kind = crash; nodes = 3; at = 4005 ms; "
+          "recover-after = 2 s; [variant fast]; ")
+
+
+def own_crash_earns_no_star():
+    study(REBOOT + "[variant slow] network.latency = 20 ms")
+    for metric in P99, MAXIMUM, MEDIAN, "latency_failure_p99_ms", P99 + "[workload.w]":
+        equal(stars_and_verdict(metric), (False, False, "fast"), f"{metric}: a receiver's own crash earns no star")
+
+    study(REBOOT + "[variant relay] failure.f.nodes = 2")
+    equal(stars_and_verdict(MEDIAN), (False, True, NONE), "the crash of its relay does")
+
+
+def catching_up_is_not_punished():
+    study(REBOOT + "[variant patient] protocol.kind = tree; protocol.repair = grandparent; protocol.recover = yes")
+    for metric in P99, "latency_mean_ms":
+        equal(stars_and_verdict(metric), (False, False, NONE), f"{metric}: ignoring a restarted node does not win")
+
+
+def floods_under_churn():
+    study("[overlay] kind = random-regular; degree = 8; nodes = 100; [network] latency = 200 ms; "
+          "[failure f] kind = churn; session = exponential(15 s); downtime = exponential(2 s); "
+          "[variant flood]; [variant slow] protocol.kind = managed-flood; protocol.hold = 300 ms")
+    ratios = [float(cell) for cell in row_of("delivery_ratio")[:2]]
+    check(max(ratios) < 99, "churn costs both floods over 1 % of their deliveries", ratios)
+    equal([stars_and_verdict(metric) for metric in (P99, MEDIAN)], [(False, False, "flood")] * 2,
+          "the one that does not wait is faster")
+
+
+starred_tails_can_lose()
+lower_bounds_can_lose()
+one_miss_hides_the_maximum()
+report_names_the_mean_of_maxima()
+own_crash_earns_no_star()
+catching_up_is_not_punished()
+floods_under_churn()
+end()
