@@ -48,6 +48,19 @@ def failover():
           [1, 1], "a caller can crash after a failover")
 
 
+def closed_ports():
+    calls = STREAM, REFUSING, "rpc-client c: calls = 30; loop = open; deadline = 2 s; failover = yes"
+    for keys in "max-attempts = 1", "max-attempts = 2", "wait-for-ready = yes":
+        equal(measure("rpc_ok rpc_retries", *calls, "failure f: target = replica[0..1]", f"rpc-client c: {keys}"),
+              [(30, 0)], f"with {keys}, closed ports cost no call and no attempt")
+    equal(measure("rpc_latency_mean_ms", *calls, "failure f: target = replica[0..1]", "rpc-client c: calls = 1"),
+          [2 * 20 + 2 * 20], "each refusal costs one round trip")
+    equal(measure("rpc_unavailable rpc_blocked_s", STREAM, REFUSING, "failure f: target = replica",
+                  "rpc-client c: failover = yes"), [(1, 3 * 0.02)], "a call fails when all servers have refused it")
+    equal(measure("rpc_ok", *calls, SILENT.replace("failure f", "failure g"), "failure f: at = 50 s"), [20],
+          "a silent host refuses nothing, and keeps its turn")
+
+
 def timeouts():
     equal(measure("rpc_latency_mean_ms", BOTH, SILENT, FAILOVER, TIMEOUT), [300 + 20, 300 + 2 * 20],
           "a silent server costs the timeout; then follows one round trip, and one more to connect")
@@ -132,6 +145,7 @@ def unrepeated_calls():
 
 
 failover()
+closed_ports()
 timeouts()
 restarts()
 described_behavior()

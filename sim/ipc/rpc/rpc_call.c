@@ -7,6 +7,7 @@
 enum { ATTEMPTS_MOST = 5 };                 /* limit for max_attempts, as in gRPC */
 
 static void attempt(RpcFuture *future);
+static void send_when_connected(RpcFuture *future);
 
 /* ---- begin and end of a call ---- */
 
@@ -136,14 +137,28 @@ bool call_can_fail_over(const RpcFuture *future)
     return future->channel->failover && is_retried_after(future, RPC_UNAVAILABLE);
 }
 
-static void fail_over(RpcFuture *future)
+static void move_to_next_server(RpcFuture *future)
 {
     g_queue_unlink(&future->channel->calls, &future->link);
     future->channel = future->channel->failover;
     g_queue_push_tail_link(&future->channel->calls, &future->link);
-
-    future->abandoned = future->attempt;
     if (future->request.server) ++*future->request.server;
+}
+
+static void fail_over(RpcFuture *future)
+{
+    move_to_next_server(future);
+    future->abandoned = future->attempt;
+}
+
+bool call_skip_server(RpcFuture *future)
+{
+    const RpcChannel *next = future->channel->failover;
+    if (!next || next == future->first) return false;
+
+    move_to_next_server(future);
+    send_when_connected(future);
+    return true;
 }
 
 static void retry(void *subject)
@@ -187,12 +202,24 @@ static void attempt_timed_out(void *subject)
 
 /* ---- calls ---- */
 
-/* Starts the next attempt.  If there is no connection, the call waits for a connection or fails. */
+/* If there is no connection, the call waits for one, moves to the next server, or fails. */
+static void send_when_connected(RpcFuture *future)
+{
+    RpcChannel *channel = future->channel;
+    bool waits = channel->policy.wait_for_ready && !call_can_fail_over(future);
+    if (channel->state == CHANNEL_READY) call_send(future);
+    else if (channel->state == CHANNEL_IDLE) channel_connect(channel);
+    else if (channel->state == CHANNEL_FAILED && !call_skip_server(future) && !waits)
+        call_attempt_failed(future, RPC_UNAVAILABLE);
+}
+
+/* Starts the next attempt. */
 static void attempt(RpcFuture *future)
 {
     RpcChannel *channel = future->channel;
     const RpcPolicy *policy = &channel->policy;
     future->attempt++;
+    future->first = channel;
     if (policy->attempt_timeout > 0)
         future->timeout = ipc_after(channel->rpc->ipc, channel->host, policy->attempt_timeout, attempt_timed_out, future);
 
@@ -203,10 +230,7 @@ static void attempt(RpcFuture *future)
         return;
     }
 
-    bool waits = policy->wait_for_ready && !call_can_fail_over(future);
-    if (channel->state == CHANNEL_READY) call_send(future);
-    else if (channel->state == CHANNEL_IDLE) channel_connect(channel);
-    else if (channel->state == CHANNEL_FAILED && !waits) call_attempt_failed(future, RPC_UNAVAILABLE);
+    send_when_connected(future);
 }
 
 static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, NULL); }

@@ -77,6 +77,7 @@ typedef struct {
     Slot item;              /* item.id is the id of the call */
     Rpc *rpc;
     RpcChannel *channel;        /* NULL if the call has ended, or if this struct is unused */
+    const RpcChannel *first;    /* the channel at which the current attempt began */
     RpcRequest request;
     unsigned attempt;           /* number of the current attempt, from 1 */
     unsigned abandoned;         /* answers to this many attempts, from the first on, are ignored */
@@ -147,6 +148,9 @@ void channel_close(RpcChannel *channel, bool host_down);
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
 bool call_can_fail_over(const RpcFuture *future);       /* then it does not wait for a server that is unavailable */
+/* Moves an unsent call to the next server, within its attempt.  Returns false without failover, or if the attempt has
+ * tried all servers. */
+bool call_skip_server(RpcFuture *future);
 void call_abandon(RpcFuture *future);                   /* ends the call because its process has ended */
 /* Asks the server how often it has started.  Blocks until the answer arrives, for at most `retry_interval` or 1 s. */
 void channel_greet(RpcChannel *channel);

@@ -77,6 +77,21 @@ def crash_between_calls(crashes):
         return before + completed(put, CALLS - CALLS_BEFORE)
 
 
+def crash_without_retries(wait_for_ready):
+    with ExitStack() as stack:
+        servers = [Server(stack).listen() for _ in range(4)]
+        put = connect(stack, servers, {"loadBalancingConfig": FAILOVER["loadBalancingConfig"]})
+        for server in servers[:2]:
+            server.crash()
+
+        count = 0
+        time.sleep(1)  # until the client has noticed the crashes
+        for _ in range(CALLS):
+            count += put.future(b"0", timeout=20, wait_for_ready=wait_for_ready).code() == grpc.StatusCode.OK
+            time.sleep(0.05)  # so that the calls span a try to reconnect
+        return count
+
+
 def crash_during_call():
     with ExitStack() as stack:
         servers = [Server(stack).listen() for _ in range(3)]
@@ -146,6 +161,8 @@ def are_even(shares):
 
 rows = [(f"{crashes} of 3 servers crash between calls", crash_between_calls(crashes),
          simulated(3, FAILOVER_KEYS, crashes, "at = 6.5 s")) for crashes in (1, 2, 3)]
+rows += [(f"2 of 4 servers are dead; no retries, wait-for-ready = {waits}", crash_without_retries(waits == "yes"),
+          simulated(4, f"failover = yes\nwait-for-ready = {waits}", 2, "at = 0.5 s")) for waits in ("no", "yes")]
 rows.append(("a server crashes during a call", crash_during_call(), simulated(3, FAILOVER_KEYS, 1, "at = 7.05 s")))
 rows.append(("the only server restarts; no retries", restart_between_calls(),
              simulated(1, "", 1, "at = 6.6 s\nuntil = 6.7 s")))

@@ -46,12 +46,15 @@ def model_replicas(c, _):
         attempt(k, k.ring.copy(), clock.now, 1)
         k.ring.rotate(-1)
 
-    def attempt(k, ring, began, number):
+    def attempt(k, ring, began, number, tried=1):
         server = ring[0]
         connecting = max(0, k.answers_at.setdefault(server, clock.now + round_trip) - clock.now) if c.stream else 0
         if server not in c.dead:
             count[f"rpc_executions[{server}]"] += 1
             latencies.append(clock.now + connecting + round_trip - began)
+        elif c.stream and k.failover and tried < len(ring):
+            ring.rotate(-1)
+            clock.after(connecting, attempt, k, ring, began, number, tried + 1)
         elif number == k.attempts:
             count["rpc_unavailable"] += 1
         else:
