@@ -22,6 +22,7 @@ void socket_items_init(SocketItems *items, ModelScope *scope, Completion *comple
     *items = (SocketItems){
         .watch.read = server_has_read,
         .completion = completion,
+        .ipc = model_ipc(scope),
         .per_connection = per_connection,
         .first_due = first_due,
         .end = model_end(scope),
@@ -67,6 +68,10 @@ void socket_items_complete(SocketItems *items, SimTime now)
 
 void socket_items_end(SocketItems *items, ItemState state)
 {
+    /* The client is at work for as long as it waits, whatever the result. */
+    if (items->is_open && state != ITEM_NOT_RECEIVED)
+        completion_extend(items->completion, ipc_now(items->ipc));
+
     items->completion->states[state] += items->is_open;
     items->is_open = false;
 }

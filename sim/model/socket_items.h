@@ -8,6 +8,7 @@
 typedef struct {
     SocketReadWatch watch; /* must be the first member */
     Completion *completion;
+    const Ipc *ipc;
     uint32_t per_connection;
     SimTime first_due;
     SimTime end;             /* of the run */

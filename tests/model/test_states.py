@@ -206,6 +206,18 @@ def rates() -> None:
         completed_per_s__p=1, completed_per_s__k=1, completed_per_s=30 / 40)
     has(simulate(PIPE, "consumer c: start = 20 s"), "waiting for a consumer is active time", completed_per_s=10 / 20)
 
+    # Five calls are completed from 1 s on.  The sixth begins at 6.1 s, and each further one 1 s after its deadline.
+    blocked = RPC + "; calls = 20", "rpc s: semantics = maybe", "scenario: duration = 600 s"
+    has(simulate(*blocked, failure("host-crash", "n1", 5.5)), "a blocked caller is active", completed_per_s=5 / 599)
+    has(simulate(*blocked, failure("host-crash", "n1", 5.5), "rpc-client k: deadline = 5 s"),
+        "until its last call fails", completed_per_s=5 / 94.1)
+    has(simulate(*blocked, failure("host-crash", "n1", 5.5, 89.5), "rpc-client k: deadline = 5 s"),
+        "so a server that returns gives a higher rate", completed_per_s=6 / 89.12)
+    has(simulate(*blocked, failure("host-crash", "n1", 5.5), "rpc-client k: loop = open"),
+        "an open loop does not wait", completed_per_s=5 / 20)
+    has(simulate(SOCKETS, ECHO, "socket-client k: send = 10 * 100 B; think-time = 1 s", failure("host-crash", "n1", 2.5)),
+        "a socket client that waits for an echo is active", completed_per_s=3 / 60)
+
     ten = SOCKETS, "socket-client k: send = 10 * 100 B"
     has(simulate(*ten), "a single connection is followed by no pause", completed_per_s=10 / 0.03)
     has(simulate(*ten, ECHO, "socket-client k: think-time = 80 ms"), "but by one think time", completed_per_s=10 / 1.02)

@@ -47,7 +47,8 @@ def run_rpc(c, failure):
         for call in k.made:
             if not call.status and k.loop == "closed":
                 k.next = clock.now + k.gap
-            call.status = call.status or "interrupted"
+            if not call.status:
+                call.status, call.ended = "interrupted", clock.now
 
     def make_call(k):
         if len(k.made) == k.calls:
@@ -137,8 +138,9 @@ def model_rpc(c, _):
                    for i, call in enumerate(k.made) if call.status == "ok"]
 
         is_blocked = k.loop == "closed" and not healthy.made[-1].status
+        waits = [call.ended if call.status else c.end for call in k.made if k.loop == "closed"]
         senders.append(Record(name=k.name, planned=plan, first_due=due[0],
-                              next_due=c.end if is_blocked else healthy.next,
+                              next_due=max([c.end if is_blocked else healthy.next, *waits]),
                               states=[STATE_OF.get(call.status, call.status) for call in k.made],
                               completions=[call.ended for call in k.made if call.status == "ok"]))
 
