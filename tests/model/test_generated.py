@@ -41,6 +41,8 @@ class Case:
         getattr(self, self.kind)()
         for number in range(self.random.randint(1, 5) if self.fails else 0):
             self.failure(number)
+        for number in range(self.random.randint(0, 3) if self.fails else 0):
+            self.pause(number)
 
     def add(self, *lines: str) -> None:
         self.lines += lines
@@ -70,6 +72,11 @@ class Case:
             self.heals = False
         else:
             self.add(f"failure f{number}: until = {at + self.pick([0.005, 0.5, 5, 50, 200]):.4f} s")
+
+    def pause(self, number: int) -> None:
+        at = self.random.uniform(0, self.hop + self.count * self.gap)
+        self.add(f"failure p{number}: kind = pause; nodes = {self.node()}; at = {at:.4f} s; "
+                 f"recover-after = {self.pick([0.005, 0.5, 5, 50, 200])} s")
 
     def producer(self, to: str) -> None:
         self.add(f"producer p: processes = {self.process('a')}; to = {to}; count = {self.count}; size = {self.size} B; "

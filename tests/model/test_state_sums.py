@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The final states add up to the plan in generated scenarios of every model, and agree with the models' own counters.
 
-Each scenario has one variant without failures, one with loss, and one with a crash of each part.
+Each scenario has one variant without failures, one with loss, one with a crash of each part, and one with a
+pause of each node, into which a crash can fall.
 `test_state_sums.py FIRST END` runs a range of them."""
 import random
 import sys
@@ -38,6 +39,7 @@ TO_SOCKET = "consumer c: forward = on\nzmq on: processes = b; type = %s; connect
 RELAYS = ["queue z: node = 2; maxdepth = 3\nconsumer c: forward = z" + LAST, TO_SOCKET % ("PUB", "SUB"),
           TO_SOCKET % ("REQ", "REP")]
 PARTS = [("host-crash", f"n{node}") for node in range(4)] + [("process-crash", name) for name in ("a", "b[0]", "w")]
+PAUSES = 4
 COUNTERS_OF_CALLS = {"completed": "ok", "timed_out": "deadline_exceeded", "refused": "resource_exhausted",
                      "unavailable": "unavailable", "interrupted": "interrupted", "unfinished": "unfinished"}
 
@@ -55,6 +57,14 @@ def draw_scenario(number: int) -> str:
         until = draw.choice(["", *(f"; failure.f.until = {at + length} ms" for length in (50, 3000))])
         lines.append(f"variant v{i}: failure.f.kind = {kind}; failure.f.target = {target}; "
                      f"failure.f.at = {at} ms{until}")
+
+    for node in range(PAUSES):
+        at = draw.randrange(8000)
+        until = draw.choice(["off", f"{at + 50} ms", f"{at + 3000} ms"])
+        kind, target = draw.choice(PARTS)
+        lines.append(f"variant p{node}: failure.p.kind = pause; failure.p.nodes = {node}; failure.p.at = {at} ms; "
+                     f"failure.p.until = {until}; failure.f.kind = {kind}; failure.f.target = {target}; "
+                     f"failure.f.at = {at + 1000} ms; failure.f.until = {at + 2000} ms")
 
     return scenario(*lines).format(
         count=draw.choice([15, 100]), gap=draw.choice(["300 ms", "exponential(300 ms)"]), reject=draw.choice([0, 0.3]),
@@ -93,7 +103,7 @@ def main() -> None:
         _, rows = run(write("s.ini", text), "--format", "none")
         broken = [f"variant {i}: {law}" for i, row in enumerate(rows) for law, holds in laws(row, rows[0], text)
                   if not holds]
-        check(len(rows) == 2 + len(PARTS) and not broken, f"scenario {number}", f"{broken}\n{text}")
+        check(len(rows) == 2 + len(PARTS) + PAUSES and not broken, f"scenario {number}", f"{broken}\n{text}")
         seen.update(name for row in rows for name in (*STATES, "extra", "unwanted") if row.get(f"work_{name}"))
 
     check(len(seen) == len(STATES) + 2, "the scenarios reach every state", seen)

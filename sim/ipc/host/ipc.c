@@ -2,44 +2,14 @@
 #include "ipc/host/ipc.h"
 
 #include <string.h>
-#include <sys/queue.h>
 
 #include "ipc/host/errors.h"
-#include "ipc/host/slots.h"
-
-typedef struct Timer {
-    Slot item;
-    LIST_ENTRY(Timer) others;   /* links the pending timers of a host */
-    IpcCall call;
-    void *subject;
-    uint64_t handle;            /* result of Fabric.timer(), needed to cancel the timer */
-} Timer;
-
-LIST_HEAD(Timers, Timer);
+#include "ipc/host/ipc_private.h"
 
 /* A packet in flight.  Its index in the list of slots is the number of the packet. */
 typedef struct { Slot item; Ipc *ipc; Packet packet; } Flight;
 
-typedef struct { const Library *library; void *state; } LibraryState;
 typedef struct { void *object; GDestroyNotify destroy; } Adopted;
-
-struct Ipc {
-    Fabric fabric;
-    uint64_t link_queue;
-    Slots timers, flights;
-    struct Timers *host_timers; /* for each host: list of its pending timers */
-    LibraryState *libraries;    /* in order of first use */
-    unsigned library_count;
-    GArray *adopted;            /* objects passed to ipc_adopt(); elements: Adopted */
-    GPtrArray *accounts;        /* elements: Account * */
-    Random *randoms;            /* one per host */
-    LibraryState processes;     /* the library of process.c, if the run uses it */
-    IpcWatch watch;
-    void *watch_data;
-    PacketWatch packet_watch;
-    void *packet_data;
-    bool finished;
-};
 
 void *ipc_adopt(Ipc *ipc, void *object, GDestroyNotify destroy)
 {
@@ -60,9 +30,8 @@ Ipc *ipc_new(const Fabric *fabric)
     ipc->fabric = *fabric;
     ipc->adopted = g_array_new(FALSE, FALSE, sizeof(Adopted));
     g_array_set_clear_func(ipc->adopted, adopted_free);
-    ipc->timers = slots_new(ipc);
+    timers_prepare(ipc);
     ipc->flights = slots_new(ipc);
-    ipc->host_timers = ipc_new0(ipc, struct Timers, fabric->hosts);
     ipc->accounts = ipc_list(ipc, g_free);
     return ipc;
 }
@@ -148,44 +117,6 @@ Random *ipc_random(Ipc *ipc, NodeId host)
     return random;
 }
 
-/* ---- timers ---- */
-
-static void timer_end(Ipc *ipc, Timer *timer)
-{
-    LIST_REMOVE(timer, others);
-    slots_release(&ipc->timers, &timer->item);
-}
-
-IpcTimer ipc_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, void *subject)
-{
-    g_assert(delay >= 0 && call && host < ipc->fabric.hosts);
-    Timer *timer = slots_take(&ipc->timers, sizeof *timer);
-    timer->call = call;
-    timer->subject = subject;
-    timer->handle = ipc->fabric.timer(ipc->fabric.user, host, delay, (uint32_t)timer->item.id);
-    LIST_INSERT_HEAD(&ipc->host_timers[host], timer, others);
-    return timer->item.id + 1;                          /* never 0, which means "no timer" */
-}
-
-void ipc_cancel(Ipc *ipc, IpcTimer *id)
-{
-    if (!*id) return;
-    Timer *timer = slots_find(&ipc->timers, *id - 1);
-    *id = 0;
-    if (!timer) return;                                 /* the timer has fired, or its host has crashed */
-    ipc->fabric.cancel(ipc->fabric.user, timer->handle);
-    timer_end(ipc, timer);
-}
-
-void ipc_timer(Ipc *ipc, uint32_t tag)
-{
-    Timer *timer = ipc->timers.items->pdata[tag];
-    g_assert(timer->item.used);
-    timer_end(ipc, timer);
-    timer->call(timer->subject);
-    ipc_settle(ipc);
-}
-
 /* ---- packets ---- */
 
 static void arrive(void *flight)
@@ -207,7 +138,7 @@ void ipc_send(Ipc *ipc, const Packet *packet)
     flight->ipc = ipc;
     flight->packet = *packet;
     if (G_UNLIKELY(ipc->packet_watch)) ipc->packet_watch(ipc->packet_data, packet, number, PACKET_SENT);
-    if (packet->from == packet->to) (void)ipc_after(ipc, packet->to, 0, arrive, flight);
+    if (packet->from == packet->to) (void)ipc_kernel_after(ipc, packet->to, 0, arrive, flight);
     else ipc->fabric.send(ipc->fabric.user, packet->from, packet->to, packet->size, number, packet->overlay);
 }
 
@@ -242,11 +173,11 @@ void ipc_host_down(Ipc *ipc, NodeId host)
 {
     for (unsigned i = 0; i < ipc->library_count; i++)
         if (ipc->libraries[i].library->host_down) ipc->libraries[i].library->host_down(ipc->libraries[i].state, host);
-    for (Timer *timer; (timer = LIST_FIRST(&ipc->host_timers[host]));) {
-        ipc->fabric.cancel(ipc->fabric.user, timer->handle);
-        timer_end(ipc, timer);
-        if (timer->call == arrive) lose(timer->subject);        /* this timer would have delivered a local packet */
-    }
+
+    IpcCall call;
+    void *subject;
+    while (timers_discard_one(ipc, host, &call, &subject))
+        if (call == arrive) lose(subject);                      /* this timer would have delivered a local packet */
     ipc_settle(ipc);
 }
 

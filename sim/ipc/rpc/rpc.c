@@ -65,6 +65,7 @@ static void rpc_stop(void *state)
 {
     Rpc *rpc = state;
     while (rpc->channels->len) channel_close(rpc->channels->pdata[rpc->channels->len - 1], true);
+    unread_free(rpc);
     g_hash_table_unref(rpc->servers);
     g_ptr_array_unref(rpc->all_servers);
     for (guint i = 0; i < rpc->futures.items->len; i++) {
@@ -118,12 +119,16 @@ void pdu_post(Rpc *rpc, Address from, Address to, RpcPdu *pdu, bool overlay)
     ipc_send(rpc->ipc, &packet);
 }
 
-static void rpc_arrive(void *state, Packet *packet)
+static bool is_for_client(const RpcPdu *pdu)
 {
-    Rpc *rpc = state;
+    return pdu->kind == PDU_REPLY || pdu->kind == PDU_UNREACHABLE || pdu->kind == PDU_WELCOME || pdu->kind == PDU_ASK;
+}
+
+void rpc_receive(Rpc *rpc, const Packet *packet)
+{
     RpcPdu *pdu = packet->content;
     Address from = { packet->from, packet->port_from }, to = { packet->to, packet->port_to };
-    if (pdu->kind == PDU_REPLY || pdu->kind == PDU_UNREACHABLE || pdu->kind == PDU_WELCOME || pdu->kind == PDU_ASK) {
+    if (is_for_client(pdu)) {
         channel_receive(rpc, to.host, pdu);
         return;
     }
@@ -136,6 +141,19 @@ static void rpc_arrive(void *state, Packet *packet)
         pdu_post(rpc, to, from, pdu_of_attempt(PDU_UNREACHABLE, pdu->call, pdu->attempt), packet->overlay);
     pdu_free(pdu);
 }
+
+/* The kernel of a paused host still refuses a call to a closed port. */
+static void rpc_arrive(void *state, Packet *packet)
+{
+    Rpc *rpc = state;
+    Address to = { packet->to, packet->port_to };
+    bool waits = ipc_is_paused(rpc->ipc, to.host) &&
+                 (is_for_client(packet->content) || g_hash_table_contains(rpc->servers, address_key(to)));
+    if (waits) unread_add(rpc, packet);
+    else rpc_receive(rpc, packet);
+}
+
+static void rpc_host_down(void *state, NodeId host) { unread_discard_host(state, host); }
 
 static void rpc_packet_lost(void *state, Packet *packet) { pdu_lose(packet->content); }
 
@@ -160,5 +178,5 @@ static void rpc_finish(void *state)
 static const Library rpc_library = {
     .name = "rpc", .size = sizeof(Rpc), .kinds = kinds, .start = rpc_open, .arrive = rpc_arrive,
     .lost = rpc_packet_lost, .unfinished = rpc_unfinished, .finish = rpc_finish,
-    .stop = rpc_stop, .label = packet_label,
+    .host_down = rpc_host_down, .stop = rpc_stop, .label = packet_label,
 };

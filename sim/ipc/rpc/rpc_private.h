@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for rpc*.c. */
 #pragma once
+#include "ipc/host/pause.h"
 #include "ipc/host/slots.h"
 #include "ipc/rpc/rpc.h"
 
@@ -41,6 +42,7 @@ struct Rpc {
     Slots futures;               /* all calls of all clients; elements: RpcFuture */
     GArray *log;                /* for ORPHANS_EXTERMINATED: calls that were pending when their clients crashed */
     GHashTable *executed;       /* ids of all calls that were executed */
+    GQueue unread;              /* datagrams that wait at paused hosts; see rpc_unread.c */
     uint32_t next_port;
 };
 
@@ -139,6 +141,14 @@ void pdu_post(Rpc *rpc, Address from, Address to, RpcPdu *pdu, bool overlay);   
 Totals *totals_of(Rpc *rpc, const char *name);          /* creates the totals at first use */
 Rpc *rpc_of(Ipc *ipc);
 static inline gpointer address_key(Address at) { return (gpointer)((uintptr_t)at.host << 32 | at.port); }
+
+void rpc_receive(Rpc *rpc, const Packet *packet);       /* handles a datagram, and takes ownership of its content */
+
+/* rpc_unread.c */
+void unread_add(Rpc *rpc, const Packet *packet);        /* keeps a datagram until the pause of its host ends */
+void unread_discard_port(Rpc *rpc, Address to);
+void unread_discard_host(Rpc *rpc, NodeId host);
+void unread_free(Rpc *rpc);                             /* at the end of the run, when they count as in flight */
 
 /* rpc_channel.c */
 void channel_connect(RpcChannel *channel);

@@ -150,6 +150,7 @@ static void server_end(Resource *resource, ProcessEnd why)
     g_hash_table_remove(server->rpc->servers, address_key(server->at));
     server->totals->counts.lost += server->waiting.length + server->running.length;
     executions_free(server);
+    unread_discard_port(server->rpc, server->at);
     if (why == PROCESS_HOST_DOWN) return;
     for (guint i = 0; i < server->connections->len; i++) connection_free(server->connections->pdata[i]);
     if (server->listener) listener_close(server->listener);

@@ -142,14 +142,15 @@ static void execution_stop(RpcExecution *execution)
     Ipc *ipc = execution->server->rpc->ipc;
     if (!execution->timer) return;
     ipc_cancel(ipc, &execution->timer);
-    execution->left -= ipc_now(ipc) - execution->began;
+    execution->left -= ipc_time_run(ipc, execution->server->at.host, execution->began);
 }
 
 static void execution_resume(RpcExecution *execution)
 {
     RpcServer *server = execution->server;
     execution->began = ipc_now(server->rpc->ipc);
-    execution->timer = ipc_after(server->rpc->ipc, server->at.host, execution->left, complete, execution);
+    SimTime delay = ipc_work_time(server->rpc->ipc, server->at.host, execution->left);
+    execution->timer = ipc_after(server->rpc->ipc, server->at.host, delay, complete, execution);
 }
 
 /* ---- orphans: calls whose clients have crashed ---- */

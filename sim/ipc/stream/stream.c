@@ -19,6 +19,7 @@ void segment_free(Segment *segment, Streams *all)
 {
     if (segment->content && segment->release) segment->release(segment->content);
     segment->content = NULL;
+    if (G_UNLIKELY(segment->turn)) ipc_cancel(all->ipc, &segment->turn);
     slots_release(&all->segments, &segment->item);
 }
 

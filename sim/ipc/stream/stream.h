@@ -19,6 +19,9 @@
  * one round trip and 40 ms after it was sent.  With congestion control, records are divided into packets of at most
  * 1,460 bytes, and each packet is acknowledged.
  *
+ * On a paused host (ipc/host/pause.h), connections still open, acknowledge data and fill their buffers.  Their callbacks
+ * wait for the end of the pause.
+ *
  * Connections belong to hosts, not to processes.  When a host goes down, its connections end, and none of the
  * functions in ConnectionUser is called.  Code that uses these connections must drop its pointers to them in
  * host_down() or Resource.end().  It may call connection_free() and listener_close() there, but these calls have no

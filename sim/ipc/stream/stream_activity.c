@@ -42,7 +42,9 @@ static bool is_sending(const Connection *from, const Connection *to, SimTime tim
 {
     if (!from || !to || from->state != END_OPEN || !end_waits_for_link(from, timeout))
         return false;
-    return from->sequence > to->expected || (from->blocked && !to->paused);
+
+    bool is_reading = !to->paused && !ipc_is_paused(to->all->ipc, to->here.host);
+    return from->sequence > to->expected || (from->blocked && is_reading);
 }
 
 SimTime connection_last_received(const Connection *end)

@@ -26,7 +26,10 @@ Listener *listener_open(Ipc *ipc, Address at, const ListenerSettings *settings)
 Connection *listener_take(Listener *listener)
 {
     Connection *end = g_queue_pop_head(&listener->full);
-    if (end) end->listener = NULL;
+    if (!end) return NULL;
+
+    end->listener = NULL;
+    ipc_cancel(end->all->ipc, &end->wake_timer);
     return end;
 }
 
@@ -131,9 +134,31 @@ void connect_answer(Streams *all, const Packet *packet)
         established(end);
         send_control(end, KIND_ACK);
         send_queued(end);
-        if (end->calls && end->calls->connected) end->calls->connected(end->user, end);
+        receive_notify(end, NOTICE_CONNECTED);
         if (end->id == id && end->state == END_OPEN) receive_deliver(end);
     }
+}
+
+static void backlog_add(Listener *listener, Connection *end)
+{
+    end->listener = listener;
+    g_queue_push_tail(&listener->full, end);
+}
+
+static void offer(Listener *listener, Connection *end)
+{
+    end->listener = NULL;
+    if (listener->settings.incoming && listener->settings.incoming(listener->settings.user, end)) return;
+    backlog_add(listener, end);
+    if (listener->settings.waiting) listener->settings.waiting(listener->settings.user);
+}
+
+static void offer_after_pause(void *subject)
+{
+    Connection *end = subject;
+    end->wake_timer = 0;
+    g_queue_remove(&end->listener->full, end);
+    offer(end->listener, end);
 }
 
 void connect_finish(Connection *end, const Segment *segment)
@@ -142,11 +167,13 @@ void connect_finish(Connection *end, const Segment *segment)
     established(end);
     end->edge = MAX(end->edge, segment->edge);
     g_queue_remove(&listener->half, end);
-    end->listener = NULL;
-    if (listener->settings.incoming && listener->settings.incoming(listener->settings.user, end)) return;
-    end->listener = listener;
-    g_queue_push_tail(&listener->full, end);
-    if (listener->settings.waiting) listener->settings.waiting(listener->settings.user);
+    if (!listener->settings.incoming || !ipc_is_paused(end->all->ipc, end->here.host)) {
+        offer(listener, end);
+        return;
+    }
+
+    backlog_add(listener, end);
+    end->wake_timer = ipc_defer(end->all->ipc, end->here.host, offer_after_pause, end);
 }
 
 void connect_timer(Connection *end)

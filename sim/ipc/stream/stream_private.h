@@ -3,6 +3,7 @@
 #pragma once
 #include <sys/queue.h>
 
+#include "ipc/host/pause.h"
 #include "ipc/host/slots.h"
 #include "ipc/stream/stream.h"
 
@@ -25,6 +26,8 @@ struct Segment {
     SimTime echo;               /* the receiver measures the round-trip time from this time; -1: no measurement */
     void *content;
     void (*release)(void *content);
+    IpcTimer turn;              /* set while a record that arrived at a paused host waits for its turn */
+    Connection *receiver;       /* valid with `turn` */
 };
 
 typedef struct { Segment *first, *last; } Segments;
@@ -32,6 +35,9 @@ typedef struct { Segment *first, *last; } Segments;
 typedef enum { END_FREE, END_CONNECTING, END_HALF, END_OPEN, END_FAILED } EndState;
 
 typedef enum { KIND_SYN, KIND_SYN_ACK, KIND_DATA, KIND_FIN, KIND_ACK, KIND_PROBE, KIND_RST } SegmentKind;
+
+/* The callbacks of ConnectionUser that have no record; one bit each. */
+typedef enum { NOTICE_CONNECTED = 1, NOTICE_DRAINED = 2, NOTICE_FLUSHED = 4 } ConnectionNotice;
 
 typedef struct Streams Streams;
 typedef struct Congestion Congestion;
@@ -56,6 +62,7 @@ struct Connection {
     bool blocked;               /* true if queued data must wait because the window is full */
     bool asked;                 /* true if the user waits for free buffer space */
     bool sndbuf_grows, rcvbuf_grows;
+    unsigned deferred;          /* the ConnectionNotice bits that wait for the end of a pause of the host */
     const ConnectionUser *calls;
     void *user;
     StreamOptions options;
@@ -186,3 +193,4 @@ uint64_t receive_edge(const Connection *end);
 void receive_discard(Streams *all, NodeId from, NodeId to);     /* reports data for a closed connection */
 bool receive_segment(Connection *end, Packet *packet);  /* returns true if it has taken ownership of the segment */
 void receive_deliver(Connection *end);                  /* passes received records and events to the user */
+void receive_notify(Connection *end, ConnectionNotice notice);  /* calls the user; on a paused host, later */

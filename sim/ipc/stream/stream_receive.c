@@ -29,11 +29,58 @@ static void count_read(Connection *end, uint64_t bytes)
     end->options.rcvbuf = CLAMP(2 * end->read_lately, end->options.rcvbuf, RCVBUF_MOST);
 }
 
+static void woken(void *subject)
+{
+    Connection *end = subject;
+    end->wake_timer = 0;
+    receive_deliver(end);
+}
+
+/* Returns false unless the host is paused.  Then the user is notified when the pause ends. */
+static bool wake_after_pause(Connection *end)
+{
+    Ipc *ipc = end->all->ipc;
+    if (!ipc_is_paused(ipc, end->here.host)) return false;
+    if (!end->wake_timer) end->wake_timer = ipc_defer(ipc, end->here.host, woken, end);
+    return true;
+}
+
+void receive_notify(Connection *end, ConnectionNotice notice)
+{
+    const ConnectionUser *calls = end->calls;
+    if (!calls) return;
+
+    if (wake_after_pause(end)) end->deferred |= notice;
+    else if (notice == NOTICE_CONNECTED && calls->connected) calls->connected(end->user, end);
+    else if (notice == NOTICE_DRAINED && calls->drained) calls->drained(end->user, end);
+    else if (notice == NOTICE_FLUSHED && calls->flushed) calls->flushed(end->user, end);
+}
+
+static void notify_deferred(Connection *end)
+{
+    uint64_t id = end->id;
+    for (unsigned notice = NOTICE_CONNECTED; end->id == id && end->deferred; notice <<= 1) {
+        if (!(end->deferred & notice)) continue;
+        end->deferred &= ~notice;
+        receive_notify(end, (ConnectionNotice)notice);
+    }
+}
+
+static void turn_has_come(void *subject)
+{
+    Segment *segment = subject;
+    segment->turn = 0;
+    receive_deliver(segment->receiver);
+}
+
+/* After a pause, the records of all connections and the timers of the host are handled in their order. */
+static bool awaits_turn(const Connection *end) { return end->unread.first && end->unread.first->turn && !end->paused; }
+
 static void deliver_unread(Connection *end)
 {
     uint64_t id = end->id;
     bool any = end->unread.first != NULL;
-    while (end->unread.first && !end->paused) {
+    while (end->unread.first && !end->paused && !awaits_turn(end)) {
         Segment *segment = segments_pop(&end->unread);
         end->unread_bytes -= segment->whole - end->head_read;
         count_read(end, segment->whole - end->head_read);
@@ -50,9 +97,11 @@ static void deliver_unread(Connection *end)
 void receive_deliver(Connection *end)
 {
     uint64_t id = end->id;
-    if (!end->calls) return;
-    deliver_unread(end);
+    if (!end->calls || wake_after_pause(end)) return;
+    notify_deferred(end);
     if (end->id != id || !end->calls) return;
+    deliver_unread(end);
+    if (end->id != id || !end->calls || awaits_turn(end)) return;
     if (end->paused && (end->unread.first || end->ended) && end->state == END_OPEN && end->calls->readable) {
         end->calls->readable(end->user, end);
         if (end->id != id || !end->calls) return;
@@ -65,13 +114,6 @@ void receive_deliver(Connection *end)
         end->ended_told = true;
         if (end->calls->ended) end->calls->ended(end->user, end);
     }
-}
-
-static void woken(void *subject)
-{
-    Connection *end = subject;
-    end->wake_timer = 0;
-    receive_deliver(end);
 }
 
 /* Schedules an event that notifies the user. */
@@ -126,6 +168,10 @@ static void take(Connection *end, Segment *segment)
     end->partial = 0;
     end->unread_bytes += segment->whole;
     segments_append(&end->unread, segment);
+    if (!ipc_is_paused(end->all->ipc, end->here.host)) return;
+
+    segment->receiver = end;
+    segment->turn = ipc_defer(end->all->ipc, end->here.host, turn_has_come, segment);
 }
 
 /* Handles data or a FIN.  Returns true if the segment must be acknowledged at once.  Sets *hole if the sender should

@@ -39,7 +39,7 @@ void retry_at(Connection *end, SimTime due)
     if (end->timer && end->due <= due) return;
     ipc_cancel(ipc, &end->timer);
     end->due = due;
-    end->timer = ipc_after(ipc, end->here.host, due - ipc_now(ipc), retry_timer, end);
+    end->timer = ipc_kernel_after(ipc, end->here.host, due - ipc_now(ipc), retry_timer, end);
 }
 
 static SimTime retry_deadline(const Connection *end)
@@ -149,7 +149,7 @@ static void keepalive(void *subject)
     if (now < idle_until || end->suspect || end->queued.first) {
         end->probes = 0;
         SimTime left = now < idle_until ? idle_until - now : end->options.keepalive_idle;
-        end->keep_timer = ipc_after(end->all->ipc, end->here.host, left, keepalive, end);
+        end->keep_timer = ipc_kernel_after(end->all->ipc, end->here.host, left, keepalive, end);
         return;
     }
     if (end->probes >= end->options.keepalive_probes && !end_waits_for_link(end, now - idle_until)) {
@@ -159,11 +159,11 @@ static void keepalive(void *subject)
     end->probes++;
     end_tell(end, "stream.keepalive", end->probes);
     send_control(end, KIND_PROBE);
-    end->keep_timer = ipc_after(end->all->ipc, end->here.host, end->options.keepalive_interval, keepalive, end);
+    end->keep_timer = ipc_kernel_after(end->all->ipc, end->here.host, end->options.keepalive_interval, keepalive, end);
 }
 
 void retry_keepalive(Connection *end)
 {
     if (end->options.keepalive_idle)
-        end->keep_timer = ipc_after(end->all->ipc, end->here.host, end->options.keepalive_idle, keepalive, end);
+        end->keep_timer = ipc_kernel_after(end->all->ipc, end->here.host, end->options.keepalive_idle, keepalive, end);
 }

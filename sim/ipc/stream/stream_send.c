@@ -195,7 +195,7 @@ void send_room_made(Connection *end)
     uint64_t bytes = connection_unsent(end), sndbuf = end->options.sndbuf;
     if (bytes >= sndbuf || sndbuf - bytes <= end->room_asked) return;
     end->asked = false;
-    if (end->calls->drained) end->calls->drained(end->user, end);
+    receive_notify(end, NOTICE_DRAINED);
 }
 
 void send_acknowledged(Connection *end, const Segment *segment)
@@ -221,7 +221,7 @@ void send_acknowledged(Connection *end, const Segment *segment)
     send_room_made(end);
     if (end->id != id || end->state != END_OPEN) return;
     if (fin_acknowledged(end)) {
-        if (end->calls && end->calls->flushed && progress) end->calls->flushed(end->user, end);
+        if (progress) receive_notify(end, NOTICE_FLUSHED);
         if (end->id == id && end->orphan && end->ended) end_finish(end);
     }
 }

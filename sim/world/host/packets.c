@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/host/packets.h"
 
+#include "ipc/host/pause.h"
 #include "ipc/stream/stream.h"
 #include "world/availability.h"
 #include "world/host/overlay_route.h"
@@ -8,6 +9,7 @@
 #include "world/timers.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"
+#include "world/transport/pause.h"
 
 static uint64_t timer(void *user, NodeId host, SimTime delay, uint32_t tag)
 {
@@ -29,6 +31,13 @@ static void send_packet(void *user, NodeId from, NodeId to, uint32_t bytes, uint
 
 static bool is_up(void *user, NodeId host) { return host_is_up(user, host); }
 
+static SimTime work_end(void *user, NodeId host, SimTime work) { return pause_work_end(user, host, work); }
+
+static SimTime paused_since(void *user, NodeId host, SimTime from)
+{
+    return pause_overlap(user, host, from, ((const World *)user)->now);
+}
+
 static bool limits_access(const World *world)
 {
     for (Stage stage = STAGE_SHAPER; world->access && stage <= STAGE_DOWNLOAD; stage++)
@@ -44,6 +53,9 @@ void packets_open(World *world)
                       limits_access(world) || world->path_links || world->site_links };
     world->models->ipc = ipc_new(&fabric);
     ipc_set_link_queue(world->models->ipc, limits_access(world) ? world->scenario->network.queue : UINT64_MAX);
+
+    static const PausePlan pauses = { work_end, paused_since };
+    if (pause_stops_programs(world)) ipc_plan_pauses(world->models->ipc, &pauses);
 }
 
 void packet_arrive(World *world, NodeId node, const Message *message)
