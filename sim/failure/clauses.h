@@ -13,6 +13,7 @@
  *     {KEY=WORD}    "" if the key has this value
  *     {#nodes}      the number of nodes that the runs took down, or else the KEY_AMOUNT that counts them
  *     {#drawn}      ", chosen at random," if the section names no nodes, and not all rows have its kind; else ""
+ *     {#among}      ", chosen at random,"; it follows the candidates, and the verb then agrees with `count`
  *     {#permanent}  "" if no other section can restart nodes
  *     {#s}, {#es}   the ending of a verb, if its subject is a single node
  *     {#is}         "is" or "are"
@@ -24,12 +25,16 @@
 
 #define FAILURE_PHRASE(kind, name, sentence) KIND_PHRASE(kind, name "\n" sentence)
 
+/* A draw from the candidates that `nodes` names. */
+#define SUBJECT_AMONG "{fraction} of {nodes?}{#among}|{count} of {nodes?}{#among}"
+
 /* The keys of FAILURE_SELECTION as the subject of a sentence. */
-#define SUBJECT_SELECTION "{fraction} of the nodes|{nodes}|{#nodes}|{nodes?}|nodes"
+#define SUBJECT_SELECTION SUBJECT_AMONG "|{fraction} of the nodes|{nodes}|{#nodes}|{nodes?}|nodes"
 
 /* The same after a preposition. */
 #define CLAUSE_SELECTION(word) \
-    "[ " word " {fraction} of the nodes| " word " {nodes}| " word " {#nodes}| " word " {nodes?}]"
+    "[ " word " {fraction} of {nodes?}{#among}| " word " {count} of {nodes?}{#among}" \
+    "| " word " {fraction} of the nodes| " word " {nodes}| " word " {#nodes}| " word " {nodes?}]"
 
 /* The keys of FAILURE_SPAN.  `word` precedes a time without an end: "at" for an event, "from" for a condition. */
 #define CLAUSE_SPAN(word) "[ from {at} to {until}| from {at} to {until?}| " word " {at}| at varying times]"

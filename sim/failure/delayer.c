@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that delay publications of other nodes before they forward them. */
 #include "core/facts.h"
+#include "failure/built_in.h"
 #include "failure/clauses.h"
-#include "failure/failure.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -24,7 +24,7 @@ KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
-    failure_check_one(keys, "nodes fraction count", "no nodes selected");
+    failure_check_selection(keys, FAILURE_DRAWS, true);
     span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
 }
 

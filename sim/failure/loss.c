@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Messages are lost for some time, in addition to the loss of the network. */
 #include "core/facts.h"
+#include "failure/built_in.h"
 #include "failure/clauses.h"
-#include "failure/failure.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -29,7 +29,7 @@ KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
-    failure_check_one(keys, "nodes fraction count", NULL);
+    failure_check_selection(keys, FAILURE_DRAWS, false);
     span_resolve(keys, config->common.at, &config->recover_after, &config->common.until);
 }
 

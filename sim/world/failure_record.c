@@ -176,6 +176,13 @@ FailureRecord *failure_records_new(const World *world)
     return records;
 }
 
+void failure_records_free(const World *world, FailureRecord *records)
+{
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        g_free(records[i].candidates);
+    g_free(records);
+}
+
 void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
 {
     record->period.begin = MIN(record->period.begin, failure.begin);

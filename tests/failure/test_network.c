@@ -169,7 +169,7 @@ static void slow_nodes(void)
     g_assert_cmpfloat_with_epsilon(metric_value(replayed, "latency_mean_ms"), 15, 1e-9);
     assert_fault("kind = slow\nnodes = 1", "additional latency missing");
     assert_fault("kind = slow\nfactor = 2", "no nodes selected");
-    assert_fault("kind = slow\nfactor = 2\nnodes = 1\ncount = 2", "count: conflicts with 'nodes'");
+    assert_fault("kind = slow\nfactor = 2\nfraction = 1 %\ncount = 2", "count: conflicts with 'fraction'");
     g_autofree char *stop = given_file("stop.profile", "0 0\n", -1);
     g_autofree char *stopped = g_strdup_printf("kind = slow\nnodes = 1\nprofile = %s", stop);
     assert_fault(stopped, "profile: the profile has a speed of 0");

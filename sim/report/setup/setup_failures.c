@@ -232,6 +232,11 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
     }
     if (strcmp(name, "#permanent") == 0)
         return !has_restart_section(setup);
+    if (strcmp(name, "#among") == 0) {
+        setup->is_singular = g_strcmp0(description_shared(setup, section->title, "count"), "1") == 0;
+        g_string_append(setup->text, ", chosen at random,");
+        return true;
+    }
     if (strcmp(name, "#drawn") == 0) {
         if (contrasts_drawn_nodes(setup, section))
             g_string_append(setup->text, ", chosen at random,");

@@ -40,12 +40,24 @@ static double disturbance_cost(const World *world, const Disturbance *what)
     return world->scenario->settings.deadline >= 0;
 }
 
-static SourceHit hit_by_disturbance(const World *world, const ActiveDisturbance *disturbance)
+/* The mean chance of a source to be one particular node that a failure draws from its set. */
+static double chance_of_source(const World *world, const FailureRecord *record)
+{
+    uint32_t exposed = 0;
+    for (uint32_t i = 0; i < world->publishing->source_count; i++)
+        exposed += bit_get(record->candidates, world->publishing->source_nodes[i]);
+    return (double)exposed / MAX(world->publishing->source_count, 1) / record->candidate_count;
+}
+
+static SourceHit hit_by_disturbance(const World *world, const FailureRecord *record,
+                                    const ActiveDisturbance *disturbance)
 {
     if (!disturbance->nodes)
         return (SourceHit){ 0 };
 
-    SourceHit found = { .loss = disturbance_cost(world, &disturbance->what) * disturbance->what.count / world->nodes };
+    double cost = disturbance_cost(world, &disturbance->what) * disturbance->what.count;
+    bool is_of_set = record->candidates && !has_random_sources(world->scenario);
+    SourceHit found = { .loss = is_of_set ? cost * chance_of_source(world, record) : cost / world->nodes };
     for (uint32_t i = 0; i < world->publishing->source_count; i++)
         found.hit |= bit_get(disturbance->nodes, world->publishing->source_nodes[i]);
     return found;
@@ -78,7 +90,8 @@ static SourceHit hit_by_partition(const World *world, const Partition *partition
 static SourceHit hit_by(const World *world, const Change *change)
 {
     if (change->type == CHANGE_DISTURBANCE)
-        return hit_by_disturbance(world, &g_array_index(world->disturbances->list, ActiveDisturbance, change->index));
+        return hit_by_disturbance(world, record_of_change(world, change),
+                                  &g_array_index(world->disturbances->list, ActiveDisturbance, change->index));
     return hit_by_partition(world, &g_array_index(world->cuts.partitions, Partition, change->index));
 }
 
