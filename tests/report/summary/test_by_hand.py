@@ -51,7 +51,7 @@ def unit_of_an_interval():
     """The standard deviation is 1 kB, and Student's quantile 4.303: the half-width is 4.303 / sqrt(3) kB."""
     run(write("s.ini", CHAIN + "answer = bytes\n"))
     store("bytes", default=[51000, 52000, 53000])
-    check(" 52.0 49.5 to 54.5" in (shown := summary()), "an interval has the unit of its mean", shown)
+    check((shown := summary()).startswith("52.0 49.5 to 54.5"), "an interval has the unit of its mean", shown)
 
 
 def runs_without_a_value():
@@ -62,7 +62,7 @@ def runs_without_a_value():
     store("delivery_ratio_before", default=[None])
 
     shown = summary()
-    check(" 750* " in shown, "a metric is the mean of the runs that have it, with a mark", shown)
+    check(shown.startswith("750* "), "a metric is the mean of the runs that have it, with a mark", shown)
     check(" 100.0* 33.3 " in shown, "and so is the delivery ratio of a phase", shown)
 
 
