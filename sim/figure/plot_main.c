@@ -1,10 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the main figure, which `plot` names first, and with which the results of a report begin. */
+#include "core/declared.h"
 #include "figure/plot_messaging.h"
+#include "registry.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
+#include "report/stored/settings.h"
 #include "report/stored/work.h"
+#include "scenario/ini.h"
+
+#define ROUNDING_ERROR 1e-9
 
 /* A figure over time explains these metrics better than a mark for each variant does. */
 static const char *const explained_over_time[] = {
@@ -67,6 +73,52 @@ static bool completes_before_failure(Samples *samples)
     return query_next(samples, row);
 }
 
+static bool kind_delays(const char *name)
+{
+    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
+    const KindTrait *trait;
+    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
+        if (trait->trait == TRAIT_DELAYS)
+            return true;
+    return false;
+}
+
+/* Noise could hide the dip after any other failure. */
+static bool failures_only_delay(const Samples *samples)
+{
+    const Ini *settings = settings_shared(samples, NULL);
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        if (g_str_equal(section->kind, "failure") && !kind_delays(settings_value(settings, section->title, "kind")))
+            return false;
+    }
+    return true;
+}
+
+/* True if the delivery ratio of each variant only varies by chance, as that of gossip does.  The first half of the time
+ * before the failure shows this noise; later publications may still be in flight when the failure begins. */
+static bool ratio_is_steady(Samples *samples)
+{
+    enum { NOISE, DEEPEST_FALL, MEAN_FALL };
+    const double mean_share = 0.25; /* of the range of the noise; a mean varies much less than single steps */
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples,
+        "WITH failing AS (SELECT run, min(time_s) AS start FROM event WHERE kind <> 'absent' AND time_s > 0 GROUP BY run), "
+        "steps AS (SELECT run, CASE WHEN time_s <= start / 2 THEN value END AS quiet, "
+        "  CASE WHEN time_s > start / 2 THEN value END AS later FROM series JOIN failing USING (run) WHERE name = ?), "
+        "each_run AS (SELECT run, max(quiet) - min(quiet) AS noise, min(quiet) - min(later) AS deepest, "
+        "  avg(quiet) - avg(later) AS mean FROM steps GROUP BY run) "
+        "SELECT avg(noise), avg(deepest), avg(mean) FROM each_run JOIN run ON run.id = each_run.run GROUP BY variant",
+        "s", "delivery_ratio");
+
+    while (query_next(samples, rows)) {
+        double noise = query_number(rows, NOISE) + ROUNDING_ERROR;
+        if (!(query_number(rows, DEEPEST_FALL) <= noise && query_number(rows, MEAN_FALL) <= mean_share * noise))
+            return false;
+    }
+    return true;
+}
+
 /* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
 static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
 {
@@ -79,7 +131,10 @@ static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
         return NULL;
 
     PlotAsk *ratio = over_time(requests, "time");
-    return ratio ? ratio : over_time(requests, "latency-over-time");
+    PlotAsk *latency = over_time(requests, "latency-over-time");
+    if (!ratio || !latency)
+        return ratio ? ratio : latency;
+    return failures_only_delay(samples) && ratio_is_steady(samples) ? latency : ratio;
 }
 
 static PlotAsk *first_listed(const GPtrArray *requests)

@@ -32,6 +32,8 @@ interval = 1 s
 """
 CRASH = "[failure f]\nkind = crash\nnodes = 2\nat = 9500 ms\n"
 SLOW_NODE = "[failure f]\nkind = slow\nnodes = 2\ndelay = 300 ms\nat = 9500 ms\n"
+LOSSY = "[variant lossy]\noverlay.kind = star\noverlay.nodes = 60\nnetwork.loss = 10 %\nworkload.news.interval = 200 ms\n" \
+    "workload.news.publications = 100\n"
 RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
 
 
@@ -72,6 +74,10 @@ equal(files([text("plot", "out")])[0], "summary", "a pipe keeps its order")
 
 for sections, answer, main, what in [
         (SLOW_NODE, "", "latency-over-time", "only the latency changes"),
+        (SLOW_NODE + LOSSY, "", "latency-over-time", "the delivery ratio only varies by chance"),
+        (SLOW_NODE + LOSSY + CRASH.replace("failure f", "failure g"), "", "time", "noise could hide the dip of a crash"),
+        (SLOW_NODE.replace("nodes = 2", "nodes = 4") + "[variant a]\nscenario.deadline = 200 ms\n" + LOSSY, "",
+         "time", "a delay makes a variant miss its deadline"),
         (CRASH.replace("nodes = 2", "nodes = 4").replace("crash", "mute"), "", "summary", "a failure changes nothing"),
         (CRASH.replace("9500 ms", "0 s"), "", "summary", "the failure precedes the stream"),
         (CRASH + "[sweep]\nnetwork.latency = 10 ms, 20 ms\n", "", "summary", "a key is swept"),
@@ -129,7 +135,7 @@ first, second = tables()[:2]
 equal([float(row[1]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")
 equal([float(row[1]) for row in second.rows], [100, 100], "and the usual table follows")
 compared = text("compare", "out").lower()
-check(compared.index("hops") < compared.index("delivery ratio"), "compare begins with it too", compared)
+check(compared.index("hops") < compared.index("percentile"), "compare begins with it too", compared)
 
 study(RING, "latency_p99_ms")
 text("plot", "out")
