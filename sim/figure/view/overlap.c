@@ -164,23 +164,36 @@ static double mean_height(const PlotCurves *chart, const PlotCurve *curve)
     return count ? sum / count : 0;
 }
 
-/* Returns a lane for each curve.  A greater mean gets a higher one, so that the shift keeps their order.  Free them. */
-static Lane *assign_lanes(const PlotCurves *chart, Overlap *overlaps)
+/* A high lane would magnify the noise of a curve that keeps leaving the ceiling, so this curve gets a low one. */
+static double height_at_ceiling(const PlotCurves *chart, const PlotCurve *curve)
+{
+    enum { MOST_DEPARTURES = 2 };
+    double ceiling = ceiling_of(chart) / chart->y.scale.factor;
+    guint departures = 0;
+    for (guint i = 1; i < curve->points->len; i++)
+        departures += curve_at(curve, i - 1)->value >= ceiling && curve_at(curve, i)->value < ceiling;
+    return mean_height(chart, curve) - (departures > MOST_DEPARTURES);
+}
+
+typedef double Height(const PlotCurves *chart, const PlotCurve *curve);
+
+/* Returns a lane for each curve, in the order of their heights.  Free them. */
+static Lane *assign_lanes(const PlotCurves *chart, Overlap *overlaps, Height *height)
 {
     guint count = chart->curves->len;
     Lane *lanes = g_new0(Lane, count);
     find_bundles(chart, overlaps, lanes);
 
-    g_autofree double *means = g_new(double, count);
+    g_autofree double *heights = g_new(double, count);
     for (guint c = 0; c < count; c++)
-        means[c] = mean_height(chart, curve_of(chart, c));
+        heights[c] = height(chart, curve_of(chart, c));
 
     for (guint b = 0; b < count; b++) {
         for (guint a = 0; a < b; a++) {
             if (lanes[a].bundle != lanes[b].bundle)
                 continue;
 
-            bool is_higher = means[b] > means[a] + SLACK;
+            bool is_higher = heights[b] > heights[a] + SLACK;
             lanes[is_higher ? b : a].below++;
             lanes[is_higher ? a : b].above++;
         }
@@ -283,8 +296,8 @@ void curves_separate(PlotCurves *chart, PlotSheet *sheet)
     if (chart->split || chart->roles->curves_are_metrics)
         return; /* the metrics of one variant differ in the width of their lines */
 
-    g_autofree Lane *lanes = assign_lanes(chart, lines_touch);
-    g_autofree Lane *at_ceiling = assign_lanes(chart, meet_at_ceiling);
+    g_autofree Lane *lanes = assign_lanes(chart, lines_touch, mean_height);
+    g_autofree Lane *at_ceiling = assign_lanes(chart, meet_at_ceiling, height_at_ceiling);
     for (guint c = 0; c < chart->curves->len; c++) {
         PlotCurve *curve = curve_of(chart, c);
         raise_curve(&chart->y, curve, lane_width(chart) * ((double)lanes[c].below - lanes[c].above) / 2);
