@@ -58,7 +58,7 @@ with open("out/runs.csv", encoding="utf-8") as file:
 equal(curve("summary", "tree"), [(2, 50), (3, 30), (39, 10)], "the tree is drawn against its arity")
 equal([x for x, _ in curve("summary", "mesh")], [4, 6], "and the mesh against its degree")
 y_axes = layout("summary", "yaxis")
-check(len(y_axes) == 6 and y_axes[0::2] == y_axes[1::2], "both have the same y axis", y_axes)
+check(len(y_axes) == 4 and y_axes[0::2] == y_axes[1::2], "both have the same y axis", y_axes)
 check("neighbors per node and children per node" in caption("summary") and "Only" not in caption("summary"),
       "the caption names both keys, and omits no point", caption("summary"))
 equal(curve("latency-p99", "tree"), [(2, 50), (3, 30), (39, 10)], "the figure of one metric has both axes too")
