@@ -203,15 +203,16 @@ static void list_for_report(GPtrArray *requests, bool for_page)
     }
 }
 
-/* A page has a narrow copy of the summary for phones. */
-static void add_narrow_summary(GPtrArray *requests)
+/* A page has narrow copies of the summary and of a main figure over time, for phones. */
+static void add_narrow_copies(GPtrArray *requests)
 {
     for (guint i = 0; i < requests->len; i++) {
         const PlotAsk *ask = requests->pdata[i];
-        if (ask->make != plot_summary || strcmp(ask->name, "summary") != 0) continue;
+        bool is_summary = ask->make == plot_summary && strcmp(ask->name, "summary") == 0;
+        if (!is_summary && (ask->make != plot_time || ask->rank != PLOT_MAIN)) continue;
 
         PlotAsk *narrow = g_memdup2(ask, sizeof *ask);
-        narrow->name = PLOT_NARROW_SUMMARY;
+        narrow->name = is_summary ? PLOT_NARROW_SUMMARY : PLOT_NARROW_MAIN;
         narrow->rank = PLOT_FURTHER;
         narrow->width = PLOT_ONE_COLUMN;
         narrow->height = 0;
@@ -254,7 +255,7 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     }
     plot_choice_main(requests, samples);
     if (order->captions) list_for_report(requests, order->for_page);
-    if (order->for_page) add_narrow_summary(requests);
+    if (order->for_page) add_narrow_copies(requests);
     if (order->draw_why) plot_choice_add(requests, "why", order->draw_why, "", "")->data = order->why_data;
     return asked;
 }

@@ -13,6 +13,7 @@
 
 #define PLOT_STATES "final-states"
 #define PLOT_NARROW_SUMMARY "summary+narrow"     /* with `for_page`; no [plot] section can have this name */
+#define PLOT_NARROW_MAIN "main+narrow"           /* likewise, of a main figure over time */
 
 /* A figure that was written.  The texts are never freed. */
 typedef struct {

@@ -118,6 +118,9 @@ static void add_figure(const Page *page, const ReportFigure *figure)
     const double widest_in_column = 1.15 * PLOT_ONE_COLUMN; /* its labels of 8 pt then shrink to about 7 pt */
     const PlotEntry *entry = figure->entry;
     const ReportFigure *narrow = g_str_equal(entry->name, "summary") ? figure_named(page, PLOT_NARROW_SUMMARY) : NULL;
+    if (!narrow && entry->rank == PLOT_MAIN)
+        narrow = figure_named(page, PLOT_NARROW_MAIN);
+
     guint number = document_count(page->document, FLOAT_FIGURE) + 1;
 
     bool is_embedded = page_figures_are_embedded(page->figures);
@@ -151,7 +154,7 @@ void page_add_figures(const Page *page, FigureSubject subject, Passage *introduc
     for (guint i = 0; i < figures->len; i++) {
         ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
         if (g_str_equal(figure->entry->name, PLOT_NARROW_SUMMARY) ||
-            subject_of(page->samples, figure->entry) != subject)
+            g_str_equal(figure->entry->name, PLOT_NARROW_MAIN) || subject_of(page->samples, figure->entry) != subject)
             continue;
         if (adds_nothing(page, figure)) {
             document_keep_label(page->document, FLOAT_FIGURE, figure->entry->name);
