@@ -32,8 +32,13 @@ interval = 1 s
 """
 CRASH = "[failure f]\nkind = crash\nnodes = 2\nat = 9500 ms\n"
 SLOW_NODE = "[failure f]\nkind = slow\nnodes = 2\ndelay = 300 ms\nat = 9500 ms\n"
-LOSSY = "[variant lossy]\noverlay.kind = star\noverlay.nodes = 60\nnetwork.loss = 10 %\nworkload.news.interval = 200 ms\n" \
-    "workload.news.publications = 100\n"
+LOSSY = """[variant lossy]
+overlay.kind = star
+overlay.nodes = 60
+network.loss = 10 %
+workload.news.interval = 200 ms
+workload.news.publications = 100
+"""
 RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
 
 
@@ -76,8 +81,8 @@ for sections, answer, main, what in [
         (SLOW_NODE, "", "latency-over-time", "only the latency changes"),
         (SLOW_NODE + LOSSY, "", "latency-over-time", "the delivery ratio only varies by chance"),
         (SLOW_NODE + LOSSY + CRASH.replace("failure f", "failure g"), "", "time", "noise could hide the dip of a crash"),
-        (SLOW_NODE.replace("nodes = 2", "nodes = 4") + "[variant a]\nscenario.deadline = 200 ms\n" + LOSSY, "",
-         "time", "a delay makes a variant miss its deadline"),
+        (SLOW_NODE.replace("nodes = 2", "nodes = 4") + "[variant a]\nscenario.deadline = 200 ms\n" + LOSSY,
+         "", "time", "a delay makes a variant miss its deadline"),
         (CRASH.replace("nodes = 2", "nodes = 4").replace("crash", "mute"), "", "summary", "a failure changes nothing"),
         (CRASH.replace("9500 ms", "0 s"), "", "summary", "the failure precedes the stream"),
         (CRASH + "[sweep]\nnetwork.latency = 10 ms, 20 ms\n", "", "summary", "a key is swept"),
@@ -128,7 +133,8 @@ equal(files(on_terminal())[0], "dip", "the user's figure of the same curves stan
 
 study(CRASH + RING, "hops_mean")
 equal(files(on_terminal())[0], "summary", "answer asks for another metric")
-equal(panels(), ["hops_mean", "delivery_ratio_failure", "latency_failure_p99_ms", "bytes_per_byte"], "which gets the first panel")
+equal(panels(), ["hops_mean", "delivery_ratio_failure", "latency_failure_p99_ms", "bytes_per_byte"],
+      "which gets the first panel")
 
 study(RING, "hops_mean, latency_p99_ms")
 first, second = tables()[:2]

@@ -65,7 +65,8 @@ check(low <= 65 and high < 105, "the axis has room below the lowest curve", f"{l
 
 ends = final_heights("time")
 drawn = [high - (y - top) / height * (high - low) for y in ends]
-check(len(ends) == 3 and all(b - a >= LINE_WIDTH for a, b in itertools.pairwise(ends)), "no curve hides another", str(ends))
+check(len(ends) == 3 and all(b - a >= LINE_WIDTH for a, b in itertools.pairwise(ends)),
+      "no curve hides another", str(ends))
 check(100 <= drawn[1] < drawn[0] < 102 and abs(drawn[2] - 70) < 0.05 and "stacked" in caption("time"),
       "only the curves at 100 % are raised, as the caption says", str(drawn))
 
@@ -76,7 +77,8 @@ equal(layout("fixed", "yaxis")[0][:2], [50, 100], "a written range stays")
 equal(len(final_heights("fixed")), 2, "and both curves are inside it")
 
 equal(texts("both").count("ring"), 1, "two metrics have one legend")
-equal([axis[:2] for axis in layout("both", "xaxis")], [layout("time", "xaxis")[0][:2]] * 2, "their axis ends with the data")
+equal([axis[:2] for axis in layout("both", "xaxis")], [layout("time", "xaxis")[0][:2]] * 2,
+      "their axis ends with the data")
 
 draw(CRASH + "[variant one]\n[variant same]\n")
 (_, top, _, height, *_), = layout("time", "panel")
