@@ -260,8 +260,10 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++)
         view_caveat(sheet, roles, *metric);
-    view_statistics(sheet, view_runs(roles, roles->metrics[0]), curves_show_intervals(chart) ? "bands" : NULL);
-    if (chart->bands_mix && !chart->split && view_runs(roles, roles->metrics[0]).most > 1)
+
+    RunCount runs = chart->runs.most ? chart->runs : view_runs(roles, roles->metrics[0]);
+    view_statistics(sheet, runs, curves_show_intervals(chart) ? "bands" : NULL);
+    if (chart->bands_mix && !chart->split && runs.most > 1)
         plot_sheet_explain(sheet, "Confidence bands are omitted, because they would hide the curves.");
     fit_y(chart, sheet);
     return sheet;

@@ -46,6 +46,7 @@ typedef struct {
     GArray *table;       /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
     const char *numbers; /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
     const char *heading; /* words next to the title, before those of the roles; NULL: none */
+    RunCount runs;       /* behind the curves; without any, those with a value of the metric count */
     bool bands;          /* a distribution shows its confidence intervals */
     bool bands_mix;      /* those of a time series could not be told apart */
     bool noisy;          /* the curves of a time series are averaged, and go up and down by chance */

@@ -235,7 +235,15 @@ static bool is_apart(const PlotCurve *curve, const Binning *binning, int first, 
            !isnan(first_change(curve, first * binning->length, next * binning->length));
 }
 
-static void add_curve(const PlotCurves *chart, Binning *binning, PlotCurve *curve)
+static guint runs_among(GArray *readings)
+{
+    g_autoptr(GHashTable) runs = g_hash_table_new(g_int64_hash, g_int64_equal);
+    for (guint i = 0; i < readings->len; i++)
+        g_hash_table_add(runs, &g_array_index(readings, Reading, i).run);
+    return g_hash_table_size(runs);
+}
+
+static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
 {
     bool due[STEPS + 1] = { 0 };
     int last = binning->series.kind == SERIES_BY_SENDING ? find_due(chart, curve, binning, due) : STEPS;
@@ -245,6 +253,7 @@ static void add_curve(const PlotCurves *chart, Binning *binning, PlotCurve *curv
         g_array_set_size(all, all->len - 1);
     for (guint i = 0; i < all->len; i++)
         due[reading[i].step] = false; /* the remaining steps are gaps */
+    run_count_include(&chart->runs, runs_among(all));
 
     g_array_set_size(curve->points, 0);
     Extent runs = EXTENT_EMPTY;
