@@ -63,7 +63,7 @@ bool plugin_python_load(const char *path, GError **error)
     }
 
     for (char **file = files; *file; file++)
-        inputs_add_plugin(*file);
+        inputs_add_module(*file);
     for (char **file = later; *file; file++)
         g_ptr_array_add(inputs_of_runs(), g_strdup(*file));
     return true;

@@ -485,7 +485,8 @@ static bool record_outcome(const Course *course, const Outcome *outcome, GError 
 
     bool system_error = g_error_matches(outcome->problem, SIM_ERROR, SIM_ERROR_MACHINE);
     g_autofree char *runs = adaptive(course) ? g_strdup_printf("%" G_GUINT64_FORMAT, outcome->runs) : NULL;
-    return store_set(course->store, META_PRECISE_RUNS, runs, error) &&
+    return (course->experiment->wanted || store_judge_upgrade(course->store, error)) &&
+           store_set(course->store, META_PRECISE_RUNS, runs, error) &&
            store_set(course->store, META_SYSTEM_ERROR, system_error ? "yes" : NULL, error) &&
            store_commit(course->store, error);
 }
@@ -673,8 +674,9 @@ bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **err
     course.outcome = outcome;
     bool ok = prepare(&course, experiment, &failure) && run_with_trace(&course, &failure);
     outcome->seconds = (double)(g_get_monotonic_time() - start) / 1e6;
+    progress_wipe(&course.progress);
+    if (course.store) store_note_edited_inputs(course.store);
     if (ok) {
-        progress_wipe(&course.progress);
         sum_up(&course, outcome);
         ok = record_outcome(&course, outcome, &failure);
     }

@@ -16,6 +16,7 @@
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
+#include "experiment/update/verdict.h"
 #include "experiment/database/upgrade.h"
 #include "scenario/layers.h"
 
@@ -139,7 +140,7 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
         if (!origin || !same_origin(first, origin, error)) return false;
         if (!copy(db, origin[PATH], target, i == 0, &planned, error)) return false;
     }
-    return database_exec(db, target, "DELETE FROM meta WHERE key = 'expectations';"
+    return database_exec(db, target, "DELETE FROM meta WHERE key IN ('expectations', '" META_UPGRADED "');"
                          "REPLACE INTO meta SELECT '" META_MERGED "', ifnull(max(replication) + 1, 0) FROM run;"
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }

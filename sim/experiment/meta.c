@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
+ * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/verdict.h).
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
  * - planned: the last command's rows (variants at sweep points) and range of replications.

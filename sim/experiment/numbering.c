@@ -31,6 +31,13 @@ RunKey numbering_key_of_id(const Plan *plan, uint64_t id)
     };
 }
 
+char *numbering_name(const Plan *plan, uint64_t id)
+{
+    RunKey key = numbering_key_of_id(plan, id);
+    const char *label = plan->points[(id - 1) % plan->point_count].label;
+    return g_strdup_printf("%s%s%s, replication %u", key.variant, *label ? ", " : "", label, key.replication);
+}
+
 bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run)
 {
     uint64_t first = plan->first_replication * numbering_groups(plan);
@@ -83,9 +90,8 @@ void numbering_explain(const Experiment *experiment, uint64_t run, const char *w
     const Plan *plan = experiment->plan;
     RunKey key = numbering_key(plan, run);
     uint32_t point = (uint32_t)(run % plan->point_count);
-    const char *label = plan->points[point].label;
-    g_string_append_printf(text, "\n  %s%s%s, replication %u, seed %" G_GUINT64_FORMAT ": %s", key.variant,
-                           *label ? ", " : "", label, key.replication, key.seed, why);
+    g_autofree char *name = numbering_name(plan, key.id);
+    g_string_append_printf(text, "\n  %s, seed %" G_GUINT64_FORMAT ": %s", name, key.seed, why);
     if (experiment->adds_variants || outputs_are_temporary()) return;
     g_autofree char *only = g_strdup_printf("%s:%u:%u", key.variant, point, key.replication);
     append_option(text, "\n    repeat: banyan run ", plan->path);

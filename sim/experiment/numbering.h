@@ -24,6 +24,9 @@ RunKey numbering_key(const Plan *plan, uint64_t run);
 /* Returns the key of the run with this id, also if the plan does not have its replication. */
 RunKey numbering_key_of_id(const Plan *plan, uint64_t id);
 
+/* Names the run with this id for people, as in "tree, fraction = 30 %, replication 0".  Free the text. */
+char *numbering_name(const Plan *plan, uint64_t id);
+
 /* Sets *run to the number of the run with this id.  Returns false if the plan has no such run. */
 bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run);
 

@@ -50,6 +50,10 @@ bool output_keep(const char *path, GError **error);
 void output_adopt_trace(const char *results, const char *name);
 void outputs_adopt_exports(const char *results);
 
+/* For a copy of results.db in `directory`: records its checksum; and is true if it still has a recorded one. */
+void output_record_results(const char *directory);
+bool output_has_recorded_results(const char *directory);
+
 /* True for summary.csv and the other exports. */
 bool output_is_export(const char *name);
 

@@ -234,3 +234,17 @@ void output_record_moved(const Output *output, OutputKind kind)
         line_add(output, kind_words[kind]);
     output_record_file(output, kind);
 }
+
+/* ---- copies of results.db, which can be as large as a trace ---- */
+
+void output_record_results(const char *directory)
+{
+    g_auto(Output) output = output_at(directory, "results.db");
+    output_record_file(&output, OUTPUT_TRACE);
+}
+
+bool output_has_recorded_results(const char *directory)
+{
+    g_auto(Output) output = output_at(directory, "results.db");
+    return output_state(&output, OUTPUT_TRACE) == OUTPUT_OWN;
+}

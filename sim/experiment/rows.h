@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Inserts and deletes the rows of runs, with prepared statements.  The caller begins and ends the transactions. */
+/* Inserts, reads and deletes the rows of runs, with prepared statements.  The caller begins and ends the transactions. */
 #pragma once
 #include "experiment/database/database.h"
 #include "experiment/store.h"
@@ -19,3 +19,6 @@ bool rows_forget(Rows *rows, uint64_t id, GError **error);
 
 /* Adds the rows of `result`, which must not be packed, to those of a stored run. */
 bool rows_extend(Rows *rows, uint64_t id, const RunResult *result, GError **error);
+
+/* Returns a result with the name, value and denominator of each metric of a run.  sql_check() reports a failure. */
+RunResult *rows_read_metrics(sqlite3 *db, uint64_t id);

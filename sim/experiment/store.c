@@ -17,8 +17,10 @@
 #include "experiment/supplement.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
+#include "experiment/update/sources.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
+#include "experiment/update/verdict.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/database/writer.h"
 
@@ -40,7 +42,7 @@ struct Store {
     bool other_goals;           /* the [expect] sections differ from those of the last command */
     OwnValues *own_values;      /* NULL: the results are new */
     char *copy;                 /* the directory in earlier/ that has the user's additions; NULL: none yet */
-    bool has_put;               /* true after the first store_put(); that run is committed at once */
+    uint64_t puts;              /* number of the calls of store_put(); the first run is committed at once */
     gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
 
@@ -129,12 +131,12 @@ static bool reset(Store *store, GError **error)
 
 char *store_remedies(const Store *store)
 {
-    g_auto(ReusableRuns) reusable = { 0 };
+    g_auto(RunSources) sources = { 0 };
     const char *hint = store->options.update_hint;
-    if (!hint || !reusable_find(&reusable, store->writer.db, store->writer.path, store->plan, NULL))
+    if (!hint || !run_sources_find(&sources, &store->writer, store->plan, NULL))
         return g_strdup("use --fresh to delete the old results, or -o DIR to keep both");
 
-    g_autofree char *count = reusable_count_text(&reusable, store->plan);
+    g_autofree char *count = run_sources_count_text(&sources, store->plan);
     return g_strdup_printf("%s would reuse %s, and keep the old results in earlier/\n"
                            "in place of --update, use --fresh to delete the old results, or -o DIR to keep both",
                            hint, count);
@@ -162,6 +164,7 @@ static bool end_preparing(Store *store, bool resumes, GError **error)
 {
     sqlite3 *db = store->writer.db;
     store->other_fingerprints = resumes && !meta_has_fingerprints(db, store->plan);
+    if (store->other_fingerprints) update_note_missing_series(db, store->plan);
     if (!resumes && !meta_write_fingerprints(db, store->writer.path, store->plan, error)) return false;
     if (!meta_write(db, store->writer.path, store->plan, store->set, error) || !exec(store, error, "COMMIT"))
         return false;
@@ -175,8 +178,11 @@ static bool create(Store *store, bool has_tables, GError **error)
     if (!writer_unshare(&store->writer, error)) return false;
     if (!has_tables && !store->options.keeps_outputs && !update_orphaned_outputs(directory, error)) return false;
     if (!has_tables) exec(store, NULL, "PRAGMA synchronous = NORMAL;" AUTO_VACUUM);
+    g_autofree char *lineage = has_tables && !store->options.fresh ? database_meta(store->writer.db, META_LINEAGE)
+                                                                   : archive_new_lineage(&store->writer);
     return writer_start(&store->writer, error) && (!has_tables || reset(store, error)) &&
            exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
+           meta_set(store->writer.db, store->writer.path, META_LINEAGE, lineage, error) &&
            end_preparing(store, false, error);
 }
 
@@ -194,7 +200,8 @@ static bool prepare(Store *store, GError **error)
     if (!upgrade_check(store->writer.db, store->writer.path, error) ||
         !number(store, "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')", &finished, error)) return false;
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
-    if (!finished) return create(store, true, error);
+    if (!finished && !update_continues(&store->writer, plan)) return create(store, true, error);
+    store->options.update |= !finished;
     if (!meta_is_complete(store->writer.db))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
     if (!store->options.update && store->options.follows_edits && update_follows_edit(store->writer.db, plan)) {
@@ -258,7 +265,7 @@ static bool conversion_needs_copy(const Store *store)
 bool store_archive_outputs(Store *store, GHashTable *current_traces, bool takes_over, GError **error)
 {
     /* After the runs, only recorded files can be new. */
-    g_autofree char *hash = store->has_put ? NULL : database_meta(store->writer.db, "hash");
+    g_autofree char *hash = store->puts ? NULL : database_meta(store->writer.db, "hash");
     bool copies = current_traces || (takes_over && conversion_needs_copy(store));
     return update_outputs(&store->writer, hash, current_traces, copies, error);
 }
@@ -299,18 +306,23 @@ bool store_is_mixed(const Store *store)
 
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)
 {
-    g_autoptr(sqlite3_stmt) row =
-        sql_prepare(store->writer.db, "SELECT name, value, denominator FROM metric WHERE run = ? AND name NOT NULL");
-    g_autoptr(RunResult) result = result_new();
-    sqlite3_bind_int64(row, 1, (int64_t)id);
-    while (sql_next(row)) {
-        MetricRow metric = { result_text(result, (const char *)sqlite3_column_text(row, 0)), NAN, NAN, NAN };
-        if (sqlite3_column_type(row, 1) != SQLITE_NULL) metric.value = sqlite3_column_double(row, 1);
-        if (sqlite3_column_type(row, 2) != SQLITE_NULL)
-            metric.denominator = sqlite3_column_double(row, 2);
-        g_array_append_val(result->metrics, metric);
-    }
+    g_autoptr(RunResult) result = rows_read_metrics(store->writer.db, id);
     return sql_check(store->writer.path, error) ? g_steal_pointer(&result) : NULL;
+}
+
+bool store_judge_upgrade(Store *store, GError **error)
+{
+    g_autofree char *copy = store->rows ? database_meta(store->writer.db, META_UPGRADED) : NULL;
+    uint64_t number;
+    if (!copy || !parse_count(copy, &number, NULL))
+        return true;
+
+    return verdict_print(&store->writer, store->plan, number, error) && store_set(store, META_UPGRADED, NULL, error);
+}
+
+void store_note_edited_inputs(const Store *store)
+{
+    text_inputs_note_edits(store->text_inputs);
 }
 
 bool store_measure(Store *store, const char *ids, double (*measure)(sqlite3 *db, const Plan *plan), double *value,
@@ -345,9 +357,9 @@ static bool give_up(Store *store)
 /* Only runs show which of the files are inputs.  This is part of each commit, so that a killed command can resume. */
 static bool record_text_inputs(Store *store, GError **error)
 {
-    if (!store->has_put || !store->rows) return true;
+    if (!store->puts || !store->rows) return true;
 
-    g_autofree char *inputs = text_inputs_unchanged(store->text_inputs);
+    g_autofree char *inputs = text_inputs_list(store->text_inputs);
     g_autofree char *stored = database_meta(store->writer.db, META_TEXT_INPUTS);
     return g_strcmp0(inputs, stored) == 0 || store_set(store, META_TEXT_INPUTS, inputs, error);
 }
@@ -407,9 +419,10 @@ bool store_put(Store *store, const RunKey *key, const RunResult *result, GError 
     if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
     store->other_fingerprints = false;
 
-    if (!store->has_put)
+    if (!store->puts)
         store->commit_due = 0;
-    store->has_put = true;
+    if (++store->puts == numbering_groups(store->plan))
+        text_inputs_confirm(store->text_inputs);
     bool stored = begin_deleting(store, NULL, key->id, error) && rows_put(store->rows, key, result, error);
     return stored ? store_tick(store, error) : give_up(store);
 }

@@ -66,6 +66,12 @@ bool store_is_mixed(const Store *store);
 /* Returns a result with the name, value and denominator of each metric of a run.  On failure, returns NULL. */
 RunResult *store_metrics(Store *store, uint64_t id, GError **error);
 
+/* Call it when all runs are stored.  If an update has replaced the results of another version, says what has changed. */
+bool store_judge_upgrade(Store *store, GError **error);
+
+/* Call it after the runs.  Names the files of plug-ins that have changed meanwhile. */
+void store_note_edited_inputs(const Store *store);
+
 void store_free(Store *store);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Store, store_free)
 

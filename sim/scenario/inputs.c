@@ -9,6 +9,7 @@
 static GHashTable *plugins;             /* maps the path of a file to its SHA-256 */
 static GHashTable *loaded;              /* set of the paths that file_read() has read */
 static GHashTable *named;               /* set of the paths that keys name */
+static GHashTable *reread;              /* set of the paths of inputs_read_again() */
 static GPtrArray *notes;
 
 const char *const *inputs_plugins;
@@ -115,6 +116,23 @@ char *inputs_end(const char *directory, bool accepted)
     return lines_of(files, plugins, directory);
 }
 
+static void add_reread(const char *path)
+{
+    if (!reread)
+        reread = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    if (g_file_test(path, G_FILE_TEST_IS_REGULAR))
+        g_hash_table_add(reread, path_absolute(path, NULL));
+}
+
+GPtrArray *inputs_read_again(void)
+{
+    GPtrArray *paths = g_ptr_array_new();
+    g_autofree gpointer *keys = reread ? g_hash_table_get_keys_as_array(reread, NULL) : NULL;
+    for (gpointer *path = keys; path && *path; path++)
+        g_ptr_array_add(paths, *path);
+    return paths;
+}
+
 void inputs_append_unread(char **inputs, const char *directory)
 {
     g_autoptr(GHashTable) unread = NULL;
@@ -122,6 +140,7 @@ void inputs_append_unread(char **inputs, const char *directory)
     for (gpointer *path = paths; *path; path++) {
         if (g_file_test(*path, G_FILE_TEST_EXISTS)) add_from_disk(&unread, *path);
         else add(&unread, *path, g_strdup(INPUT_ABSENT));
+        add_reread(*path);
     }
     if (!unread) return;
 
@@ -142,6 +161,12 @@ char *inputs_plugin_paths(void)
 }
 
 void inputs_add_plugin(const char *path) { add_from_disk(&plugins, path); }
+
+void inputs_add_module(const char *path)
+{
+    inputs_add_plugin(path);
+    add_reread(path);
+}
 
 GPtrArray *inputs_of_runs(void)
 {

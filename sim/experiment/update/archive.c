@@ -9,6 +9,19 @@
 
 #include "core/error.h"
 #include "experiment/database/additions.h"
+#include "experiment/database/upgrade.h"
+#include "experiment/outputs.h"
+
+static char *parent_of(const Writer *writer)
+{
+    g_autofree char *results = g_path_get_dirname(writer->path);
+    return g_build_filename(results, "earlier", NULL);
+}
+
+static char *numbered(const char *parent, uint64_t number)
+{
+    return g_strdup_printf("%s/%" G_GUINT64_FORMAT, parent, number);
+}
 
 static bool make_directory(const char *path, GError **error)
 {
@@ -38,8 +51,7 @@ static bool leave_wal_mode(const char *path, GError **error)
 
 bool archive_begin(Archive *archive, const Writer *writer, GError **error)
 {
-    g_autofree char *results = g_path_get_dirname(writer->path);
-    *archive = (Archive){ .parent = g_build_filename(results, "earlier", NULL) };
+    *archive = (Archive){ .parent = parent_of(writer) };
 
     g_autofree char *unfinished = g_build_filename(archive->parent, ".unfinished", NULL);
     if (!make_directory(archive->parent, error) || !make_directory(unfinished, error))
@@ -51,16 +63,32 @@ bool archive_begin(Archive *archive, const Writer *writer, GError **error)
     return writer_copy(writer, archive->copy, error) && leave_wal_mode(archive->copy, error);
 }
 
-static uint64_t last_number(const char *parent)
+static int by_falling_number(gconstpointer one, gconstpointer other)
 {
-    uint64_t last = 0;
+    uint64_t a = *(const uint64_t *)one;
+    uint64_t b = *(const uint64_t *)other;
+    return (a < b) - (a > b);
+}
+
+/* Returns the numbers (uint64_t) of the directories, the highest first. */
+static GArray *numbers_in(const char *parent)
+{
+    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     g_autoptr(GDir) listing = g_dir_open(parent, 0, NULL);
     for (const char *name; listing && (name = g_dir_read_name(listing));) {
         guint64 number;
         if (g_ascii_string_to_unsigned(name, 10, 1, G_MAXINT64, &number, NULL))
-            last = MAX(last, number);
+            g_array_append_val(numbers, number);
     }
-    return last;
+
+    g_array_sort(numbers, by_falling_number);
+    return numbers;
+}
+
+static uint64_t last_number(const char *parent)
+{
+    g_autoptr(GArray) numbers = numbers_in(parent);
+    return numbers->len ? g_array_index(numbers, uint64_t, 0) : 0;
 }
 
 static bool has_same_content(const char *directory, const char *copy)
@@ -92,16 +120,15 @@ static void synchronize(const char *directory)
 bool archive_finish(Archive *archive, GError **error)
 {
     uint64_t last = last_number(archive->parent);
-    g_autofree char *previous = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last);
-    if (has_same_content(previous, archive->copy)) {
-        archive->directory = g_steal_pointer(&previous);
-        return true;
-    }
+    g_autofree char *previous = numbered(archive->parent, last);
+    bool is_new = !has_same_content(previous, archive->copy);
+    archive->number = is_new ? last + 1 : last;
+    archive->directory = numbered(archive->parent, archive->number);
 
-    archive->directory = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last + 1);
-    if (g_rename(archive->unfinished, archive->directory) != 0)
+    if (is_new && g_rename(archive->unfinished, archive->directory) != 0)
         return error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", archive->directory, g_strerror(errno));
     synchronize(archive->parent);
+    output_record_results(archive->directory);
     return true;
 }
 
@@ -142,7 +169,7 @@ void archive_note_all(const char *directory, const GPtrArray *additions)
 bool archive_without_results(Archive *archive, const char *results, GError **error)
 {
     *archive = (Archive){ .parent = g_build_filename(results, "earlier", NULL) };
-    archive->directory = g_strdup_printf("%s/%" G_GUINT64_FORMAT, archive->parent, last_number(archive->parent) + 1);
+    archive->directory = numbered(archive->parent, last_number(archive->parent) + 1);
     return make_directory(archive->parent, error) && make_directory(archive->directory, error);
 }
 
@@ -158,4 +185,48 @@ void archive_clear(Archive *archive)
     g_free(archive->unfinished);
     g_free(archive->copy);
     g_free(archive->directory);
+}
+
+/* ---- reading the copies ---- */
+
+char *archive_new_lineage(const Writer *writer)
+{
+    g_autofree char *parent = parent_of(writer);
+    return last_number(parent) ? g_uuid_string_random() : NULL;
+}
+
+char *archive_directory(const Writer *writer, uint64_t number)
+{
+    g_autofree char *parent = parent_of(writer);
+    return numbered(parent, number);
+}
+
+char **archive_directories(const Writer *writer)
+{
+    g_autofree char *parent = parent_of(writer);
+    g_autoptr(GArray) numbers = numbers_in(parent);
+
+    char **directories = g_new0(char *, numbers->len + 1);
+    for (guint i = 0; i < numbers->len; i++)
+        directories[i] = numbered(parent, g_array_index(numbers, uint64_t, i));
+    return directories;
+}
+
+sqlite3 *archive_open(const char *directory)
+{
+    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
+    if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
+        return NULL;
+
+    sqlite3 *db = NULL;
+    if (database_open(path, "mode=ro&immutable=1", &db) == SQLITE_OK && upgrade_check(db, path, NULL))
+        return db;
+
+    sqlite3_close(db);
+    return NULL;
+}
+
+bool archive_is_intact(const char *directory)
+{
+    return output_has_recorded_results(directory);
 }

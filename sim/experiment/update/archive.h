@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Keeps a copy of results.db in earlier/N/, with N counting from 1.  The copy is always complete. */
+/* Keeps a copy of results.db in earlier/N/, with N counting from 1.  The copy is always complete, and its
+ * checksum is recorded next to it. */
 #pragma once
 #include "experiment/database/writer.h"
+
+/* The key in `meta` that results share with their copies.  Results that begin anew next to earlier/ get a new value,
+ * because the user may have deleted the runs for a reason that Banyan cannot see. */
+#define META_LINEAGE "lineage"
 
 typedef struct {
     char *parent;     /* the directory earlier/ */
     char *unfinished; /* the directory that has the copy until archive_finish(); NULL: none */
     char *copy;       /* its results.db */
     char *directory;  /* earlier/N, after archive_finish() */
+    uint64_t number;  /* its N */
 } Archive;
 
 /* Copies the whole database of the writer, with the tables that users have added. */
@@ -31,3 +37,21 @@ bool archive_without_results(Archive *archive, const char *results, GError **err
 /* Also removes an unfinished copy. */
 void archive_clear(Archive *archive);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Archive, archive_clear)
+
+/* ---- reading the copies ---- */
+
+/* Returns a value of META_LINEAGE that no copy has; NULL if there is no copy.  Free it. */
+char *archive_new_lineage(const Writer *writer);
+
+/* Returns the path of earlier/N.  Free it. */
+char *archive_directory(const Writer *writer, uint64_t number);
+
+/* Returns the paths of all numbered directories, the newest first.  Free them with g_strfreev(). */
+char **archive_directories(const Writer *writer);
+
+/* Opens the copy in such a directory without changing or creating any file.  Returns NULL if it has no results of a
+ * known schema.  Close it with sqlite3_close(). */
+sqlite3 *archive_open(const char *directory);
+
+/* True if the copy has the content with which it was archived. */
+bool archive_is_intact(const char *directory);

@@ -19,17 +19,18 @@ typedef struct {
 } ReusedRun;
 
 typedef struct {
-    GArray *runs;    /* of ReusedRun, also for replications that the plan does not ask for */
-    uint64_t needed; /* number of those that it asks for */
-    char *obstacle;  /* why runs with unchanged settings cannot be reused, as a clause; NULL if they can */
+    GArray *runs;   /* of ReusedRun, also for replications that the plan does not ask for */
+    char *obstacle; /* why runs with unchanged settings cannot be reused, as a clause; NULL if they can */
 } ReusableRuns;
 
 bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const Plan *plan, GError **error);
 void reusable_clear(ReusableRuns *reusable);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ReusableRuns, reusable_clear)
 
-/* Returns a text such as "40 of 80 runs".  Free it. */
-char *reusable_count_text(const ReusableRuns *reusable, const Plan *plan);
+/* Returns the name of a series that a [plot] section of the plan draws, and that stored runs have not recorded; NULL if
+ * there is none.  Free it. */
+char *reusable_missing_series(sqlite3 *db, const Plan *plan);
 
-/* Copies the runs from the database that is attached to `db` as `earlier` into the empty tables of `db`. */
-bool reusable_copy(const ReusableRuns *reusable, const Plan *plan, sqlite3 *db, const char *path, GError **error);
+/* Adds runs (ReusedRun) from the database `file` to `db`, which has no open transaction; `path` names it in errors. */
+bool reusable_copy(const GArray *runs, const Plan *plan, const char *file, sqlite3 *db, const char *path,
+                   GError **error);

@@ -17,6 +17,8 @@
 #include "experiment/traces.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
+#include "experiment/update/sources.h"
+#include "experiment/update/verdict.h"
 
 bool update_has_earlier_runs(sqlite3 *db)
 {
@@ -32,7 +34,28 @@ bool update_follows_edit(sqlite3 *db, const Plan *plan)
     if (g_strcmp0(version, BANYAN_VERSION) != 0 || g_strcmp0(path, plan->path) != 0 || g_strcmp0(text, plan->text) == 0)
         return false;
 
-    return !meta_matches(db, plan) && !update_has_earlier_runs(db);
+    g_autofree char *missing = reusable_missing_series(db, plan);
+    return (missing || !meta_matches(db, plan)) && !update_has_earlier_runs(db);
+}
+
+bool update_continues(const Writer *writer, const Plan *plan)
+{
+    g_autofree char *version = database_version(writer->db);
+    if (g_strcmp0(version, BANYAN_VERSION) != 0 || !meta_is_complete(writer->db))
+        return false;
+
+    g_autofree char *upgraded = database_meta(writer->db, META_UPGRADED);
+    g_auto(RunSources) sources = { 0 };
+    return upgraded || (run_sources_find(&sources, writer, plan, NULL) && sources.from_copies);
+}
+
+void update_note_missing_series(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *missing = reusable_missing_series(db, plan);
+    if (missing)
+        g_printerr("note: stored runs lack the time series of %s, which a [plot] section draws; add --update to repeat "
+                   "them\n",
+                   missing);
 }
 
 void update_note_dropped_options(sqlite3 *db)
@@ -49,9 +72,9 @@ void update_note_dropped_options(sqlite3 *db)
                shown);
 }
 
-/* Opens an empty database next to the results, with the archived copy attached as `earlier`.  The file has no name, so
- * it disappears with this process.  Close *draft also after a failure. */
-static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *archive, GError **error)
+/* Opens an empty database next to the results.  The file has no name, so it disappears with this process.
+ * Close *draft also after a failure. */
+static bool draft_open(sqlite3 **draft, const Writer *writer, GError **error)
 {
     int64_t page_size; /* a database in WAL mode can only be replaced by one with equal pages */
     if (!database_number(writer->db, writer->path, "PRAGMA page_size", &page_size, error))
@@ -63,13 +86,10 @@ static bool draft_open(sqlite3 **draft, const Writer *writer, const Archive *arc
         return database_fail(*draft, path, error);
     (void)g_unlink(path);
 
-    g_autofree char *earlier = database_uri(archive->copy, "mode=ro&immutable=1");
-    char *sql = sqlite3_mprintf("PRAGMA page_size = %d; PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;"
-                                "PRAGMA auto_vacuum = FULL; ATTACH %Q AS earlier",
-                                (int)page_size, earlier);
-    bool done = database_exec(*draft, writer->path, sql, error);
-    sqlite3_free(sql);
-    return done;
+    g_autofree char *sql = g_strdup_printf("PRAGMA page_size = %d; PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;"
+                                           "PRAGMA auto_vacuum = FULL",
+                                           (int)page_size);
+    return database_exec(*draft, writer->path, sql, error);
 }
 
 /* Lets other commands see that runs are missing, if this one ends before it has added any. */
@@ -77,17 +97,36 @@ static bool draft_plan(sqlite3 *draft, const char *path, const Plan *plan, GErro
 {
     uint64_t first = plan->first_replication;
     g_autofree char *planned = inventory_plan_text(numbering_groups(plan), first, first + plan->replications);
-    const char *merged = "INSERT INTO main.meta SELECT key, value FROM earlier.meta WHERE key = '" META_MERGED "'";
-    return meta_set(draft, path, META_PLANNED, planned, error) && database_exec(draft, path, merged, error);
+    return meta_set(draft, path, META_PLANNED, planned, error);
 }
 
-static bool draft_fill(sqlite3 *draft, const char *path, const ReusableRuns *reusable, const Plan *plan,
-                       const char *overrides, GError **error)
+static bool draft_inherit(sqlite3 *draft, const Writer *writer, GError **error)
 {
+    static const char *const keys[] = { META_MERGED, META_LINEAGE, META_UPGRADED };
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
+        g_autofree char *value = database_meta(writer->db, keys[i]);
+        if (!meta_set(draft, writer->path, keys[i], value, error))
+            return false;
+    }
+    return true;
+}
+
+static bool draft_describe(sqlite3 *draft, const Writer *writer, const Plan *plan, const char *overrides,
+                           GError **error)
+{
+    const char *path = writer->path;
     return database_exec(draft, path, "BEGIN", error) && schema_create(draft, path, error) &&
            meta_write(draft, path, plan, overrides, error) && meta_write_fingerprints(draft, path, plan, error) &&
-           draft_plan(draft, path, plan, error) && reusable_copy(reusable, plan, draft, path, error) &&
-           database_exec(draft, path, "COMMIT; DETACH earlier", error);
+           draft_plan(draft, path, plan, error) && draft_inherit(draft, writer, error) &&
+           database_exec(draft, path, "COMMIT", error);
+}
+
+/* Records which copy the verdict needs, if another version has computed the results. */
+static bool draft_mark_upgrade(sqlite3 *draft, const Writer *writer, const Archive *archive, GError **error)
+{
+    g_autofree char *version = database_version(writer->db);
+    g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, archive->number);
+    return g_strcmp0(version, BANYAN_VERSION) == 0 || meta_set(draft, writer->path, META_UPGRADED, number, error);
 }
 
 static bool replace(Writer *writer, sqlite3 *draft, Archive *archive, GError **error)
@@ -98,31 +137,43 @@ static bool replace(Writer *writer, sqlite3 *draft, Archive *archive, GError **e
     if (!drawing_lock_exclude(&lock, directory, error))
         return false;
 
-    return archive_finish(archive, error) && outputs_clear(directory, hash, archive->directory, error) &&
+    return archive_finish(archive, error) && draft_mark_upgrade(draft, writer, archive, error) &&
+           outputs_clear(directory, hash, archive->directory, error) &&
            database_copy(draft, writer->db, writer->path, error);
+}
+
+static void note_update(const RunSources *sources, const Plan *plan, const Archive *archive)
+{
+    g_autofree char *count = run_sources_count_text(sources, plan);
+    g_autoptr(GString) reuse = g_string_new("");
+    g_string_printf(reuse, "%s reused", count);
+    if (sources->from_copies)
+        g_string_append_printf(reuse, " (%" G_GUINT64_FORMAT " from earlier/)", sources->from_copies);
+    if (sources->obstacle)
+        g_string_append_printf(reuse, ", because %s", sources->obstacle);
+
+    g_autofree char *place = error_text(archive->directory);
+    g_printerr("note: %s; the previous results are in %s, with any figures and reports\n", reuse->str, place);
 }
 
 bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error)
 {
-    g_auto(ReusableRuns) reusable = { 0 };
+    g_auto(RunSources) sources = { 0 };
     g_auto(Archive) archive = { 0 };
     g_autoptr(GPtrArray) additions = additions_find(writer->db);
-    if (!sql_check(writer->path, error) || !reusable_find(&reusable, writer->db, writer->path, plan, error) ||
+    if (!sql_check(writer->path, error) || !run_sources_find(&sources, writer, plan, error) ||
         !archive_begin(&archive, writer, error))
         return false;
 
     sqlite3 *draft = NULL;
-    bool done = draft_open(&draft, writer, &archive, error) &&
-                draft_fill(draft, writer->path, &reusable, plan, overrides, error) && writer_start(writer, error) &&
-                replace(writer, draft, &archive, error);
+    bool done = draft_open(&draft, writer, error) && draft_describe(draft, writer, plan, overrides, error) &&
+                run_sources_copy(&sources, plan, archive.copy, draft, writer->path, error) &&
+                writer_start(writer, error) && replace(writer, draft, &archive, error);
     sqlite3_close(draft);
     if (!done)
         return false;
 
-    g_autofree char *count = reusable_count_text(&reusable, plan);
-    g_autofree char *place = error_text(archive.directory);
-    g_printerr("note: %s reused%s%s; the previous results are in %s, with any figures and reports\n", count,
-               reusable.obstacle ? ", because " : "", reusable.obstacle ? reusable.obstacle : "", place);
+    note_update(&sources, plan, &archive);
     archive_note_all(archive.directory, additions);
     return true;
 }

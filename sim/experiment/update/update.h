@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `run --update`: replaces stored results by those of their runs that an edited scenario still has.
+/* `run --update`: replaces stored results by the runs of an edited scenario that they or their copies have.
  *
  * The results are archived first, and then replaced in one transaction.  So a crash or a full disk loses no run, and
  * programs that have results.db open see either the old or the new content. */
@@ -10,8 +10,16 @@
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool update_has_earlier_runs(sqlite3 *db);
 
-/* True if all stored runs are those of this version and of the plan's file, but no longer match it after an edit. */
+/* True if all stored runs are those of this version and of the plan's file, but no longer match it after an edit, or
+ * lack a series that it asks for. */
 bool update_follows_edit(sqlite3 *db, const Plan *plan);
+
+/* For results without a finished run: true if they must be updated, not deleted, because a copy has runs of the plan, or
+ * because the verdict on an upgrade is due. */
+bool update_continues(const Writer *writer, const Plan *plan);
+
+/* For results that are not updated: prints a note if they lack a series that the plan asks for. */
+void update_note_missing_series(sqlite3 *db, const Plan *plan);
 
 /* For an update by a command without options: names those of the stored results, if they have any. */
 void update_note_dropped_options(sqlite3 *db);
