@@ -74,6 +74,18 @@ Plan *replay_plan(Samples *samples, GError **error)
     return NULL;
 }
 
+double replay_seconds(const WhyRun *run)
+{
+    uint32_t index = run->variant * run->plan->point_count + run->point;
+    const Scenario *planned = run->plan->scenarios[index];
+    SimTime drain = plan_known_drain(run->plan, index, run->replication);
+    if (!planned->settings.drain_is_auto || drain < 0)
+        return world_seconds(planned);
+
+    Scenario fixed = scenario_with_drain(planned, drain);
+    return world_seconds(&fixed);
+}
+
 static void field_read(sqlite3_stmt *row, int index, ColumnType type, RunResult *result, void *field)
 {
     bool is_null = sqlite3_column_type(row, index) == SQLITE_NULL;

@@ -65,6 +65,12 @@ for name, keys, measured in [
     estimate = seconds(NETWORK + keys)
     check(measured / 2 <= estimate <= 2 * measured, f"{name}: within a factor of two", estimate)
 
+# CPU seconds of whole commands on a busy machine.  Under churn, drain = auto tries these runs up to four times, and
+# waits for minutes.
+for name, measured in ("churn-tree", 16.4), ("churn-protocols", 11.1):
+    estimate = seconds(pathlib.Path(f"{HERE}/../../bench/waits/{name}.ini").read_text(encoding="utf-8"))
+    check(measured / 2 <= estimate <= 2 * measured, f"{name}: the tries under churn count", estimate)
+
 # A closed loop takes its plan from a second run without the failures.
 HOSTS = (f"{NETWORK}[overlay]\nnodes = 1000\n{TREE}[workload w]\nkind = publish\npublications = 20000\n"
          "[process a]\nnode = 0\n[process b]\nnode = 1\n")
