@@ -93,7 +93,7 @@ void sockets_send(World *world, const Event *event)
     } else if (world->real->transport->transmit(world, event)) {
         world->real->tally.datagrams++;
     } else {                                    /* the node has just gone down, or a buffer is full */
-        message_dropped(world, &(Drop){ event->from, event->to, &message, DROP_QUEUE_FULL, false });
+        message_dropped(world, &(Drop){ event->from, event->to, &message, DROP_QUEUE_FULL, .resent = false });
         if (message.flags & MESSAGE_CONNECTED)
             connection_reset(world, event->from, event->to, world_latency(world, event->to, event->from), &message);
     }

@@ -42,7 +42,7 @@ static void withhold(World *world, const Hop *hop, const Message *message, const
         observe_sent(world, hop, message);
     if (world->watched.attempts)
         observe_attempt(world, hop, message, &attempt);
-    message_dropped(world, &(Drop){ hop->from, hop->to, message, DROP_WITHHELD, false });
+    message_dropped(world, &(Drop){ hop->from, hop->to, message, DROP_WITHHELD, .resent = false });
 
     if (cause->what.forwarded_only)
         batch_send_own(&(Node){ world, hop->from }, hop->to, message);
