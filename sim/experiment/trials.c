@@ -22,6 +22,9 @@ struct Trials {
 
     GPtrArray *open; /* array of Trial *: those of the present list that must be done */
     guint next;
+
+    void (*own_work)(void *data); /* of trials_run_beside(); else NULL */
+    void *own_data;
 };
 
 Trials *trials_new(unsigned workers, bool shows_progress)
@@ -116,13 +119,25 @@ static bool next(void *data, uint64_t *job)
     return true;
 }
 
+/* The pool frees the original.  Its findings can be large, so they are shared. */
+static RunResult *outcome_copy(const RunResult *result, const GError *failure, GError **problem)
+{
+    RunResult rows = result ? *result : (RunResult){ 0 };
+    rows.findings = NULL;
+    g_autoptr(GByteArray) bytes = g_byte_array_new();
+    wire_write(bytes, result ? &rows : NULL, failure);
+
+    RunResult *copy = wire_read(bytes->data, bytes->len, problem);
+    if (copy && result && result->findings)
+        copy->findings = g_byte_array_ref(result->findings);
+    return copy;
+}
+
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
     Trials *trials = data;
     Trial *trial = trials->open->pdata[job];
-    g_autoptr(GByteArray) copy = g_byte_array_new(); /* the pool frees the original */
-    wire_write(copy, result, failure);
-    trial->result = wire_read(copy->data, copy->len, &trial->problem);
+    trial->result = outcome_copy(result, failure, &trial->problem);
     trial_finish(trials, trial);
     return POOL_CONTINUE;
 }
@@ -138,14 +153,21 @@ static void tick(void *data)
     trials->commit_due = g_get_monotonic_time() + COMMIT_US;
 }
 
+static void meanwhile(void *data)
+{
+    const Trials *trials = data;
+    trials->own_work(trials->own_data);
+}
+
 static bool run_open(Trials *trials, GError **error)
 {
-    Pool pool = { .workers = MIN(trials->workers, trials->open->len),
+    Pool pool = { .workers = MIN(trials->workers, trials->open->len + (trials->own_work != NULL)),
                   .data = trials,
                   .work = work,
                   .next = next,
                   .done = done,
                   .tick = tick,
+                  .meanwhile = trials->own_work ? meanwhile : NULL,
                   .under_way = trials->progress.shown ? &trials->progress.under_way : NULL };
 
     trials->next = 0;
@@ -205,4 +227,16 @@ bool trials_run(Trials *trials, Trial *list, size_t count, GError **error)
                          trials->progress.finished, path, resume_advice());
     g_propagate_error(error, g_steal_pointer(&stopped));
     return false;
+}
+
+bool trials_run_beside(Trials *trials, Trial *list, size_t count, void (*own_work)(void *data), void *data,
+                       GError **error)
+{
+    g_assert(trials->workers > 0);
+    trials->own_work = own_work;
+    trials->own_data = data;
+
+    bool is_done = trials_run(trials, list, count, error);
+    trials->own_work = NULL;
+    return is_done;
 }

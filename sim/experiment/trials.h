@@ -22,6 +22,11 @@ bool trials_store(Trials *trials, const char *directory, GError **error);
  * or if nothing can be stored; finished trials are stored even then.  Call trial_clear() for each in any case. */
 bool trials_run(Trials *trials, Trial *list, size_t count, GError **error);
 
+/* Like trials_run(), but this process first calls own_work(data) in place of one worker.  The trials do not see its effects
+ * for certain.  It needs at least one worker. */
+bool trials_run_beside(Trials *trials, Trial *list, size_t count, void (*own_work)(void *data), void *data,
+                       GError **error);
+
 /* For the progress: about this many trials will follow.  Otherwise it counts only those of the present list. */
 void trials_expect(Trials *trials, uint64_t count);
 

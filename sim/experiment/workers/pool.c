@@ -326,6 +326,23 @@ static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
     return POOL_CONTINUE;
 }
 
+static PoolVerdict work_meanwhile(Crew *crew, Signals *before, GError **error)
+{
+    crew->at_once = crew->count - 1;
+    bool has_started = hand_out(crew, error);
+    crew->at_once = crew->count;
+    if (!has_started)
+        return POOL_FAILED;
+
+    signals_give_back(before);
+    bool was_interrupted = interrupted;
+    if (!was_interrupted)
+        crew->pool->meanwhile(crew->pool->data);
+    signals_take(before);
+    interrupted = was_interrupted;
+    return POOL_CONTINUE;
+}
+
 bool pool_run(const Pool *pool, GError **error)
 {
     g_assert(pool->workers > 0);
@@ -337,7 +354,7 @@ bool pool_run(const Pool *pool, GError **error)
     for (unsigned i = 0; shared != MAP_FAILED && i < count; i++) workers[i].headway = &shared[i];
     Signals before;
     signals_take(&before);
-    PoolVerdict verdict = POOL_CONTINUE;
+    PoolVerdict verdict = pool->meanwhile ? work_meanwhile(&crew, &before, error) : POOL_CONTINUE;
     while (verdict == POOL_CONTINUE) verdict = step(&crew, &before.mask, error);
     for (unsigned i = 0; i < count; i++)
         if (workers[i].received) g_free(end(&workers[i], true));

@@ -30,6 +30,10 @@ typedef struct {
     /* (optional) Called in the parent several times per second. */
     void (*tick)(void *data);
 
+    /* (optional) Called in the parent, once, with its own signal handlers.  One worker waits until it returns, and the
+     * others do their first jobs. */
+    void (*meanwhile)(void *data);
+
     /* NULL: the workers are child processes.  Otherwise they are MPI ranks, whose plans must have this hash. */
     const char *ranks;
 
