@@ -50,9 +50,13 @@ bool output_keep(const char *path, GError **error);
 void output_adopt_trace(const char *results, const char *name);
 void outputs_adopt_exports(const char *results);
 
-/* For a copy of results.db in `directory`: records its checksum; and is true if it still has a recorded one. */
-void output_record_results(const char *directory);
-bool output_has_recorded_results(const char *directory);
+/* For a copy of results.db in `directory`: records its checksum, and `tags`, which are hexadecimal and shorter than a
+ * checksum. */
+void output_record_results(const char *directory, char *const *tags);
+
+/* True if that copy still has a recorded checksum; and if it has this tag. */
+bool output_results_are_intact(const char *directory);
+bool output_results_have_tag(const char *directory, const char *tag);
 
 /* True for summary.csv and the other exports. */
 bool output_is_export(const char *name);

@@ -3,7 +3,8 @@
  *
  * It has a line "SHA-256 NAME" for each content that was written.  A line is appended before its file is replaced, so
  * neither a crash nor a second command makes an output look edited.  A line "KIND NAME" says that the file describes
- * the results next to it.  A trace gets its checksum after its run; until then, any content is Banyan's. */
+ * the results next to it.  A trace gets its checksum after its run; until then, any content is Banyan's.  In
+ * earlier/, a line "TAG results.db" says which runs the copy has (update/archive.h). */
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -237,14 +238,22 @@ void output_record_moved(const Output *output, OutputKind kind)
 
 /* ---- copies of results.db, which can be as large as a trace ---- */
 
-void output_record_results(const char *directory)
+void output_record_results(const char *directory, char *const *tags)
 {
     g_auto(Output) output = output_at(directory, "results.db");
+    for (char *const *tag = tags; *tag; tag++)
+        line_add(&output, *tag);
     output_record_file(&output, OUTPUT_TRACE);
 }
 
-bool output_has_recorded_results(const char *directory)
+bool output_results_are_intact(const char *directory)
 {
     g_auto(Output) output = output_at(directory, "results.db");
     return output_state(&output, OUTPUT_TRACE) == OUTPUT_OWN;
+}
+
+bool output_results_have_tag(const char *directory, const char *tag)
+{
+    g_auto(Output) output = output_at(directory, "results.db");
+    return has_line(&output, tag);
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`why` has the same findings with uplinks that work in advance as on the plain path, and with any number of workers."""
+"""`why` has the same findings with uplinks that work in advance as on the plain path, with any number of workers."""
 import os
 from pathlib import Path
 

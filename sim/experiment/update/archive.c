@@ -11,6 +11,7 @@
 #include "experiment/database/additions.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/outputs.h"
+#include "experiment/update/reusable.h"
 
 static char *parent_of(const Writer *writer)
 {
@@ -49,9 +50,39 @@ static bool leave_wal_mode(const char *path, GError **error)
     return done;
 }
 
+static char *tag_of(const char *version, const char *lineage, const char *fingerprints)
+{
+    enum { DIGITS = 32 };
+    g_autofree char *all = g_strjoin("\n", version ? version : "", lineage ? lineage : "", fingerprints, NULL);
+    g_autofree char *sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
+    return g_strndup(sum, DIGITS);
+}
+
+char **archive_tags(const char *version, const char *lineage, const char *fingerprints)
+{
+    g_auto(GStrv) rows = g_strsplit(fingerprints ? fingerprints : "", "\n", -1);
+    char **tags = g_new0(char *, g_strv_length(rows) + 2);
+    tags[0] = tag_of(version, lineage, fingerprints ? fingerprints : "");
+    for (guint row = 0; rows[row]; row++)
+        tags[row + 1] = tag_of(version, lineage, rows[row]);
+    return tags;
+}
+
+/* In an unknown schema, even `meta` may be an endless view. */
+static char **tags_of_results(sqlite3 *db)
+{
+    if (!upgrade_check(db, "", NULL))
+        return archive_tags(NULL, NULL, NULL);
+
+    g_autofree char *version = database_version(db);
+    g_autofree char *lineage = database_meta(db, META_LINEAGE);
+    g_autofree char *fingerprints = database_meta(db, META_FINGERPRINTS);
+    return archive_tags(version, lineage, fingerprints);
+}
+
 bool archive_begin(Archive *archive, const Writer *writer, GError **error)
 {
-    *archive = (Archive){ .parent = parent_of(writer) };
+    *archive = (Archive){ .parent = parent_of(writer), .tags = tags_of_results(writer->db) };
 
     g_autofree char *unfinished = g_build_filename(archive->parent, ".unfinished", NULL);
     if (!make_directory(archive->parent, error) || !make_directory(unfinished, error))
@@ -128,7 +159,7 @@ bool archive_finish(Archive *archive, GError **error)
     if (is_new && g_rename(archive->unfinished, archive->directory) != 0)
         return error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", archive->directory, g_strerror(errno));
     synchronize(archive->parent);
-    output_record_results(archive->directory);
+    output_record_results(archive->directory, archive->tags);
     return true;
 }
 
@@ -185,6 +216,7 @@ void archive_clear(Archive *archive)
     g_free(archive->unfinished);
     g_free(archive->copy);
     g_free(archive->directory);
+    g_strfreev(archive->tags);
 }
 
 /* ---- reading the copies ---- */
@@ -224,9 +256,4 @@ sqlite3 *archive_open(const char *directory)
 
     sqlite3_close(db);
     return NULL;
-}
-
-bool archive_is_intact(const char *directory)
-{
-    return output_has_recorded_results(directory);
 }

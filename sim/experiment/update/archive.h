@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Keeps a copy of results.db in earlier/N/, with N counting from 1.  The copy is always complete, and its
- * checksum is recorded next to it. */
+ * checksum and tags are recorded next to it. */
 #pragma once
 #include "experiment/database/writer.h"
 
@@ -14,6 +14,7 @@ typedef struct {
     char *copy;       /* its results.db */
     char *directory;  /* earlier/N, after archive_finish() */
     uint64_t number;  /* its N */
+    char **tags;      /* of the copy; see archive_tags() */
 } Archive;
 
 /* Copies the whole database of the writer, with the tables that users have added. */
@@ -49,9 +50,11 @@ char *archive_directory(const Writer *writer, uint64_t number);
 /* Returns the paths of all numbered directories, the newest first.  Free them with g_strfreev(). */
 char **archive_directories(const Writer *writer);
 
+/* Tags tell which runs a copy has, because opening a database takes milliseconds.  Returns those of results with these
+ * values in `meta`, which may be NULL: first one for all rows together, then one for each row (reusable.h).  Free them
+ * with g_strfreev(). */
+char **archive_tags(const char *version, const char *lineage, const char *fingerprints);
+
 /* Opens the copy in such a directory without changing or creating any file.  Returns NULL if it has no results of a
  * known schema.  Close it with sqlite3_close(). */
 sqlite3 *archive_open(const char *directory);
-
-/* True if the copy has the content with which it was archived. */
-bool archive_is_intact(const char *directory);

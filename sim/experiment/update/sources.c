@@ -2,10 +2,10 @@
 #include "experiment/update/sources.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
+#include "experiment/outputs.h"
 #include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -16,17 +16,10 @@ typedef struct {
     GArray *runs;      /* of ReusedRun: those that no earlier source has */
 } RunSource;
 
-/* A copy of the same lineage. */
-typedef struct {
-    char *directory;
-    char *fingerprints;
-} Candidate;
-
 typedef struct {
     RunSources *sources;
     const Plan *plan;
-    char *fingerprints;  /* of the plan */
-    char **rows;         /* the same, split into lines */
+    char **tags;         /* that a copy of the plan's results would have */
     uint32_t *row_runs;  /* for each row: the number of its needed runs that have been found */
     GHashTable *planned; /* set of the ids of all runs that have been found */
 } Search;
@@ -40,28 +33,19 @@ static void source_free(gpointer data)
     g_free(source);
 }
 
-static void candidate_clear(gpointer data)
+static Search search_new(RunSources *sources, const Plan *plan, const char *lineage)
 {
-    Candidate *candidate = data;
-    g_free(candidate->directory);
-    g_free(candidate->fingerprints);
-}
-
-static Search search_new(RunSources *sources, const Plan *plan)
-{
-    char *fingerprints = reusable_fingerprints(plan);
+    g_autofree char *fingerprints = reusable_fingerprints(plan);
     return (Search){ .sources = sources,
                      .plan = plan,
-                     .fingerprints = fingerprints,
-                     .rows = g_strsplit(fingerprints, "\n", -1),
+                     .tags = archive_tags(BANYAN_VERSION, lineage, fingerprints),
                      .row_runs = g_new0(uint32_t, numbering_groups(plan)),
                      .planned = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL) };
 }
 
 static void search_clear(Search *search)
 {
-    g_free(search->fingerprints);
-    g_strfreev(search->rows);
+    g_strfreev(search->tags);
     g_free(search->row_runs);
     g_hash_table_unref(search->planned);
 }
@@ -116,70 +100,37 @@ static bool take_present(Search *search, const Writer *writer, GError **error)
     return sql_check(writer->path, error);
 }
 
-static bool has_incomplete_row(const Search *search, const Candidate *copy)
+static bool has_incomplete_row(const Search *search, const char *directory)
 {
-    g_auto(GStrv) lines = g_strsplit(copy->fingerprints, "\n", -1);
-    g_autoptr(GHashTable) stored = g_hash_table_new(g_str_hash, g_str_equal);
-    for (char **line = lines; *line; line++)
-        g_hash_table_add(stored, *line);
-
-    for (uint64_t row = 0; search->rows[row]; row++)
+    char *const *row_tags = search->tags + 1;
+    for (uint64_t row = 0; row_tags[row]; row++)
         if (search->row_runs[row] < numbering_replications(search->plan) &&
-            g_hash_table_contains(stored, search->rows[row]))
+            output_results_have_tag(directory, row_tags[row]))
             return true;
     return false;
 }
 
 /* The checksum comes last, because it reads the whole file. */
-static void take_copy(Search *search, const Candidate *copy)
+static void take_copy(Search *search, const char *directory)
 {
-    sqlite3 *db = has_incomplete_row(search, copy) ? archive_open(copy->directory) : NULL;
-    if (!db)
-        return;
-
+    sqlite3 *db = has_incomplete_row(search, directory) ? archive_open(directory) : NULL;
     g_auto(ReusableRuns) reusable = { 0 };
-    if (reusable_find(&reusable, db, copy->directory, search->plan, NULL)) {
+    if (db && reusable_find(&reusable, db, directory, search->plan, NULL)) {
         g_autoptr(GArray) runs = new_runs(search, reusable.runs, true);
-        if (runs->len && archive_is_intact(copy->directory))
-            add_source(search, db, copy->directory, runs);
+        if (runs->len && output_results_are_intact(directory))
+            add_source(search, db, directory, runs);
     }
 
     sqlite3_close(db);
     sql_forget();
-}
-
-static void add_candidate(GArray *candidates, const char *directory, const char *lineage)
-{
-    sqlite3 *db = archive_open(directory);
-    g_autofree char *own_lineage = db ? database_meta(db, META_LINEAGE) : NULL;
-    g_autofree char *fingerprints = db ? database_meta(db, META_FINGERPRINTS) : NULL;
-    sqlite3_close(db);
-    sql_forget();
-
-    if (fingerprints && g_strcmp0(own_lineage, lineage) == 0)
-        g_array_append_vals(candidates, &(Candidate){ g_strdup(directory), g_steal_pointer(&fingerprints) }, 1);
-}
-
-/* Returns an array of Candidate, the newest first. */
-static GArray *candidates_find(const Writer *writer, const char *lineage)
-{
-    GArray *candidates = g_array_new(FALSE, FALSE, sizeof(Candidate));
-    g_array_set_clear_func(candidates, candidate_clear);
-
-    g_auto(GStrv) directories = archive_directories(writer);
-    for (char **directory = directories; *directory; directory++)
-        add_candidate(candidates, *directory, lineage);
-    return candidates;
 }
 
 /* `whole`: only the copies with exactly the rows of the plan; otherwise only the others. */
-static void take_copies(Search *search, const GArray *candidates, bool whole)
+static void take_copies(Search *search, char *const *directories, bool whole)
 {
-    for (guint i = 0; i < candidates->len; i++) {
-        const Candidate *copy = &g_array_index(candidates, Candidate, i);
-        if ((strcmp(copy->fingerprints, search->fingerprints) == 0) == whole)
-            take_copy(search, copy);
-    }
+    for (char *const *directory = directories; *directory; directory++)
+        if (output_results_have_tag(*directory, search->tags[0]) == whole)
+            take_copy(search, *directory);
 }
 
 bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *plan, GError **error)
@@ -190,12 +141,12 @@ bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *pla
         return false;
 
     /* A copy of the whole plan comes first, because it also has the data for figures in the right replication. */
-    g_auto(Search) search = search_new(sources, plan);
-    g_autoptr(GArray) candidates = candidates_find(writer, lineage);
-    take_copies(&search, candidates, true);
+    g_auto(Search) search = search_new(sources, plan, lineage);
+    g_auto(GStrv) directories = archive_directories(writer);
+    take_copies(&search, directories, true);
     if (!take_present(&search, writer, error))
         return false;
-    take_copies(&search, candidates, false);
+    take_copies(&search, directories, false);
 
     if (sources->needed >= numbering_groups(plan) * plan->replications)
         g_clear_pointer(&sources->obstacle, g_free);

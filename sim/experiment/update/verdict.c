@@ -8,6 +8,7 @@
 #include "experiment/meta.h"
 #include "experiment/metric_changes.h"
 #include "experiment/numbering.h"
+#include "experiment/outputs.h"
 #include "experiment/rows.h"
 #include "experiment/update/archive.h"
 
@@ -250,7 +251,7 @@ static void print_comparison(const Comparison *comparison)
 /* Returns false if the earlier results cannot be read. */
 static bool compare_with(const char *directory, const Writer *writer, const Plan *plan)
 {
-    sqlite3 *then = archive_is_intact(directory) ? database_read(directory, NULL) : NULL;
+    sqlite3 *then = output_results_are_intact(directory) ? database_read(directory, NULL) : NULL;
     if (!then)
         return false;
 

@@ -26,7 +26,7 @@ def expected(copy="r/earlier/1"):
         db.executescript(f"ATTACH 'file:{copy}/results.db?immutable=1' AS old;"
                          "CREATE TEMP TABLE then_ AS SELECT * FROM old.metric;"
                          "CREATE TEMP TABLE now AS SELECT * FROM main.metric; CREATE INDEX temp.i ON now(run, name)")
-        common, = db.execute("SELECT count(*) FROM old.run JOIN main.run USING (variant, point, replication)").fetchone()
+        common, = db.execute("SELECT count(*) FROM old.run JOIN run USING (variant, point, replication)").fetchone()
         differing, = db.execute(f"SELECT count(DISTINCT a.id) {PAIRS}").fetchone()
         metrics = db.execute(f"SELECT then_.name, count(*), max(abs(then_.value - now.value)) {PAIRS} GROUP BY 1")
         return differing, common, {name: (runs, rounded(change)) for name, runs, change in metrics}
