@@ -33,6 +33,7 @@ LABELS = {  # the first match counts
     "latency during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
     "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
     "99th": "latency_p99_ms", "median latency": "latency_p50_ms", "longest dip": "delivery_drop_ms",
+    "interruption": "interruption_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
     "payload messages per": "messages_per_delivery", "control messages per node": "control_per_node_s",
     "all nodes": "reach_all_share", "maximum latency": "latency_max_ms", "every node": "atomic_ratio",

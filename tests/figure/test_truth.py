@@ -29,7 +29,8 @@ FILES = {
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A released file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"during failure": "delivery_ratio_failure", "longest dip": "delivery_drop_ms"}
+TITLES = {"during failure": "delivery_ratio_failure", "longest dip": "delivery_drop_ms",
+          "interruption": "interruption_ms"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics

@@ -20,7 +20,7 @@ RUNS, DIP = "runs", "delivery_drop_ms"
 # The columns of the leading tables.  "?" marks those that depend on the scenario.
 COST_COLUMNS = f"{COSTS[0]} {COSTS[1]}?"
 WHOLE_STREAM = [f"delivery_ratio {RUNS}? latency_p50_ms latency_p99_ms latency_max_ms? {COST_COLUMNS}"]
-IN_MID_STREAM = [f"delivery_ratio_failure {RUNS}? latency_failure_p99_ms? {DIP}?",
+IN_MID_STREAM = [f"delivery_ratio_failure {RUNS}? latency_failure_p99_ms? interruption_ms?",
                  "delivery_ratio delivery_ratio_before? delivery_ratio_after? delivery_ratio_end? latency_p50_ms "
                  f"latency_p99_ms? {COST_COLUMNS}"]
 
@@ -90,9 +90,11 @@ def has_value(cell, name, row, factor):
     if name == RUNS:
         return cell in [row.get(ratio, {"n": "0"})["n"] for ratio in ("delivery_ratio", "delivery_ratio_failure")]
     if not VALUE.fullmatch(cell):
-        hides_failure = name == "delivery_ratio" and "delivery_ratio_failure" not in row
-        return name not in row or hides_failure or (name == DIP and not cell)
+        return name not in row
     if name not in row:
+        return False
+
+    if name == "interruption_ms" and cell.startswith(">") != (float(row["interruption_open"]["mean"]) > 0):
         return False
 
     value = factor * float(row[name]["pooled" if name in COSTS else "mean"])

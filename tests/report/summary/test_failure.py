@@ -49,7 +49,7 @@ def report() -> str:
 def headline() -> None:
     shown = case("crash-sweep", *SMALL, "--set", "record.deliveries=yes")
     during, whole = percent_since(10, "tree", "%0.5%"), percent_since(0, "tree", "%0.5%")
-    has(shown, rf"50 % tree {during:.1f} [^%]* to the end .* 50 % tree {whole:.1f} ",
+    has(shown, rf"50 % tree {during:.1f} [^%]* >[\d.]+ .* 50 % tree {whole:.1f} ",
         "the main table has the ratio during the failure, and the last that of the whole stream")
 
     text("plot", "out")
@@ -77,16 +77,17 @@ def one_study() -> None:
 
 
 def drops() -> None:
-    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4)
+    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4, "--metric", "delivery_drop_ms")
     below = query("out")("SELECT 500.0 * sum(delivered < 0.99 * expected AND published_s >= (SELECT min(time_s) FROM "
                          "event WHERE run = id)) / count(DISTINCT run) FROM publication JOIN run ON id = run "
                          "GROUP BY variant ORDER BY min(id)")
     equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
     _, _, (median,), _ = query("out")("SELECT value / 1000 FROM metric JOIN run ON id = run "
                                       "WHERE name = 'delivery_drop_ms' AND variant = 'random-time' ORDER BY 1")
-    has(figures(shown), rf"\| random-time (\S+ ){{3}}{median:.2f} ", "and the table shows its upper median")
+    has(figures(shown), rf"random-time {median:.2f}\b", "and its table shows the upper median")
 
-    equal(terminal_rows(case("loss-only", "--replications", 3))[0][-1], "0", "loss alone is no drop")
+    case("loss-only", "--replications", 3)
+    equal(means("delivery_drop_ms")[0], 0, "loss alone is no drop")
 
     source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
@@ -94,8 +95,9 @@ def drops() -> None:
     tree, mesh = means("delivery_drop_ms")
     check(tree == means("outage_ms")[0] > 1000 and mesh == 0, "there is one repair time", (tree, mesh))
     median = sorted(query("out")("SELECT value FROM metric WHERE name = 'delivery_drop_ms' AND value > 0"))[4 // 2][0]
-    for figure in "p", "time-to-recover":
-        check([round(1000 * seconds) for seconds in drawn(figure)] == [median, 0], f"{figure} has its median")
+    equal([round(1000 * seconds) for seconds in drawn("p")], [median, 0], "its figure has the median")
+    check(any(abs(factor * drawn("time-to-recover")[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
+          "the default figure has the interruption", drawn("time-to-recover"))
 
 
 def expectations() -> None:
@@ -138,7 +140,7 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 100\.0 exact 9\.00 0 relay 33\.3 exact 3\.00\* .* leaf 97\.3 90\.0 100\.0 [\d.]+\* ",
+    has(shown, r" leaf 100\.0 exact 9\.00 relay 33\.3 exact 3\.00\* .* leaf 97\.3 90\.0 100\.0 [\d.]+\* ",
         "a latency has the mark of its own ratio, and the whole stream has only 180 of 185 deliveries")
 
     has(text("compare", "out", "--against", "relay"),
@@ -155,9 +157,9 @@ def partial_recovery() -> None:
     study = ("[scenario]\nreplications = 12\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 5\n[protocol]\n"
              "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\ncount = 1\nspare = source\n"
              "at = 4.5 s\n[variant chain]\noverlay.kind = chain\n[variant star]\noverlay.kind = star\n")
-    shown = text("run", write("s.ini", study), "-o", "out", "--fresh", "-j", 1)
+    shown = text("run", write("s.ini", study), "-o", "out", "--fresh", "-j", 1, "--metric", "delivery_drop_ms")
     cut = len(query("out")("SELECT run FROM metric WHERE name = 'delivery_ratio' AND value < 1"))
-    check(6 <= cut < 12 and re.search(r"^chain [^|]* to the end \| star [^|]* 0 \|", figures(shown)),
+    check(6 <= cut < 12 and re.search(r"^chain to the end \| star 0\b", figures(shown)),
           "the median counts a drop without an end as the longest", shown)
 
 

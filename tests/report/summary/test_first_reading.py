@@ -55,8 +55,9 @@ def a_lost_source_is_no_success():
     shown = run(f"{TREE}; {STREAM}; [failure f]; nodes = 0; at = 0.5 s; [variant crashed]; failure.f.kind = crash; "
                 "[variant cut-off]; failure.f.kind = partition; "
                 "[expect reliable]; metric = delivery_ratio; of = crashed; op = ge; value = 99 %").stdout
-    equal([row[1] for row in terminal_rows(shown)[2:4]],
-          ["source down*", "30.0"], "a source that stays down does not give 100 %")
+    equal([row[-1] for row in terminal_rows(shown)[:2]], [">1,400"] * 2,
+          "a source that stays down interrupts the stream like one that is cut off")
+    equal([row[1] for row in terminal_rows(shown)[2:4]], ["100.0*", "30.0"], "its overall ratio has a star")
     check(re.search(r" \* \D*7\D+10\b.* 1 of 1\b.*reliable", words(shown)),
           "a note and the met goal say what is left out", shown)
 

@@ -96,13 +96,6 @@ def idle_failure_does_not_deny_other_losses():
         equal("no messages lost" in shown, not other, f"a swept loss of 0 is not always the only loss{other}")
 
 
-def delay_without_dip_has_a_note():
-    pause = "[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s"
-    for keys, has_note in (pause, True), (pause + "; [scenario] deadline = 1 s", False):
-        shown = text("run", scenario(keys), "-o", "out", "--fresh", "--format", "markdown")
-        equal("late deliveries count" in shown, has_note, f"a delay is a dip only with a deadline: {keys}")
-
-
 def missing_metric_names_its_key():
     says(0, "[record]", "a metric without a value says how to get one", "run", write("tree.ini", TREE), "-o", "out",
          "--fresh", "--metric", "stress_mean")
@@ -115,6 +108,5 @@ median_among_means_has_a_note()
 more_drops_than_missing_messages_have_a_note()
 equal_answers_keep_their_interval()
 idle_failure_does_not_deny_other_losses()
-delay_without_dip_has_a_note()
 missing_metric_names_its_key()
 end()
