@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The record of a publication has two lists: the latencies of its deliveries, and the times after which members left
- * without a copy.  A list has a count and a distance from the previous step for each step that occurs, and ends with the
- * count 0.  All numbers are in LEB128, so a step usually needs two bytes.  With a deadline, there is only step 0. */
+/* The record of a publication has two lists: the times after which members left without a copy, and the latencies of its
+ * deliveries.  A list has a count and a distance from the previous step for each step that occurs, and ends with the
+ * count 0.  All numbers are in LEB128, so a step usually needs two bytes.  With a deadline, there is only step 0.
+ *
+ * Between the lists stands the number of deliveries.  If the slowest is on time, the second list need not be read. */
 #include "world/observe/measure/timeliness.h"
 
 #include "world/failure_record.h"
@@ -27,7 +29,7 @@ typedef struct {
 typedef struct Timeliness {
     GPtrArray *records; /* by the index of the publication */
     Exits exits;        /* of the publication that is being evaluated */
-    uint8_t draft[2 * MAX_LIST_BYTES];
+    uint8_t draft[2 * MAX_LIST_BYTES + MAX_NUMBER_BYTES];
 } Timeliness;
 
 /* ---- steps ---- */
@@ -101,19 +103,28 @@ static uint64_t list_sum(const uint8_t **next, uint32_t last_step)
 
 /* ---- deliveries ---- */
 
-/* In the first octave of a histogram, a step has fewer buckets.  There, each bucket is written by itself. */
+/* In the first octave of a histogram, each bucket holds one value. */
+static inline void write_exact_page(ListWriter *writer, const SparsePage *page, uint32_t first_bucket)
+{
+    for (uint64_t used = page->used; used; used &= used - 1) {
+        uint32_t bucket = (uint32_t)__builtin_ctzll(used);
+        list_add(writer, step_of(first_bucket + bucket), (uint32_t)page->buckets[bucket].count);
+    }
+}
+
 static inline void write_page(ListWriter *writer, const SparsePage *page, uint32_t first_bucket)
 {
-    uint32_t width = first_bucket < HISTOGRAM_STEPS ? 1 : BUCKETS_PER_STEP;
-    for (uint64_t left = page->used; left;) {
-        uint32_t begin = (uint32_t)__builtin_ctzll(left) & -width;
-        uint64_t used = left & ((UINT64_C(1) << width) - 1) << begin;
-        left ^= used;
-
+    uint32_t step = step_of(HISTOGRAM_STEPS) + (first_bucket - HISTOGRAM_STEPS) / BUCKETS_PER_STEP;
+    const HistogramBucket *buckets = page->buckets;
+    for (uint64_t left = page->used; left; left >>= BUCKETS_PER_STEP) {
         uint64_t count = 0;
-        for (; used; used &= used - 1)
-            count += page->buckets[__builtin_ctzll(used)].count;
-        list_add(writer, step_of(histogram_lower_limit(first_bucket + begin)), (uint32_t)count);
+        for (uint64_t used = left % (1U << BUCKETS_PER_STEP); used; used &= used - 1)
+            count += buckets[__builtin_ctzll(used)].count;
+        if (count)
+            list_add(writer, step, (uint32_t)count);
+
+        buckets += BUCKETS_PER_STEP;
+        step++;
     }
 }
 
@@ -121,9 +132,13 @@ static inline void write_latencies(ListWriter *writer, const SparseHistogram *la
 {
     uint32_t first = histogram_position(latencies->least).bucket / SPARSE_PAGE_BUCKETS;
     uint32_t last = histogram_position(latencies->most).bucket / SPARSE_PAGE_BUCKETS;
-    for (uint32_t page = first; page <= last; page++)
-        if (latencies->pages[page])
-            write_page(writer, latencies->pages[page], page * SPARSE_PAGE_BUCKETS);
+    for (uint32_t i = first; i <= last; i++) {
+        const SparsePage *page = latencies->pages[i];
+        if (page && i * SPARSE_PAGE_BUCKETS < HISTOGRAM_STEPS)
+            write_exact_page(writer, page, i * SPARSE_PAGE_BUCKETS);
+        else if (page)
+            write_page(writer, page, i * SPARSE_PAGE_BUCKETS);
+    }
 }
 
 /* ---- members that leave ---- */
@@ -207,13 +222,14 @@ void timeliness_evaluate(World *world, const PublicationState *publication)
     count_exits(world, publication, &timeliness->exits);
 
     ListWriter writer = { .next = timeliness->draft };
+    write_exits(&writer, &timeliness->exits);
+    list_end(&writer);
+
+    number_write(&writer, (uint32_t)publication->latency->count);
     if (world->scenario->settings.deadline < 0)
         write_latencies(&writer, publication->latency);
     else if (publication->latency->count)
         list_add(&writer, 0, (uint32_t)publication->latency->count);
-    list_end(&writer);
-
-    write_exits(&writer, &timeliness->exits);
     list_end(&writer);
 
     guint index = (guint)(publication - world->publications);
@@ -227,8 +243,9 @@ OnTime timeliness_within(const World *world, const PublicationState *publication
     const uint8_t *next = world->observers.timeliness->records->pdata[publication - world->publications];
     uint32_t last_step = step_of((uint64_t)limit);
 
-    uint64_t on_time = list_sum(&next, last_step);
     uint64_t exits = list_sum(&next, last_step);
+    uint64_t delivered = number_read(&next);
+    uint64_t on_time = publication->slowest <= limit ? delivered : list_sum(&next, last_step);
     return (OnTime){ .receivers = publication->expected - exits, .on_time = on_time };
 }
 
