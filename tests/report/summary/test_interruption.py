@@ -108,13 +108,16 @@ def goals_need_a_recovery():
           0, "a lower bound meets a lower limit")
 
 
-def tune_needs_a_recovery():
-    """With a timeout of 60 s, the stream ends first.  That costs less than the goal allows, and sends fewest messages."""
-    keys = (TREE + "; repair = grandparent; heartbeat = 500 ms" + RELAY + GOAL.format("interruption_ms", "le", 5000) +
-            "[sweep] protocol.timeout = 2 s, 60 s")
-    done = banyan("tune", scenario(keys), "-o", "tuned", "--maximize", "protocol.timeout", "-j", 1, "--format", "json")
-    best = json.loads(done.stdout)["best"]
-    equal(best["point"], {"protocol.timeout": 2}, "tune passes over a setting that never recovers")
+def searches_need_a_recovery():
+    """The plain tree costs 6 of 13 receivers the last 6 s.  That is less than the goal allows, but has not ended."""
+    file = scenario(TREE + RELAY + GOAL.format("interruption_ms", "le", 5000) + "[variant plain] label = plain "
+                    "[variant repaired] protocol.repair = grandparent; protocol.heartbeat = 200 ms")
+    tuned = json.loads(text("tune", file, "-o", "tuned", "-j", 1, "--format", "json"))
+    equal([setting["verdict"] for setting in tuned["settings"]], ["misses", "meets"], "tune rejects the plain tree")
+
+    chosen = json.loads(text("choose", file, "-j", 1, "--format", "json"))
+    found = {family["family"]: family["verdict"] for family in chosen["families"]}
+    check(found["plain"] != "meets" == found["repaired"], "so does choose", found)
 
 
 a_stall_loses_to_a_short_outage()
@@ -124,5 +127,5 @@ a_lower_bound_never_wins()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
 goals_need_a_recovery()
-tune_needs_a_recovery()
+searches_need_a_recovery()
 end()
