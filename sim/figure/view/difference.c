@@ -62,6 +62,8 @@ static const char *why_not_comparable(Obstacle obstacle)
 {
     if (obstacle == OBSTACLE_CATCH_UP)
         return OBSTACLE_CATCH_UP_REASON;
+    if (obstacle == OBSTACLE_LENIENT)
+        return "one of the two counts much later deliveries as on time";
     return obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
                                      : "the variant with the higher rate completes less";
 }

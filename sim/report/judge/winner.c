@@ -3,6 +3,7 @@
 
 #include "core/metric_text.h"
 #include "report/judge/departures.h"
+#include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/work.h"
@@ -90,7 +91,7 @@ static bool treats_departures_unequally(const Samples *samples, const Finding *f
            omits_departures(samples, low, finding->metric);
 }
 
-Obstacle finding_obstacle(const Samples *samples, const Finding *finding)
+static Obstacle obstacle_of_values(const Samples *samples, const Finding *finding)
 {
     if (is_worse_despite_advantage(samples, finding))
         return treats_departures_unequally(samples, finding) ? OBSTACLE_CATCH_UP : OBSTACLE_TOO_GOOD;
@@ -104,6 +105,20 @@ Obstacle finding_obstacle(const Samples *samples, const Finding *finding)
     if (treats_departures_unequally(samples, finding))
         return OBSTACLE_CATCH_UP;
     return gains_rate_with_less_work(samples, finding) ? OBSTACLE_LESS_WORK : OBSTACLE_NONE;
+}
+
+static bool gains_from_lenient_limit(const Samples *samples, const Finding *finding)
+{
+    RowId low, high;
+    return is_interruption(finding->metric) && order_rows(finding, &low, &high) &&
+           interruption_is_lenient(samples, low, high);
+}
+
+Obstacle finding_obstacle(const Samples *samples, const Finding *finding)
+{
+    Obstacle obstacle = obstacle_of_values(samples, finding);
+    bool has_verdict = obstacle == OBSTACLE_NONE || obstacle == OBSTACLE_TOO_GOOD;
+    return has_verdict && gains_from_lenient_limit(samples, finding) ? OBSTACLE_LENIENT : obstacle;
 }
 
 static Winner winner_of_test(const Finding *finding)

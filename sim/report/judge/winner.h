@@ -14,6 +14,7 @@ typedef enum {
     OBSTACLE_LESS_WORK, /* the row with the higher rate completes less */
     OBSTACLE_CATCH_UP,  /* departures are left out, but only one row serves the nodes that return */
     OBSTACLE_TOO_GOOD,  /* the worse value can only look too good, so the test still decides */
+    OBSTACLE_LENIENT,   /* the row with the smaller interruption has a much larger limit of lateness */
 } Obstacle;
 
 Obstacle finding_obstacle(const Samples *samples, const Finding *finding);

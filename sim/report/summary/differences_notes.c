@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "report/format/layout.h"
+#include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
@@ -79,6 +80,8 @@ static void explain_values(const DifferenceTable *content, const char *metric, T
 
     explain_stars(samples, metric, marks & MARKS_STARRED, table);
     marks_explain(samples, marks & ~(guint)MARKS_STARRED, notes);
+    if (is_interruption(metric) && !content->is_wide)
+        interruption_explain(samples, notes);
     table_add_notes(table, notes);
 
     const char *pooling = g_str_equal(metric, WORK_COMPLETED) ? account_pooling(samples) : NULL;
@@ -115,6 +118,11 @@ static void explain_obstacle(const Samples *samples, const Finding *finding, Obs
         table_note(table, "", OBSTACLE_TOO_GOOD_LEGEND);
     if (obstacle == OBSTACLE_CATCH_UP)
         table_note(table, "", "Values are not compared where " OBSTACLE_CATCH_UP_REASON ".");
+    if (obstacle == OBSTACLE_LENIENT) {
+        g_autoptr(GPtrArray) notes = notices_new();
+        interruption_explain_limits(samples, notes);
+        table_add_notes(table, notes);
+    }
     if (obstacle == OBSTACLE_LESS_WORK)
         table_note(table, "",
                    "The numbers per second are not compared where the higher one comes with less completed work, "

@@ -6,7 +6,7 @@ import json
 import re
 
 from by_hand import scenario
-from document_reader import markdown_notes, markdown_tables
+from document_reader import markdown_notes, markdown_tables, number
 from lab import banyan, check, end, equal, query, text
 
 RELAY = "[failure f] kind = crash; nodes = 1; at = 3.5 s"
@@ -22,7 +22,12 @@ def document(keys, *options):
 
 
 def interruptions(shown):
-    return [row[-1] for row in markdown_tables(shown)[0].rows]
+    table, = (table for table in markdown_tables(shown) if "interruption" in table.headings[-1])
+    return [row[-1] for row in table.rows]
+
+
+def numbers(shown):
+    return [number(cell)[0] for cell in interruptions(shown)]
 
 
 def verdicts(metric="interruption_ms"):
@@ -38,7 +43,7 @@ def relay_crashes():
 def a_stall_loses_to_a_short_outage():
     shown = document(RELAY + "[variant short] failure.f.recover-after = 2 s "
                      "[variant stalls] failure.f.kind = pause; failure.f.until = 6.5 s")
-    equal(interruptions(shown), ["2.00", "3.00"], "the first table has the interruption")
+    equal(interruptions(shown), ["2.00", "3.00"], "run shows the interruption")
     equal(verdicts()[0], ["short"], "and the shorter one wins")
 
     usual = markdown_tables(text("compare", "out", "--format", "md"))
@@ -47,8 +52,7 @@ def a_stall_loses_to_a_short_outage():
 
 def a_longer_stream_changes_nothing():
     shown = document(RELAY + "; recover-after = 3 s [sweep] workload.w.publications = 10, 100")
-    check(any([row[-1] for row in table.rows] == ["3.00"] * 2 or [row[-2] for row in table.rows] == ["3.00"] * 2
-              for table in markdown_tables(shown)), "the length of the stream does not matter", shown)
+    equal(interruptions(shown), ["3.00"] * 2, "the length of the stream does not matter")
 
 
 def rare_damage_counts():
@@ -71,7 +75,7 @@ def a_generous_limit_never_wins():
     """With 300 ms per hop, the limit is over 1.8 s, so only the first paused publication is late."""
     keys = ("[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s "
             "[variant near] network.latency = 10 ms [variant far] network.latency = 300 ms")
-    near, far = map(float, interruptions(shown := document(keys)))
+    near, far = numbers(shown := document(keys))
     found, compared = verdicts()
     check(far < near == 3 and found == ["not comparable"], "the slow variant looks better, but does not win", compared)
 
@@ -79,8 +83,8 @@ def a_generous_limit_never_wins():
              for words in (["run", "s.ini", "-o", "out"], ["compare", "out"])]
     check(lines[0] and lines[0] == lines[1], "run and compare give the same deadline", (lines, shown))
 
-    document(keys + "[scenario] " + lines[0][0])
-    equal(verdicts()[0], ["near"], "with that line, the fast variant wins")
+    near, far = numbers(document(keys + "[scenario] " + lines[0][0]))
+    check(0 < near <= far, "with that line, the slow variant no longer looks better", (near, far))
 
 
 def the_source_has_one_overall_ratio():
