@@ -75,12 +75,14 @@ def read_plan(db, run):
         sys.exit("write `kind` and `at` of a failure into the scenario; --set is not supported for them")
 
     kinds = {key.split(".")[1]: kind for key, kind in keys.items() if re.fullmatch(r"failure\.[^.]+\.kind", key)}
-    return {name: time_range(keys.get(f"failure.{name}.at", "0 s")) for name, kind in kinds.items() if kind != "arrivals"}
+    return {name: time_range(keys.get(f"failure.{name}.at", "0 s"))
+            for name, kind in kinds.items() if kind != "arrivals"}
 
 
 def read_start(db, run, first, last):
     """Returns when the failure begins, or None, and whether it strikes in this run."""
-    plan = {name: latest for name, (earliest, latest) in read_plan(db, run).items() if latest > first and earliest <= last}
+    plan = {name: latest for name, (earliest, latest) in read_plan(db, run).items()
+            if latest > first and earliest <= last}
     query = "SELECT failure, min(time_s) FROM event WHERE run = ? AND kind NOT IN ('absent', 'join') GROUP BY 1"
     strikes = [ns(time) for name, time in db.execute(query, (run,)) if name in plan and ns(time) <= last]
     if strikes:

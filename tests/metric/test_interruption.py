@@ -63,8 +63,9 @@ def several_streams():
     expect("a workload that ends during the outage leaves it open", fast + "; publications = 20" + OUTAGE,
            interruption_ms=3000, interruption_open=1)
 
-    groups = ("[overlay] nodes = 5 [group near] members = 1, 2; overlay = all [group far] members = 2, 4; overlay = all "
-              "[workload w] group = near [workload v] kind = publish; publications = 10; interval = 1 s; group = far")
+    groups = ("[overlay] nodes = 5 [group near] members = 1, 2; overlay = all "
+              "[group far] members = 2, 4; overlay = all [workload w] group = near "
+              "[workload v] kind = publish; publications = 10; interval = 1 s; group = far")
     expect("half of one group misses 3 s", groups + OUTAGE + "; nodes = 3", interruption_ms=1500)
 
 
@@ -88,7 +89,8 @@ def erasure_codes():
 
 def same_on_all_paths():
     text = ("[network] latency = uniform(10 ms, 100 ms) [overlay] kind = kary-tree; arity = 3; nodes = 200 "
-            "[protocol] kind = tree; repair = grandparent; recover = yes [workload w] publications = 40; interval = 250 ms"
+            "[protocol] kind = tree; repair = grandparent; recover = yes "
+            "[workload w] publications = 40; interval = 250 ms"
             "[failure f] kind = churn; at = 3 s; session = exponential(10 s); downtime = 1 s")
     query = "SELECT name, value FROM metric WHERE name LIKE 'interruption%' ORDER BY 1"
     usual = run(scenario(text), "-j", 1)(query)

@@ -9,7 +9,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
-from document_reader import figures, latex_rows, markdown_tables, terminal_rows
+from document_reader import figures, latex_rows, markdown_tables
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
 from screen_reader import words
 
@@ -77,7 +77,8 @@ def one_study() -> None:
 
 
 def drops() -> None:
-    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4, "--metric", "delivery_drop_ms")
+    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4,
+                 "--metric", "delivery_drop_ms")
     below = query("out")("SELECT 500.0 * sum(delivered < 0.99 * expected AND published_s >= (SELECT min(time_s) FROM "
                          "event WHERE run = id)) / count(DISTINCT run) FROM publication JOIN run ON id = run "
                          "GROUP BY variant ORDER BY min(id)")

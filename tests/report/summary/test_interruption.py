@@ -4,6 +4,7 @@
 Node 0 sends along the chain 0 - 1 - 2 at 0, 1, …, 9 s, unless a test says otherwise."""
 import json
 import re
+from pathlib import Path
 
 from by_hand import scenario
 from document_reader import markdown_notes, markdown_tables, number
@@ -67,7 +68,8 @@ def rare_damage_counts():
 
 
 def a_lower_bound_never_wins():
-    document(RELAY + "[overlay] nodes = 5 [variant few] failure.f.nodes = 3 [variant all] failure.f.recover-after = 3 s")
+    document(RELAY + "[overlay] nodes = 5 [variant few] failure.f.nodes = 3 "
+             "[variant all] failure.f.recover-after = 3 s")
     equal(verdicts()[0], ["not comparable"], "more than 2 s is not better than 3 s")
 
 
@@ -101,20 +103,22 @@ def goals_need_a_recovery():
         check(done.returncode == 3 and f"{relay_crashes()} of 12 runs never recover" in done.stderr,
               f"an upper limit on {metric} fails if a run never recovers", done.stderr)
 
-        report = text("report", "out", "--format", "md", "-o", "report.md") and open("report.md").read()
+        text("report", "out", "--format", "md")
+        report = Path("out/report.md").read_text(encoding="utf-8")
         goal, = (row for table in markdown_tables(report) for row in table.rows if row[0] == "goal")
         check(goal[-1] == "fails" and re.search(r"[>*]", goal[2]), "the report agrees, and marks the value", goal)
 
         back = SOMETIMES + "; recover-after = 2 s" + GOAL.format(metric, "le", 60000)
         equal(banyan("run", scenario(back), "-o", "out", "--fresh", "-j", 1).returncode, 0, "it holds if all recover")
 
-    equal(banyan("run", scenario(RELAY + GOAL.format("interruption_ms", "ge", 5000)), "-o", "out", "--fresh").returncode,
-          0, "a lower bound meets a lower limit")
+    done = banyan("run", scenario(RELAY + GOAL.format("interruption_ms", "ge", 5000)), "-o", "out", "--fresh")
+    equal(done.returncode, 0, "a lower bound meets a lower limit")
 
 
 def searches_need_a_recovery():
     """The plain tree costs 6 of 13 receivers the last 6 s.  That is less than the goal allows, but has not ended."""
-    file = scenario(TREE + RELAY + GOAL.format("interruption_ms", "le", 5000) + "[variant plain] label = plain "
+    file = scenario(TREE + RELAY + GOAL.format("interruption_ms", "le", 5000) +
+                    "[expect reach] metric = delivery_ratio; op = ge; value = 50 % [variant plain] label = plain "
                     "[variant repaired] protocol.repair = grandparent; protocol.heartbeat = 200 ms")
     tuned = json.loads(text("tune", file, "-o", "tuned", "-j", 1, "--format", "json"))
     equal([setting["verdict"] for setting in tuned["settings"]], ["misses", "meets"], "tune rejects the plain tree")

@@ -163,7 +163,8 @@ def there_is_one_number_of_replications():
 
 def phases_follow_the_scenario():
     """While node 4 of the chain is down, 3 of the other 9 receivers have a path.  That leaves 102 of 186 deliveries,
-    or 158 of 194 if it is down for only 6 of the 20 publications.  The interruption is two thirds of 14 s, or of 6 s."""
+    or 158 of 194 if it is down for only 6 of the 20 publications.
+    The interruption is two thirds of 14 s, or of 6 s."""
     crash = CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"
     assert figures(text := written(crash)).startswith("33.3 exact 3.00* >9.33 | 54.8 100.0 33.3 "), text
     text = written(crash + "recover-after = 6 s")
