@@ -6,6 +6,6 @@
 /* Call it when `receiver` needs a publication that has left a store.  `key` has KEY_CAPACITY, and limits that store.
  * `publication` is the missing one, or one of about its age; PUBLICATION_NONE stands for the first of the run.
  *
- * The run gets a note if both nodes have been up since that publication, its deadline has not passed, and some delivery
- * is missing in the end. */
+ * The run gets a note if both nodes have been up since that publication, at most half of its deadline has passed,
+ * and some delivery is missing in the end. */
 void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication);

@@ -25,8 +25,9 @@ void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_
     if (up_since(world, receiver, world->now) > since || up_since(world, self->id, world->now) > since)
         return;
 
+    /* A copy that is recovered so late would hardly be in time, and would delay those that can be. */
     SimTime deadline = world->scenario->settings.deadline;
-    if (deadline >= 0 && world->now - since > deadline)
+    if (deadline >= 0 && world->now - since > deadline / 2)
         return;
 
     const Param *param = params_find(world->scenario->protocol.variant->params, key);
@@ -35,7 +36,7 @@ void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_
     g_autofree char *topic = g_strconcat(REMARK_STORE, key, NULL);
     node_note(self, topic,
               "some publications could not be recovered, because a node stores only %s %s.  To store all, set "
-              "%s = %s in [protocol].",
+              "%s = %s in [protocol]; recovering them costs bandwidth.",
               param->type == PARAM_COUNT ? "the last" : "those of the last", limit, key, enough);
 }
 
