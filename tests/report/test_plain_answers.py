@@ -70,7 +70,7 @@ def rare_failures():
 
 def no_delivery_by_chance():
     """With this seed the hub is down in all runs.  It survives one in ten."""
-    shows("runs without any delivery claim no certainty", rf" 0\.0 {EQUAL}",
+    shows("runs without any delivery claim no certainty", r" 0\.0 0 to \d",
           said(f"seed = 8; {FIXED}; [overlay]; kind = star; nodes = 201; [protocol]; kind = flood; {ONE}; source = 1; "
                "[failure c]; kind = crash; fraction = 90 %", "--strict"), never="exact")
 
