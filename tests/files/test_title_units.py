@@ -4,6 +4,7 @@ from by_hand import expect, scenario
 from lab import banyan, check, end, says, write
 
 write("links.csv", "source,target,delay_us,bandwidth (kbit/s),length (km)\na,b,500,100,7\n")
+write("capitals.csv", "SOURCE,TARGET,DELAY_US\na,b,500\n")
 write("hosts.csv", "host,upload (kbit/s)\na,100\nb,100\nc,100\n")
 write("values.csv", "rtt_us\n500\n700\n")
 write("points.csv", "x (us),y (us)\n1.5,2\n3,4\n5,7\n")
@@ -15,6 +16,7 @@ LINKS = "[overlay] kind = file; path = links.csv; [network] "
 REPETITA = "[overlay] kind = file; path = two.graph; [network] "
 CASES = [  # the keys, the file's unit, and another one
     (LINKS + "latency = link(delay_us, {})", "us", "ms"),
+    ("[overlay] kind = file; path = capitals.csv; [network] latency = link(DELAY_US, {})", "us", "ms"),
     (LINKS + "latency = link(length, {})", "km", "ms"),
     (LINKS + "link-bandwidth = link(bandwidth, {})", "kbit/s", "Mbit/s"),
     ("[network] latency = graph(links.csv, csv, delay_us, {})", "us", "ms"),

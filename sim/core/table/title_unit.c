@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/table/title_unit.h"
 
+#include <string.h>
+
 double unit_size_of(const char *unit, Unit kind)
 {
     g_autofree char *one = g_strconcat("1 ", unit, NULL);
@@ -8,9 +10,15 @@ double unit_size_of(const char *unit, Unit kind)
     return unit && parse_quantity(one, kind, &size, NULL) ? size : 0;
 }
 
+char *title_in_usual_case(const char *title)
+{
+    return strpbrk(title, G_CSET_a_2_z) ? g_strdup(title) : g_ascii_strdown(title, -1);
+}
+
 char *title_unit_conflict(const char *title, Unit kind, double used_size)
 {
-    const char *unit = used_size > 0 ? title_unit(title, kind) : NULL;
+    g_autofree char *usual = kind == UNIT_TIME ? title_in_usual_case(title) : g_strdup(title);
+    const char *unit = used_size > 0 ? title_unit(usual, kind) : NULL;
     double size = unit_size_of(unit, kind);
     return size > 0 && size != used_size ? g_strdup_printf(TITLE_UNIT_CONFLICT, title, unit) : NULL;
 }

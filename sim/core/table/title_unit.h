@@ -7,6 +7,9 @@
 /* Returns the size of a unit such as "ms" in the base unit of its kind; 0 if `unit` is NULL or unknown. */
 double unit_size_of(const char *unit, Unit kind);
 
+/* Returns a copy, in lower case if the title has only capitals: the US of DELAY_US is no country.  Free it. */
+char *title_in_usual_case(const char *title);
+
 /* Returns the note that the title says another unit than the one of this size; NULL if it says none, or the same, or if
  * `used_size` is 0.  Free the text. */
 char *title_unit_conflict(const char *title, Unit kind, double used_size);

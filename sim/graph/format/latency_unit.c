@@ -19,7 +19,8 @@ const char *latency_unit_in_name(const char *name)
 char *latency_unit_conflict(const Topology *topology, const char *attribute, const char *unit)
 {
     const LinkColumn *column = unit ? topology_find_column(topology, attribute, NULL) : NULL;
-    const char *titled = column ? latency_unit_in_name(column->name) : NULL;
+    g_autofree char *title = column ? title_in_usual_case(column->name) : NULL;
+    const char *titled = title ? latency_unit_in_name(title) : NULL;
     if (!titled || g_str_equal(titled, unit))
         return NULL;
 
