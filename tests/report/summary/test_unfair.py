@@ -89,6 +89,13 @@ def links_of_a_file():
     check("escape" not in screen(unicast + "[network] loss = 1 %"), "but the loss of the network applies to them")
 
 
+def endless_stream():
+    for interval, is_noted in ("1000 d", True), ("10 d", False):
+        said = banyan("check", scenario(f"[workload w] publications = 1000; interval = {interval}"), "--strict")
+        equal((said.returncode, "146 years" in " ".join((said.stdout + said.stderr).split())), (0, is_noted),
+              f"a note if 1,000 times {interval} exceed the limit of a run")
+
+
 def timeouts():
     shown = screen(TREES + CRASH)
     lines = re.search(r'3\.5 s in "scribe", but 30 s in "split".* set (.*?) and (.*?) in \[variant split\]', shown)
@@ -104,5 +111,6 @@ small_buffer()
 settling_time()
 network_keys()
 links_of_a_file()
+endless_stream()
 timeouts()
 end()
