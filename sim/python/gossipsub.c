@@ -31,6 +31,9 @@ static PyObject *send_publication(PyObject *self, PyObject *const *found, bool a
 
 static PyObject *py_push(FAST_ARGUMENTS)
 {
+    if (G_LIKELY(count == 2 && !keywords))
+        return send_publication(self, arguments, false);
+
     PyObject *found[2];
     return READ_ARGUMENTS("push", 2, found, "to", "publication") ? send_publication(self, found, false) : NULL;
 }
@@ -194,5 +197,5 @@ void router_define(Protocol *protocol, bool forwards, bool sees_duplicates)
 {
     GossipSubRules rules = { .forward = forwards ? forward : NULL, .duplicate = sees_duplicates ? duplicate : NULL };
     protocol->publish = NULL;
-    gossipsub_extend(protocol, sizeof *protocol, &rules, sizeof rules);
+    built_in->extend(protocol, &rules);
 }

@@ -24,6 +24,9 @@ const Protocol *extension_base_version(const Protocol *running);
 bool extension_inherits_key(const Variant *kind, const char *key);
 bool extension_inherits_metric(const Variant *kind, const char *metric);
 
+/* True if this is the configuration of an extension that could send a reserved message. */
+bool extension_needs_checks(const Variant *kind, const void *config);
+
 /* ---- extension_events.c ---- */
 
 /* They end the run if a function of the plug-in, and not GossipSub, sends a message or sets a timer that is reserved.
@@ -37,6 +40,8 @@ void extension_check_timer(Node *self, uint32_t tag);
 typedef struct GossipSubAccess {
     const Param *params;
     bool (*key_yields)(const Param *key); /* true if a plug-in may have its own key of this name */
+    /* Like gossipsub_extend(), for a protocol that sends no reserved message, so that none needs to be checked. */
+    void (*extend)(const Protocol *protocol, const GossipSubRules *rules);
     /* Like gossipsub_push() or gossipsub_announce(), but after a mistake it sets *error, and the run goes on. */
     bool (*send)(Node *self, NodeId to, uint32_t publication, bool announces, GError **error);
 } GossipSubAccess;

@@ -18,6 +18,12 @@ void gossipsub_extend(const Protocol *protocol, size_t protocol_size, const Goss
     declared_extensions = g_slist_prepend(declared_extensions, extension);
 }
 
+void extension_add_checked(const Protocol *protocol, const GossipSubRules *rules)
+{
+    gossipsub_extend(protocol, sizeof *protocol, rules, sizeof *rules);
+    ((Extension *)declared_extensions->data)->checks_itself = true;
+}
+
 static const Extension *extension_named(const char *name)
 {
     for (const GSList *item = joined_extensions; item; item = item->next) {
@@ -90,6 +96,11 @@ static const Protocol *work(const void *config)
 const Variant *extension_base(const Variant *kind)
 {
     return kind && kind->check == check ? &protocol_gossipsub.variant : kind;
+}
+
+bool extension_needs_checks(const Variant *kind, const void *config)
+{
+    return kind_is_extension(kind) && !((const Config *)config)->extension->checks_itself;
 }
 
 bool extension_inherits_key(const Variant *kind, const char *key)

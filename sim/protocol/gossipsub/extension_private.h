@@ -20,6 +20,7 @@ struct Extension {
     const Protocol *given; /* in the plug-in; its declarations belong to this address */
     Protocol own;          /* a copy, in which the members of later contracts are zero */
     GossipSubRules rules;
+    bool checks_itself;     /* see GossipSubAccess.extend */
     size_t dispatch_offset; /* in the state of a node */
     Protocol versions[VERSIONS];
 };
@@ -43,4 +44,6 @@ static inline Dispatch *dispatch_of(Node *self, const Extension *extension)
 /* Gives a version the functions that pass each event to GossipSub, to the plug-in, or to both. */
 void extension_set_events(Protocol *protocol, Version version);
 
+/* For GossipSubAccess. */
 bool extension_key_yields(const Param *key);
+void extension_add_checked(const Protocol *protocol, const GossipSubRules *rules);

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Subclasses of banyan.GossipSub: values computed by hand, and their mistakes."""
 import sys
+from pathlib import Path
 
 from fixture import EXAMPLES, HAS_PYTHON, metrics, settings, small, subclass
 from lab import check, end, equal, query, says, text
@@ -106,6 +107,12 @@ for line in "scenario.run-on=sockets", "record.messages=no", "record.messages=ye
                   "scenario.drain=300ms", line), [4, 4], f"own messages: {line}")
 equal(query("out")("SELECT kind, messages FROM traffic WHERE kind IN ('PUBLISH', 'thanks') ORDER BY 1"),
       [("PUBLISH", 4), ("thanks", 4)], "the messages of both have their names")
+
+CHART = small("chain", 3, "[plot chart]\nx = sequence\n")
+metrics(CHART, subclass(THANKS), "", "record.sequence=yes")
+text("plot", "out", "--plugin", "mine.py")
+drawn = Path("out/plots/chart.svg").read_text()
+check("PUBLISH" in drawn and "thanks" in drawn, "a sequence chart has the messages of both")
 
 VOTE = """
     def start(self):
