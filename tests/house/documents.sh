@@ -64,11 +64,24 @@ for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.m
 done
 
 # Former sections of the release notes, each with its place among the corrected results.
-for move in corrected-results{:110,-1:100,-2:070,-3:060,-4:050} changed-results{:090,-1:080} \
-    results-that-change{:040,-1:030,-2:020} supplied-defaults:supplied-defaults; do
-    grep -F "<a id=\"${move%:*}\">" .github/RELEASES.md | grep -qF "corrections.md#${move#*:})"
+grep -F '<a id="corrected-results">' .github/RELEASES.md | grep -qF 'corrections.md#110)'
+outcome $? "a saved link to RELEASES.md#corrected-results leads to its corrections"
+for move in corrected-results{-1:100,-2:070,-3:060,-4:050} changed-results{:090,-1:080} \
+    results-that-change{:040,-1:030,-2:020}; do
+    grep -F "<a id=\"${move%:*}\">" .github/RELEASES.md | grep -qF "ARCHIVE.md#corrected-in-${move#*:})"
     outcome $? "a saved link to RELEASES.md#${move%:*} leads to its corrections"
 done
+
+# Former sections that are now in the archive.
+for link in sim/docs/details/corrections.md#{100,0{2..9}0,supplied-defaults} \
+    .github/RELEASES.md#{supplied-defaults,sources-of-01,090-2026-12-30,010-2026-11-22}; do
+    grep -F "<a id=\"${link#*#}\">" "${link%#*}" | grep -qE "ARCHIVE.md#(corrected-in-)?${link#*#}\)"
+    outcome $? "a saved link to $link leads to the archive"
+done
+
+awk '/^### / && !/^### Repeat (the runs|only the command)$/ || /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
+     END { exit found }' sim/docs/details/corrections.md
+outcome $? "each correction says what to repeat, and begins with a key or a command"
 
 for page in sim/docs/*.md sim/docs/details/*.md; do
     [ "$page" = sim/docs/README.md ] || grep -qE "^\| .*\]\(${page#sim/docs/}\)" sim/docs/README.md

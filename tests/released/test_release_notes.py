@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lines in corrections.md do restore earlier results.  The expected values were measured with 0.8.0."""
+"""The lines in ARCHIVE.md do restore earlier results.  The expected values were measured with 0.8.0."""
 from pathlib import Path
 
 from lab import HERE, check, end, equal, run, text, write
 
-NOTES = Path(HERE, "../../sim/docs/details/corrections.md").read_text(encoding="utf-8")
+NOTES = Path(HERE, "../../.github/ARCHIVE.md").read_text(encoding="utf-8")
 COMMON = "[network]\nlatency = uniform(10 ms, 90 ms)\nupload = 5 Mbit/s\n[scenario]\ndefaults = 2\nreplications = 1\n"
 TREE = """[overlay]\nkind = kary-tree\narity = 2\nnodes = 7
 [protocol]\nkind = tree\nrepair = grandparent\nrecover = yes\n"""
