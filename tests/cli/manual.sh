@@ -20,6 +20,12 @@ check_page() {
     outcome $? "$2: all examples are in blocks with \`\`\`"
 }
 
+# copy_from_readme NAME: saves the README's scenario of this name in the current directory.
+copy_from_readme() {
+    # shellcheck disable=SC2016  # the backquotes are Markdown
+    sed -n '/^```ini '"$1"'$/,/^```$/ { /^```/!p }' "$tree/README.md" > "$1"
+}
+
 if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
     mkdir "$scratch/input-files" && cd "$scratch/input-files" || exit 1
     ln -s "$tree/topologies" .
@@ -38,13 +44,18 @@ for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
     [[ " ${PAGES:-$name} " == *" $name "* ]] || continue
     mkdir -p "$scratch/$name" && cd "$scratch/$name" || exit 1
     ln -s "$tree/scenarios" "$tree/topologies" .
-    # shellcheck disable=SC2016  # the backquotes are Markdown
-    sed -n '/^```ini first.ini$/,/^```$/ { /^```/!p }' "$tree/README.md" > first.ini
+    copy_from_readme first.ini
+    copy_from_readme shop.ini
     path=$PATH
     export PATH=$HOME/.local/bin:$PATH PKG_CONFIG_PATH=$HOME/.local/share/pkgconfig
     check_page "$document" "$name"
     PATH=$path
 done
+
+if [ -d "$scratch/how-do-i" ]; then
+    [ "$(head -c 4 "$scratch/how-do-i/results/first/plots/survivors.pdf")" = %PDF ]
+    outcome $? "the reader's own figure is a PDF"
+fi
 
 ! grep -E '^!\[' "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md | grep -v '")$'
 outcome $? "each picture names the figure that it shows"

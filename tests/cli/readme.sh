@@ -25,8 +25,6 @@ outcome $? "the example draws the same picture"
 outcome $? "the example prints no note or warning"
 diff <(sed -n '/^```text$/,/^```$/ { /^```$/q; /^```/!p }' "$tree/README.md") <("$BANYAN" run first.ini 2> /dev/null)
 outcome $? "the README shows the whole screen"
-[ "$(head -c 4 results/first/plots/survivors.pdf)" = %PDF ]
-outcome $? "the reader's own figure is a PDF"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"
