@@ -67,7 +67,7 @@ static void add_metrics_of_series(Topic *topic, const Page *page, const char *se
         add_metric(topic, page, headline_metric(page->samples));
         add_metric(topic, page, HEADLINE_AFTER);
         add_metric(topic, page, HEADLINE_END);
-        add_metric(topic, page, PAGE_INTERRUPTION);
+        add_metric(topic, page, HEADLINE_INTERRUPTION);
     } else if (declared && metric_is_delivery_latency(declared)) {
         add_metric(topic, page, headline_latency(page->samples));
     }
@@ -243,7 +243,7 @@ static void add_main_metrics(Topic *topic, const Page *page)
 {
     const Samples *samples = page->samples;
     add_metric(topic, page, headline_metric(samples));
-    add_metric(topic, page, PAGE_INTERRUPTION);
+    add_metric(topic, page, HEADLINE_INTERRUPTION);
     add_metric(topic, page, headline_latency(samples));
     add_metric(topic, page, headline_cost(samples));
     if (!work_is_measured(samples))

@@ -4,8 +4,6 @@
 #include "report/stored/row_pair.h"
 #include "web/page/page_private.h"
 
-#define PAGE_INTERRUPTION "interruption_ms"
-
 /* The words for a metric. */
 typedef struct {
     const char *metric;

@@ -15,7 +15,7 @@ static const struct {
     { HEADLINE_DURING, "delivery ratio during the failure", NULL, NULL },
     { HEADLINE_AFTER, "delivery ratio after the failure", NULL, NULL },
     { HEADLINE_END, "delivery ratio at the end of the stream", NULL, NULL },
-    { PAGE_INTERRUPTION, "interruption per receiver, a measure of the recovery,", NULL, NULL },
+    { HEADLINE_INTERRUPTION, "interruption per receiver, a measure of the recovery,", NULL, NULL },
     { "latency_p50_ms", "median latency", "median latency over the whole stream", NULL },
     { "latency_p99_ms", "99th percentile of the latency", "99th percentile of the latency over the whole stream",
       NULL },

@@ -63,13 +63,13 @@ def equal_metrics():
     wanted = ["compare-delivery-ratio", "compare-latency-p99-ms", "compare-bytes-per-byte"]
     equal(labels(), wanted, "the remaining table has all labels")
 
-    run(scenario(BASE + "[overlay] nodes = 5; [variant a] overlay.kind = star; [variant b] overlay.kind = star"), "-j", 1)
+    run(scenario(BASE + "[overlay] kind = star; nodes = 5; [variant a] [variant b]"), "-j", 1)
     equal((tables_of("compare", "out"), labels()), ([], wanted), "the labels remain even without any table")
 
 
 def ties_that_vary():
     run(scenario(BASE + "[variant a] overlay.kind = chain; [variant b] overlay.kind = chain; " + TWO_KEYS), "-j", 1)
-    equal(len(tables_of("compare", "out", "--metric", "delivery_ratio")), 1, "a value that the sweep changes has a table")
+    equal(len(tables_of("compare", "out", "--metric", "delivery_ratio")), 1, "a tie that the sweep moves has a table")
 
 
 two_keys()

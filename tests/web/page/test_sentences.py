@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The results of a report open with the main figure.  Its sentences have the cells of the rows that their figure shows."""
+"""The results of a report open with the main figure.  Sentences have the cells that their figure shows."""
 import re
 import shutil
 import sys
@@ -67,7 +67,7 @@ def sweep():
     equal(stated(opening), wanted, "the sentences have both ends of each curve")
 
     reason = markdown_text(re.search(r"^\\\* (.*)", made.markdown, re.M)[1])
-    check("*" in latency["40 %", "tree"] and reason in opening, "a marked value comes with the note of its table", opening)
+    check("*" in latency["40 %", "tree"] and reason in opening, "a marked value comes with its note", opening)
 
     point = re.search(r": (\d+ %)", made.caption("spread"))[1]
     medians = [(made.column("median")[point, name], name) for name in ("tree", "mesh")]
@@ -88,7 +88,7 @@ def failure():
     first = re.search(r"\\subsection\{Results.*?\\begin\{(figure\*?|table\*?)\}", made.read("tex"), re.S)[1]
     equal(first, "figure*", "it spans both columns of a paper")
 
-    slow = MID_STREAM.replace("[failure f]", "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s; [failure f]")
+    slow = MID_STREAM + "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s"
     equal(Report(BASE + TREE + slow).figures[:2], ["time", "latency-over-time"], "the latency over time follows")
 
 
@@ -111,12 +111,13 @@ def many_variants():
 def flat_curves():
     """A wider tree has fewer levels, but its nodes need longer to send their copies."""
     made = Report("[scenario] defaults = 3; replications = 2; [network] latency = 10 ms; upload = 1 Mbit/s; "
-                  "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; [sweep] overlay.arity = 1, 3, 39")
+                  "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; "
+                  "[sweep] overlay.arity = 1, 3, 39")
     results = markdown_text(made.markdown.partition("## Results")[2].partition("## Comparison")[0].partition("\n|")[0])
     equal(results.count("100.0 %"), 1, "a ratio that is equal in all rows is stated once")
 
-    latency = [cell for cell in made.column("99th").values()]
-    check(all(f" {cell} " in made.above("summary") for cell in latency), "a minimum between the ends is stated", latency)
+    latency = list(made.column("99th").values())
+    check(all(f" {cell} " in made.above("summary") for cell in latency), "the minimum is stated too", latency)
 
 
 def opening_comment():
