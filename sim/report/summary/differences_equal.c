@@ -13,29 +13,41 @@ static bool has_only_ties(const DifferenceTable *content, const ComparedQuantity
     return true;
 }
 
-/* Returns the number that all rows print; NULL if they differ, or if one needs a note on its mark.  Free it. */
-static char *common_value(const Samples *samples, const ComparedQuantity *quantity)
+/* A value with a mark needs the note below a table. */
+static bool has_one_value(const Samples *samples, const ComparedQuantity *quantity)
 {
     g_auto(CellText) first = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
     for (guint v = 0; v < samples->variants->len; v++) {
         for (guint p = 0; p < samples->points->len; p++) {
             g_auto(CellText) cell = cell_text(samples, v, p, quantity->metric, quantity->scale);
             if (cell.is_empty || *cell.mark || !g_str_equal(cell.value, first.value))
-                return NULL;
+                return false;
         }
     }
-    return g_steal_pointer(&first.value);
+    return true;
 }
 
-char *differences_equal_words(const DifferenceTable *content, const ComparedQuantity *quantity)
+bool differences_are_absent(const DifferenceTable *content, const ComparedQuantity *quantity)
 {
-    const Samples *samples = content->samples;
-    bool is_tie = quantity->findings && has_only_ties(content, quantity);
-    g_autofree char *number = is_tie ? common_value(samples, quantity) : NULL;
-    if (!number)
-        return NULL;
+    return quantity->findings && has_only_ties(content, quantity) && has_one_value(content->samples, quantity);
+}
 
+char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity)
+{
+    g_auto(CellText) cell = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
     g_autofree char *name = column_heading(samples, quantity->metric);
-    g_autofree char *value = value_with_unit(number, quantity->scale);
+    g_autofree char *value = value_with_unit(cell.value, quantity->scale);
     return g_strdup_printf("no difference in \"%s\": it is %s %s", name, value, summary_all_rows(samples));
+}
+
+void differences_explain_rows(const Samples *samples, Table *table)
+{
+    guint marks = 0;
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            marks |= marks_of_row(samples, v, p);
+
+    g_autoptr(GPtrArray) notes = notices_new();
+    marks_explain(samples, marks, notes);
+    table_add_notes(table, notes);
 }

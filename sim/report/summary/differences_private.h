@@ -51,9 +51,15 @@ bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_equal.c ---- */
 
-/* Returns "no difference in …" with the value of a quantity if that is the same in all rows of the results, and no run differs from
- * its partner; else NULL.  Ignores content->quantities.  Free the text. */
-char *differences_equal_words(const DifferenceTable *content, const ComparedQuantity *quantity);
+/* True if a quantity has one value in all rows of the results, and no run differs from its partner.  Ignores
+ * content->quantities. */
+bool differences_are_absent(const DifferenceTable *content, const ComparedQuantity *quantity);
+
+/* Returns "no difference in …", with that value.  Free the text. */
+char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity);
+
+/* Adds the notes on the marks of all rows. */
+void differences_explain_rows(const Samples *samples, Table *table);
 
 /* ---- differences_notes.c ---- */
 

@@ -113,8 +113,14 @@ def differences_agree(results):
 
 
 def leading_cells(results, baseline):
-    """Returns the baseline's column of the first table of `compare` that has numbers there, not only "source down"."""
-    for table in re.findall(r"(?:^\|.*\n)+", results.call("compare", "out", "--format", "markdown"), re.M):
+    """Returns the baseline's column of the first table of `compare` that has numbers there, not only "source down".
+    A metric that is equal in all rows has a sentence instead."""
+    document = results.call("compare", "out", "--format", "markdown")
+    sentence = re.search(r'^There is no difference in .*": it is (\S+)', document.partition("\n|")[0], re.M)
+    if sentence:
+        return [sentence[1]]
+
+    for table in re.findall(r"(?:^\|.*\n)+", document, re.M):
         columns = zip(*(line.strip("| ").split(" | ") for line in table.replace("|  ", "| - ").splitlines()))
         cells, = (cells for heading, _, *cells in columns if heading in (baseline, f"baseline ({baseline})"))
         if any(map(numbers, cells)):
