@@ -46,6 +46,16 @@ if kpsewhich beamer.cls > /dev/null && kpsewhich pgfmath.sty > /dev/null; then
         \\begin{frame}[allowframebreaks]\\input{compare}\\end{frame}")" "" "and on a slide"
 fi
 
+printf '%s\n' '[scenario]' 'defaults = 3' 'replications = 2' '[network]' 'latency = uniform(10 ms, 100 ms)' '[overlay]' \
+    'kind = kary-tree' 'nodes = 30' '[protocol]' 'kind = tree' '[workload w]' 'kind = publish' 'publications = 30' \
+    'interval = 100 ms' '[failure f]' 'kind = crash' 'nodes = 1' 'at = 2 s' > eight.ini
+printf '[variant tree-of-arity-%s]\noverlay.arity = %s\n' 2 2 3 3 4 4 5 5 6 6 7 7 8 8 9 9 >> eight.ini
+"$BANYAN" run eight.ini -j 1 -o eight --format none 2> said && "$BANYAN" report eight --format tex > said
+for columns in onecolumn twocolumn; do
+    equals "$(faults_in "\\documentclass[$columns]{article}" '\input{eight/report}'; grep -ao -m1 'plots/[a-z]*.pdf' paper.log)" \
+        plots/time.pdf "a report that opens with eight curves over time fits: $columns"
+done
+
 printf '%s\n' '\let\Umathcode\relax\AtEndDocument{\typeout{encoding \encodingdefault}}\input{compare}' > unicode.tex
 equals "$(faults pdflatex unicode; grep '^encoding' unicode.log)" "encoding OT1" "an engine for Unicode keeps its own fonts"
 if command -v xelatex > /dev/null && command -v pdftotext > /dev/null; then

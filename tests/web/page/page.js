@@ -144,6 +144,18 @@ async function once() {
     result(String(folded) === "false,true", "sweep: the appendix opens on request", folded);
 }
 
+/* A crash in mid-stream. */
+async function opening() {
+    await browser.size(1280);
+    const [name, share] = await browser.run(`const figure = document.querySelector("#section-results figure");
+        return [figure.dataset.name, figure.offsetWidth / figure.parentElement.offsetWidth]`);
+    result(name === "time" && share > 0.99, "variants: the results open with the figure over time, at full width", [name, share]);
+
+    const { nodes } = await browser.command("Accessibility.getFullAXTree");
+    const names = nodes.filter((node) => !node.ignored && /^(img|image)$/.test(node.role?.value)).map((node) => node.name?.value);
+    result(names.some((words) => words?.startsWith("Figure 1:")) && names.every(Boolean), "variants: each image has a name", names);
+}
+
 /* Three variants, of which two differ only in a key of the protocol, publish to a group. */
 async function group() {
     await browser.size(1300, 950);
@@ -274,7 +286,7 @@ async function nothingToReplay() {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const [name, checks] of Object.entries({ variants: [variants, prints], single: [], bare: [], talk: [talk], group: [group],
+        for (const [name, checks] of Object.entries({ variants: [opening, variants, prints], single: [], bare: [], talk: [talk], group: [group],
             sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts, nothingToReplay] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);

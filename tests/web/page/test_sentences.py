@@ -113,8 +113,9 @@ def flat_curves():
     made = Report("[scenario] defaults = 3; replications = 2; [network] latency = 10 ms; upload = 1 Mbit/s; "
                   "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; "
                   "[sweep] overlay.arity = 1, 3, 39")
-    results = markdown_text(made.markdown.partition("## Results")[2].partition("## Comparison")[0].partition("\n|")[0])
-    equal(results.count("100.0 %"), 1, "a ratio that is equal in all rows is stated once")
+    results = made.markdown.partition("## Results")[2].partition("\n|")[0]
+    sentences = markdown_text(re.sub(r"<div.*?</div>", "", results, flags=re.S))
+    equal(sentences.count("100.0 %"), 1, "a ratio that is equal in all rows is stated once")
 
     latency = list(made.column("99th").values())
     check(all(f" {cell} " in made.above("summary") for cell in latency), "the minimum is stated too", latency)
