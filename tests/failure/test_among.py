@@ -64,7 +64,19 @@ def risks():
         (second,), = run(scenario(RELAYS + f"nodes = {nodes}; count = 1"), "-j", 1)("SELECT second FROM risk")
         check(math.isclose(second, wanted), f"a crash among the nodes {nodes} has the risk of these nodes", second)
 
-    mesh = "[overlay] kind = ring; nodes = 20; [protocol] kind = flood; [failure f] kind = mute; keeps = all; count = 1; "
+    deep = RELAYS + "count = 1; [overlay] nodes = 40"
+    equal(run(scenario(deep + "; [group viewers] members = all"), "-j", 1)("SELECT behind FROM risk"), [(3 + 9,)],
+          "one more crash would cost the branch of a candidate")
+
+    # In a torus of 5 x 5 nodes, the source has the neighbors 1, 4, 5 and 20.
+    torus = ("[overlay] kind = torus; nodes = 25; width = 5; height = 5; "
+             "[failure f] kind = crash; count = 4; nodes = 1..5, ")
+    for last, wanted in (20, 1 / math.comb(6, 4)), (12, 0):
+        chances = run(scenario(torus + str(last)), "-j", 1, "--replications", 5)("SELECT max(cut_off) FROM risk")
+        check(math.isclose(chances[0][0], wanted), f"the chance that the source loses all neighbors is {wanted:.3}"
+              if wanted else "it cannot lose a neighbor outside the set", chances)
+
+    mesh = "[overlay] kind = ring; nodes = 20; [failure f] kind = mute; keeps = all; count = 1; "
     rows = run(scenario(mesh + "nodes = 5..8"), "-j", 1)
     equal(rows("SELECT source_loss FROM risk WHERE source_loss > 0"), [], "a source outside the set is not at risk")
 
