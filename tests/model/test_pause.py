@@ -57,7 +57,8 @@ def clients():
     equal(measure("rpc_ok rpc_deadline_exceeded", RPC, BOTH, pause(0, 0.25, 5), "rpc s: service-time = 600 ms",
                   "rpc-client k: calls = 2; loop = open; arrivals = 100 ms; deadline = 1 s"), [(1, 1)] * 2,
           "replies and deadlines are handled in their order")
-    equal(measure(LATENCY, RPC, STREAM, pause(0, 1.005, 3)), [3020 - 1000], "a connection opens while its client is paused")
+    equal(measure(LATENCY, RPC, STREAM, pause(0, 1.005, 3)), [3020 - 1000],
+          "a connection opens while its client is paused")
 
 
 def crashes():
@@ -65,7 +66,7 @@ def crashes():
     for outsiders in (), ("group g: members = 0, 2; overlay = members", "protocol: kind = flood"):
         equal(measure(f"rpc_executions rpc_deadline_exceeded {LATENCY}", *calls, *outsiders, pause(1, 0.5, 6.5),
                       failure("host-crash", "n1", 2.5, 2.7)), [(6, 2, 20)],
-              f"a crash of a host {'outside' if outsiders else 'in'} the overlay discards what waits, and ends the pause")
+              f"a crash of a host {'outside' if outsiders else 'in'} the overlay discards calls, and ends the pause")
         equal(measure(LATENCY, RPC, *outsiders, pause(1, 0.5, 3), failure("host-crash", "n1", 4)), [2010],
               "a later crash does not")
 
@@ -95,8 +96,8 @@ def zeromq():
 def stores():
     # A put and a get wait for their replies, so the messages 3 to 6 follow each other at intervals of 20 ms.
     equal(added_latency((QUEUE, LATE), pause(2, 2.5, 6.5)), (10, 3490 + 2510 + 1530 + 550), "a paused queue")
-    equal(measure("consumer_taken producer_failed", QUEUE, LATE, pause(2, 2.5, 6.5), failure("host-crash", "n2", 4.5, 5)),
-          [(9, 1)], "its crash loses the put that waits")
+    equal(measure("consumer_taken producer_failed", QUEUE, LATE, pause(2, 2.5, 6.5),
+                  failure("host-crash", "n2", 4.5, 5)), [(9, 1)], "its crash loses the put that waits")
 
     pushed = AMQP, LATE, "consumer c: mode = push"
     equal(added_latency(pushed, pause(2, 2.5, 6.5)), (10, 3490 + 2490 + 1490 + 490), "a paused broker")

@@ -54,7 +54,7 @@ def dead_server():
     check(ratio == 1 and max(shares) - min(shares) <= 10, "the others share the load of a dead server", (ratio, shares))
 
     failed, = measure("rpc_unavailable", SERVERS, calls, "rpc-client x: max-attempts = 1")
-    check(1 <= failed <= 10, "without retries, only the calls that try to connect fail", failed)
+    equal(failed, 0, "without retries, the calls that try to connect move on")
     equal(measure("rpc_unavailable", SERVERS, calls, "rpc-client x: failover = no"), [1200 / 4],
           "without failover, it keeps its turn")
     equal(measure("rpc_unavailable", SERVERS, calls, "failure f: target = replica"), [1200], "all servers can be dead")

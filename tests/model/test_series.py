@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Calls and messages over time, and their default figures.  A hop takes 10 ms, and a step of a series is 1 % of the run."""
+"""Calls and messages over time, and their default figures.
+
+A hop takes 10 ms, and a step of a series is 1 % of the run."""
 import math
 from pathlib import Path
 
@@ -74,8 +76,8 @@ def waiting_calls():
 def hints():
     simulate(RPC, "plot p: x = time; y = rpc_delivered")
     done = banyan("plot", "out")
-    check("rpc_delivered" in done.stderr and "deliveries" not in done.stderr, "a series that is always 0 is not offered",
-          done)
+    check("rpc_delivered" in done.stderr and "deliveries" not in done.stderr,
+          "a series that is always 0 is not offered", done)
 
 
 def subscribers():

@@ -215,7 +215,8 @@ def rates() -> None:
         "so a server that returns gives a higher rate", completed_per_s=6 / 89.12)
     has(simulate(*blocked, failure("host-crash", "n1", 5.5), "rpc-client k: loop = open"),
         "an open loop does not wait", completed_per_s=5 / 20)
-    has(simulate(SOCKETS, ECHO, "socket-client k: send = 10 * 100 B; think-time = 1 s", failure("host-crash", "n1", 2.5)),
+    has(simulate(SOCKETS, ECHO, "socket-client k: send = 10 * 100 B; think-time = 1 s",
+                 failure("host-crash", "n1", 2.5)),
         "a socket client that waits for an echo is active", completed_per_s=3 / 60)
 
     ten = SOCKETS, "socket-client k: send = 10 * 100 B"

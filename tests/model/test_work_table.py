@@ -9,7 +9,7 @@ from setups import HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 
 def work_table(*lines: str) -> list[list[str]]:
-    run(write("s.ini", scenario(HOSTS, "scenario: replications = 3", *lines)), "-j", 1)
+    run(write("s.ini", scenario(HOSTS, "scenario: replications = 5", *lines)), "-j", 1)
     return cells_of("run", "s.ini", "-o", "out")[0]
 
 

@@ -85,15 +85,15 @@ IpcTimer ipc_kernel_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, vo
     return timer_start(ipc, timer_new(ipc, host, call, subject), delay, true);
 }
 
-void ipc_cancel(Ipc *ipc, IpcTimer *id)
+void ipc_cancel(Ipc *ipc, IpcTimer *timer)
 {
-    if (!*id)
+    if (!*timer)
         return;
 
-    Timer *timer = slots_find(&ipc->timers, *id - 1); /* NULL: it has fired, or its host has crashed */
-    *id = 0;
-    if (timer)
-        timer_cancel(ipc, timer);
+    Timer *pending = slots_find(&ipc->timers, *timer - 1); /* NULL: it has fired, or its host has crashed */
+    *timer = 0;
+    if (pending)
+        timer_cancel(ipc, pending);
 }
 
 bool timers_discard_one(Ipc *ipc, NodeId host, IpcCall *call, void **subject)

@@ -17,7 +17,6 @@ from contextlib import closing
 
 import grpc
 import zmq
-from zmq.utils.monitor import recv_monitor_message
 
 BANYAN, DIRECTORY = sys.argv[1:]
 WORK = 1  # as in server.py
@@ -38,6 +37,10 @@ class Server:
 
     def resume(self):
         self.process.send_signal(signal.SIGCONT)
+
+    def is_asleep(self):
+        with open(f"/proc/{self.process.pid}/stat", encoding="utf-8") as file:
+            return file.read().rpartition(")")[2].split()[0] == "S"
 
     def cpu_time(self):
         with open(f"/proc/{self.process.pid}/schedstat", encoding="ascii") as file:
@@ -88,6 +91,8 @@ def time_left(kind):
     with closing(Server(kind)) as server, server.connect() as client:
         client.send(b"x")
         server.line()
+        while kind == "sleep" and not server.is_asleep():
+            time.sleep(0.01)
         server.stop()
         time.sleep(1.5)
 
@@ -98,17 +103,18 @@ def time_left(kind):
         client.recv(1)
         real = clock() - resumed > 0.5 * WORK
 
+    stall = 1.01, 2.51
     if kind == "compute":
         took = simulated(f"[rpc s]\nserver = b\ntransport = stream\nservice-time = {WORK} s\n"
-                         "[rpc-client k]\nprocesses = a\nrpc = s\n", (1.01, 2.51))["rpc_latency_mean_ms"]
+                         "[rpc-client k]\nprocesses = a\nrpc = s\n", stall)["rpc_latency_mean_ms"]
     else:
         took = simulated(f"[socket-server s]\nprocess = b\nanswer = echo\nread-delay = {WORK} s\n[socket-client k]\n"
-                         "processes = a\nserver = s\nstart = 1 s\nsend = 1 B\n", (1.01, 2.51))["socket_round_trip_mean_ms"]
+                         "processes = a\nserver = s\nstart = 1 s\nsend = 1 B\n", stall)["socket_round_trip_mean_ms"]
     return real, took / 1000 - 1.51 > 0.5 * WORK
 
 
 def calls(crashes):
-    """Three calls precede the pause, two reach their deadline in it, and one is open when it ends or the server crashes.
+    """Three calls precede the pause, two reach their deadline in it, and one waits until it ends.
 
     Returns the numbers of successful, late and failed calls."""
     with closing(Server("grpc")) as server, \
@@ -130,7 +136,9 @@ def calls(crashes):
 
 
 def pipeline(has_heartbeats):
-    """Returns whether the sender disconnects during the pause; without heartbeats, also how many of 5 messages arrive."""
+    """Returns whether the sender disconnects during the pause.
+
+    Without heartbeats, also returns how many of 5 messages arrive."""
     with closing(Server("pull")) as server, zmq.Context() as context, context.socket(zmq.PUSH) as outlet:
         outlet.linger = 0
         if has_heartbeats:
@@ -144,12 +152,13 @@ def pipeline(has_heartbeats):
             server.stop()
             for number in range(4):
                 outlet.send_string(str(number))
-            disconnects = bool(monitor.poll(PATIENCE * 1000 if has_heartbeats else 2000) and recv_monitor_message(monitor))
+            disconnects = bool(monitor.poll(PATIENCE * 1000 if has_heartbeats else 2000))
             outlet.disable_monitor()
         server.resume()
         real = disconnects if has_heartbeats else (disconnects, 1 + sum(server.line() == f"{n}\n" for n in range(4)))
 
-    found = simulated("[zmq o]\nprocess = a\ntype = PUSH\nconnect = b.i\n" + "heartbeat = 200 ms/1 s\n" * has_heartbeats +
+    heartbeat = "heartbeat = 200 ms/1 s\n" if has_heartbeats else ""
+    found = simulated(f"[zmq o]\nprocess = a\ntype = PUSH\nconnect = b.i\n{heartbeat}"
                       "[zmq i]\nprocess = b\ntype = PULL\nbind = b.i\n[consumer c]\nprocesses = b\nfrom = i\n"
                       "[producer p]\nprocesses = a\nto = o\ncount = 5\narrivals = 200 ms\n", (0.1, 2.1))
     disconnects = found["zmq_detached[o]"] > 0
