@@ -226,7 +226,9 @@ class Figure:
             if metric == "delivery_drop_ms" and not difference:
                 endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
                 values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
-            if difference and row[7] == "not comparable":
+            if difference and row[7].endswith(" better"):
+                assert row[7] == f"{self.variants[statistics.fmean(values) < 0]} better", f"{row} names the larger value"
+            if difference and row[7].endswith(("not comparable", "unclear", " better")):
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"

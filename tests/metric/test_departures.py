@@ -27,6 +27,8 @@ def by_hand():
     expect("a copy after the restart is no miss", crash(3, 5015, recovery), missed_by_departure=0, delivery_ratio=1)
     expect("unless it comes after the deadline", crash(3, 5015, recovery + "[scenario] deadline = 1 s"),
            missed_by_departure=1, delivery_ratio=27 / 28)
+    group = CHAIN + "[workload w] group = g; [group g] members = 2..3; join = 0 s; session = 5025 ms"
+    expect("a member that unsubscribes before its copy comes", group, missed_by_departure=1, delivery_ratio=11 / 12)
     check("missed_by_departure" not in metrics(CHAIN), "a run without failures lacks the metric")
 
 

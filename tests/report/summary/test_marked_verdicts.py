@@ -59,7 +59,7 @@ ONE_MISS = ("[workload w] publications = 200; [failure f] kind = link-cut; links
 
 
 def one_miss_hides_the_maximum():
-    study(ONE_MISS + "[variant drops]; [variant recovers] protocol.recover = yes")
+    study(ONE_MISS + "[variant drops]; [variant recovers] protocol.recover = yes; network.latency = 9 ms")
     equal(stars_and_verdict(MAXIMUM), (True, False, NONE), "a single miss gives the maximum a star")
     equal(stars_and_verdict("hops_max")[:2], (True, False), "also the maximum of the hops")
     equal(stars_and_verdict(P99)[:2], (False, False), "but not the 99th percentile")
