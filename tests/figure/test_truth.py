@@ -227,7 +227,7 @@ class Figure:
                 endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
                 values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
             if difference and row[7].endswith(" better"):
-                assert row[7] == f"{self.variants[statistics.fmean(values) < 0]} better", f"{row} names the larger value"
+                assert row[7] == f"{self.variants[statistics.fmean(values) < 0]} better", f"{row} is the larger one"
             if difference and row[7].endswith(("not comparable", "unclear", " better")):
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]

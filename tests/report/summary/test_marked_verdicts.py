@@ -110,6 +110,15 @@ def floods_under_churn():
           "the one that does not wait is faster")
 
 
+def gossip_serves_restarted_nodes():
+    """GossipSub does not declare that it catches up, but it announces recent publications to a node that returns."""
+    study("[overlay] kind = random-regular; degree = 8; nodes = 50; [network] latency = uniform(50 ms, 250 ms); "
+          "[workload w] interval = 500 ms; publications = 30; "
+          "[failure f] kind = churn; session = exponential(8 s); downtime = exponential(2 s); "
+          "[variant flood]; [variant gossipsub] protocol.kind = gossipsub; overlay.degree = 16")
+    equal(stars_and_verdict(P99), (False, False, NONE), "a flood does not beat it by leaving these nodes out")
+
+
 starred_tails_can_lose()
 lower_bounds_can_lose()
 one_miss_hides_the_maximum()
@@ -117,4 +126,5 @@ report_names_the_mean_of_maxima()
 own_crash_earns_no_star()
 catching_up_is_not_punished()
 floods_under_churn()
+gossip_serves_restarted_nodes()
 end()
