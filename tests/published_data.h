@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Published data sets that are too large for the repository, or may not be copied.  TEST_DATA names their directory. */
+/* Published data sets that are too large for the repository, or may not be copied.  TEST_DATA names their directory,
+ * and tests/README.md lists their sources. */
 #pragma once
 #include <glib.h>
 #include <stdbool.h>

@@ -187,7 +187,7 @@ static void wrong_traces_are_refused(void)
     }
 }
 
-/* The counts are in data/README.md.  For the Failure Trace Archive, only sessions between two failures count. */
+/* tests/README.md lists the sources.  For the Failure Trace Archive, only sessions between two failures count. */
 static void shared_files_have_the_documented_counts(void)
 {
     static const struct { const char *name; TraceFormat format; uint32_t nodes; uint64_t lines, sessions; } rows[] = {

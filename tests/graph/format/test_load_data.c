@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Files of real networks, if they are installed.  The expected counts come from other programs; see the
- * README in their directory. */
+/* Files of real networks, if they are installed.  The expected counts come from other programs.
+ * tests/README.md lists the sources. */
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
