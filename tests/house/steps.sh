@@ -35,6 +35,8 @@ outcome $? "--all runs every check"
 
 FAILING=lint shows 1 '^FAILED .* lint-changes' "a step that fails in the background fails the whole" .ci/run
 FAILING=WHICH=medium shows 1 '^ok .* asan-quick' "the steps after a failed one still run" .ci/run
+TEST_DATA=/srv/sets shows 0 'data sets .* /srv/sets' "it names the directory of the published data sets" .ci/run quick
+TEST_DATA='' shows 0 'skipped: TEST_DATA .*/data' "or says where it has looked for them" .ci/run quick
 shows 0 '^lint ' "the steps can be listed" .ci/run --list
 shows 2 "no step 'lnt'" "an unknown step is refused" .ci/run lint lnt
 
