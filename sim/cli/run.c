@@ -132,7 +132,7 @@ static void hint_at_choose(const char *path, const char *const *overrides, GErro
                                        plugins);
 }
 
-/* Reading results prints the corrections that concern them, and these explain why their values have changed. */
+/* Reading results prints the note on their version, which names the page that explains changed values. */
 static void print_corrections(const char *place)
 {
     g_autoptr(GError) ignored = NULL;

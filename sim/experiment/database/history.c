@@ -52,8 +52,9 @@ char **history_notes(sqlite3 *db)
 
         g_autofree char *runs = mixed ? g_strdup_printf("%d of these %d runs", sqlite3_column_int(row, 1), (int)mixed)
                                       : g_strdup("these results");
-        add(notes, g_strdup_printf("Version %s of Banyan computed %s; the release notes list what has changed since, "
-                                   "and 'run --update' repeats the runs with version %s.",
+        add(notes, g_strdup_printf("Version %s of Banyan computed %s; the release notes and "
+                                   "docs/details/corrections.md list what has changed since, and 'run --update' "
+                                   "repeats the runs with version %s.",
                                    version, runs, BANYAN_VERSION));
     }
 
