@@ -80,7 +80,7 @@ equal(files([text("plot", "out")])[0], "summary", "a pipe keeps its order")
 for sections, answer, main, what in [
         (SLOW_NODE, "", "latency-over-time", "only the latency changes"),
         (SLOW_NODE + LOSSY, "", "latency-over-time", "the delivery ratio only varies by chance"),
-        (SLOW_NODE + LOSSY + CRASH.replace("failure f", "failure g"), "", "time", "noise could hide the dip of a crash"),
+        (SLOW_NODE + LOSSY + CRASH.replace("failure f", "failure g"), "", "time", "noise could hide a crash"),
         (SLOW_NODE.replace("nodes = 2", "nodes = 4") + "[variant a]\nscenario.deadline = 200 ms\n" + LOSSY,
          "", "time", "a delay makes a variant miss its deadline"),
         (CRASH.replace("nodes = 2", "nodes = 4").replace("crash", "mute"), "", "summary", "a failure changes nothing"),

@@ -88,6 +88,9 @@ stated = float(re.search(r"shifted .*? ([\d.]+) percentage points", caption("tim
 check(len(drawn) == 2 and all(0.8 * stated < abs(y - 70) < stated + 0.02 for y in drawn),
       "equal curves below 100 % are shifted by what the caption states", f"{drawn}, {stated}")
 
+draw("kind = crash\nnodes = 1\n" + THREE)
+check(points("time", "chain")[-1][1] == 0 > layout("time", "yaxis")[0][0], "the x axis does not hide a curve at 0")
+
 for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes crash"),
                        (CRASH, "node 8 crashes"),
                        ("kind = crash\ncount = 3\n", "3 nodes crash"),
@@ -101,6 +104,39 @@ for count, has_bands in (2, True), (3, False):
     draw("kind = crash\ncount = 1\n" + "".join(f"[variant v{i}]\n" for i in range(count)), runs=4)
     bands = next(row[3] for row in table("time.labels") if row[0] == "bands")
     equal((bands == "1", "omitted" in caption("time")), (has_bands, not has_bands), f"{count} bands that overlap")
+
+run(write("s.ini", """[scenario]
+defaults = 3
+replications = 1
+duration = 60 s
+[network]
+latency = 5 ms
+[overlay]
+nodes = 2
+[process client]
+node = 0
+[process server]
+node = 1
+[rpc api]
+server = server
+semantics = maybe
+[rpc-client calls]
+processes = client
+rpc = api
+calls = 1200
+arrivals = exponential(50 ms)
+loop = open
+attempt-timeout = 300 ms
+[failure outage]
+kind = crash
+nodes = 1
+at = 10 s
+recover-after = 3 s
+"""), "-j", 1)
+text("plot", "out")
+rates = points("completed-over-time")
+during = [rate for (start, rate), (stop, _) in itertools.pairwise(rates) if start < 11.5 < stop]
+check(during == [0] and len(rates) < 100, "a smoothed rate is 0 while the server is down", str(rates))
 
 LABELS = ["tree", "a tree with repair and retransmission", "WWWWWWWW", "mesh", "gossip-with-hyphens-and-no-blanks",
           "f", "the seventh", "push-pull, every 500 ms"]

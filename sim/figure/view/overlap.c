@@ -251,15 +251,25 @@ static void move_inside(const PlotCurves *chart, const Lane *lanes, guint bundle
     }
 }
 
+static bool lie_on_x_axis(const PlotCurves *chart, const PlotCurvePoint *a, const PlotCurvePoint *b)
+{
+    return height_of(chart, fmax(a->value, b->value)) < lane_width(chart) / 2;
+}
+
+/* Makes room for the lanes, and below a curve that the x axis would hide among others. */
 static void extend_axis(PlotCurves *chart)
 {
     Extent heights = EXTENT_EMPTY;
-    for (guint c = 0; c < chart->curves->len; c++)
-        add_heights(chart, curve_of(chart, c), &heights);
+    bool is_hidden = false;
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = curve_of(chart, c);
+        add_heights(chart, curve, &heights);
+        is_hidden |= chart->roles->names->len > 1 && overlap_share(chart, curve, curve, lie_on_x_axis) >= LONG_SHARE;
+    }
 
     const PlotAxis before = chart->y;
-    if (heights.least < -SLACK)
-        chart->y.low = value_at(&before, heights.least - lane_width(chart));
+    if (heights.least < -SLACK || is_hidden)
+        chart->y.low = value_at(&before, fmin(heights.least, 0) - 2 * lane_width(chart));
     if (heights.most > 1 + SLACK)
         chart->y.high = value_at(&before, heights.most + lane_width(chart) / 2);
     if (chart->y.low != before.low || chart->y.high != before.high)

@@ -134,13 +134,17 @@ static Estimate mean_of(const Reading *readings, guint count, bool share)
     return mean;
 }
 
+static bool is_rate(const Binning *binning)
+{
+    return binning->series.kind == SERIES_COUNTED || binning->series.kind == SERIES_RATE;
+}
+
 /* Where the stair of a step begins.  The series does not say when in a step its value changed, so the previous value
  * holds until a failure starts or ends, unless that value is itself a mixture of two states. */
 static double stair_start(const PlotCurve *curve, const Binning *binning, int step)
 {
     double length = binning->length, start = fmax(step - 1, 0) * length;
-    bool is_rate = binning->series.kind == SERIES_COUNTED || binning->series.kind == SERIES_RATE;
-    if (!curve->points->len || is_rate) /* the area below a rate is its count */
+    if (!curve->points->len || is_rate(binning)) /* the area below a rate is its count */
         return start;
 
     bool follows_mixture = first_change(curve, start - length, start) > start - length;
@@ -231,8 +235,12 @@ static int find_due(const PlotCurves *chart, const PlotCurve *curve, Binning *bi
 /* True if the step `next` is not averaged with those from `first` on. */
 static bool is_apart(const PlotCurve *curve, const Binning *binning, int first, int next)
 {
-    return next - first >= binning->joined ||
-           !isnan(first_change(curve, first * binning->length, next * binning->length));
+    if (next == first)
+        return false;
+
+    /* In a rate, the step in which a failure starts or ends mixes both states, so it stands alone. */
+    double from = (is_rate(binning) ? first - 1 : first) * binning->length;
+    return next - first >= binning->joined || !isnan(first_change(curve, from, next * binning->length));
 }
 
 static guint runs_among(GArray *readings)
