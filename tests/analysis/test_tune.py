@@ -70,10 +70,10 @@ exact = ask("tune", shapes)
 equal((exact["best"]["variant"], exact["runner_up"]["variant"]), ("ring", "all"), "a goal of exactly 100 %")
 check(abs((1 - exact["miss_bound"]) ** 60 - 0.05) < 1e-9, "its bound is that of 60 runs without a miss", exact)
 says(0, "met it in all 60 runs, but more runs could still show", "the screen claims no proof", "tune", shapes)
-# No miss allows for -ln(0.025) = 3.69 more cut-off nodes; the ring has 6 receivers, so 99 % needs 62 runs.
+# No miss allows for -ln(0.025) = 3.69 more events.  Each costs one of 10 publications, so 99 % needs 37 runs.
 with open(shapes, encoding="utf-8") as file:
     nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99 %")))
-check(min(s["confirming_runs"] for s in nines["settings"] if s["variant"] == "ring") >= 62, "no miss is no proof",
+check(min(s["confirming_runs"] for s in nines["settings"] if s["variant"] == "ring") >= 37, "no miss is no proof",
       nines)
 with open(shapes, "a", encoding="utf-8") as longer:
     longer.write("of = all\n")

@@ -96,5 +96,5 @@ for op, status in ("ge", 0), ("eq", 0), ("lt", 3):
          expecting(f"of = ring; against = star; op = {op}; value = 10 %", shapes="star ring", nodes=11,
                    fail="link-cut; links = 0-1"), "run", allowed=(status,))
 case("tools/expect-two-equal-runs", equal_differences, 2, is_proven=False)
-case("tools/expect-three-equal-runs", equal_differences, 3, is_proven=True)
+case("tools/expect-five-equal-runs", equal_differences, 5, is_proven=True)
 end()
