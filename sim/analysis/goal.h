@@ -49,6 +49,10 @@ char *goal_unproven_text(const GoalJudgement *judgement);
 /* Returns the note for a goal that only a lower bound meets.  Free it. */
 char *goal_bound_note(const Expect *goal);
 
+/* Returns the note that a search by the interruption favours slow settings; NULL if there is a deadline, or if neither
+ * a goal (Expect *) nor the cost is the interruption.  Free it. */
+char *goal_lateness_note(const GPtrArray *goals, const char *cost, const Scenario *scenario);
+
 /* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
  * interval can prove it; it is met if no run misses it. */
 bool goal_is_exact(const Expect *goal);

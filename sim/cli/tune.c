@@ -35,6 +35,10 @@ static GPtrArray *notices_of(const Tuning *tuning)
         notices_add(notices, NOTICE_NOTE, "%s", bound);
     }
 
+    g_autofree char *lateness = goal_lateness_note(tuning->plan->expects, tuning->metric, tuning->plan->scenarios[0]);
+    if (lateness)
+        notices_add(notices, NOTICE_NOTE, "%s", lateness);
+
     g_autofree char *stream = expectation_stream_note(tuning->plan, tuning->samples);
     if (stream)
         notices_add(notices, NOTICE_NOTE, "%s", stream);

@@ -120,7 +120,9 @@ def searches_need_a_recovery():
     file = scenario(TREE + RELAY + GOAL.format("interruption_ms", "le", 5000) +
                     "[expect reach] metric = delivery_ratio; op = ge; value = 50 % [variant plain] label = plain "
                     "[variant repaired] protocol.repair = grandparent; protocol.heartbeat = 200 ms")
-    tuned = json.loads(text("tune", file, "-o", "tuned", "-j", 1, "--format", "json"))
+    done = banyan("tune", file, "-o", "tuned", "-j", 1, "--format", "json")
+    tuned = json.loads(done.stdout)
+    check("deadline" in done.stderr, "a search without a deadline gets a note", done.stderr)
     equal([setting["verdict"] for setting in tuned["settings"]], ["misses", "meets"], "tune rejects the plain tree")
 
     chosen = json.loads(text("choose", file, "-j", 1, "--format", "json"))
