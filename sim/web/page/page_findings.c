@@ -64,6 +64,8 @@ static void add_metrics_of_series(Topic *topic, const Page *page, const char *se
 {
     const MetricName *declared = measure_find(series);
     if (declared && metric_is_reach(declared)) {
+        if (plot_metric_extent(page->samples, HEADLINE_BEFORE).least < 1)
+            add_metric(topic, page, HEADLINE_BEFORE);
         add_metric(topic, page, headline_metric(page->samples));
         add_metric(topic, page, HEADLINE_AFTER);
         add_metric(topic, page, HEADLINE_END);

@@ -12,6 +12,7 @@ static const struct {
 } terms[] = {
     { "delivery_ratio", "delivery ratio", "delivery ratio over the whole stream", NULL },
     { HEADLINE_OF_FAILURE, "delivery ratio", "delivery ratio during the failure", NULL },
+    { HEADLINE_BEFORE, "delivery ratio of the publications sent before the failure", NULL, NULL },
     { HEADLINE_DURING, "delivery ratio during the failure", NULL, NULL },
     { HEADLINE_AFTER, "delivery ratio after the failure", NULL, NULL },
     { HEADLINE_END, "delivery ratio at the end of the stream", NULL, NULL },

@@ -88,6 +88,11 @@ def failure():
     first = re.search(r"\\subsection\{Results.*?\\begin\{(figure\*?|table\*?)\}", made.read("tex"), re.S)[1]
     equal(first, "figure*", "it spans both columns of a paper")
 
+    early = Report(BASE + TREE + MID_STREAM.replace("at = 2.05 s", "at = 2.001 s"))
+    before, = set(early.column("before").values())    # no repair helps this publication
+    check(float(before) < 100 and (before, "both") in stated(early.above("time")),
+          "the text has the misses of a publication that the crash met on its way", before)
+
     slow = MID_STREAM + "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s"
     equal(Report(BASE + TREE + slow).figures[:2], ["time", "latency-over-time"], "the latency over time follows")
 
