@@ -107,8 +107,9 @@ def several_receivers() -> None:
 def comparison() -> None:
     run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
     equal(compared_metrics(), LEADING, "they lead")
-    ratio, _, time = cells_of("compare", "out")[0]
-    check(ratio[1:4] == ["100.0", "100.0", "0"] and time[3].startswith("+"), "compare shows them", (ratio, time))
+    _, time = cells_of("compare", "out")[0]
+    sentence = text("compare", "out").partition("─")[0].rpartition("There is")[2]    # both complete all their work
+    check("100.0" in sentence and time[3].startswith("+"), "compare shows them", (sentence, time))
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     drawn = Path("out/plots/data/summary.tsv").read_text(encoding="utf-8")
     check(all(metric in drawn for metric in LEADING), "it has all panels", drawn)
