@@ -80,9 +80,11 @@ def variants():
 def sweep():
     start(write("b.ini", SWEEP + "[plot own]\ny = bytes_per_byte\n"))
     equal(text("plot", "out").split(), ["out/plots/own.svg", "out/plots/summary.svg"], "a pipe gets the main paths")
-    lines = [line.split(maxsplit=1) for line in on_terminal("plot", "out").splitlines() if ".svg" in line]
-    equal(sorted(name for name, _ in lines), images(), "a terminal gets all figures, each with a description")
-    check(dict(lines)["nodes-reached.svg"].startswith("delivery ratio versus"), "which names its axes", lines)
+    screen = on_terminal("plot", "out")
+    equal(sorted(word.rstrip(",") for word in screen.split() if ".svg" in word), images(),
+          "a terminal gets all figures")
+    own = next(line for line in screen.splitlines() if line.startswith("own.svg"))
+    check("per byte delivered versus" in own, "and the axes of the user's own", screen)
 
     text("plot", "out", "--metric", "bytes_per_byte,connected_least")
     check(all(table("own" + part) == table("metric-bytes_per_byte" + part) for part in ("", ".layout")),
