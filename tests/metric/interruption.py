@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A second computation of interruption_ms, interruption_open and interruption_limit_ms, from the stored deliveries.
 
-It needs `[record] deliveries = yes`, and one workload that goes to all nodes.  It reads `kind` and `at` of the failures
+It needs `[record] deliveries = yes`, and one workload that goes to all nodes.  Its one source must be up at first, and
+the run must go on for one limit after the last publication.  It reads `kind` and `at` of the failures
 from the scenario that the results keep; `at` must be a time or uniform(a, b).  All times are whole nanoseconds."""
 import json
 import re

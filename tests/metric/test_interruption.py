@@ -54,6 +54,22 @@ def without_damage():
     has_no_value("nothing was delivered before", OUTAGE + "[network] loss = 100 %")
 
 
+def the_ends_of_the_stream():
+    cut = "[scenario] duration = 9.005 s"
+    expect("the end of the run interrupts nobody", OUTAGE + cut, interruption_ms=3000, interruption_open=0)
+    expect("nor does it with a deadline", OUTAGE + cut + "; deadline = 2 s", interruption_ms=3000, interruption_open=0)
+    expect("lasting damage still grows", RELAY + cut, interruption_ms=5000, interruption_open=1)
+    expect("a source that starts late does not lower the level",
+           OUTAGE + "[failure g] kind = crash; nodes = 0; at = 0 s; recover-after = 1.5 s", interruption_ms=3000)
+
+
+def several_sources():
+    in_turn = "[overlay] nodes = 4 [workload w] source = 0, 1"
+    expect("the stream goes on while one source is up", in_turn + RELAY + "; nodes = 0",
+           interruption_ms=0, interruption_open=0, publications_skipped=3)
+    expect("it stops while all are down", in_turn + OUTAGE + "; nodes = 0, 1", interruption_ms=3000)
+
+
 def several_streams():
     fast = "[workload back] kind = publish; source = 2; publications = 40; interval = 250 ms"
     expect("the slow workload misses 3 × 1 s, and the fast one 10 × 0.25 s",
@@ -105,6 +121,8 @@ def same_on_all_paths():
 one_stream()
 receivers_that_go_down()
 without_damage()
+the_ends_of_the_stream()
+several_sources()
 several_streams()
 random_intervals()
 erasure_codes()

@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "world/availability.h"
 #include "world/changes.h"
 #include "world/observe/measure/timeliness.h"
 
@@ -22,6 +23,11 @@ typedef struct {
     SimTime time; /* SIM_NEVER: no failure can begin in this stream */
     bool strikes; /* false if the failures miss this run */
 } Onset;
+
+typedef struct {
+    SimTime late;  /* the longest latency that is on time */
+    SimTime drain; /* a publication counts only if the run goes on for so long */
+} Limits;
 
 /* The share of the receivers that had each publication within the limit. */
 typedef struct {
@@ -85,12 +91,9 @@ static Onset onset_of(const World *world, const SimTime *strikes, SimTime first,
 
 /* ---- shares ---- */
 
-/* Returns the longest latency that is on time; -1 if nothing made before the failure was delivered. */
-static SimTime limit_of(const World *world, const GPtrArray *stream, SimTime failure)
+/* Returns the limit of lateness without a deadline; -1 if nothing made before the failure was delivered. */
+static SimTime usual_limit(const GPtrArray *stream, SimTime failure)
 {
-    if (world->scenario->settings.deadline >= 0)
-        return world->scenario->settings.deadline;
-
     g_autofree double *means = g_new(double, stream->len);
     size_t count = 0;
     for (guint i = 0; i < stream->len && publication_at(stream, i)->public.published < failure; i++)
@@ -103,18 +106,56 @@ static SimTime limit_of(const World *world, const GPtrArray *stream, SimTime fai
     return timeliness_round_up((SimTime)fmin(LATE_FACTOR * means[(count - 1) / 2], 0x1p62));
 }
 
-static void shares_read(const World *world, const GPtrArray *stream, SimTime failure, SimTime limit, Shares *shares)
+/* Returns the nodes that publish in a stream, as NodeId. */
+static GArray *sources_of(const World *world, const GPtrArray *stream)
 {
+    GArray *sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree uint64_t *is_listed = g_new0(uint64_t, world->words + 1);
     for (guint i = 0; i < stream->len; i++) {
+        NodeId source = publication_at(stream, i)->public.source;
+        if (!bit_get(is_listed, source))
+            g_array_append_val(sources, source);
+        bit_set(is_listed, source);
+    }
+    return sources;
+}
+
+static bool all_are_down(const World *world, const GArray *nodes, SimTime time)
+{
+    for (guint i = 0; i < nodes->len; i++)
+        if (up_at(world, g_array_index(nodes, NodeId, i), time))
+            return false;
+    return true;
+}
+
+/* While another source is up, the stream goes on, and a skipped publication has no receivers. */
+static OnTime counts_of(const World *world, const PublicationState *publication, const GArray *sources, SimTime limit)
+{
+    if (!publication->skipped)
+        return timeliness_within(world, publication, limit);
+    return (OnTime){ .receivers = all_are_down(world, sources, publication->public.published) };
+}
+
+static void shares_read(const World *world, const GPtrArray *stream, SimTime failure, Limits limits, Shares *shares)
+{
+    /* A source that starts late must not lower the level. */
+    guint first = 0;
+    while (first < stream->len && publication_at(stream, first)->skipped)
+        first++;
+
+    g_autoptr(GArray) sources = sources_of(world, stream);
+    for (guint i = first; i < stream->len; i++) {
         const PublicationState *publication = publication_at(stream, i);
-        OnTime counts =
-            publication->skipped ? (OnTime){ .receivers = 1 } : timeliness_within(world, publication, limit);
+        if (world->end - publication->public.published < limits.drain)
+            break;
+
+        OnTime counts = counts_of(world, publication, sources, limits.late);
         if (!counts.receivers)
             continue;
 
         SimTime lead = failure - publication->public.published;
         double share = (double)counts.on_time / (double)counts.receivers;
-        g_array_append_val(lead >= limit ? shares->before : shares->later, share);
+        g_array_append_val(lead >= limits.late ? shares->before : shares->later, share);
         shares->has_receiver |= lead <= 0;
     }
 }
@@ -192,14 +233,18 @@ static Interruption judge_shares(const Shares *shares, bool strikes, double inte
 
 static Interruption stream_measure(const World *world, const GPtrArray *stream, Onset onset, SimTime length)
 {
-    SimTime limit = limit_of(world, stream, onset.time);
-    if (limit < 0)
+    SimTime usual = usual_limit(stream, onset.time);
+    if (usual < 0)
         return (Interruption){ .measured = false };
+
+    SimTime deadline = world->scenario->settings.deadline;
+    SimTime limit = deadline >= 0 ? deadline : usual;
+    Limits limits = { .late = limit, .drain = MIN(limit, usual) };
 
     g_autoptr(GArray) before = g_array_new(FALSE, FALSE, sizeof(double));
     g_autoptr(GArray) later = g_array_new(FALSE, FALSE, sizeof(double));
     Shares shares = { .before = before, .later = later };
-    shares_read(world, stream, onset.time, limit, &shares);
+    shares_read(world, stream, onset.time, limits, &shares);
 
     Interruption interruption = judge_shares(&shares, onset.strikes, (double)length / MAX(stream->len - 1, 1));
     interruption.limit = limit;
