@@ -107,6 +107,9 @@ shows 0 'copies: copies per neighbor' "explain describes the protocol of a plug-
 shows 0 'banyan run star.ini --plugin .*echo.so' "check accepts a scenario with a plug-in" "$BANYAN" check star.ini --plugin echo.so
 sed 's/^kind = echo/kind = flood/; s/^copies.*//; $a [variant a]\nprotocol.kind = flood\n[variant b]\nprotocol.kind = echo' star.ini > two.ini
 shows 0 '^b,a,' "compare runs a scenario with a plug-in" "$BANYAN" compare two.ini --format csv --plugin echo.so
+shows 0 'messages after the first' "compare describes a plug-in's metric in stored results" \
+    "$BANYAN" compare results/two --metric echo_repeated --plugin echo.so
+shows 0 '^b,a,' "stored results do not need the plug-in" "$BANYAN" compare results/two --format csv --plugin none.so
 for command in 'list protocols' 'explain echo' 'check star.ini' 'compare star.ini'; do
     shows 2 'cannot open shared object' "${command%% *} refuses a missing file" "$BANYAN" $command --plugin none.so
 done
