@@ -119,9 +119,14 @@ PyTypeObject router_type = {
 
 static PyObject *list_of(const NodeId *nodes, uint32_t count)
 {
-    PyObject *tuple = tuple_of(nodes, count);
-    PyObject *list = tuple ? PySequence_List(tuple) : NULL;
-    Py_XDECREF(tuple);
+    PyObject *list = PyList_New(count);
+    for (uint32_t i = 0; list && i < count; i++) {
+        PyObject *number = PyLong_FromLong(nodes[i]);
+        if (number)
+            PyList_SET_ITEM(list, i, number);
+        else
+            Py_CLEAR(list);
+    }
     return list;
 }
 
@@ -136,8 +141,9 @@ static PyObject *forward_call(PyObject *publication, NodeId from, const NodeId *
     Py_XDECREF(list);
     Py_XDECREF(sender);
 
-    bool returns_peers = result && (PyList_Check(result) || PyTuple_Check(result) || PyAnySet_Check(result));
-    if (!returns_peers)
+    if (!result || result == Py_None)
+        return result;
+    if (!PyList_Check(result) && !PyTuple_Check(result) && !PyAnySet_Check(result))
         return result;
     Py_DECREF(result);
     return PyObject_CallMethod(turn.run->definition->description, "refuse_returned_peers", NULL);

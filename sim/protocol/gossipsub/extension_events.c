@@ -52,18 +52,27 @@ static void stop(Node *self)
     dispatch->base = NULL;
 }
 
-static void receive(Node *self, NodeId from, const Message *message)
+static void receive_own(Node *self, NodeId from, const Message *message)
 {
     const Extension *extension = extension_of(self);
     Dispatch *dispatch = dispatch_of(self, extension);
 
-    if (message->kind < GOSSIPSUB_KINDS)
-        CALL_BASE(dispatch, receive, self, from, message);
-    else if (extension->own.receive)
+    if (extension->own.receive)
         CALL_OWN(dispatch, extension->own, receive, self, from, message);
     else
         node_fail(self, "a message of kind %u has arrived, but the plug-in has no function receive(); add it",
                   message->kind);
+}
+
+/* No message arrives while a function of the plug-in runs, so those of GossipSub need no Dispatch. */
+static void receive_basic(Node *self, NodeId from, const Message *message)
+{
+    (message->kind < GOSSIPSUB_KINDS ? gossipsub_basic.receive : receive_own)(self, from, message);
+}
+
+static void receive_deployed(Node *self, NodeId from, const Message *message)
+{
+    (message->kind < GOSSIPSUB_KINDS ? protocol_gossipsub.receive : receive_own)(self, from, message);
 }
 
 static void timer(Node *self, uint32_t tag)
@@ -107,7 +116,7 @@ void extension_set_events(Protocol *protocol, Version version)
 
     protocol->start = starts[version];
     protocol->stop = stop;
-    protocol->receive = receive;
+    protocol->receive = version <= VERSION_BASIC ? receive_basic : receive_deployed;
     protocol->timer = timer;
     protocol->neighbor_up = neighbor_up;
     protocol->neighbor_down = neighbor_down;
