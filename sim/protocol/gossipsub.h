@@ -12,6 +12,8 @@
  * - The tags of its timers are below GOSSIPSUB_TAGS.
  * Since contract 20. */
 #pragma once
+#include "protocol/batch.h"
+#include "protocol/connection.h"
 #include "protocol/protocol.h"
 
 enum { GOSSIPSUB_KINDS = 16, GOSSIPSUB_TAGS = 1 << 29 };
@@ -48,10 +50,20 @@ double gossipsub_key(Node *self, const char *key);
         gossipsub_extend(&(protocol), sizeof(Protocol), &rules, sizeof rules); \
     }
 
-/* With these, an error names the line of the call. */
-#define gossipsub_push(self, to, publication) gossipsub_send_at(G_STRLOC, self, to, publication, false)
-#define gossipsub_announce(self, to, publication) gossipsub_send_at(G_STRLOC, self, to, publication, true)
-
-/* Called by the macros. */
+/* Called by the macros.  gossipsub_at() returns `self`. */
 void gossipsub_extend(const Protocol *protocol, size_t protocol_size, const GossipSubRules *rules, size_t rules_size);
-bool gossipsub_send_at(const char *place, Node *self, NodeId to, uint32_t publication, bool announces);
+Node *gossipsub_at(const char *place, Node *self);
+
+/* These macros change nothing, except that an error names the line of the call. */
+#ifndef GOSSIPSUB_IN_SIMULATOR
+#define gossipsub_push(self, ...) gossipsub_push(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define gossipsub_announce(self, ...) gossipsub_announce(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_after(self, ...) node_after(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send(self, ...) node_send(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_batch(self, ...) node_send_batch(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_either(self, ...) node_send_either(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_neighbor(self, ...) node_send_neighbor(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_neighbors(self, ...) node_send_neighbors(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_priority(self, ...) node_send_priority(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#define node_send_some(self, ...) node_send_some(gossipsub_at(G_STRLOC, self), __VA_ARGS__)
+#endif

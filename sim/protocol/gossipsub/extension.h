@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the rest of the program knows about extensions: the protocols of plug-ins that extend GossipSub. */
 #pragma once
+#define GOSSIPSUB_IN_SIMULATOR
 #include "protocol/gossipsub.h"
 
 /* ---- extension_kind.c ---- */

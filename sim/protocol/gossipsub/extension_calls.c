@@ -70,28 +70,46 @@ static bool send_checked(Node *self, NodeId to, uint32_t publication, bool annou
     return sent;
 }
 
-bool gossipsub_send_at(const char *place, Node *self, NodeId to, uint32_t publication, bool announces)
+Node *gossipsub_at(const char *place, Node *self)
+{
+    if (kind_is_extension(node_protocol_kind(self)))
+        dispatch_of(self, extension_of(self))->place = place;
+    return self;
+}
+
+void extension_fail(Node *self, const char *place, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    g_autofree char *text = g_strdup_vprintf(format, values);
+    va_end(values);
+
+    node_fail(self, "%s%s%s", place ? place : "", place ? ": " : "", text);
+}
+
+static bool send_or_fail(Node *self, NodeId to, uint32_t publication, bool announces)
 {
     const char *called = announces ? "gossipsub_announce" : "gossipsub_push";
-    if (!dispatch_checked(self, called))
+    Dispatch *dispatch = dispatch_checked(self, called);
+    if (!dispatch)
         return false;
 
+    const char *place = g_steal_pointer(&dispatch->place);
     g_autoptr(GError) error = NULL;
     bool sent = send_checked(self, to, publication, announces, &error);
     if (error)
-        node_fail(self, "%s%s%s(): %s", place ? place : "", place ? ": " : "", called, error->message);
+        extension_fail(self, place, "%s(): %s", called, error->message);
     return sent;
 }
 
-/* The parentheses keep the macros of these names away. */
-bool(gossipsub_push)(Node *self, NodeId to, uint32_t publication)
+bool gossipsub_push(Node *self, NodeId to, uint32_t publication)
 {
-    return gossipsub_send_at(NULL, self, to, publication, false);
+    return send_or_fail(self, to, publication, false);
 }
 
-bool(gossipsub_announce)(Node *self, NodeId to, uint32_t publication)
+bool gossipsub_announce(Node *self, NodeId to, uint32_t publication)
 {
-    return gossipsub_send_at(NULL, self, to, publication, true);
+    return send_or_fail(self, to, publication, true);
 }
 
 bool gossipsub_in_mesh(Node *self, NodeId other, uint32_t group)

@@ -8,6 +8,7 @@
     do { \
         const char *before = (dispatch)->function; \
         (dispatch)->function = (name); \
+        (dispatch)->place = NULL; \
         if (callback) \
             (callback)(__VA_ARGS__); \
         (dispatch)->function = before; \
@@ -161,25 +162,26 @@ void extension_duplicate(Node *self, const Message *copy, NodeId from)
 
 void extension_check_message(Node *self, const Message *message)
 {
-    const char *function = dispatch_of(self, extension_of(self))->function;
+    Dispatch *dispatch = dispatch_of(self, extension_of(self));
+    const char *function = dispatch->function, *place = g_steal_pointer(&dispatch->place);
     if (!function)
         return;
 
     if (message->flags & MESSAGE_PAYLOAD)
-        node_fail(self, "%s() sends a publication past GossipSub; use gossipsub_push()", function);
+        extension_fail(self, place, "%s() sends a publication past GossipSub; use gossipsub_push()", function);
     else if (message->kind < GOSSIPSUB_KINDS)
-        node_fail(self,
-                  "%s() sends a message of kind %u, which is reserved for GossipSub; number your kinds from "
-                  "GOSSIPSUB_KINDS (%d) on",
-                  function, message->kind, GOSSIPSUB_KINDS);
+        extension_fail(self, place,
+                       "%s() sends a message of kind %u, which is reserved for GossipSub; number your kinds from "
+                       "GOSSIPSUB_KINDS (%d) on",
+                       function, message->kind, GOSSIPSUB_KINDS);
 }
 
 void extension_check_timer(Node *self, uint32_t tag)
 {
-    const char *function = dispatch_of(self, extension_of(self))->function;
-    if (function && tag >= GOSSIPSUB_TAGS)
-        node_fail(self,
-                  "%s() sets a timer with the tag %u, which is reserved for GossipSub; use a tag below "
-                  "GOSSIPSUB_TAGS (2^29)",
-                  function, tag);
+    const Dispatch *dispatch = dispatch_of(self, extension_of(self));
+    if (dispatch->function && tag >= GOSSIPSUB_TAGS)
+        extension_fail(self, dispatch->place,
+                       "%s() sets a timer with the tag %u, which is reserved for GossipSub; use a tag below "
+                       "GOSSIPSUB_TAGS (2^29)",
+                       dispatch->function, tag);
 }

@@ -29,6 +29,7 @@ struct Extension {
 typedef struct {
     const Protocol *base; /* the implementation of GossipSub; NULL before start() */
     const char *function; /* the name of the plug-in's function that is running; NULL: GossipSub's code is */
+    const char *place;    /* file and line of the plug-in's current call, from gossipsub_at(); may be NULL */
 } Dispatch;
 
 static inline const Extension *extension_of(const Node *self)
@@ -43,6 +44,9 @@ static inline Dispatch *dispatch_of(Node *self, const Extension *extension)
 
 /* Gives a version the functions that pass each event to GossipSub, to the plug-in, or to both. */
 void extension_set_events(Protocol *protocol, Version version);
+
+/* Ends the run because of a call of the plug-in.  `place` may be NULL. */
+void extension_fail(Node *self, const char *place, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* For GossipSubAccess. */
 bool extension_key_yields(const Param *key);

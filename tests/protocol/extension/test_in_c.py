@@ -40,10 +40,11 @@ says(0, "ethereum/consensus-specs", "explain has the presets", "explain", "mine"
 for model in [], ["protocol.preset=go", "protocol.over=connection"]:
     fails("stranger", f"{place('gossipsub_push(self, 3')}: gossipsub_push(): node 3 is not a neighbor", *model)
     fails("lacked", f"{place('gossipsub_push(self, from')}: gossipsub_push(): this node does not have", *model)
-    fails("kind", "forward() sends a message of kind 3, which is reserved", *model)
+    fails("kind", f"{place('node_send(self, peer, &control')}: forward() sends a message of kind 3, which is reserved",
+          *model)
 fails("unknown", f"{place('gossipsub_announce(')}: gossipsub_announce(): there is no publication 77")
-fails("payload", "use gossipsub_push()")
-fails("tag", "forward() sets a timer with the tag 536870912, which is reserved")
+fails("payload", f"{place('node_send(self, peer, message')}: forward() sends a publication past GossipSub")
+fails("tag", f"{place('node_after(self, 0')}: forward() sets a timer with the tag 536870912, which is reserved")
 fails("key", "unknown key 'degree'")
 
 refused('{ "wait",', '{ "d-low",', "GossipSub has the key 'd-low'")
