@@ -29,7 +29,7 @@ typedef struct {
 
 /* Send a copy of a publication, or an IHAVE for it, to a neighbor.  They send nothing and return false if
  * - the neighbor has sent IDONTWANT, or its send queue is full,
- * - the connection is broken, or a dynamic overlay has no such link, or
+ * - the connection is broken, or a dynamic overlay has no such link (which gives a note), or
  * - the publication is not validated yet, or has left the cache.
  * The run ends with an error if the node lacks the publication, or if a static overlay has no such link. */
 bool gossipsub_push(Node *self, NodeId to, uint32_t publication);

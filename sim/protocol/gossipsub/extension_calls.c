@@ -4,6 +4,7 @@
 #include "protocol/built_in.h"
 #include "protocol/fail.h"
 #include "protocol/gossipsub/extension_private.h"
+#include "protocol/note.h"
 
 /* Returns NULL, and ends the run, if the protocol is no extension. */
 static Dispatch *dispatch_checked(Node *self, const char *called)
@@ -35,15 +36,33 @@ bool gossipsub_is_neighbor(const Node *self, NodeId other)
     return low < degree && node_neighbor(self, low) == other;
 }
 
-/* Sets *error if a call has sent nothing because of a mistake.  On a dynamic overlay, a neighbor can leave while the
- * plug-in waits, so this is none. */
-static void find_mistake(Node *self, const Relay *relay, NodeId to, uint32_t publication, GError **error)
+/* On a dynamic overlay, a neighbor can leave while the plug-in waits, so a missing link need not be a mistake. */
+static void note_missing_link(Node *self, Dispatch *dispatch, NodeId to, uint32_t publication)
 {
-    if (!relay->has_seen(self, publication) && !node_has(self, publication))
+    if (dispatch->has_noted || relay_of(dispatch)->in_mesh(self, to, node_publication(self, publication)->group))
+        return;
+
+    dispatch->has_noted = true;
+    node_note(self, "missing-link",
+              "the plug-in pushed or announced to a node that was not a neighbor at that time, so nothing was sent.  "
+              "The overlay is dynamic; if this is not intended, choose among the current neighbors.");
+}
+
+/* Sets *error if a call has sent nothing because of a mistake. */
+static void find_mistake(Node *self, Dispatch *dispatch, NodeId to, uint32_t publication, GError **error)
+{
+    if (!relay_of(dispatch)->has_seen(self, publication) && !node_has(self, publication)) {
         error_set(error, SIM_ERROR_RANGE,
                   "this node does not have publication %u; use one that it got in forward() or duplicate()",
                   publication);
-    else if (!node_overlay_is_dynamic(self) && !gossipsub_is_neighbor(self, to))
+        return;
+    }
+    if (gossipsub_is_neighbor(self, to))
+        return;
+
+    if (node_overlay_is_dynamic(self))
+        note_missing_link(self, dispatch, to, publication);
+    else
         error_set(error, SIM_ERROR_RANGE, "node %u is not a neighbor of node %u; use one of the peers or neighbors", to,
                   node_id(self));
 }
@@ -60,13 +79,12 @@ static bool send_checked(Node *self, NodeId to, uint32_t publication, bool annou
     if (!dispatch->base)
         return false;
 
-    const Relay *relay = relay_of(dispatch);
     const char *function = g_steal_pointer(&dispatch->function);
-    bool sent = relay->send(self, to, publication, announces);
+    bool sent = relay_of(dispatch)->send(self, to, publication, announces);
     dispatch->function = function;
 
     if (!sent)
-        find_mistake(self, relay, to, publication, error);
+        find_mistake(self, dispatch, to, publication, error);
     return sent;
 }
 

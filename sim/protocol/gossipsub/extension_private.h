@@ -30,6 +30,7 @@ typedef struct {
     const Protocol *base; /* the implementation of GossipSub; NULL before start() */
     const char *function; /* the name of the plug-in's function that is running; NULL: GossipSub's code is */
     const char *place;    /* file and line of the plug-in's current call, from gossipsub_at(); may be NULL */
+    bool has_noted;       /* the node has given the note about a missing link */
 } Dispatch;
 
 static inline const Extension *extension_of(const Node *self)

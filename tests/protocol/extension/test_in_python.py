@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from fixture import EXAMPLES, HAS_PYTHON, metrics, settings, small, subclass
-from lab import check, end, equal, query, says, text
+from lab import banyan, check, end, equal, query, says, text
 
 if not HAS_PYTHON:
     print("1..0 # SKIP libpython3-dev is not installed")
@@ -133,6 +133,11 @@ STALE = """
 """
 refused, = metrics(small("cyclon", 60), subclass(STALE), "refused", "scenario.drain=3s")
 check(refused > 0, "on a dynamic overlay, a push to a former neighbor is no mistake")
+for body, is_noted in (STALE, True), (STALE.replace("not self.push(neighbor, self.last)", "0"), False):
+    notes = banyan("run", small("cyclon", 60), "-j1", "--fresh", "--strict", "--plugin", subclass(body),
+                   *settings("scenario.drain=3s", "scenario.settle=5s"))
+    equal((notes.returncode, "the plug-in pushed or announced" in notes.stderr), (0, is_noted),
+          f"only such a push gives a note: {is_noted}")
 
 FORWARD = "def forward(self, publication, sender, peers):\n    "
 for model in [], ["protocol.preset=go"]:
