@@ -345,18 +345,24 @@ static bool lists_incidents(const Sheet *table)
     return false;
 }
 
+static bool title_says_outage(const List *list)
+{
+    const char *title = list->table.titles[list->at[START]];
+    g_autofree char *start = g_strndup(title, strcspn(title, "(["));
+    return title_match(start, "fault|failure|outage|downtime|down|offline|crash|incident") ||
+           title_match(list->table.titles[list->at[END]], "outageduration|downtimeduration") > TITLE_PART;
+}
+
 /* The user decides first, then the titles of the times, then a column of states, which becomes at[STATE]. */
 static RowStates find_states(List *list)
 {
     Sheet *table = &list->table;
     if (list->at[STATE] < table->width) return states_in(table, list->at[STATE], true);
 
-    if (table_source_value(&table->source, "outage_start")) return ROWS_DOWN;
+    if (table_source_value(&table->source, "outage_start") || title_says_outage(list)) return ROWS_DOWN;
 
     const char *title = table->titles[list->at[START]];
     g_autofree char *start = g_strndup(title, strcspn(title, "(["));
-    if (title_match(start, "fault|failure|outage|downtime|down|offline|crash|incident") ||
-        title_match(table->titles[list->at[END]], "outageduration|downtimeduration") > TITLE_PART) return ROWS_DOWN;
     if (table_source_value(&table->source, "event") ||
         title_match(start, "session|join|joined|arrival|login|connected|seen")) return ROWS_UP;
 
@@ -370,7 +376,9 @@ static RowStates find_states(List *list)
         sheet_role(table, "event", c);
         return states;
     }
-    return lists_incidents(table) ? ROWS_DOWN : ROWS_UP;
+
+    /* A list of uptimes can name the incident that ended each. */
+    return lists_incidents(table) && !title_match(start, "up|uptime|online|boot") ? ROWS_DOWN : ROWS_UP;
 }
 
 static void describe_states(const List *list, RowStates states)
@@ -384,7 +392,9 @@ static void describe_states(const List *list, RowStates states)
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
     else if (list->at[STATE] == SHEET_NONE && lists_incidents(&list->table))
-        draft->opposite = "for uptimes, write table(FILE, start = COLUMN, event = none)";
+        draft->opposite = title_says_outage(list)
+                              ? "for uptimes, name the columns start and end, and write table(FILE, event = none)"
+                              : "for uptimes, write table(FILE, start = COLUMN, event = none)";
     else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
         draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
     else if (list->at[STATE] == SHEET_NONE) draft->opposite = "for uptimes, name the columns start and end";

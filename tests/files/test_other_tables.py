@@ -19,4 +19,10 @@ says(2, OFFER, "incidents are no nodes", "topology", "log.csv")
 says(2, OFFER, "the error offers the columns of outages", "check", scenario(TRACE.format("")))
 says(0, "nodes are up 97 %", "incidents are outages", "check", scenario(TRACE.format(TIMES)))
 says(0, "nodes are up 3 %", "unless the scenario objects", "check", scenario(TRACE.format(TIMES + ", event = none")))
+
+ROWS = "k1,east,0,10\nk2,west,40,50\nk3,east,90,100\n"
+write("log.csv", "incident_id,provider,uptime_start,uptime_end\n" + ROWS)
+says(0, "read as uptimes", "the titles of the times decide first", "check", scenario(TRACE.format("")))
+write("log.csv", "incident_id,provider,incident_start,incident_end\n" + ROWS)
+says(0, "name the columns start and end, and", "so 'event = none' is not enough", "check", scenario(TRACE.format("")))
 end()
