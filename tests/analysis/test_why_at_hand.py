@@ -37,4 +37,8 @@ confirm("a timeout below the old heartbeat", SHORT, ["protocol.timeout=2 s", "pr
 confirm("the swept fanout that reaches most, and not the swept number of nodes",
         "[overlay] kind = complete; [protocol] kind = gossip; [sweep] overlay.nodes = 2, 40; protocol.fanout = 1, 9, 3",
         ["protocol.fanout=9"], "delivery_ratio", "AND point LIKE '%40%9%'")
+
+variant, = ask("why", scenario("[overlay] kind = complete; nodes = 60; [protocol] kind = gossip; "
+                               "[sweep] protocol.fanout = 0.25, 0.5, 9"), "-j", 1)["mechanisms"]
+equal([remedy["set"] for remedy in variant["remedies"]], ["protocol.fanout=9"], "a scenario file has its sweep too")
 end()

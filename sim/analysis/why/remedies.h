@@ -12,7 +12,7 @@ typedef struct {
     const char *verb;   /* such as "raise"; NULL: the advice gives the value */
     KeyFactKind fact;   /* 0 unless a kind has declared it */
     const char *effect; /* what it does, in a few words; may be NULL */
-    bool is_swept;      /* the study has runs with this value */
+    bool is_swept;      /* the sweep has this value */
 } RemedyCandidate;
 
 typedef struct {
@@ -62,6 +62,9 @@ bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, Re
 
 /* Puts the swept values first that have helped in the stored runs. */
 void remedy_prepend_swept(GArray *candidates, const Samples *samples, const MissTable *table, uint32_t variant);
+
+/* Returns the last and the first value of each swept key that may be changed (RemedyCandidate).  Free the array. */
+GArray *remedy_sweep_ends(const GArray *candidates, const MissTable *table);
 
 /* ---- remedy_text.c ---- */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The values of the study's own sweep that already prevent the misses. */
+/* The values of the study's own sweep that may prevent the misses. */
 #include <math.h>
 
 #include "analysis/why/remedies.h"
@@ -54,18 +54,37 @@ static bool may_be_changed(const GArray *candidates, const Edit *edit)
     return g_str_equal(edit->section, "protocol");
 }
 
+static RemedyCandidate swept_candidate(const Plan *plan, uint32_t axis, const char *value)
+{
+    const Section *swept = plan->layers->swept->sections->pdata[axis];
+    Edit edit = { .section = g_intern_string(swept->kind),
+                  .name = g_intern_string(swept->name),
+                  .key = g_intern_string(g_array_index(swept->entries, Entry, 0).key),
+                  .value = g_intern_string(value) };
+    return (RemedyCandidate){ .edit = edit, .is_swept = true };
+}
+
 void remedy_prepend_swept(GArray *candidates, const Samples *samples, const MissTable *table, uint32_t variant)
 {
     for (uint32_t axis = table->plan->axis_count; axis-- > 0;) {
-        const Section *swept = table->plan->layers->swept->sections->pdata[axis];
-        Edit edit = { .section = g_intern_string(swept->kind),
-                      .name = g_intern_string(swept->name),
-                      .key = g_intern_string(g_array_index(swept->entries, Entry, 0).key),
-                      .value = g_intern_string(best_value(samples, table, variant, axis)) };
-        if (!edit.value || !may_be_changed(candidates, &edit))
-            continue;
-
-        RemedyCandidate candidate = { .edit = edit, .is_swept = true };
-        g_array_prepend_val(candidates, candidate);
+        RemedyCandidate candidate = swept_candidate(table->plan, axis, best_value(samples, table, variant, axis));
+        if (candidate.edit.value && may_be_changed(candidates, &candidate.edit))
+            g_array_prepend_val(candidates, candidate);
     }
+}
+
+GArray *remedy_sweep_ends(const GArray *candidates, const MissTable *table)
+{
+    const Plan *plan = table->plan;
+    const Point *ends[] = { &plan->points[plan->point_count - 1], &plan->points[0] };
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(RemedyCandidate));
+    for (uint32_t axis = 0; axis < plan->axis_count; axis++) {
+        for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
+            const char *value = ends[i]->values[axis];
+            RemedyCandidate candidate = swept_candidate(plan, axis, value);
+            if (value != plan->points[table->point].values[axis] && may_be_changed(candidates, &candidate.edit))
+                g_array_append_val(found, candidate);
+        }
+    }
+    return found;
 }
