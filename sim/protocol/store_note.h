@@ -7,5 +7,9 @@
  * `publication` is the missing one, or one of about its age; PUBLICATION_NONE stands for the first of the run.
  *
  * The run gets a note if both nodes have been up since that publication, at most half of its deadline has passed,
- * and some delivery is missing in the end. */
+ * and some delivery is missing in the end, without an overload. */
 void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication);
+
+/* Call it when the store of this node has moved past a publication that it never got, although a later one of the same
+ * source has arrived.  The note also needs that this node is a receiver, and that the source has been up since. */
+void node_note_passed_gap(Node *self, const char *key, uint32_t publication);

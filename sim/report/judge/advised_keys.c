@@ -22,6 +22,8 @@ static const struct {
     { REMARK_LATE_REPAIR, "protocol", "heartbeat" },
     { REMARK_NOTE REMARK_STORE "buffer", "protocol", "buffer" },
     { REMARK_NOTE REMARK_STORE "keep", "protocol", "keep" },
+    { REMARK_NOTE REMARK_STORE "window", "protocol", "window" },
+    { REMARK_NOTE REMARK_STORE "availability", "protocol", "availability" },
     { REMARK_NOTE "timeout", "protocol", "timeout" },
     { REMARK_NOTE "send-window", "protocol", "timeout" },
     { REMARK_NOTE "degree", "protocol", "max-degree" },

@@ -56,6 +56,23 @@ def small_buffer():
     check("could not be recovered" not in screen(slow + "1 h") and ratio() == 1, "and its line helps")
 
 
+def small_window():
+    """Node 2 misses 20 publications, of which all others still have 8."""
+    stream = ("[overlay] kind = complete; nodes = 4; [workload w] publications = 40; interval = 1 s; start = 20 s; "
+              "[scenario] drain = 30 s; [failure f] kind = partition; nodes = 2; ")
+    for protocol, key in (("gossip; mode = pull", "keep"), ("mesh-pull; announce = both; period = 1 s", "availability"),
+                          ("tree-mesh", "window")):
+        store = f"; [protocol] kind = {protocol}; {key} = "
+        for outage in "at = 29.5 s; until = 49.5 s", "at = 19.5 s; until = 39.5 s":
+            keys = stream + outage + store
+            check(f"set {key} = 40" in screen(keys + "8") and ratio() < 1, f"{key} is too small with {outage}")
+            check("could not be recovered" not in screen(keys + "40") and ratio() == 1, "the line helps")
+
+        for what, outage in (("a lasting partition", "at = 29.5 s; [workload w] source = 0, 2"),
+                             ("a receiver that was down", "kind = crash; at = 29.005 s; recover-after = 20 s")):
+            check("could not be recovered" not in screen(stream + outage + store + "8"), f"{key}: no note for {what}")
+
+
 def settling_time():
     for command in "run", "compare":
         shown = screen(MESH, *PLUGIN, command=command)
@@ -108,6 +125,7 @@ def timeouts():
 
 
 small_buffer()
+small_window()
 settling_time()
 network_keys()
 links_of_a_file()

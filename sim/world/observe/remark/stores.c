@@ -7,6 +7,7 @@
 #include "world/features/note_topics.h"
 #include "world/observe/remark/remarks.h"
 #include "world/origin.h"
+#include "world/publications.h"
 
 /* Returns a value with which the store holds all publications of the run.  Free it. */
 static char *sufficient_value(const World *world, const Param *key)
@@ -40,9 +41,22 @@ void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_
               param->type == PARAM_COUNT ? "the last" : "those of the last", limit, key, enough);
 }
 
+void node_note_passed_gap(Node *self, const char *key, uint32_t publication)
+{
+    /* A code can make up for a missing packet. */
+    const PublicationState *state = &self->world->publications[publication];
+    if (state->block || state->packets || !node_in_group(self, self->id, state->public.group))
+        return;
+
+    if (up_since(self->world, state->public.source, self->world->now) <= state->public.published)
+        node_note_small_store(self, key, self->id, publication);
+}
+
 void remarks_of_stores(World *world)
 {
-    if (world->seen.all.delivered < world->seen.all.expected)
+    /* A larger store does not cure an overload. */
+    bool has_misses = world->seen.all.delivered < world->seen.all.expected;
+    if (has_misses && !result_has_remark(world->result, REMARK_OVERLOAD))
         return;
 
     GArray *remarks = world->result->remarks;
