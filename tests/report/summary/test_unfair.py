@@ -49,6 +49,8 @@ def small_buffer():
     check(not advised_buffer(restart) and ratio() < 1, "a node that was down is no receiver of what it cannot recover")
     check(not advised_buffer(PARTITION + "at = 0.95 s; until = 2.95 s; [scenario] deadline = 500 ms"),
           "a larger buffer cannot help after the deadline")
+    check(not advised_buffer(PARTITION + "at = 0.95 s; until = 2.95 s; [scenario] deadline = 10 s") and ratio() < 1,
+          "with a deadline, a lowered buffer is intended")
 
     slow = ("[overlay] kind = ring; nodes = 4; [protocol] kind = plumtree; [workload w] publications = 5; "
             "[failure f] kind = crash; nodes = 1; at = 2.5 s; [protocol] keep = ")

@@ -17,6 +17,13 @@ static char *sufficient_value(const World *world, const Param *key)
     return g_strdup_printf("%u", MIN(world->publication_count, (uint32_t)key->max));
 }
 
+static bool is_lowered(Setting store)
+{
+    double usual;
+    return store.param->type == PARAM_COUNT && parse_number(store.param->fallback, &usual, NULL) &&
+           *(const uint32_t *)store.field < usual;
+}
+
 void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication)
 {
     /* A node does not count as a receiver of what was published while it was down. */
@@ -31,8 +38,13 @@ void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_
     if (deadline >= 0 && world->now - since > deadline / 2)
         return;
 
+    /* For the same reason, a scenario with a deadline chooses a small store on purpose. */
     const Param *param = params_find(world->scenario->protocol.variant->params, key);
-    g_autofree char *limit = setting_text((Setting){ param, (const char *)node_config(self) + param->offset });
+    Setting store = { param, (const char *)node_config(self) + param->offset };
+    if (deadline >= 0 && is_lowered(store))
+        return;
+
+    g_autofree char *limit = setting_text(store);
     g_autofree char *enough = sufficient_value(world, param);
     g_autofree char *topic = g_strconcat(REMARK_STORE, key, NULL);
     node_note(self, topic,
