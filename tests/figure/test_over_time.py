@@ -105,7 +105,7 @@ for count, has_bands in (2, True), (3, False):
     bands = next(row[3] for row in table("time.labels") if row[0] == "bands")
     equal((bands == "1", "omitted" in caption("time")), (has_bands, not has_bands), f"{count} bands that overlap")
 
-run(write("s.ini", """[scenario]
+CALLS = """[scenario]
 defaults = 3
 replications = 1
 duration = 60 s
@@ -132,11 +132,22 @@ kind = crash
 nodes = 1
 at = 10 s
 recover-after = 3 s
-"""), "-j", 1)
+"""
+run(write("s.ini", CALLS), "-j", 1)
 text("plot", "out")
 rates = points("completed-over-time")
 during = [rate for (start, rate), (stop, _) in itertools.pairwise(rates) if start < 11.5 < stop]
 check(during == [0] and len(rates) < 100, "a smoothed rate is 0 while the server is down", str(rates))
+
+# 400 calls, one every 50 ms, take 20 s.  A step lasts 0.6 s.
+STEADY = CALLS.replace("1200", "400").replace("exponential(50 ms)", "50 ms")
+for scenario, rate, what in [(STEADY, 20, "after a recovery"), (STEADY.replace("recover-after = 3 s", ""), 0, "in an outage")]:
+    run(write("s.ini", scenario + "[plot all]\nx = time\ny = completed_per_s\nx-range = 0 s .. 60 s\n"), "-j", 1)
+    text("plot", "out")
+    last = points("completed-over-time")[-1]
+    check(19.4 <= last[0] <= 20 and round(last[1]) == rate and "no more work" in caption("completed-over-time"),
+          f"the rate ends with the load {what}", str(last))
+equal(points("all")[-1], (60, 0), "but not within a written range")
 
 LABELS = ["tree", "a tree with repair and retransmission", "WWWWWWWW", "mesh", "gossip-with-hyphens-and-no-blanks",
           "f", "the seventh", "push-pull, every 500 ms"]

@@ -11,6 +11,7 @@
 #include "figure/view/curves.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/row_facts.h"
+#include "report/stored/work.h"
 
 #define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
 
@@ -27,6 +28,8 @@ typedef struct {
     bool stairs;    /* a value holds from the start of its step to the next value */
     bool uneven;    /* some steps have no value of some runs */
     bool trimmed;   /* some curves end before their longest run */
+    bool of_work;   /* the readings of a run end with its work */
+    bool has_idle;  /* some are left out for this reason */
     int joined;     /* so many steps are averaged */
     double length;  /* of the steps of the current curve, s */
     Extent lengths; /* the same for all curves */
@@ -94,8 +97,19 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
     SeriesKind kind = binning->series.kind;
     g_autoptr(sqlite3_stmt) rows = readings_query(samples, curve->cell, name, kind == SERIES_BY_SENDING);
     GArray *readings = g_array_new(FALSE, FALSE, sizeof(Reading));
+    gint64 run = -1;
+    double work_end = INFINITY;
     while (query_next(samples, rows)) {
+        if (binning->of_work && sqlite3_column_int64(rows, 0) != run)
+            work_end = work_last_step(samples, sqlite3_column_int64(rows, 0), name);
+        run = sqlite3_column_int64(rows, 0);
+
         double end = query_number(rows, 1), own = query_number(rows, 3);
+        if (end > work_end) {
+            binning->has_idle = true;
+            continue;
+        }
+
         double start = own * floor(end / own - TOLERANCE); /* the last step of a run can be cut short */
         double value = query_number(rows, 2) / (kind == SERIES_COUNTED ? end - start : 1);
         binning->length = query_number(rows, 4);
@@ -104,7 +118,7 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
         double time = fmax((start + end) / 2, first_change(curve, start, end));
         double step = floor(time / binning->length + TOLERANCE / 2) + 1;
         if (isfinite(value) && step >= 0 && step <= STEPS)
-            g_array_append_vals(readings, &(Reading){ sqlite3_column_int64(rows, 0), (int)step, value }, 1);
+            g_array_append_vals(readings, &(Reading){ run, (int)step, value }, 1);
     }
 
     g_array_sort(readings, by_step);
@@ -166,8 +180,8 @@ static void add_steps(PlotCurve *curve, Binning *binning, int first, int last, c
     extent_add(&binning->lengths, binning->length);
 }
 
-/* The last step of a curve by publication time.  The few runs with the longest streams do not stand for the others, so
- * it ends with the median stream, unless a failure starts or ends later. */
+/* The last step of a curve of publications or work.  The few runs that go on longest do not stand for the others, so
+ * it ends with the median run, unless a failure starts or ends later. */
 static int last_step(const PlotCurve *curve, Binning *binning, const GArray *ratios)
 {
     g_autoptr(GHashTable) runs = g_hash_table_new(g_int64_hash, g_int64_equal);
@@ -256,6 +270,9 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     bool due[STEPS + 1] = { 0 };
     int last = binning->series.kind == SERIES_BY_SENDING ? find_due(chart, curve, binning, due) : STEPS;
     g_autoptr(GArray) all = readings_of(chart->samples, curve, plot_cell_metric(chart->roles, curve->cell), binning);
+    if (binning->of_work && binning->has_idle)
+        last = last_step(curve, binning, all);
+
     const Reading *reading = (const Reading *)(void *)all->data;
     while (all->len && reading[all->len - 1].step > last)
         g_array_set_size(all, all->len - 1);
@@ -404,7 +421,10 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_printf(steps, " Each step covers %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
     if (binning->uneven)
         g_string_append(steps, " A step averages the runs that have a value in it.");
-    if (binning->trimmed)
+    if (binning->has_idle)
+        g_string_append_printf(steps, " A curve ends when no more work is due or completed%s.",
+                               binning->trimmed ? " in most of its runs" : "");
+    else if (binning->trimmed)
         g_string_append(steps, " A curve ends when most of its runs have stopped publishing.");
 
     if (curves_show_intervals(chart))
@@ -423,6 +443,7 @@ static bool read_curves(PlotCurves *chart, Binning *binning, Samples *samples, c
     g_autofree char *base = measure_base(*chart->roles->metrics ? chart->roles->metrics[0] : "");
     *binning = (Binning){ .series = quantity_series(base), .joined = 1, .lengths = EXTENT_EMPTY };
     binning->stairs = binning->series.kind != SERIES_SAMPLED;
+    binning->of_work = g_str_equal(base, WORK_RATE) && measure_is_built_in(base) && !ask->x_axis.range_key;
     if (*base)
         add_curves(chart, binning);
     return true;

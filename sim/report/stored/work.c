@@ -6,6 +6,7 @@
 
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
+#include "report/stored/query.h"
 
 /* Returns the runs of a row that have a built-in metric, and sets *count. */
 static const Sample *runs_with(const Samples *samples, guint variant, guint point, const char *metric, guint *count)
@@ -163,4 +164,24 @@ double work_active_time(const Samples *samples, guint variant, guint point, cons
         rates += runs[i].value;
     }
     return rates > 0 ? completed / rates : NAN;
+}
+
+double work_last_step(Samples *samples, gint64 run, const char *series)
+{
+    /* The first due time is not stored, so the active time counts from the first step with a completion.  The step in
+     * which it ends is only kept if the rate rises, as when a backlog is completed at once. */
+    g_autofree char *completed = g_strconcat(ACCOUNT_COMPLETED, strchr(series, '['), NULL);
+    g_autoptr(sqlite3_stmt) row =
+        query_new(samples,
+                  "WITH steps AS (SELECT time_s, value, lag(time_s, 1, 0) OVER (ORDER BY time_s) AS start FROM series "
+                  "  WHERE run = ?1 AND name = ?2), "
+                  "work AS (SELECT min(start) + (SELECT value FROM metric WHERE run = ?1 AND name = ?3) / "
+                  "  (SELECT value FROM metric WHERE run = ?1 AND name = ?2) AS until FROM steps WHERE value > 0), "
+                  "level AS (SELECT max(time_s), coalesce(value, 0) AS rate FROM steps, work WHERE time_s <= until) "
+                  "SELECT max(time_s) FROM steps, work, level "
+                  "WHERE until < (SELECT max(start) FROM steps) AND (time_s <= until OR value > rate)",
+                  "iss", run, series, completed);
+
+    double last = query_next(samples, row) ? query_number(row, 0) : NAN;
+    return isnan(last) ? INFINITY : last;
 }

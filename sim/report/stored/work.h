@@ -39,6 +39,10 @@ char *work_counts(const Samples *samples, guint variant, guint point, const char
  * was completed.  `sender` is NULL for the whole run. */
 double work_active_time(const Samples *samples, guint variant, guint point, const char *sender);
 
+/* Returns the time, in seconds, of the last value of a series of WORK_RATE that the end of the work has not lowered.  It
+ * is infinite if the work lasts until the last step of the run, or if nothing was completed. */
+double work_last_step(Samples *samples, gint64 run, const char *series);
+
 /* Returns a heading that names what the senders plan, such as "mean time per call"; NULL if the metric needs none, or
  * they plan different things.  The text is interned. */
 const char *work_heading(const Samples *samples, const char *metric);
