@@ -253,6 +253,7 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
         plot_choice_completed(requests, samples);
         if (!asked) plot_choice_subscribers(requests, samples);
     }
+    plot_choice_source_outage(requests, samples);
     plot_choice_main(requests, samples);
     if (order->captions) list_for_report(requests, order->for_page);
     if (order->for_page) add_narrow_copies(requests);

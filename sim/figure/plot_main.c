@@ -6,6 +6,7 @@
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "scenario/ini.h"
@@ -53,7 +54,7 @@ static PlotAsk *over_time(const GPtrArray *requests, const char *name)
     if (!usual || usual->make != plot_time)
         return NULL;
 
-    for (guint i = 0; !usual->x_is_written && i < requests->len; i++) {
+    for (guint i = 0; !usual->x_is_written && !usual->counts_skipped && i < requests->len; i++) {
         PlotAsk *own = requests->pdata[i];
         if (own->x_is_written && own->make == plot_time && g_str_equal(own->y, usual->y) && !own->variants &&
             !own->curves && !own->x_axis.range_key)
@@ -135,6 +136,39 @@ static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
     if (!ratio || !latency)
         return ratio ? ratio : latency;
     return failures_only_delay(samples) && ratio_is_steady(samples) ? latency : ratio;
+}
+
+/* True if a failure stops the source.  In each variant, it must do so for all its publications or for none. */
+static bool source_is_stopped(const Samples *samples)
+{
+    bool is_stopped = false;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        const RowFacts *facts = row_facts(samples, v, 0);
+        if (facts->without_receiver > 0 || (facts->skipped_during > 0 && facts->skipped_during < facts->due_during))
+            return false;
+        is_stopped |= facts->skipped_during > 0;
+    }
+    return is_stopped;
+}
+
+void plot_choice_source_outage(GPtrArray *requests, Samples *samples)
+{
+    if (samples->points->len > 1 || !headline_fails_in_mid_stream(samples) || !source_is_stopped(samples))
+        return;
+
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (g_ascii_strcasecmp(ask->name, "time") == 0) { /* some file systems ignore the case of names */
+            ask->counts_skipped = ask->make == plot_time && !ask->x_is_written;
+            return;
+        }
+    }
+
+    PlotAsk *ask = plot_choice_add(requests, "time", plot_time, "delivery_ratio", "time");
+    ask->counts_skipped = true;
+    ask->by_name = true;
+    ask->optional = true;
+    ask->unlisted = true;
 }
 
 static PlotAsk *first_listed(const GPtrArray *requests)

@@ -41,6 +41,9 @@ void plot_choice_list(GPtrArray *requests, Samples *samples);
  * figure over time, unless `answer` asks for another metric.  Otherwise it is the summary, or else the first figure. */
 void plot_choice_main(GPtrArray *requests, Samples *samples);
 
+/* Lets the default figure `time` show an outage of the source, and adds this figure, unlisted, if it is missing. */
+void plot_choice_source_outage(GPtrArray *requests, Samples *samples);
+
 /* The range of the means of a metric over all variants and sweep points; NaN if no run has a value. */
 Extent plot_metric_extent(const Samples *samples, const char *metric);
 bool plot_metric_varies(const Samples *samples, const char *metric);

@@ -2,6 +2,7 @@
 """Which figure is the main one, how `plot` lists it, and where the metrics of `answer` stand.
 
 In a chain of five nodes with 10 ms per link, a flood takes 1 to 4 hops, and 2.5 on average."""
+import itertools
 import os
 import pty
 import re
@@ -11,7 +12,7 @@ import sys
 from pathlib import Path
 
 from document_reader import markdown_tables
-from drawn import caption, data, texts
+from drawn import caption, data, points, texts
 from lab import BANYAN, banyan, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -89,6 +90,16 @@ for sections, answer, main, what in [
         (CRASH, "delivery_ratio_stayed, hops_mean", "time", "answer begins with a delivery ratio")]:
     study(sections, answer)
     equal(files(on_terminal())[0], main, f"the main figure if {what}")
+
+SOURCE = CRASH.replace("nodes = 2", "nodes = 0")
+for recovery, expected in ("", [100, 0, 0]), ("recover-after = 4 s\n", [100, 0, 100]):
+    study(SOURCE + recovery)
+    equal(files(on_terminal())[0], "time", "a crash of the source is shown over time")
+    stairs = list(itertools.pairwise(points("time")))
+    equal([y for x in (5.1, 11.1, 17.1) for (start, y), (stop, _) in stairs if start < x < stop], expected,
+          "the curve is at 0 while the source is down")
+    check("do not count" not in caption("time"), "and its caption does not deny this", caption("time"))
+    check("time" not in files([text("plot", "out")]), "a pipe gets no further path")
 
 QUEUE = """[scenario]
 defaults = 3

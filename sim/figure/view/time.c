@@ -265,6 +265,14 @@ static guint runs_among(GArray *readings)
     return g_hash_table_size(runs);
 }
 
+/* Adds a step in which no run has a value. */
+static void add_silence(PlotCurves *chart, Binning *binning, PlotCurve *curve, int step)
+{
+    chart->roles->counts_skipped = chart->ask->counts_skipped;
+    Estimate none = { .value = chart->ask->counts_skipped ? 0 : NAN, .low = NAN, .high = NAN };
+    add_steps(curve, binning, step, step, &none);
+}
+
 static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
 {
     bool due[STEPS + 1] = { 0 };
@@ -295,7 +303,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
         extent_add(&runs, (double)mean.count);
         for (; gap < (end < all->len ? reading[end].step : last + 1); gap++)
             if (due[gap])
-                add_steps(curve, binning, gap, gap, &(Estimate){ .value = NAN, .low = NAN, .high = NAN });
+                add_silence(chart, binning, curve, gap);
     }
     binning->uneven |= runs.least < runs.most;
 }
@@ -391,6 +399,11 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
     const PlotAsk *ask = chart->ask;
     chart->y = view_axis(chart->samples, ask, chart->roles, curves_most(chart), &ask->y_axis);
 
+    if (chart->roles->counts_skipped) {
+        chart->y = axis_new("share of the stream delivered", measure_scale(series->like, 1), &ask->y_axis);
+        return;
+    }
+
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
     g_autofree char *noun = series->label && !chart->roles->subject ? g_strjoin(", ", series->label, object, NULL)
                                                                     : g_strdup(chart->y.noun);
@@ -401,10 +414,13 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
 static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
     const TimeSeries *series = &binning->series;
-    const char *metric = series->label || series->kind == SERIES_COUNTED ? NULL : view_only_metric(chart->roles);
+    bool is_metric = !series->label && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
+    const char *metric = is_metric ? view_only_metric(chart->roles) : NULL;
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
                   chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
+    if (chart->roles->counts_skipped)
+        plot_sheet_explain(sheet, "This is the delivery ratio, or 0 while the source is down in all runs.");
     for (char **name = chart->roles->metrics; *name; name++) {
         g_autofree char *base = measure_base(*name);
         if (quantity_series(base).about)
