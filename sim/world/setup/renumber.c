@@ -60,19 +60,20 @@ typedef struct {
 static SimTime underlay_latency(const void *data, NodeId from, NodeId to)
 {
     const Underlay *underlay = data;
-    if (!underlay->in_run)
-        return world_latency(underlay->world, from, to);
     return world_latency(underlay->world, underlay->in_run[from], underlay->in_run[to]);
 }
 
 Topology *overlay_part_build(const World *world, const Part *part, const OverlayScope *scope, OverlayNodes nodes,
                              GError **error)
 {
-    /* Such links belong to their nodes and to this network, so they are neither renumbered nor cached. */
+    /* Such links belong to their nodes and to this network, so they are not renumbered. */
     const Overlay *overlay = (const Overlay *)part->variant;
     if (overlay->build_by_latency && world->network_state &&
-        part_has_trait(world->scenario, part, TRAIT_LINKS_BY_LATENCY))
+        part_has_trait(world->scenario, part, TRAIT_LINKS_BY_LATENCY)) {
+        if (!nodes.in_run)
+            return reuse_overlay_by_latency(world, part, scope);
         return overlay->build_by_latency(part->config, scope, underlay_latency, &(Underlay){ world, nodes.in_run });
+    }
 
     const double *uploads = nodes.uploads;
     Ties ties = scenario_ties(world->scenario, scope->seed);

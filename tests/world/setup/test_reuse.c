@@ -8,6 +8,7 @@
 #define MESH "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 40\n"
 #define UNIFORM "[network]\nlatency = uniform(10 ms, 100 ms)\n"
 #define ROUTERS "[network]\nlatency = barabasi-albert(60, 2, uniform(1 ms, 4 ms))\n"
+#define NEAREST "[overlay]\nkind = k-out\ndegree = 4\nnearest = 2\nnodes = 40\n"
 #define TWO "[variant a]\n[variant b]\n"
 
 /* `reused` is for two replications of all variants and points. */
@@ -32,6 +33,11 @@ static const Case cases[] = {
     { "network-seed", UNIFORM "seed = 3\n" MESH LOAD, { 0, 1, 0 } },
     { "routers", ROUTERS MESH LOAD TWO, { 2, 2, 2 } },
     { "placement", ROUTERS MESH LOAD TWO "network.placement = distinct\n", { 2, 0, 0 } },
+    /* An overlay that is built by latency is used again only if all latencies are the same. */
+    { "nearest", UNIFORM NEAREST LOAD TWO, { 2, 2, 2 } },
+    { "nearest-latency", UNIFORM NEAREST LOAD TWO "network.latency = uniform(10 ms, 90 ms)\n", { 0, 0, 0 } },
+    { "nearest-access", UNIFORM NEAREST LOAD TWO "network.access = uniform(0 ms, 90 ms)\n", { 0, 2, 0 } },
+    { "nearest-network-seed", UNIFORM "seed = 3\n" NEAREST LOAD, { 0, 1, 0 } },
     /* The mesh, the tree and the latencies of both are used again.  With other latencies, only the mesh is. */
     { "tree", UNIFORM "[overlay]\nkind = minimum-spanning-tree\ndegree = 4\nnodes = 40\n" LOAD TWO, { 4, 2, 4 } },
     { "other-tree",
