@@ -255,6 +255,13 @@ static bool compare_with(const char *directory, const Writer *writer, const Plan
     if (!then)
         return false;
 
+    /* If the user has deleted the copy, a later one can have taken its number. */
+    g_autofree char *version = database_version(then);
+    if (g_strcmp0(version, BANYAN_VERSION) == 0) {
+        sqlite3_close(then);
+        return false;
+    }
+
     g_auto(Comparison) comparison = comparison_new(plan, then, writer->db);
     match_rows(&comparison);
     compare_runs(&comparison);

@@ -158,6 +158,12 @@ def interrupted():
     done = run(HOLDING, "r", *PLUGIN)
     check(done.returncode == 0 and re.search("not compared.*r/earlier/1", done.stderr), "a deleted copy", done)
 
+    of_another_version(HOLDING, CHANGE, *PLUGIN)
+    interrupt(3, signal.SIGINT)
+    shutil.rmtree("r/earlier")
+    done = run(HOLDING + "[variant c]\noverlay.kind = ring\nprotocol.kind = held\n", "r", *PLUGIN, "--update")
+    check(done.returncode == 0 and re.search("not compared.*r/earlier/1", done.stderr), "a new copy in its place", done)
+
     of_another_version(HOLDING, "", *PLUGIN)
     write("fail", "")
     equal(verdict(run(HOLDING, "r", *PLUGIN, "--update").stderr), (6, 6, {}), "a run that fails now is a difference")
