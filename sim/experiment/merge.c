@@ -13,6 +13,7 @@
 #include "experiment/database/schema.h"
 #include "experiment/outputs.h"
 #include "experiment/settings.h"
+#include "experiment/update/archive.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
 #include "experiment/update/update.h"
@@ -140,6 +141,9 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
         if (!origin || !same_origin(first, origin, error)) return false;
         if (!copy(db, origin[PATH], target, i == 0, &planned, error)) return false;
     }
+
+    g_autofree char *lineage = archive_new_lineage(target);
+    if (!meta_set(db, target, META_LINEAGE, lineage, error)) return false;
     return database_exec(db, target, "DELETE FROM meta WHERE key IN ('expectations', '" META_UPGRADED "');"
                          "REPLACE INTO meta SELECT '" META_MERGED "', ifnull(max(replication) + 1, 0) FROM run;"
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);

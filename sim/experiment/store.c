@@ -178,10 +178,14 @@ static bool create(Store *store, bool has_tables, GError **error)
     if (!writer_unshare(&store->writer, error)) return false;
     if (!has_tables && !store->options.keeps_outputs && !update_orphaned_outputs(directory, error)) return false;
     if (!has_tables) exec(store, NULL, "PRAGMA synchronous = NORMAL;" AUTO_VACUUM);
-    g_autofree char *lineage = has_tables && !store->options.fresh ? database_meta(store->writer.db, META_LINEAGE)
-                                                                   : archive_new_lineage(&store->writer);
-    return writer_start(&store->writer, error) && (!has_tables || reset(store, error)) &&
-           exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
+
+    bool continues = has_tables && !store->options.fresh;
+    g_autofree char *lineage = continues ? database_meta(store->writer.db, META_LINEAGE) : NULL;
+    if (!writer_start(&store->writer, error) || (has_tables && !reset(store, error))) return false;
+
+    /* Only now, because reset() can make the first copy. */
+    if (!continues) lineage = archive_new_lineage(store->writer.path);
+    return exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
            meta_set(store->writer.db, store->writer.path, META_LINEAGE, lineage, error) &&
            end_preparing(store, false, error);
 }

@@ -13,9 +13,9 @@
 #include "experiment/outputs.h"
 #include "experiment/update/reusable.h"
 
-static char *parent_of(const Writer *writer)
+static char *parent_of(const char *path)
 {
-    g_autofree char *results = g_path_get_dirname(writer->path);
+    g_autofree char *results = g_path_get_dirname(path);
     return g_build_filename(results, "earlier", NULL);
 }
 
@@ -82,7 +82,7 @@ static char **tags_of_results(sqlite3 *db)
 
 bool archive_begin(Archive *archive, const Writer *writer, GError **error)
 {
-    *archive = (Archive){ .parent = parent_of(writer), .tags = tags_of_results(writer->db) };
+    *archive = (Archive){ .parent = parent_of(writer->path), .tags = tags_of_results(writer->db) };
 
     g_autofree char *unfinished = g_build_filename(archive->parent, ".unfinished", NULL);
     if (!make_directory(archive->parent, error) || !make_directory(unfinished, error))
@@ -221,21 +221,21 @@ void archive_clear(Archive *archive)
 
 /* ---- reading the copies ---- */
 
-char *archive_new_lineage(const Writer *writer)
+char *archive_new_lineage(const char *path)
 {
-    g_autofree char *parent = parent_of(writer);
+    g_autofree char *parent = parent_of(path);
     return last_number(parent) ? g_uuid_string_random() : NULL;
 }
 
 char *archive_directory(const Writer *writer, uint64_t number)
 {
-    g_autofree char *parent = parent_of(writer);
+    g_autofree char *parent = parent_of(writer->path);
     return numbered(parent, number);
 }
 
 char **archive_directories(const Writer *writer)
 {
-    g_autofree char *parent = parent_of(writer);
+    g_autofree char *parent = parent_of(writer->path);
     g_autoptr(GArray) numbers = numbers_in(parent);
 
     char **directories = g_new0(char *, numbers->len + 1);

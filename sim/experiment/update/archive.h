@@ -41,8 +41,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Archive, archive_clear)
 
 /* ---- reading the copies ---- */
 
-/* Returns a value of META_LINEAGE that no copy has; NULL if there is no copy.  Free it. */
-char *archive_new_lineage(const Writer *writer);
+/* Returns a value of META_LINEAGE for new results in the file `path`, which no copy has; NULL if there is no copy.
+ * Free it. */
+char *archive_new_lineage(const char *path);
 
 /* Returns the path of earlier/N.  Free it. */
 char *archive_directory(const Writer *writer, uint64_t number);

@@ -10,7 +10,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from lab import BANYAN, SLOW, check, end, equal, query, write
+from lab import BANYAN, SLOW, check, end, equal, query, text, write
 from stored import BASE, alter, each_in_its_directory, ends, exports, rows_by_run, run, swept
 
 OTHER = BASE.replace("nodes = 40", "nodes = 30")
@@ -74,6 +74,22 @@ def after_fresh():
     update(OTHER)
     run(OTHER, "r", "--fresh")
     equal([update(BASE), update(OTHER)], [0, 6], "the copies from before --fresh are not used, but later ones are")
+
+
+def fresh_makes_first_copy():
+    run(BASE, "r")
+    alter("r", "CREATE TABLE mine(x)")
+    run(OTHER, "r", "--fresh")
+    equal((os.listdir("r/earlier"), update(BASE)), (["1"], 0), "the copy that --fresh makes is not used")
+
+
+def merged_after_deleting():
+    run(BASE, "r")
+    update(OTHER)
+    os.remove("r/results.db")
+    run(OTHER, "task")
+    text("merge", "task", "-o", "r")
+    equal(update(BASE), 0, "merged results do not use the copies of the deleted ones")
 
 
 def snapshot(directory):
@@ -145,5 +161,6 @@ def sequences():
         check(done.returncode == 0 and is_fresh(scenario), f"edit {step}, after an interrupted one", done)
 
 
-each_in_its_directory([undo, several_copies, input_files, after_fresh, damaged_copies, after_failures, sequences], [])
+each_in_its_directory([undo, several_copies, input_files, after_fresh, fresh_makes_first_copy, merged_after_deleting,
+                       damaged_copies, after_failures, sequences], [])
 end()
