@@ -323,7 +323,8 @@ class Figure:
         (nodes,), = self.db.execute("SELECT max(node) + 1 FROM node")
         for text in list(self.open):
             if found := re.fullmatch(r"(?:red: )?(\d+) % of the nodes crash", text):
-                self.explain(text, all(abs(count - int(found[1]) / 100 * nodes) <= 1 for count in crashed), "failure")
+                candidates = nodes - 1     # the source is spared
+                self.explain(text, crashed == {(int(found[1]) * candidates + 50) // 100}, "failure")
 
     def check_spread(self):
         """A curve ends at the share of all expected deliveries that have a latency."""
