@@ -141,7 +141,8 @@ check(during == [0] and len(rates) < 100, "a smoothed rate is 0 while the server
 
 # 400 calls, one every 50 ms, take 20 s.  A step lasts 0.6 s.
 STEADY = CALLS.replace("1200", "400").replace("exponential(50 ms)", "50 ms")
-for scenario, rate, what in [(STEADY, 20, "after a recovery"), (STEADY.replace("recover-after = 3 s", ""), 0, "in an outage")]:
+LASTING = STEADY.replace("recover-after = 3 s", "")
+for scenario, rate, what in (STEADY, 20, "after a recovery"), (LASTING, 0, "in an outage"):
     run(write("s.ini", scenario + "[plot all]\nx = time\ny = completed_per_s\nx-range = 0 s .. 60 s\n"), "-j", 1)
     text("plot", "out")
     last = points("completed-over-time")[-1]
