@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A second computation of interruption_ms, interruption_open and interruption_limit_ms, from the stored deliveries.
 
-It needs `[record] deliveries = yes`, and one workload that goes to all nodes.  Its one source must be up at first, and
-the run must go on for one limit after the last publication.  It reads `kind` and `at` of the failures
-from the scenario that the results keep; `at` must be a time or uniform(a, b).  All times are whole nanoseconds."""
+It needs `[record] deliveries = yes`, and one workload that goes from one source to all nodes.  It reads `kind` and `at`
+of the failures from the scenario that the results keep; `at` must be a time or uniform(a, b).  A fixed `drain` must
+exceed the limit of lateness.  All times are whole nanoseconds."""
 import json
 import re
 import sqlite3
@@ -131,6 +131,14 @@ def read_publications(db, run, outages, first, last):
     return [made.get(base + i, (first + round(i * interval), 1, [], [])) for i in range(count)], interval
 
 
+def counted(db, run, publications, drain):
+    """Leaves out what the source skipped before it began, and what the end of the run has cut off."""
+    begin, = db.execute("SELECT min(published_s) FROM publication WHERE run = ?", (run,)).fetchone()
+    length = db.execute("SELECT length_s FROM run_length WHERE run = ?", (run,)).fetchone()
+    end = ns(length[0]) if length else inf
+    return [publication for publication in publications if ns(begin) <= publication[0] <= end - drain]
+
+
 def measure(db, run, deadline=None):
     """Returns the time in ns, whether the run is open, and the limit in ns; or None."""
     first, last = map(ns, db.execute("SELECT first_due_s, last_due_s FROM run_facts WHERE run = ?", (run,)).fetchone())
@@ -145,7 +153,7 @@ def measure(db, run, deadline=None):
 
     limit = late_limit(usual) if deadline is None else ns(deadline)
     before, later, receiver_remains = [], [], False
-    for time, receivers, latencies, exits in publications:
+    for time, receivers, latencies, exits in counted(db, run, publications, min(limit, late_limit(usual))):
         receivers -= sum(stay <= limit < latency for stay, latency in exits)
         if receivers:
             share = sum(latency <= limit for latency in latencies) / receivers
