@@ -6,7 +6,7 @@ import collections
 import math
 
 from by_hand import metrics, scenario
-from lab import check, end, equal, run, says
+from lab import banyan, check, end, equal, run, says
 
 TREE = ("[overlay] kind = kary-tree; nodes = 13; arity = 3; [protocol] kind = tree; [group viewers] members = 4..12; "
         "[workload w] publications = 1; group = viewers; start = 1 s; ")
@@ -81,6 +81,15 @@ def risks():
     equal(rows("SELECT source_loss FROM risk WHERE source_loss > 0"), [], "a source outside the set is not at risk")
 
 
+def few_runs():
+    """In a tree of 121 nodes, relay 1 has a third of the nodes below it.  The leaves begin at 40."""
+    deep = RELAYS + "count = 1; [overlay] nodes = 121; [group viewers] members = all; [failure f] nodes = "
+    for nodes, is_risky in ("1, 71..120", True), ("70..120", False):
+        done = banyan("run", scenario(deep + nodes), "--fresh", "-j", 1, "--replications", 5)
+        equal("too rare to show" in " ".join(done.stdout.split()), is_risky,
+              f"five runs are {'too few' if is_risky else 'enough'} for a crash among the nodes {nodes}")
+
+
 def messages():
     for words, keys in (("1 of nodes 1 to 3, chosen at random, crashes", "count = 1"),
                         ("67 % of nodes 1 to 3, chosen at random, freeze", "fraction = 67 %; kind = pause"),
@@ -101,5 +110,6 @@ def messages():
 draws()
 kinds()
 risks()
+few_runs()
 messages()
 end()

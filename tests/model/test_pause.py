@@ -104,6 +104,10 @@ def stores():
     equal(measure("consumer_taken producer_failed", *pushed, pause(2, 2.5, 6.5), failure("broker-kill", "r", 4.5, 5),
                   "sweep: producer.p.resend-unconfirmed = no, yes"), [(6, 2), (10, 0)],
           "its crash loses the messages 3 and 4, and 5 and 6 find no connection, unless they are resent")
+
+    # A publication fails without a connection, and the restarted broker answers no handshake before the pause ends.
+    equal(measure("consumer_taken producer_failed", *pushed, pause(2, 2.5, 6.5), failure("broker-kill", "r", 4.5, 5),
+                  "sweep: failure.pause.until = 5.5 s, 9.5 s"), [(7, 1), (3, 5)], "each further second costs a message")
     equal(measure("consumer_redelivered", *pushed, pause(1, 9.5, 30), "consumer c: ack = manual",
                   "sweep: broker.r.heartbeat = 4 s, 60 s"), [1, 0], "a broker gives up on a paused consumer")
     equal(measure("consumer_taken consumer_duplicates", CHANNEL, LATE, pause(1, 2.5, 6.5)), [(10, 0)],
