@@ -251,6 +251,7 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     if (choice_of_models(samples)) {
         plot_choice_states(requests, samples);
         plot_choice_completed(requests, samples);
+        if (!asked) plot_choice_waiting_calls(requests, samples);
         if (!asked) plot_choice_subscribers(requests, samples);
     }
     plot_choice_source_outage(requests, samples);

@@ -7,6 +7,7 @@
 #include "report/stored/work.h"
 
 #define ACCOUNT_UNFINISHED "work_unfinished"
+#define CALLS_AT_SERVERS "rpc_line_mean"
 
 /* Some file systems ignore the case of names. */
 static bool is_requested(const GPtrArray *requests, const char *name)
@@ -40,6 +41,56 @@ void plot_choice_completed(GPtrArray *requests, Samples *samples)
     ask->by_name = true;
     ask->optional = true;
     ask->unlisted = !failure_meets_work(samples);
+}
+
+int plot_series_values(Samples *samples, const char *series, const char *added)
+{
+    g_autoptr(sqlite3_stmt) row =
+        query_new(samples,
+                  "WITH point AS (SELECT run, sum(value) AS total FROM series WHERE name IN (?, ?) AND run IN "
+                  "  (SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run, time_s) "
+                  "SELECT max(n) FROM (SELECT count(DISTINCT total) AS n FROM point GROUP BY run)",
+                  "ss", series, added ? added : series);
+    return query_next(samples, row) ? sqlite3_column_int(row, 0) : 0;
+}
+
+/* Its series of the open calls included the replies in flight. */
+bool plot_released_waiting_calls(Samples *samples)
+{
+    return plot_series_values(samples, PLOT_OPEN_CALLS, "rpc_replies_in_flight") > PLOT_STEADY_VALUES;
+}
+
+static PlotAsk *request_of_open_calls(const GPtrArray *requests)
+{
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (ask->make == plot_time && g_str_equal(ask->y, PLOT_OPEN_CALLS))
+            return ask;
+    }
+    return NULL;
+}
+
+void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples)
+{
+    bool has_line = plot_series_values(samples, CALLS_AT_SERVERS, NULL) > 1;
+    PlotAsk *ask = request_of_open_calls(requests);
+    if (!ask && (has_line || plot_series_values(samples, PLOT_OPEN_CALLS, NULL) > 1)) {
+        ask = plot_choice_add(requests, PLOT_WAITING_OVER_TIME, plot_time, PLOT_OPEN_CALLS, "time");
+        ask->by_name = true;
+        ask->optional = true;
+        ask->unlisted = true;
+    }
+    if (!has_line)
+        return;
+
+    ask->by_name |= ask->unlisted;
+    ask->unlisted = false;
+    ask->y = PLOT_OPEN_CALLS ", " CALLS_AT_SERVERS;
+    ask->y_axis.label = "calls";
+    if (samples->variants->len > 1)
+        ask->curves = "variant";
+    else if (samples->keys->len == 1 && samples->points->len > 1)
+        ask->curves = sweep_key(samples, 0)->key;
 }
 
 /* Returns the metric ACCOUNT_PROCESSED of each consumer that some row has. */

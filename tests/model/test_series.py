@@ -7,7 +7,7 @@ from pathlib import Path
 
 from lab import banyan, check, end, equal, query, text, write
 from rows import run, scenario
-from setups import AMQP, HOSTS, PUBLISH, QUEUE, RPC, SOCKETS, failure
+from setups import AMQP, HOSTS, PIPE, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 LOAD = RPC + "; loop = open; calls = 2000; arrivals = 10 ms"
 SUBSCRIBERS = (PUBLISH, "process w: node = 2", "zmq j: process = w; type = SUB; connect = a.o",
@@ -57,6 +57,7 @@ def waiting_calls():
     simulate(LOAD, "network: latency = 100 ms", "scenario: duration = 10 s")
     equal((set(series("rpc_queued", 1, 9.9)), set(series("rpc_line_mean"))), ({20}, {0}),
           "100 calls per second are open for 200 ms, and their replies do not count again")
+    equal(set(series("rpc_replies_in_flight", 1, 9.9)), {10}, "these are in flight for 100 ms")
 
     # 100 calls per second arrive, and 50 are executed.
     overload = LOAD + "; attempt-timeout = 200 ms", "scenario: duration = 20 s", "rpc s: transport = stream"
@@ -65,12 +66,23 @@ def waiting_calls():
     check(all(abs(calls - 10 * (step + 1)) <= 2 for step, calls in enumerate(line)) and len(line) == 100,
           "the queue of a server grows by 50 calls per second", line)
 
-    text("plot", "out")
+    check("waiting-over-time" not in text("plot", "out"), "programs get no further path")
     equal({name: round(max(values), -1) for name, values in drawn("waiting-over-time").items()},
           {"open calls": 20, "waiting at servers": 1000}, "the figure has both curves")
 
     simulate(*overload, "process b: count = 2; node = 1, 2", "rpc s: service-time = 40 ms")
     check(abs(series("rpc_line_mean[s]")[-1] - 1000) <= 4, "the queues of several servers add up")
+
+
+def released_figure():
+    """Release 1.3.0 drew the open calls if they took more than three values together with the replies in flight."""
+    lines = (RPC + "; calls = 1000; arrivals = exponential(10 ms)", "scenario: duration = 5 s", PIPE,
+             "producer p: count = 100; arrivals = 10 ms", "consumer c: service-time = 40 ms")
+    for callers, of_zeromq in (1, "waiting-over-time"), (2, "waiting-over-time-2"):
+        simulate(*lines, f"process z: node = 0; count = {callers}", "rpc-client k: processes = z")
+        text("plot", "out")
+        check(max(max(values) for values in drawn(of_zeromq).values()) > 10,
+              f"beside {callers} callers, the figure of ZeroMQ keeps the name {of_zeromq}")
 
 
 def hints():
@@ -101,6 +113,7 @@ def end_of_the_run():
 
 completions()
 waiting_calls()
+released_figure()
 hints()
 subscribers()
 end_of_the_run()

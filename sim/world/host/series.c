@@ -73,21 +73,19 @@ static void points_add(World *world, guint first, const char *metric, const char
     point_add(world, first, name, value);
 }
 
-/* The accounts of RPC also have the replies, whose calls are still open. */
-static double waiting_in(Ipc *ipc, const Account *account)
-{
-    if (g_str_equal(account->model, RPC_ACCOUNTS))
-        return (double)rpc_calls_of(ipc, account->object).open;
-    return (double)account_balance(account);
-}
-
 static void accounts_sample(World *world, guint first)
 {
     Ipc *ipc = world->models->ipc;
     for (unsigned i = 0; i < ipc_account_count(ipc); i++) {
         const Account *account = ipc_account_at(ipc, i);
         g_autofree char *metric = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
-        points_add(world, first, metric, i < MAX_OBJECTS ? account->object : NULL, waiting_in(ipc, account));
+        bool is_of_calls = g_str_equal(account->model, RPC_ACCOUNTS);
+        double balance = (double)account_balance(account);
+        double waiting = is_of_calls ? (double)rpc_calls_of(ipc, account->object).open : balance;
+
+        points_add(world, first, metric, i < MAX_OBJECTS ? account->object : NULL, waiting);
+        if (is_of_calls) /* these accounts also have the replies, whose calls are still open */
+            point_add(world, first, "rpc_replies_in_flight", balance - waiting);
     }
 }
 
