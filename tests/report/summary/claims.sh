@@ -25,7 +25,7 @@ says quoted-row ' 10 % tree .* 20 % tree 37\.4 .* 30 % .* 40 % .* 50 % .* 60 % t
 write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[variant a]' \
     '[variant b]' 'overlay.kind = complete' '[sweep]' 'network.loss = 0 % .. 40 % step 1 %'
 shows 0 ' 0 % a .* 40 % a .* 60 of 82' "a long sweep is thinned, and keeps both ends" joined run s.ini -j 1 --fresh
-says five-metrics '\(%\).* [0-9].*maximum .*duplicates' "the metrics of answer follow the main table"
+says five-metrics 'maximum .*duplicates .* [0-9].*\(%\).* median ' "the metrics of answer precede the main table"
 says runs-without-value '[0-9]\* .* \* [^*]* [0-9-]+ of 10 ' "runs without a value are marked"
 
 # ---- marks ----
@@ -68,7 +68,7 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' 100\.0 .* 300 ' "the line comes before the bad run" --seed 7 --strict
+says rare-crash ' 300 .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict
 says rare-crash '' "with so many runs" --seed 7 --replications 300 --format none
 lacks replications "it is gone"
 stored rare-crash latency_p99_ms 'runs == 300 && low < 581 && 581 < high' "and the interval holds the true mean"

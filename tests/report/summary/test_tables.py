@@ -14,7 +14,7 @@ from pathlib import Path
 
 import tap
 from document_reader import explained_marks, figures, html_rows, latex_rows, markdown_tables
-from stored_numbers import check_screen, screen_tables, stored_rows
+from stored_numbers import check_screen, check_tables, match_table, screen_tables, stored_rows
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 HERE = Path(__file__).resolve().parent
@@ -42,12 +42,20 @@ def banyan(*arguments):
     return done.stdout
 
 
+def usual_tables(screen, scenario):
+    """Returns the tables of the screen without that of `answer`, which it checks.  That one comes first."""
+    tables = screen_tables(screen)
+    if answer := re.search(r"^answer = (.*)", Path(scenario).read_text(), re.M):
+        assert match_table(tables.pop(0), answer[1].replace(",", ""), stored_rows()), screen
+    return tables
+
+
 def check_exported_tables(screen):
-    """The table that `plot` writes is the first of the screen."""
+    """The table that `plot` writes is the main table of the screen."""
     banyan("plot", "r")
     markdown, latex = (Path(f"r/plots/summary.table.{ending}").read_text() for ending in ("md", "tex"))
     table, = markdown_tables(markdown)
-    assert table.rows == screen_tables(screen)[0].rows, markdown
+    assert table.rows == usual_tables(screen, "s.ini")[0].rows, markdown
     assert set().union(*latex_rows(latex)) == set().union(*table.rows), latex
     for text in markdown, latex:
         assert bool(re.search(r"^[\\{}]*\* ", text, re.M)) == ("*" in str(table.rows)), text
@@ -58,7 +66,7 @@ def run(scenario, *options):
     text = banyan("run", scenario, "-o", "r", "-j", 1, "--fresh", *options)
     assert max(map(len, text.partition("Next:")[0].partition("\n")[2].split("\n"))) <= 80, text
     if MAIN[0] in stored_rows()[0]:
-        check_screen(text)
+        check_tables(usual_tables(text, scenario))
     return text
 
 
