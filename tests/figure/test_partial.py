@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each kind of figure marks a latency that leaves out deliveries, and explains the mark without its caption."""
+import re
+
 from drawn import data, page, page_rows, table, texts
 from lab import check, end, equal, run, text, write
 
@@ -67,9 +69,11 @@ def every_kind():
     text("plot", "out")
 
     for figure in sorted(set(PLOTS) - {"gap"}):
-        check("delivery ratio below 99 %" in words(figure).lower(), f"{figure} explains its marks", words(figure))
+        limit = 100 if "latency_max_ms" in PLOTS[figure] else 99     # one miss can hide a maximum
+        check(f"delivery ratio below {limit} %" in words(figure).lower(), f"{figure} explains its marks", words(figure))
     for figure in COMPLETE:
-        check("below 99" not in words(figure) and not starred(figure), f"{figure} has none", words(figure))
+        check(not re.search("below (99|100)", words(figure)) and not starred(figure), f"{figure} has none",
+              words(figure))
     for figure in "ccdf", "histogram", "rank", "of-nodes":
         check("below 99 %: chain." in words(figure), f"{figure} names the curve", words(figure))
 
