@@ -16,7 +16,7 @@ from document_reader import html_rows, is_numeric, markdown_tables
 from lab import SLOW, banyan, check, end, query, text, write
 from stored_numbers import check_screen, screen_tables
 
-COST = "bytes_per_byte"
+COST, INTERRUPTION = "bytes_per_byte", "interruption_ms"
 LATENCY_OF = {"delivery_ratio": "latency_p99_ms", "delivery_ratio_failure": "latency_failure_p99_ms"}
 TREE, MESH = "overlay.kind = kary-tree;overlay.arity = 3", "overlay.kind = random-regular;overlay.degree = 4"
 VARIANTS = {"tree": f"{TREE};protocol.kind = tree", "heals": f"{TREE};protocol.kind = tree;protocol.repair = root",
@@ -103,18 +103,32 @@ def check_figure(row, metrics):
     assert caption_names("Runs ended early", row) == any(">" in cells[mark["metric"]] for mark in marks), row
 
 
+def is_equal_in_all_rows(name, rows):
+    """The rows print one number without a mark, and no run differs from its partners."""
+    cells = {row.cells[name] for row in rows}
+    differing = query("out")("SELECT 1 FROM run JOIN metric ON metric.run = id WHERE name = ? "
+                             "GROUP BY point, replication HAVING min(value) < max(value)", name)
+    return len(cells) == 1 and not re.search("[>*]", cells.pop()) and not differing
+
+
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     others = [row for row in rows if row.variant != rows[0].variant]
     has_names = len({row.variant for row in others}) > 1
-    shown = markdown_tables(text("compare", "out", "--format", "md"))
+    document = text("compare", "out", "--format", "md")
 
-    for table, name in zip(shown, leading(rows[0]), strict=True):
+    names = leading(rows[0]) + [INTERRUPTION] * (INTERRUPTION in rows[0].cells)
+    equal = [name for name in names if is_equal_in_all_rows(name, rows)]
+    stated = re.findall(r"no difference in .*: it is ([\d,.]*\d)", document)
+    assert stated == [rows[0].cells[name] for name in equal], document
+
+    for table, name in zip(markdown_tables(document), [name for name in names if name not in equal], strict=True):
         for line, row in zip(table.rows, others, strict=True):
             first, second, *rest = line[1 + has_names:]
             cells = [first, second] if has_names else [second, first]
             assert cells == [each.cells[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
-            assert any(map(is_numeric, rest)) == (not re.search("[>*]", first + second)), line
+            can_subtract = is_numeric(first) and is_numeric(second) and not re.search("[>*]", first + second)
+            assert any(map(is_numeric, rest)) == can_subtract, line
 
 
 def check_files(summary):
