@@ -52,7 +52,7 @@ case("exact/end-of-chain", exact, scenario("chain", 10, fail="crash; nodes = 9")
 
 
 def constant_difference(runs, p, is_significant):
-    """The latencies are random, but each difference is 6 / 13.  Two equal signs have the probability 1 / 2."""
+    """The latencies are random, but each difference is 6 / 13.  Below five pairs, the sign test gives 2 / 2 ** runs."""
     text = scenario("tree ring", fail=INNER, runs=runs, net="latency = uniform(5 ms, 15 ms)")
     row, = data(text, "compare", "--metric", HEADLINE)["comparisons"]
     same("p", row["p"], p)
@@ -64,5 +64,6 @@ def constant_difference(runs, p, is_significant):
 
 
 case("equal/two-pairs", constant_difference, 2, p=0.5, is_significant=False)
-case("equal/three-pairs", constant_difference, 3, p=0, is_significant=True)
+case("equal/three-pairs", constant_difference, 3, p=0.25, is_significant=False)
+case("equal/five-pairs", constant_difference, 5, p=0, is_significant=True)
 end()
