@@ -68,6 +68,9 @@ follow("more children than", wide, CURE, "overlay.kind=upload-tree")
 follow("was down while another",
        stream(BINARY, REPAIR, more="source = 39; [failure f]; kind = crash; nodes = 0..0; at = 5 s"),
        CURE, "protocol.new-root")
+follow("could not be recovered",
+       stream(BINARY, "tree; recover = yes", more="[failure f]; kind = partition; nodes = 2; at = 5 s; until = 25 s"),
+       CURE, "protocol.buffer")
 follow("share one tree", stream("random-regular; degree = 5", "plumtree", more="source = random-up"),
        CURE, "protocol.trees")
 follow("no parent for a stripe",
