@@ -85,9 +85,9 @@ typedef struct {
     bool (*send)(Node *self, NodeId to, uint32_t publication, bool announces); /* false: nothing was sent */
     bool (*has_seen)(Node *self, uint32_t publication);
     bool (*in_mesh)(Node *self, NodeId other, uint32_t group);
-} Relay;
+} RelayFunctions;
 
-extern const Relay gossipsub_basic_relay, gossipsub_deployed_relay;
+extern const RelayFunctions gossipsub_basic_relay, gossipsub_deployed_relay;
 
 bool gossipsub_is_neighbor(const Node *self, NodeId other);
 

@@ -17,7 +17,7 @@ static Dispatch *dispatch_checked(Node *self, const char *called)
     return NULL;
 }
 
-static const Relay *relay_of(const Dispatch *dispatch)
+static const RelayFunctions *relay_of(const Dispatch *dispatch)
 {
     return dispatch->base == &protocol_gossipsub ? &gossipsub_deployed_relay : &gossipsub_basic_relay;
 }

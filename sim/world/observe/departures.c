@@ -15,7 +15,7 @@ void departures_add_late(World *world, const Publication *publication, NodeId me
     departures_add(&world->observers.subtotals->departures, departure - published);
 }
 
-void departures_merge(Departures *into, const Departures *from)
+void departures_merge(DepartureTimes *into, const DepartureTimes *from)
 {
     if (!from->counts)
         return;
@@ -26,7 +26,7 @@ void departures_merge(Departures *into, const Departures *from)
         into->counts[i] += from->counts[i];
 }
 
-void departures_clear(Departures *departures)
+void departures_clear(DepartureTimes *departures)
 {
     g_clear_pointer(&departures->counts, g_free);
 }
@@ -40,7 +40,7 @@ static bool members_can_depart(const World *world)
 }
 
 /* Includes the whole bucket of `limit`. */
-static uint64_t count_up_to(const Departures *departures, double limit)
+static uint64_t count_up_to(const DepartureTimes *departures, double limit)
 {
     if (limit < 1)
         return 0;
@@ -57,7 +57,7 @@ void departures_report(const World *world, Report *report)
     if (!all->publications || !members_can_depart(world))
         return;
 
-    const Departures *departures = &world->observers.subtotals->departures;
+    const DepartureTimes *departures = &world->observers.subtotals->departures;
     uint64_t count = departures->counts ? count_up_to(departures, histogram_quantile(&all->latency, 0.99)) : 0;
     report_value(report, "missed_by_departure", (double)count);
 }

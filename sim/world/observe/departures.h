@@ -14,7 +14,7 @@ enum { DEPARTURE_STEP_BITS = 5, DEPARTURE_BUCKETS = 64 << DEPARTURE_STEP_BITS };
 
 typedef struct {
     uint64_t *counts; /* for each bucket; NULL before the first departure */
-} Departures;
+} DepartureTimes;
 
 /* The bucket of a time of at least 1 ns: its exponent as a double, and the first bits of its mantissa. */
 static inline uint64_t departure_bucket(double time)
@@ -26,7 +26,7 @@ static inline uint64_t departure_bucket(double time)
 }
 
 /* Adds a member that leaves without a copy, this long after a publication.  The time must be above 0. */
-static inline void departures_add(Departures *departures, SimTime time)
+static inline void departures_add(DepartureTimes *departures, SimTime time)
 {
     if (G_UNLIKELY(!departures->counts))
         departures->counts = g_new0(uint64_t, DEPARTURE_BUCKETS);
@@ -36,8 +36,8 @@ static inline void departures_add(Departures *departures, SimTime time)
 /* Adds a member that did not stay until the deadline and gets its copy after it, if it was expected. */
 void departures_add_late(World *world, const Publication *publication, NodeId member);
 
-void departures_merge(Departures *into, const Departures *from);
-void departures_clear(Departures *departures);
+void departures_merge(DepartureTimes *into, const DepartureTimes *from);
+void departures_clear(DepartureTimes *departures);
 
 /* Reports missed_by_departure, if members can depart. */
 void departures_report(const World *world, Report *report);
