@@ -96,12 +96,19 @@ down = 1 s
 before, after = (run(BUSY, "-j1", *change)("SELECT 1 - value FROM outcome WHERE metric = 'delivery_ratio'")[0][0]
                  for change in ([], ["--set=protocol.timeout=7 s"]))
 check(after > before > 0, "a shorter timeout harms a busy tree", (before, after))
-says(0, "timeout = 7 s, but this did not prevent", "so it is no remedy", "why", BUSY, "-j1")
+
+
+def advises_other_timers(what, target):
+    shown = text("why", target, "-j1")
+    changes = re.findall(r"^\[protocol\] (\S+ = \S+ s) +\d", shown, re.M)
+    check(changes and "timeout = 7 s" not in changes, what, shown)
+
+
+advises_other_timers("so it is no remedy", BUSY)
 
 run(BUSY, "-j1")
 with sqlite3.connect("out/results.db") as database:
     database.execute("UPDATE meta SET value = '1.1.0' WHERE key = 'version'")
 database.close()
-says(0, "timeout = 7 s, but this did not prevent", "nor with the defaults that a release has stored",
-     "why", "out", "-j1")
+advises_other_timers("nor with the defaults that a release has stored", "out")
 end()
