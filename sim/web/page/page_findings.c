@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the values that the text of a report states: those that a figure shows, and the main ones that none does. */
+#include <math.h>
+
 #include "figure/plot_parts.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_scope.h"
@@ -48,15 +50,30 @@ static bool completes_equal_shares(const Summary *summary)
     return true;
 }
 
+/* The tables omit the cost in bytes if it equals that in messages. */
+static const char *metric_in_tables(const Page *page, const char *metric)
+{
+    bool is_omitted = g_str_equal(metric, "bytes_per_byte") && !page_find_column(page->summary, metric, NULL);
+    return is_omitted ? "all_messages_per_delivery" : metric;
+}
+
+GHashTable *page_stated_metrics(const Page *page)
+{
+    GHashTable *stated = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < page->samples->metrics->len; i++) {
+        const char *metric = samples_metric(page->samples, i);
+        if (values_are_all_stated(page, metric_in_tables(page, metric)))
+            g_hash_table_add(stated, (gpointer)metric);
+    }
+    return stated;
+}
+
 static void add_metric(Topic *topic, const Page *page, const char *metric)
 {
-    if (g_str_equal(metric, "bytes_per_byte") && !page_find_column(page->summary, metric, NULL))
-        metric = "all_messages_per_delivery"; /* the tables omit the bytes if the two are equal */
-
     bool may_mislead =
         g_str_equal(metric, WORK_RATE) && page->samples->variants->len > 1 && !completes_equal_shares(page->summary);
     if (!may_mislead)
-        g_ptr_array_add(topic->metrics, (gpointer)metric);
+        g_ptr_array_add(topic->metrics, (gpointer)metric_in_tables(page, metric));
 }
 
 /* The tables have no series, so the metrics of the failure stand for them. */
@@ -185,6 +202,31 @@ static void state_turns(ValueText *text, const Topic *topic, const char *metric,
     text->rows = NULL;
 }
 
+/* A curve is shorter than its axis if the outer rows have no value, as a latency without any delivery. */
+static void state_inner_ends(ValueText *text, const Topic *topic, const char *metric, bool is_left)
+{
+    const Samples *samples = text->page->samples;
+    g_autoptr(GArray) rows = rows_new();
+    for (guint c = 0; c < topic->curves->len; c++) {
+        const GArray *curve = topic->curves->pdata[c];
+        for (guint i = 0; i < curve->len; i++) {
+            guint place = is_left ? i : curve->len - 1 - i;
+            if (isnan(cell_of_curve(samples, curve, place, metric).estimate.value))
+                continue;
+
+            RowId row = g_array_index(curve, RowId, place);
+            if (i > 0)
+                add_row(rows, samples, row.variant, row.point);
+            break;
+        }
+    }
+
+    text->rows = rows;
+    text->names_setting = false;
+    values_state(text, wording_of(text, metric));
+    text->rows = NULL;
+}
+
 /* ---- text ---- */
 
 /* A metric that is equal in all rows gets one sentence for the whole sweep. */
@@ -226,6 +268,8 @@ static void state_topic(const Page *page, Passage *passage, const Topic *topic)
     state_rows(&text, topic, topic->last);
 
     for (guint i = 0; i < topic->metrics->len; i++) {
+        state_inner_ends(&text, topic, topic->metrics->pdata[i], true);
+        state_inner_ends(&text, topic, topic->metrics->pdata[i], false);
         state_turns(&text, topic, topic->metrics->pdata[i], true);
         state_turns(&text, topic, topic->metrics->pdata[i], false);
     }
@@ -238,6 +282,10 @@ void page_describe_figure(const Page *page, Passage *passage, const ReportFigure
     add_metrics_of_figure(&topic, page, figure);
     if (topic.metrics->len)
         add_rows_of_figure(&topic, page->samples, figure);
+
+    const PlotEntry *entry = figure->entry;
+    if (entry->rank == PLOT_MAIN && entry->make == plot_time && g_str_equal(entry->y, WORK_RATE))
+        page_state_recovery(page, passage, topic.first);
     state_topic(page, passage, &topic);
 }
 

@@ -55,6 +55,12 @@ void page_describe_figure(const Page *page, Passage *passage, const ReportFigure
 /* Adds sentences on the main metrics that have none so far. */
 void page_state_other_findings(const Page *page, Passage *passage);
 
+/* Returns the set of the names of the metrics whose values the sentences have given for all rows.  Free it. */
+GHashTable *page_stated_metrics(const Page *page);
+
+/* Adds sentences on whether the rate of completed work returns to its level before the failure, in these rows (RowId). */
+void page_state_recovery(const Page *page, Passage *passage, const GArray *rows);
+
 /* Adds the tables of the summary, which must be the first of the document. */
 void page_add_tables(const Page *page);
 

@@ -107,7 +107,8 @@ static void add_differences(const Page *page, guint against, int variant)
     const Samples *samples = page->samples;
     Passage *passage = document_passage(page->document);
     guint first = next_table(page);
-    differences_add_tables(page->document, samples, against, variant);
+    g_autoptr(GHashTable) stated = page_stated_metrics(page);
+    differences_add_tables(page->document, samples, against, variant, stated);
     if (!introduce_tables(page, passage, first, "compare"))
         return;
 

@@ -86,13 +86,24 @@ static bool claim_cells(const Statement *statement)
     return has_new;
 }
 
+static guint count_stated(const Page *page, const SummaryColumn *column)
+{
+    guint count = 0;
+    for (guint i = 0; i < column->cells->len; i++)
+        count += g_hash_table_contains(page->text->stated, summary_cell(column, i));
+    return count;
+}
+
 bool values_are_stated(const Page *page, const char *metric)
 {
     const SummaryColumn *column = page_find_column(page->summary, metric, NULL);
-    for (guint i = 0; column && i < column->cells->len; i++)
-        if (g_hash_table_contains(page->text->stated, summary_cell(column, i)))
-            return true;
-    return false;
+    return column && count_stated(page, column) > 0;
+}
+
+bool values_are_all_stated(const Page *page, const char *metric)
+{
+    const SummaryColumn *column = page_find_column(page->summary, metric, NULL);
+    return column && count_stated(page, column) == column->cells->len;
 }
 
 static bool cells_are_equal(const Statement *statement)

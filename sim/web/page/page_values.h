@@ -40,3 +40,6 @@ void values_give_reasons(ValueText *text);
 
 /* True if a sentence has a value of this metric. */
 bool values_are_stated(const Page *page, const char *metric);
+
+/* True if the sentences cover each cell of its column. */
+bool values_are_all_stated(const Page *page, const char *metric);
