@@ -25,7 +25,7 @@ MID_STREAM = ("[workload w] publications = 60; interval = 100 ms; [failure f] ki
 
 class Report:
     def __init__(self, lines):
-        run(scenario(lines), "-j", 1)
+        run(scenario(lines) if lines else "s.ini", "-j", 1)
         self.markdown = self.read("md")
         self.figures = re.findall(r"\]\(plots/(.*)\.svg\)", self.markdown)
         self.tables = markdown_tables(self.markdown)
@@ -105,6 +105,27 @@ def one_row():
           "a summary of one row is left out, and the first figure has its label", made.figures)
 
 
+def repeated_panel():
+    made = Report(BASE + TREE + MESH + "[scenario] answer = out_degree_max")
+    name = "most-copies-per-forwarding-node"
+    first = made.read("tex").partition("plots/summary.pdf")[2].partition(r"\end{figure")[0]
+    check(name not in made.figures and rf"\label{{fig:s-{name}}}" in first and f"/{name}.svg" in text("plot", "out"),
+          "a figure of `plot` that repeats a panel is left out, and the summary has its label", made.figures)
+
+
+def constant_table():
+    """The source is the center of the star, so it reaches each node that stays up."""
+    made = Report(BASE + "[network] latency = 300 ms; [overlay] kind = star; [workload w] publications = 20; "
+                  "interval = 200 ms; [failure c] kind = churn; downtime = 1 s; "
+                  "[sweep] failure.c.session = exponential(5 s), exponential(10 s)")
+    results = markdown_text(made.markdown.partition("## Results")[2].partition("## Comparison")[0])
+    check(not made.column("stayed up") and re.search(r'stayed up" is 100.0 % at all points', results),
+          "a further table of one number becomes a sentence", results)
+
+    first = made.read("tex").partition(r"\label{tab:s-1}")[2].partition(r"\end{table")[0]
+    check(r"\label{tab:s-further}" in first, "the first table has its label", first)
+
+
 def many_variants():
     made = Report(BASE + "".join(f"[variant d{d}] overlay.kind = random-regular; overlay.degree = {d}; "
                                  for d in range(3, 11)))
@@ -118,12 +139,34 @@ def flat_curves():
     made = Report("[scenario] defaults = 3; replications = 2; [network] latency = 10 ms; upload = 1 Mbit/s; "
                   "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; "
                   "[sweep] overlay.arity = 1, 3, 39")
-    results = made.markdown.partition("## Results")[2].partition("\n|")[0]
-    sentences = markdown_text(re.sub(r"<div.*?</div>", "", results, flags=re.S))
-    equal(sentences.count("100.0 %"), 1, "a ratio that is equal in all rows is stated once")
+    results = made.markdown.partition("## Results")[2].partition("## Method")[0]
+    sentences = markdown_text(re.sub(r"<div.*?</div>|\n\|[^\n]*", "", results, flags=re.S))
+    equal((sentences.count("100.0 %"), sentences.count(" 1.00 ")), (1, 1),
+          "a metric that is equal in all rows is stated once, though it is compared too")
+    check(r"\label{tab:s-compare-delivery-ratio}" in made.read("tex"), "the label of its comparison remains")
 
     latency = list(made.column("99th").values())
     check(all(f" {cell} " in made.above("summary") for cell in latency), "the minimum is stated too", latency)
+
+
+def short_curves():
+    made = Report(BASE + TREE + MESH + "[sweep] network.loss = 0 %, 10 %, 100 %")
+    ends = [(made.column("99th")["10 %", name], name) for name in ("tree", "mesh")]
+    check(set(ends) <= set(stated(made.above("summary"))), "a latency ends at the last point with a delivery", ends)
+
+
+def recovery():
+    """One call is due every 20 ms and takes 2 ms, so the rate returns exactly if the server does."""
+    write("s.ini", "\n".join(
+        "[scenario]; defaults = 3; replications = 1; duration = 10 s; [network]; latency = 1 ms; [overlay]; nodes = 2; "
+        "[process client]; node = 0; [process server]; node = 1; [rpc api]; server = server; service-time = 1 ms; "
+        "[rpc-client load]; processes = client; rpc = api; calls = 400; arrivals = 20 ms; loop = open; "
+        "deadline = 100 ms; [failure f]; kind = pause; nodes = 1; at = 2 s; "
+        "[variant brief]; failure.f.until = 3 s; [variant endless]; failure.f.until = 20 s".split("; ")))
+    made = Report(None)
+    check("at least four fifths of its mean before the failure for brief, but not for endless."
+          in made.above("completed-over-time"), "the text says which rate recovers", made.above("completed-over-time"))
+    check("and the calls that wait at servers." in made.above("waiting-over-time"), "and names the waiting calls")
 
 
 def opening_comment():
@@ -134,6 +177,7 @@ def opening_comment():
         equal(markdown_text(markdown.split("\n\n")[1]), wanted, "the report begins with the user's question")
 
 
-for test in sweep, failure, one_row, many_variants, flat_curves, opening_comment:
+for test in (sweep, failure, one_row, repeated_panel, constant_table, many_variants, flat_curves, short_curves,
+             recovery, opening_comment):
     test()
 end()
