@@ -111,6 +111,12 @@ def is_equal_in_all_rows(name, rows):
     return len(cells) == 1 and not re.search("[>*]", cells.pop()) and not differing
 
 
+def omits_departures(name, row):
+    """A latency has no star although over 1 % is missed.  Whether it is compared depends on who catches up."""
+    ratio = next(iter(row.cells))
+    return name == LATENCY_OF[ratio] and float(row.cells[ratio].strip(">*")) <= 99
+
+
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     others = [row for row in rows if row.variant != rows[0].variant]
@@ -128,7 +134,8 @@ def check_compare(rows):
             cells = [first, second] if has_names else [second, first]
             assert cells == [each.cells[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
             can_subtract = is_numeric(first) and is_numeric(second) and not re.search("[>*]", first + second)
-            assert any(map(is_numeric, rest)) == can_subtract, line
+            may_refuse = can_subtract and any(omits_departures(name, each) for each in (row, baselines[row.upload]))
+            assert may_refuse or any(map(is_numeric, rest)) == can_subtract, line
 
 
 def check_files(summary):
