@@ -134,7 +134,7 @@ void     failure_note_mean(FailureScope *scope, const char *what, const Duration
 
 /* ---- keys that several failures share ---- */
 
-/* Keys that select the affected nodes.  A section can have only one of `nodes`, `fraction` and `count`. */
+/* Keys that select the affected nodes.  `nodes` names the candidates, and `fraction` or `count` draws from them. */
 typedef struct {
     Nodes nodes;
     double fraction;                /* share of the nodes that are affected; NaN: not given */
