@@ -147,6 +147,15 @@ equal(files(on_terminal())[0], "summary", "answer asks for another metric")
 equal(panels(), ["hops_mean", "delivery_ratio_failure", "latency_failure_p99_ms", "bytes_per_byte"],
       "which gets the first panel")
 
+study(RING, "load_gini, load_max")
+text("plot", "out")
+equal(panels()[:3], ["load_gini", "load_max", "delivery_ratio"], "each metric of answer gets a panel, in its order")
+
+# In a star, only the hub sends.  In a ring, all nodes send about the same.
+study("[variant star]\noverlay.kind = star\n[variant ring]\noverlay.kind = ring\noverlay.nodes = 100\n", "load_gini")
+text("plot", "out")
+check("inequality of load (Gini)" in texts("summary"), "the Gini coefficient has a linear axis", str(texts("summary")))
+
 study(RING, "hops_mean, latency_p99_ms")
 first, second = tables()[:2]
 equal([float(row[1]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")

@@ -121,7 +121,9 @@ def check_summary(text, results):
     expected = without_flat(text, expected_rows(text, results))
     if answer := re.search(r"answer = (\w+)", text):
         assert drawn[0]["metric"] == answer[1], f"the first panel shows {drawn[0]['metric']}"
-        drawn = [row for row in drawn if row["metric"] != answer[1] or answer[1] == latency_of(text)]
+        asked = re.search(r"answer = (.*)", text)[1].split(", ")
+        assert list(dict.fromkeys(row["metric"] for row in drawn))[:len(asked)] == asked, "answer does not come first"
+        drawn = [row for row in drawn if row["metric"] not in asked or row["metric"] == latency_of(text)]
 
     with open(results / "summary.csv", newline="") as file:
         ratios = {(row["variant"], row["point"]): float(row["mean"]) for row in csv.DictReader(file)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/summary/flat.h"
 
-#include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/summary/cell_text.h"
 
@@ -35,7 +34,7 @@ static char *name_with_value(const SummaryChart *chart, const char *metric)
     return g_strdup_printf("%s (%s)", axis.noun, value);
 }
 
-void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics)
+void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics, guint kept)
 {
     g_autoptr(GPtrArray) flat = g_ptr_array_new();
     for (guint i = 0; i < metrics->len; i++)
@@ -44,10 +43,10 @@ void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics)
     if (flat->len == metrics->len)
         return;
 
-    const char *answer = choice_first_answer(chart->samples);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < flat->len; i++) {
-        if (g_strcmp0(flat->pdata[i], answer) == 0)
+        guint place;
+        if (g_ptr_array_find(metrics, flat->pdata[i], &place) && place < kept)
             continue;
 
         g_ptr_array_add(names, name_with_value(chart, flat->pdata[i]));

@@ -4,5 +4,5 @@
 #include "figure/summary/chart.h"
 
 /* Removes from `metrics` (const char *) those with one value in all cells, and states this value below the figure and in
- * its caption.  The metric of `answer` stays.  If no metric varies, all stay. */
-void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics);
+ * its caption.  The first `kept` metrics stay.  If no metric varies, all stay. */
+void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics, guint kept);
