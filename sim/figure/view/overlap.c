@@ -228,6 +228,36 @@ static void add_heights(const PlotCurves *chart, const PlotCurve *curve, Extent 
     }
 }
 
+static bool reaches_zero(const PlotCurve *curve)
+{
+    for (guint i = 0; i < curve->points->len; i++)
+        if (curve_at(curve, i)->value == 0)
+            return true;
+    return false;
+}
+
+/* Lowers a bundle until no 0 is drawn above the zero line, where it would look like a small value.  Returns false if the
+ * bundle has no 0, or the axis has no room below. */
+static bool move_below_zero(const PlotCurves *chart, const Lane *lanes, guint bundle)
+{
+    if (chart->y.wish.range_key || chart->y.log || chart->y.low != 0)
+        return false;
+
+    Extent zeros = EXTENT_EMPTY;
+    for (guint c = 0; c < chart->curves->len; c++)
+        if (lanes[c].bundle == bundle && reaches_zero(curve_of(chart, c)))
+            extent_add(&zeros, curve_of(chart, c)->shift.addend);
+
+    for (guint c = 0; zeros.most > 0 && c < chart->curves->len; c++) {
+        if (lanes[c].bundle != bundle)
+            continue;
+
+        curve_of(chart, c)->shift.addend -= zeros.most;
+        curve_of(chart, c)->shift.ceiling = ceiling_of(chart); /* 100 % must not look like less */
+    }
+    return !isnan(zeros.most);
+}
+
 /* Moves a bundle away from an end of the axis that must stay: 0, or an end that the scenario sets.  A bundle that reaches
  * both of them gets no lanes. */
 static void move_inside(const PlotCurves *chart, const Lane *lanes, guint bundle)
@@ -318,7 +348,8 @@ void curves_separate(PlotCurves *chart, PlotSheet *sheet)
     }
 
     for (guint bundle = 0; bundle < chart->curves->len; bundle++)
-        move_inside(chart, lanes, bundle);
+        if (!move_below_zero(chart, lanes, bundle))
+            move_inside(chart, lanes, bundle);
     if (!chart->y.wish.range_key)
         extend_axis(chart);
     explain_shifts(chart, sheet);
