@@ -91,6 +91,12 @@ check(len(drawn) == 2 and all(0.8 * stated < abs(y - 70) < stated + 0.02 for y i
 draw("kind = crash\nnodes = 1\n" + THREE)
 check(points("time", "chain")[-1][1] == 0 > layout("time", "yaxis")[0][0], "the x axis does not hide a curve at 0")
 
+draw("kind = crash\nnodes = 1\n[variant one]\n[variant same]\n")
+(_, top, _, height, *_), = layout("time", "panel")
+(low, high, *_), = layout("time", "yaxis")
+drawn = [high - (y - top) / height * (high - low) for y in final_heights("time")]
+check(len(drawn) == 2 and low < drawn[1] < drawn[0] < 0.05, "equal curves at 0 are not drawn above it", str(drawn))
+
 for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes crash"),
                        (CRASH, "node 8 crashes"),
                        ("kind = crash\ncount = 3\n", "3 nodes crash"),
@@ -149,6 +155,14 @@ for scenario, rate, what in (STEADY, 20, "after a recovery"), (LASTING, 0, "in a
     check(19.4 <= last[0] <= 20 and round(last[1]) == rate and "no more work" in caption("completed-over-time"),
           f"the rate ends with the load {what}", str(last))
 equal(points("all")[-1], (60, 0), "but not within a written range")
+
+# One call per second, so most steps of 0.6 s hold one call, and the others none.
+run(write("s.ini", STEADY.replace("400", "30").replace("50 ms", "1 s").replace("= 3 s", "= 5 s")), "-j", 1)
+text("plot", "out")
+rates = points("completed-over-time")
+check(all(rate == 0 or 0.8 < rate < 1.2 for _, rate in rates), "a low steady rate looks steady", str(rates))
+silent = [time for time, rate in rates if rate == 0]
+check(silent and 9 <= silent[0] <= 10.6 and 14.4 <= silent[-1] <= 16, "and its outage keeps its length", str(rates))
 
 LABELS = ["tree", "a tree with repair and retransmission", "WWWWWWWW", "mesh", "gossip-with-hyphens-and-no-blanks",
           "f", "the seventh", "push-pull, every 500 ms"]

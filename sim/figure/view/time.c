@@ -9,6 +9,7 @@
 
 #include "core/duration.h"
 #include "figure/view/curves.h"
+#include "figure/view/sparse_rate.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/work.h"
@@ -31,6 +32,7 @@ typedef struct {
     bool of_work;   /* the readings of a run end with its work */
     bool has_idle;  /* some are left out for this reason */
     int joined;     /* so many steps are averaged */
+    double sparse;  /* the longest average of steps with few completions, s; 0: none */
     double length;  /* of the steps of the current curve, s */
     Extent lengths; /* the same for all curves */
     double last;    /* the end of the last step with a value, s */
@@ -273,6 +275,28 @@ static void add_silence(PlotCurves *chart, Binning *binning, PlotCurve *curve, i
     add_steps(curve, binning, step, step, &none);
 }
 
+/* Fills `steps`, whose first has the number 1.  Returns false unless they hold so few completions that they are joined. */
+static bool join_sparse(const PlotCurve *curve, Binning *binning, const GArray *all, RateStep steps[STEPS])
+{
+    if (binning->series.kind != SERIES_RATE || !all->len)
+        return false;
+
+    const Reading *reading = (const Reading *)(void *)all->data;
+    double length = binning->length;
+    for (guint first = 0, end = 0; first < all->len; first = end) {
+        int step = reading[first].step;
+        while (end < all->len && reading[end].step == step)
+            end++;
+        steps[MAX(step, 1) - 1] =
+            (RateStep){ .count = mean_of(reading + first, end - first, false).value * length,
+                        .has_change = !isnan(first_change(curve, (step - 1) * length, step * length)) };
+    }
+
+    int longest = sparse_rate_join(steps, reading[all->len - 1].step);
+    binning->sparse = fmax(binning->sparse, longest * length);
+    return longest > 0;
+}
+
 static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
 {
     bool due[STEPS + 1] = { 0 };
@@ -288,15 +312,20 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
         due[reading[i].step] = false; /* the remaining steps are gaps */
     run_count_include(&chart->runs, runs_among(all));
 
+    RateStep steps[STEPS] = { 0 };
+    bool is_sparse = join_sparse(curve, binning, all, steps);
+
     g_array_set_size(curve->points, 0);
     Extent runs = EXTENT_EMPTY;
     for (guint first = 0, end = 0; first < all->len; first = end) {
         int gap = reading[first].step;
         while (gap <= STEPS && !due[gap])
             gap++;
-        while (end < all->len && reading[end].step < gap &&
-               !is_apart(curve, binning, reading[first].step, reading[end].step))
-            end++;
+        for (; end < all->len && reading[end].step < gap; end++) {
+            int from = reading[first].step, next = reading[end].step;
+            if (is_sparse ? next > from && steps[next - 1].begins : is_apart(curve, binning, from, next))
+                break;
+        }
 
         Estimate mean = mean_of(reading + first, end - first, measure_is_share(binning->series.like));
         add_steps(curve, binning, reading[first].step, reading[end - 1].step, &mean);
@@ -428,10 +457,10 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     }
 
     g_autofree char *shortest = duration_text(binning->lengths.least);
-    g_autofree char *longest = duration_text(binning->joined * binning->lengths.most);
+    g_autofree char *longest = duration_text(fmax(binning->joined * binning->lengths.most, binning->sparse));
     bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
-    if (binning->joined > 1)
+    if (binning->joined > 1 || binning->sparse > 0)
         g_string_printf(steps, " Each step is a mean over up to %s.", longest);
     else
         g_string_printf(steps, " Each step covers %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
