@@ -82,8 +82,8 @@ def oracles(threads: int) -> list[list[Run]]:
     churn = runs("churn", REPAIRED + "[failure f]\nkind = churn\nsession = exponential(60 s)\n"
                  "downtime = exponential(10 s)\nat = 10.2 s\n", threads)
     check([run[RATIO] for run in churn] == ratios_since("10.2") and
-          time_columns("churn") == time_columns("repaired") - 1,
-          "churn has a ratio, but no single drop" + on, screens["churn"])
+          time_columns("churn") == time_columns("repaired"),
+          "churn has a ratio and an interruption, like a single crash" + on, screens["churn"])
 
     blip = runs("blip", TREE + SPLIT.format(299.7, 301.7), threads, stream="interval = 1 s\nduration = 10 min")
     check(has(blip, RATIO, 84 / 120) and has(blip, DROP, 2000), "2 s in 10 min are not diluted" + on, blip)
