@@ -42,7 +42,9 @@ case("words/expect-exact", says, expecting(count=1), never="too few|not proven")
 case("words/no-workload", says, re.sub(r"\[workload w\][^[]*", "", scenario()), "check", must=r"\[workload",
      allowed=(2,))
 case("words/key-of-variant", blames_variant)
-case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never=r"drain|>\d")
+
+# Only the interruption is a lower bound: the paused node misses the rest of the stream.
+case("words/endless-pause", says, scenario(fail="pause; nodes = 7; at = 4.5 s"), never=r"drain|lower bound")
 
 # Node 1 is down for 6 of 20 publications: (6 * 7 + 14 * 14) / (6 * 13 + 14 * 14) = 86.9 %.
 case("words/failure-at-0", says, scenario(fail="crash; nodes = 1; recover-after = 5.5 s",
