@@ -147,8 +147,7 @@ typedef struct {
       "nodes that are never affected: none, or all sources", "none|source" }
 
 #define FAILURE_SELECTION(Config, field) \
-    { "nodes", PARAM_NODES, offsetof(Config, field.nodes), "", 0, 0, \
-      "the affected nodes; `fraction` or `count` draws only from these", NULL }, \
+    { "nodes", PARAM_NODES, offsetof(Config, field.nodes), "", 0, 0, "the affected nodes", NULL }, \
     { "fraction", PARAM_SHARE, offsetof(Config, field.fraction), "", 0, 0, \
       "share of the nodes that are affected, drawn at random; nodes excluded by `spare` do not count", NULL }, \
     { "count", PARAM_COUNT, offsetof(Config, field.count), "", 0, 0, \
