@@ -21,10 +21,12 @@ equals "$(panels 2) $(panels 3)" "3 1" "the panels are side by side"
 equals "$(panels 2) $(panels 3)" "1 3" "and stacked in one column"
 
 # With a hop limit of 2, two of four nodes receive a publication, the last one after 20 ms.
+# Each metric of `answer` has a panel; the mean numbers of hops are 2.5 and 1.5.
 draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[variant all]' '[variant near]' \
     'protocol.hop-limit = 2'
 equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
-equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 40 20* 1 1" "only the latency of a partial delivery is hollow"
+equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 3 2* 10 10 40 20* 1 1" \
+    "only the hops and the latency of a partial delivery are hollow"
 says summary 'successful deliveries only.*10 publications of 1 kB' "and the caption says what it omits"
 
 draw few "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms'
