@@ -28,6 +28,14 @@ missed = confirm("a buffer for all 400 publications",
                  ["protocol.buffer=400"], "delivery_ratio_failure")
 equal(missed, 0, "it recovers everything")
 
+missed = confirm("GossipSub's cache for all 60 heartbeats of the run, which are fewer than the publications",
+                 "[overlay] kind = complete; nodes = 4; [protocol] kind = gossipsub; d = 0; d-low = 0; "
+                 "heartbeat = 2 s; [scenario] duration = 120 s; "
+                 "[workload w] publications = 200; interval = 500 ms; start = 5 s; "
+                 "[failure f] kind = partition; nodes = 2; at = 10.2 s; until = 70.2 s",
+                 ["protocol.mcache-len=60", "protocol.mcache-gossip=60"], "delivery_ratio_failure")
+equal(missed, 0, "it recovers everything")
+
 SHORT = ("[overlay] kind = pastry; nodes = 30; [protocol] kind = splitstream; stripes = 2; "
          "[workload w] publications = 50; interval = 200 ms; [failure f] kind = crash; fraction = 30 %; at = 2 s")
 says(0, "the stream ended before the timeout of 30 s", "a note names the timeout", "run", scenario(SHORT), "-j", 1)

@@ -58,6 +58,9 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
 bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
                           RemedyCandidate *heartbeat);
 
+/* Raises the stores that count periods, so that they last for the whole run.  Returns how many are shorter. */
+guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2]);
+
 /* ---- remedy_sweep.c ---- */
 
 /* Puts the swept values first that have helped in the stored runs. */

@@ -176,7 +176,8 @@ static char *larger_store(const Scenario *scenario, const MissColumn *column, Se
     if (!largest || setting.param->type != PARAM_COUNT || !parse_number(largest, &most, NULL))
         return NULL;
 
-    double enough = fmin(all_packets(scenario), most);
+    uint32_t periods = store_periods_covering(scenario, setting.param, longest_run(column));
+    double enough = periods ? periods : fmin(all_packets(scenario), most);
     return *(const uint32_t *)setting.field < enough ? g_strdup_printf("%.0f", enough) : NULL;
 }
 
@@ -265,6 +266,24 @@ bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, Re
     *timeout = timer_candidate(TIMEOUT_KEY, shorter, "a failure is noticed sooner");
     *heartbeat = timer_candidate(HEARTBEAT_KEY, MIN(timers.heartbeat, shorter / FACTOR), NULL);
     return true;
+}
+
+guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2])
+{
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+
+    guint count = 0;
+    for (const Param *param = protocol.part->variant->params; param && param->type && count < 2; param++) {
+        uint32_t periods = store_periods_covering(scenario, param, longest_run(column));
+        if (!periods || periods <= *(const uint32_t *)subject_setting(&protocol, param->name).field)
+            continue;
+
+        g_autofree char *value = g_strdup_printf("%u", periods);
+        pair[count++] = (RemedyCandidate){ .edit = { "protocol", NULL, param->name, g_intern_string(value), false },
+                                           .fact = KEY_COUNTS_PERIODS };
+    }
+    return count;
 }
 
 bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, RemedyCandidate *candidate)

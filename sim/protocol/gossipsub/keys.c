@@ -242,6 +242,8 @@ KEY_FACTS(gossipsub_params, { "heartbeat score-interval", KEY_PERIOD, NULL })
 
 KEY_FACTS(gossipsub_params, { "send-queue", KEY_CAPACITY, "unlimited" }, { "mcache-len", KEY_CAPACITY, "255" })
 
+KEY_FACTS(gossipsub_params, { "mcache-len mcache-gossip", KEY_COUNTS_PERIODS, "heartbeat" })
+
 KEY_FACTS(gossipsub_params,
     { "d d-low d-high d-lazy gossip-factor heartbeat mcache-len mcache-gossip fanout-ttl prune-backoff flood-publish "
       "preset subscribe graft-at-once full-mesh-refuses prune-at-d-high d-out publish-to-d validation real-sizes "

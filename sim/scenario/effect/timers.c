@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/effect/timers.h"
 
+#include <math.h>
+
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 
@@ -24,4 +26,16 @@ bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers)
     (void)subject_unnamed(scenario, "protocol", &protocol);
     *timers = (HeartbeatTimers){ duration_of(&protocol, HEARTBEAT_KEY), duration_of(&protocol, TIMEOUT_KEY) };
     return timers->heartbeat > 0 && timers->timeout > 0;
+}
+
+uint32_t store_periods_covering(const Scenario *scenario, const Param *store, SimTime time)
+{
+    const char *key = key_fact_value(store, KEY_COUNTS_PERIODS);
+    if (!key)
+        return 0;
+
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+    SimTime period = duration_of(&protocol, key);
+    return period > 0 ? (uint32_t)fmin(ceil((double)time / (double)period), store->max) : 0;
 }
