@@ -64,6 +64,9 @@ extern const Param gossipsub_params[];
 
 void gossipsub_check(void *data, const Keys *keys);
 
+/* Call it when this node lacks the oldest publication of an IHAVE, so that earlier ones may be lost for good. */
+void gossipsub_note_oldest_missed(Node *self, const Config *config, uint32_t publication);
+
 /* ---- sharing a node with an extension ---- */
 
 /* The state of GossipSub is at the end of the node's state.  It fills whole cache lines, so no padding follows it. */

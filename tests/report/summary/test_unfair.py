@@ -75,6 +75,29 @@ def small_window():
             check("could not be recovered" not in screen(stream + outage + store + "8"), f"{key}: no note for {what}")
 
 
+def short_announcements():
+    """Without a mesh, nodes get only what is announced.  Node 2 is cut off for 20 heartbeats, and the run has 70."""
+    stream = ("[overlay] kind = complete; nodes = 4; [workload w] publications = 40; interval = 1 s; start = 20 s; "
+              "[scenario] duration = 70 s; [protocol] kind = gossipsub; d = 0; d-low = 0; "
+              "[failure f] kind = partition; nodes = 2; at = 29.5 s; ")
+    lines = "mcache-len = 70", "mcache-gossip = 70"
+    for rules in "", "; [protocol] real-sizes = yes":
+        keys = stream + "until = 49.5 s" + rules
+        shown = screen(keys)
+        check(re.search(f"those of the last 3 s.* set {' and '.join(lines)}", shown) and ratio() < 1, "a note", shown)
+        shown = screen(f"{keys}; [protocol] {'; '.join(lines)}")
+        check("could not be recovered" not in shown and ratio() == 1, "its lines help", shown)
+
+    fast = "[workload w] publications = 400; interval = 100 ms; [scenario] replications = 5"
+    shown = screen(f"{stream}until = 49.5 s; {fast}")
+    check("note: some publications could not" in shown, "all runs of a fast stream have it", shown)
+
+    for what, outage in (("a lasting partition", "[workload w] source = 0, 2"),
+                         ("a short partition", "until = 31.1 s"),
+                         ("a receiver that was down", "kind = crash; at = 29.005 s; recover-after = 20 s")):
+        check("could not be recovered" not in screen(stream + outage), f"GossipSub: no note for {what}")
+
+
 def settling_time():
     for command in "run", "compare":
         shown = screen(MESH, *PLUGIN, command=command)
@@ -128,6 +151,7 @@ def timeouts():
 
 small_buffer()
 small_window()
+short_announcements()
 settling_time()
 network_keys()
 links_of_a_file()
