@@ -72,6 +72,10 @@ for move in corrected-results{-1:100,-2:070,-3:060,-4:050} changed-results{:090,
     outcome $? "a saved link to RELEASES.md#${move%:*} leads to its corrections"
 done
 
+# Repeated headings are numbered from the top, so a new one would move the anchors of the others.
+sed '/^## 1\.3\.0 /,$d' .github/RELEASES.md | grep -xE '### (New|Upgrading)' | sed 's/^/# /' | (! grep .)
+outcome $? "saved links to the upgrade steps of 1.3.0 and earlier keep their targets"
+
 # Former sections that are now in the archive.
 for link in sim/docs/details/corrections.md#{100,0{2..9}0,supplied-defaults} \
     .github/RELEASES.md#{supplied-defaults,sources-of-01,090-2026-12-30,010-2026-11-22}; do
