@@ -45,6 +45,7 @@ static const struct {
     { REMARK_NOTE "restarts", "scenario", "drain" },
     { REMARK_RESTART_CUTS_COST, "scenario", "cost-window" },
     { REMARK_NOTE "first floods", "scenario", "warmup" },
+    { REMARK_NOTE "failure in warm-up", "scenario", "warmup" },
     { REMARK_NOTE "contact", "scenario", "settle" },
     { REMARK_FORMING, "scenario", "settle" },
     { REMARK_FORMING, "workload", "start" },

@@ -97,6 +97,21 @@ def the_source_has_one_overall_ratio():
     equal(interruptions(shown), ["3.00", "3.00"], "the interruption counts these publications")
 
 
+def a_detected_warmup_can_hide_the_failure():
+    def has_note(keys):
+        file = scenario("[scenario] warmup = auto [workload w] publications = 60" +
+                        RELAY + "; recover-after = 5 s" + keys)
+        done = banyan("run", file, "-o", "out", "--fresh", "-j", 1, "--strict")
+        equal(done.returncode, 0, "--strict accepts a detected warm-up")
+        return "'f' begins before the detected warm-up ends" in done.stderr
+
+    check(has_note("; at = 10.5 s"), "a note names a failure that is taken for the warm-up")
+    check(not has_note("; at = 0 s"), "a failure from the start belongs to the warm-up")
+    check(not has_note("; at = 10.5 s [scenario] warmup = 20 s"), "a written warm-up is not questioned")
+    check(not has_note("; nodes = 2; at = 50.5 s [failure g] kind = crash; nodes = 1; recover-after = 5 s"),
+          "nor is a warm-up that ends before the failure")
+
+
 def goals_need_a_recovery():
     for metric in "interruption_ms", "recovery_ms", "outage_ms":
         done = banyan("run", scenario(SOMETIMES + GOAL.format(metric, "le", 60000)), "-o", "out", "--fresh", "-j", 1)
@@ -136,6 +151,7 @@ rare_damage_counts()
 a_lower_bound_never_wins()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
+a_detected_warmup_can_hide_the_failure()
 goals_need_a_recovery()
 searches_need_a_recovery()
 end()
