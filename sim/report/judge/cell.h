@@ -7,7 +7,10 @@
 #include "report/stored/samples.h"
 
 #define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
-#define CELL_UNDEFINED "undefined"   /* stands in place of an interruption */
+
+/* These stand in place of an interruption. */
+#define CELL_NOT_MID_STREAM "not mid-stream"
+#define CELL_UNDEFINED "undefined"
 
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {

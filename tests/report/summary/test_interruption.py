@@ -97,6 +97,16 @@ def the_source_has_one_overall_ratio():
     equal(interruptions(shown), ["3.00", "3.00"], "the interruption counts these publications")
 
 
+def an_empty_cell_names_its_cause():
+    shown = document(RELAY + "[variant usual] label = usual [variant start] failure.f.at = 0 s "
+                     "[variant after] failure.f.at = 9.5 s [variant early] failure.f.at = 30 ms "
+                     "[variant all] failure.f.nodes = 1, 2")
+    equal(interruptions(shown)[1:], ["not mid-stream", "not mid-stream", "undefined", ""],
+          "each row says why it has no interruption")
+    check("no receiver" in markdown_tables(shown)[1].rows[-1], "the last row says it once, in an earlier column", shown)
+    check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
+
+
 def a_detected_warmup_can_hide_the_failure():
     def has_note(keys):
         file = scenario("[scenario] warmup = auto [workload w] publications = 60" +
@@ -151,6 +161,7 @@ rare_damage_counts()
 a_lower_bound_never_wins()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
+an_empty_cell_names_its_cause()
 a_detected_warmup_can_hide_the_failure()
 goals_need_a_recovery()
 searches_need_a_recovery()
