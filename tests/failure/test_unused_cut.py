@@ -20,4 +20,8 @@ check(len(found) == 1 and f"{spared} of 10 runs" in found[0] and "ties = by-numb
       "the note counts the runs without a miss, and says how to fix the tree", found)
 check(not notes("[scenario] ties = by-number"), "with that line, the cut hits every run")
 check(not notes("[protocol] kind = flood; over = connection"), "a message that waits in a connection was stopped too")
+
+found = notes("until = 2.6 s [overlay] kind = chain")
+check(len(found) == 1 and "while they were cut" in found[0] and "ties" not in found[0],
+      "a chain has no equal paths; the cut fell between two publications", found)
 end()
