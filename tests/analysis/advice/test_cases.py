@@ -112,7 +112,9 @@ def words():
     s = changed(case("random-mesh"), {"scenario.replications": 1, "protocol.kind": "tree",
                                       "workload.news.publications": 14})
     s["failure outage"] = {"kind": "crash", "fraction": "30 %", "at": "10.25 s"}
-    equal(screen_of("why", save(s)).count("10.25 s"), 3, "set-up, title and example have the written time")
+    screen = screen_of("why", save(s))
+    equal(screen.count("10.25 s"), 3, "set-up, title and example have the written time")
+    check("(which began at 10.25 s)" in screen, "the title says that it is the time of the failure", screen)
     screen_of("why", save(s), "--publication", 12, "-o", "one")
     check("publication 12" in Path("one/why.svg").read_text(encoding="utf-8"), "the figure names its selection")
     for at in "10.25 s", "5 s":
