@@ -10,6 +10,7 @@
 #include "report/stored/validity.h"
 
 #define LIMIT "interruption_limit_ms"
+#define OPEN "interruption_open"
 
 /* With a factor of 4, links that are three times slower would win. */
 enum { LENIENT_FACTOR = 2 };
@@ -83,6 +84,15 @@ static RowId row_at(const Samples *samples, guint i)
     return (RowId){ i / samples->points->len, i % samples->points->len };
 }
 
+static void explain_replaced_metric(GPtrArray *footnotes)
+{
+    ResultNotice *note =
+        notices_add(footnotes, NOTICE_FOOTNOTE,
+                    "The study's own metric \"" OPEN "\" replaces the built-in one. So an interruption "
+                    "that is still growing has no mark, and can win a comparison or meet a goal.");
+    note->advice = g_strdup("Give your metric another name.");
+}
+
 void interruption_explain(const Samples *samples, GPtrArray *footnotes)
 {
     bool with_deadline = false;
@@ -98,6 +108,8 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
                 "interruption is 2" NO_BREAK "s. Late means after %s%s%s.",
                 with_deadline ? "the deadline" : "", with_deadline && without_deadline ? ", or else after " : "",
                 without_deadline ? "about 4 times the mean latency before the failure" : "");
+    if (!measure_is_built_in(OPEN))
+        explain_replaced_metric(footnotes);
 }
 
 /* The largest limit, so that the slowest row keeps a value.  It is rounded up to two digits, and to whole microseconds. */

@@ -14,7 +14,7 @@ char *interruption_growing_text(const Samples *samples);
 /* True if a row counts so much later deliveries as on time than its rival that it must not win. */
 bool interruption_is_lenient(const Samples *samples, RowId row, RowId rival);
 
-/* Appends the footnote that defines it. */
+/* Appends the footnote that defines it, and one if a user's metric hides whether it is still growing. */
 void interruption_explain(const Samples *samples, GPtrArray *footnotes);
 
 /* Appends the footnote on a lenient limit, with the deadline that suits all rows. */

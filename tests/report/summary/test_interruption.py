@@ -73,6 +73,14 @@ def a_lower_bound_never_wins():
     equal(verdicts()[0], ["not comparable"], "more than 2 s is not better than 3 s")
 
 
+def an_own_metric_that_hides_the_mark_is_named():
+    for name in "interruption_open", "my_open":
+        shown = document(RELAY + f"[metric {name}] of = deliveries; per = publications")
+        is_marked = interruptions(shown)[0].startswith(">")
+        is_named = any(name in note for note in markdown_notes(shown))
+        equal((is_marked, is_named), (name == "my_open", name != "my_open"), f"[metric {name}]: a mark, or else a note")
+
+
 def a_generous_limit_never_wins():
     """With 300 ms per hop, the limit is over 1.8 s, so only the first paused publication is late."""
     keys = ("[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s "
@@ -159,6 +167,7 @@ a_stall_loses_to_a_short_outage()
 a_longer_stream_changes_nothing()
 rare_damage_counts()
 a_lower_bound_never_wins()
+an_own_metric_that_hides_the_mark_is_named()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
 an_empty_cell_names_its_cause()
