@@ -38,7 +38,7 @@ char *differences_name(const DifferenceTable *content, RowId row)
     const Samples *samples = content->samples;
     guint key = content->baseline.key;
     if (content->baseline.is_swept)
-        return g_strdup(sweep_column_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
+        return g_strdup(sweep_short_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
     return g_strdup(samples_label(samples, row.variant));
 }
 
@@ -140,7 +140,7 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
 {
     const Samples *samples = content->samples;
     for (guint key = 0; key < samples->keys->len; key++) {
-        const char *value = sweep_column_text(sweep_key(samples, key), sweep_value(samples, rows.other.point, key));
+        const char *value = sweep_short_text(sweep_key(samples, key), sweep_value(samples, rows.other.point, key));
         if (!is_compared_key(content, key))
             table_add(table, differences_key_concerns(samples, rows, key) ? value : SWEEP_ANY_VALUE);
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Selects the rows of the tables. */
+#include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/summary/summary_private.h"
-#include "report/summary/sweep_column.h"
 
 /* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends. */
 static bool is_on_grid(const Samples *samples, guint point, guint kept)
@@ -84,5 +84,5 @@ const char *summary_key_text(const Summary *summary, guint row, guint key)
     bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->variant, of->point, key);
     if (is_ignored)
         return SWEEP_ANY_VALUE;
-    return sweep_column_text(sweep_key(summary->samples, key), sweep_value(summary->samples, of->point, key));
+    return sweep_short_text(sweep_key(summary->samples, key), sweep_value(summary->samples, of->point, key));
 }

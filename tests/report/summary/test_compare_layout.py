@@ -46,6 +46,10 @@ def swept_distribution():
             equal(({row[0] for row in table.rows}, "mean" in table.headings[0]), (set(wanted), "(" in last),
                   f"a column has means only if all swept values are exponential: {last}")
 
+        explained = one_line(text("why", "out", "--point", 0, "-j", 1))
+        setting = "30 s on average" if "(" in last else "exponential(30 s)"
+        check(f"with session = {setting}" in explained, "and so has a sentence", explained)
+
 
 def labels(*options):
     return re.findall(r"\\label\{tab:s-(compare-\D.*?)\}", text("compare", "out", "--format", "tex", *options))

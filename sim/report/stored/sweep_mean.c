@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/sweep_mean.h"
+
+/* Returns "10 min" for "exponential(10 min)"; NULL for any other value.  The text is never freed. */
+static const char *exponential_mean(const SweepValue *value)
+{
+    g_autofree char *mean = NULL;
+    g_autofree char *function = parse_call(value->raw, &mean);
+    return g_strcmp0(function, "exponential") == 0 ? g_intern_string(mean) : NULL;
+}
+
+bool sweep_has_means(const SweepKey *key)
+{
+    for (guint i = 0; i < key->count; i++)
+        if (!exponential_mean(&key->values[i]))
+            return false;
+    return key->numeric;
+}
+
+const char *sweep_short_text(const SweepKey *key, const SweepValue *value)
+{
+    return sweep_has_means(key) ? exponential_mean(value) : value->text;
+}

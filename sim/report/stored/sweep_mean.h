@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* If all values of a swept key are exponential distributions, tables and sentences give their means. */
+#pragma once
+#include "report/stored/sweep.h"
+
+bool sweep_has_means(const SweepKey *key);
+
+/* Returns the mean if the key has means, and else the text of the value.  The caller does not free it. */
+const char *sweep_short_text(const SweepKey *key, const SweepValue *value);
