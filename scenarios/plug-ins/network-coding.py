@@ -59,6 +59,9 @@ class NetworkCoding(banyan.Protocol):
     timeout: banyan.Duration = 0.3      # time without progress until a node requests the missing chunks
 
     def start(self) -> None:
+        if self.chunks < 1:
+            raise ValueError("a publication needs at least one chunk; set chunks to 1 or more")
+
         self.decoders: dict[int, Decoder] = {}
         self.publications: dict[int, banyan.Publication] = {}
 

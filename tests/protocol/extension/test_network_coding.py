@@ -9,7 +9,7 @@ import statistics
 import sys
 
 from fixture import EXAMPLES, HAS_PYTHON
-from lab import SLOW, check, end, run, write
+from lab import SLOW, check, end, run, says, write
 
 try:
     import networkx
@@ -112,4 +112,7 @@ for name in second[0]:
     error = math.sqrt((statistics.variance(ours) + statistics.variance(theirs)) / RUNS)
     detail = f"{statistics.mean(ours):.4g} and {statistics.mean(theirs):.4g}, standard error {error:.2g}"
     check(abs(statistics.mean(ours) - statistics.mean(theirs)) < 3.5 * error, f"{name}: {detail}")
+
+says(2, "set chunks to 1 or more", "no chunks are refused", "run", SCENARIO, "-j1", "--replications=1",
+     "--plugin", EXAMPLES / "network-coding.py", "--set=protocol.chunks=0")
 end()
