@@ -16,6 +16,7 @@ char *comment_question(const char *scenario)
     g_auto(GStrv) lines = g_strsplit(scenario, "\n", -1);
     GString *question = g_string_new("");
     for (guint i = 0; lines[i] && *g_strchug(lines[i]) != '['; i++) {
+        g_strdelimit(lines[i], "\t", ' ');
         const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#;/");
         bool is_indented = g_str_has_prefix(text, "   ");
         text += strspn(text, " ");

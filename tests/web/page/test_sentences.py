@@ -170,7 +170,8 @@ def recovery():
 
 
 def opening_comment():
-    for comment, wanted in ("Expected load: is it met?", "Expected load: is it met?"), ("Why?\n# Expect: 5", "Why?"):
+    for comment, wanted in (("Expected load: is it met?", "Expected load: is it met?"), ("Why?\n# Expect: 5", "Why?"),
+                            ("Why\n#\tand how?", "Why and how?")):
         lines = Path(scenario(BASE + MESH)).read_text(encoding="utf-8")
         run(write("s.ini", f"# {comment}\n{lines}"), "-j", 1)
         markdown = Path(text("report", "out", "--format", "md").strip()).read_text(encoding="utf-8")
