@@ -248,6 +248,7 @@ static bool draw(Topology *topology, const char *name, GError **error)
 static bool is_dense(const Topology *topology, const OverlayFile *file)
 {
     double nodes = topology->nodes;
+    if (file && file->details.format == FORMAT_REPETITA) return false;      /* a table would not know its units */
     return topology->columns->len && (2.8 * (double)graph_links(topology->graph) >= nodes * (nodes - 1) ||
                                       (file && file->details.format == FORMAT_MATRIX));
 }
@@ -270,7 +271,8 @@ static bool run(char **arguments, GError **error)
     g_autoptr(Topology) topology = plan ? make(plan->scenarios[0], error) : NULL;
     if (!topology && tables && topology_show_rest(path, error)) return true;
     if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
-    g_auto(GraphCopy) copy = { .nodes = file ? file->details.nodes : NULL, .numbers = file ? file->numbers : NULL };
+    g_auto(GraphCopy) copy = { .nodes = file ? file->details.nodes : NULL, .numbers = file ? file->numbers : NULL,
+                               .format = file ? file->details.format : FORMAT_AUTO };
     if (output && !output_write_with(output, write_graph, &(Writing){ topology, &copy }, error)) return false;
     if (drawing && !draw(topology, arguments[0], error)) return false;
     print_figures(topology, &figures);

@@ -8,6 +8,7 @@
 #include "graph/analyse.h"
 #include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
+#include "graph/format/nodes.h"
 #include "graph/places.h"
 #include "graph/routers.h"
 #include "network/network.h"
@@ -43,13 +44,14 @@ static const Param params[] = {
  * were estimated. */
 static char *notes_new(const Config *config, const Topology *all, uint32_t used, uint32_t filled)
 {
-    g_autofree char *name = g_path_get_basename(config->path), *told = g_strdup(all->notes->str);
+    g_autofree char *name = g_path_get_basename(config->path);
+    g_auto(GStrv) told = g_strsplit(all->notes->str, "\n", -1);
     GString *text = g_string_new(NULL);
     g_string_printf(text, "%s: %u routers, %" G_GUINT64_FORMAT " links", name, all->nodes, graph_links(all->graph));
     if (used < all->nodes) g_string_append_printf(text, "; only the largest component is used, %u routers", used);
     if (filled) g_string_append_printf(text, "; %u routers without coordinates placed between their neighbors", filled);
-    g_strdelimit(g_strstrip(told), "\n", ';');
-    if (*told) g_string_append_printf(text, "; %s", told);
+    for (char **note = told; *note; note++)
+        if (**note) g_string_append_printf(text, "; %s", *note);
     return g_string_free(text, FALSE);
 }
 
@@ -58,7 +60,10 @@ static void check(void *data, const Keys *keys)
     static const char *const units[] = { NULL, "ns", "us", "ms", "s", "km" };
     Config *config = data;
     g_autoptr(GError) error = NULL;
-    g_autoptr(Topology) all = topology_load(config->path, (TopologyFormat)config->format, &error);
+    GraphDetails details = { 0 };
+    g_autoptr(Topology) all = topology_load_details(config->path, (TopologyFormat)config->format, (GraphOptions){ 0 },
+                                                    &details, &error);
+    g_clear_pointer(&details.nodes, node_table_free);
     table_source_strip(&config->path);
     if (!all) {
         keys_fault(keys, "latency", "%s", error->message);
@@ -80,8 +85,8 @@ static void check(void *data, const Keys *keys)
                    "routers; add disconnected = largest", config->path, components, largest->nodes, all->nodes);
         return;
     }
-    g_autofree char *conflict = latency_unit_conflict(all, config->attribute, units[config->unit]);
-    if (conflict) g_string_append_printf(all->notes, "\n%s", conflict);
+    g_autofree char *conflict = latency_unit_conflict(all, details.format, config->attribute, units[config->unit]);
+    if (conflict) g_string_append_printf(all->notes, "%s\n", conflict);
     config->notes = notes_new(config, all, largest ? largest->nodes : all->nodes, filled);
     if (largest) topology_latencies(largest, config->attribute, units[config->unit], ns, NULL);
     Topology *used = config->topology = largest ? g_steal_pointer(&largest) : g_steal_pointer(&all);

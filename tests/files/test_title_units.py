@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The unit of the scenario wins over that of a title or a format, with a note."""
+from pathlib import Path
+
 from by_hand import expect, scenario
-from lab import banyan, check, end, says, write
+from lab import banyan, check, end, equal, says, text, write
 
 write("links.csv", "source,target,delay_us,bandwidth (kbit/s),length (km)\na,b,500,100,7\n")
 write("capitals.csv", "SOURCE,TARGET,DELAY_US\na,b,500\n")
 write("hosts.csv", "host,upload (kbit/s)\na,100\nb,100\nc,100\n")
 write("values.csv", "rtt_us\n500\n700\n")
 write("points.csv", "x (us),y (us)\n1.5,2\n3,4\n5,7\n")
+write("wide.csv", "x （µs）,y （µs）\n1.5,2\n3,4\n5,7\n")
 write("log.csv", "time_ms,node,event\n1000,0,leave\n2000,0,join\n")
 write("two.graph", "NODES 2\nlabel x y\na 0.0 0.0\nb 1.0 1.0\n\nEDGES 2\nlabel src dest weight bw delay\n"
                    "edge_0 0 1 10 8000 500\nedge_1 1 0 10 8000 500\n")
@@ -23,9 +26,12 @@ CASES = [  # the keys, the file's unit, and another one
     ("[overlay] node-table = hosts.csv; [network] upload = column(upload, {})", "kbit/s", "Mbit/s"),
     ("[network] latency = empirical(values.csv, unit = {})", "us", "ms"),
     ("[network] latency = coordinates(points.csv, unit = {})", "us", "s"),
+    ("[network] latency = coordinates(wide.csv, unit = {})", "us", "ms"),
     ("[failure f] kind = churn; trace = log.csv; unit = {}", "ms", "s"),
     (REPETITA + "link-bandwidth = link(bw, {})", "kbit/s", "bit/s"),
     (REPETITA + "latency = link(delay, {})", "us", "ms"),
+    (REPETITA + "latency = link(Delay, {})", "us", "ms"),
+    ("[network] latency = graph(two.graph, auto, delay, {})", "us", "ms"),
 ]
 
 
@@ -45,4 +51,14 @@ ADVICE = "latency = link(delay, us)", "link-bandwidth = link(bw, kbit/s)"
 for line in ADVICE:
     says(0, line, f"topology advises {line}", "topology", "two.graph")
 expect("these lines give the format's values", REPETITA + "; ".join(ADVICE), latency_max_ms=1.5)
+
+# Both files have one link of 500 microseconds.
+for name in "two.graph", "capitals.csv":
+    lines = [line for line in text("topology", name).splitlines() if "latency = " in line]
+    check(lines and all(", us" in line for line in lines), f"all advice for {name} has its unit", "\n".join(lines))
+    text("topology", name, "-o", "copy.edges")
+    equal(Path("copy.edges").read_text().split(), ["0", "1", "0.5"], f"an edge list of {name} is in ms")
+
+write("damaged.graph", Path("two.graph").read_text().replace("EDGES 2", "EDGES 3"))
+says(2, "links missing", "a damaged file is not taken for a table of latencies in ms", "topology", "damaged.graph")
 end()

@@ -10,14 +10,21 @@ double unit_size_of(const char *unit, Unit kind)
     return unit && parse_quantity(one, kind, &size, NULL) ? size : 0;
 }
 
+/* Replaces full-width brackets and the like.  Free the text. */
+static char *title_normalized(const char *title)
+{
+    return g_utf8_validate(title, -1, NULL) ? g_utf8_normalize(title, -1, G_NORMALIZE_NFKC) : g_strdup(title);
+}
+
 char *title_in_usual_case(const char *title)
 {
-    return strpbrk(title, G_CSET_a_2_z) ? g_strdup(title) : g_ascii_strdown(title, -1);
+    g_autofree char *plain = title_normalized(title);
+    return strpbrk(plain, G_CSET_a_2_z) ? g_strdup(plain) : g_ascii_strdown(plain, -1);
 }
 
 char *title_unit_conflict(const char *title, Unit kind, double used_size)
 {
-    g_autofree char *usual = kind == UNIT_TIME ? title_in_usual_case(title) : g_strdup(title);
+    g_autofree char *usual = kind == UNIT_TIME ? title_in_usual_case(title) : title_normalized(title);
     const char *unit = used_size > 0 ? title_unit(usual, kind) : NULL;
     double size = unit_size_of(unit, kind);
     return size > 0 && size != used_size ? g_strdup_printf(TITLE_UNIT_CONFLICT, title, unit) : NULL;

@@ -9,19 +9,24 @@
 
 const char *latency_unit_in_name(const char *name)
 {
-    const char *spelled = title_unit(name, UNIT_TIME);
+    g_autofree char *usual = title_in_usual_case(name);
+    const char *spelled = title_unit(usual, UNIT_TIME);
     g_autofree char *words = title_words(name);
     if (g_str_has_suffix(words, "|km|"))
         return "km";
     return spelled && strlen(spelled) < 3 && g_str_has_suffix(spelled, "s") ? spelled : NULL;
 }
 
-char *latency_unit_conflict(const Topology *topology, const char *attribute, const char *unit)
+char *latency_unit_conflict(const Topology *topology, TopologyFormat format, const char *attribute, const char *unit)
 {
     const LinkColumn *column = unit ? topology_find_column(topology, attribute, NULL) : NULL;
-    g_autofree char *title = column ? title_in_usual_case(column->name) : NULL;
-    const char *titled = title ? latency_unit_in_name(title) : NULL;
-    if (!titled || g_str_equal(titled, unit))
+    if (!column)
+        return NULL;
+
+    const char *titled = latency_unit_in_name(column->name);
+    if (!titled)
+        return format_unit_conflict(format, column->name, UNIT_TIME, unit);
+    if (g_str_equal(titled, unit))
         return NULL;
 
     g_autofree char *note = g_strdup_printf(TITLE_UNIT_CONFLICT, column->name, titled);

@@ -228,6 +228,15 @@ const char *format_defined_unit(TopologyFormat format, const char *column, Unit 
     return NULL;
 }
 
+char *format_unit_conflict(TopologyFormat format, const char *column, Unit kind, const char *unit)
+{
+    const char *defined = format_defined_unit(format, column, kind);
+    if (!unit || !defined || unit_size_of(unit, kind) == unit_size_of(defined, kind))
+        return NULL;
+
+    return g_strdup_printf("in this format, '%s' is in %s, but the unit of the scenario is used", column, defined);
+}
+
 bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit kind, LinkQuantity *guess)
 {
     /* The capacity of a payment channel is an amount of money. */

@@ -12,6 +12,9 @@ typedef struct {
 /* Returns the unit that the definition of a format gives a column; else NULL. */
 const char *format_defined_unit(TopologyFormat format, const char *column, Unit kind);
 
+/* Returns the note that this unit is not `unit`; else NULL.  `unit` may be NULL.  Free the text. */
+char *format_unit_conflict(TopologyFormat format, const char *column, Unit kind, const char *unit);
+
 /* Finds the column whose title most likely means a loss or a bandwidth.  Sets guess->unit only if the file does not tell
  * it.  Returns false if there is no such column. */
 bool link_quantity_guess(const Topology *topology, TopologyFormat format, Unit kind, LinkQuantity *guess);

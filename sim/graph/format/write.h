@@ -13,6 +13,7 @@
  */
 #pragma once
 #include "dataset/node_table.h"
+#include "graph/format/load.h"
 #include "graph/topology.h"
 
 /* Writes the topology to the file `path`, whose ending determines the format.  On failure returns false, sets *error,
@@ -25,6 +26,7 @@ bool topology_write(const Topology *topology, const char *path, GError **error);
 typedef struct {
     const NodeTable *nodes;     /* GraphDetails.nodes; may be NULL */
     const uint64_t *numbers;    /* the ids of nodes that have no names; NULL: their positions */
+    TopologyFormat format;      /* of that file, which can define the unit of its latencies */
     GPtrArray *changed, *lost;  /* texts for the user, set by topology_write_copy() */
 } GraphCopy;
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "graph/format/latency_unit.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/places.h"
@@ -93,6 +94,7 @@ double *topology_edge_weights(const Topology *topology, const char *path, GraphC
         g_ptr_array_add(copy->changed, g_strdup("each line is an arrow; to follow the arrows, set directed = yes"));
 
     if (has_latencies) {
+        link_advice_follow_format(&advice, copy->format);
         g_ptr_array_add(copy->changed, describe_weight(&advice, path));
         return one_way_ms(topology, &advice, links);
     }

@@ -7,7 +7,6 @@
 #include "core/error.h"
 #include "core/file.h"
 #include "core/spelling.h"
-#include "core/table/title_unit.h"
 #include "graph/format/latency_unit.h"
 #include "network/file_links.h"
 #include "scenario/effect/effects.h"
@@ -59,17 +58,6 @@ void file_links_defer(const Making *making)
             keys_replace(section->keys, link_keys[i].name, link_keys[i].stand_in);
 }
 
-static void note_overridden_format(const OverlayFile *file, const char *column, Unit kind, const char *unit)
-{
-    const char *defined = format_defined_unit(file->details.format, column, kind);
-    if (!unit || !defined || unit_size_of(unit, kind) == unit_size_of(defined, kind))
-        return;
-
-    g_autofree char *note =
-        g_strdup_printf("in this format, '%s' is in %s, but the unit of the scenario is used", column, defined);
-    file_note(file->path, note, "");
-}
-
 /* A run reads the latencies, but only the check of a scenario can give notes on files. */
 static void note_latency_unit(const Scenario *scenario, const OverlayFile *file)
 {
@@ -83,10 +71,9 @@ static void note_latency_unit(const Scenario *scenario, const OverlayFile *file)
     if (!attribute || !unit || g_str_equal(unit, "own"))
         return;
 
-    g_autofree char *note = latency_unit_conflict(file->used, attribute, unit);
+    g_autofree char *note = latency_unit_conflict(file->used, file->details.format, attribute, unit);
     if (note)
         file_note(file->path, note, "");
-    note_overridden_format(file, attribute, UNIT_TIME, unit);
 }
 
 static const double *read_column(const OverlayFile *file, const LinkKey *key, const char *text, GError **error)
@@ -109,7 +96,9 @@ static const double *read_column(const OverlayFile *file, const LinkKey *key, co
     if (!column)
         return NULL;
 
-    note_overridden_format(file, column->name, key->kind, unit);
+    g_autofree char *note = format_unit_conflict(file->details.format, column->name, key->kind, unit);
+    if (note)
+        file_note(file->path, note, "");
     return overlay_file_values(file, &(LinkQuantity){ column->name, key->kind, unit }, error);
 }
 
