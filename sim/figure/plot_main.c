@@ -2,6 +2,7 @@
 /* Chooses the main figure, which `plot` names first, and with which the results of a report begin. */
 #include "core/declared.h"
 #include "figure/plot_messaging.h"
+#include "figure/view/curves.h"
 #include "registry.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
@@ -120,24 +121,6 @@ static bool ratio_is_steady(Samples *samples)
     return true;
 }
 
-/* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
-static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
-{
-    if (choice_of_models(samples)) {
-        const PlotAsk *completed = named(requests, PLOT_COMPLETED_OVER_TIME);
-        bool is_in_mid_stream = completed && !completed->unlisted && completes_before_failure(samples);
-        return is_in_mid_stream ? over_time(requests, PLOT_COMPLETED_OVER_TIME) : NULL;
-    }
-    if (!headline_fails_in_mid_stream(samples))
-        return NULL;
-
-    PlotAsk *ratio = over_time(requests, "time");
-    PlotAsk *latency = over_time(requests, "latency-over-time");
-    if (!ratio || !latency)
-        return ratio ? ratio : latency;
-    return failures_only_delay(samples) && ratio_is_steady(samples) ? latency : ratio;
-}
-
 /* True if a failure stops the source.  In each variant, it must do so for all its publications or for none. */
 static bool source_is_stopped(const Samples *samples)
 {
@@ -151,9 +134,40 @@ static bool source_is_stopped(const Samples *samples)
     return is_stopped;
 }
 
+/* A curve averages the runs that have a value, so it would hide an outage of the source at different times. */
+static bool failure_times_vary(Samples *samples)
+{
+    for (guint v = 0; v < samples->variants->len; v++) {
+        g_autoptr(GArray) spans = curves_read_failures(samples, &(PlotCell){ .variant = v, .set = "" });
+        for (guint i = 0; i < spans->len; i++)
+            if (g_array_index(spans, FailureSpan, i).is_scattered)
+                return true;
+    }
+    return false;
+}
+
+/* Returns NULL unless a failure begins in mid-stream, and a figure shows its effect. */
+static PlotAsk *course_of_failure(const GPtrArray *requests, Samples *samples)
+{
+    if (choice_of_models(samples)) {
+        const PlotAsk *completed = named(requests, PLOT_COMPLETED_OVER_TIME);
+        bool is_in_mid_stream = completed && !completed->unlisted && completes_before_failure(samples);
+        return is_in_mid_stream ? over_time(requests, PLOT_COMPLETED_OVER_TIME) : NULL;
+    }
+    if (!headline_fails_in_mid_stream(samples) || (source_is_stopped(samples) && failure_times_vary(samples)))
+        return NULL;
+
+    PlotAsk *ratio = over_time(requests, "time");
+    PlotAsk *latency = over_time(requests, "latency-over-time");
+    if (!ratio || !latency)
+        return ratio ? ratio : latency;
+    return failures_only_delay(samples) && ratio_is_steady(samples) ? latency : ratio;
+}
+
 void plot_choice_source_outage(GPtrArray *requests, Samples *samples)
 {
-    if (samples->points->len > 1 || !headline_fails_in_mid_stream(samples) || !source_is_stopped(samples))
+    if (samples->points->len > 1 || !headline_fails_in_mid_stream(samples) || !source_is_stopped(samples) ||
+        failure_times_vary(samples))
         return;
 
     for (guint i = 0; i < requests->len; i++) {

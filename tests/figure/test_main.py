@@ -43,8 +43,9 @@ workload.news.publications = 100
 RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
 
 
-def study(sections, answer=""):
-    settings = "[scenario]\ndefaults = 3\nreplications = 1\n" + (f"answer = {answer}\n" if answer else "")
+def study(sections, answer="", replications=1):
+    settings = f"[scenario]\ndefaults = 3\nreplications = {replications}\n"
+    settings += f"answer = {answer}\n" if answer else ""
     run(write("s.ini", settings + CHAIN + sections), "-j", 1)
 
 
@@ -100,6 +101,9 @@ for recovery, expected in ("", [100, 0, 0]), ("recover-after = 4 s\n", [100, 0, 
           "the curve is at 0 while the source is down")
     check("do not count" not in caption("time"), "and its caption does not deny this", caption("time"))
     check("time" not in files([text("plot", "out")]), "a pipe gets no further path")
+
+study(SOURCE.replace("9500 ms", "uniform(5 s, 15 s)") + "recover-after = 2 s\n", replications=3)
+equal(files(on_terminal())[0], "summary", "at random times, a curve would stay at 100 %, so it is not the main figure")
 
 QUEUE = """[scenario]
 defaults = 3
