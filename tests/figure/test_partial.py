@@ -111,6 +111,22 @@ def recovery():
     equal(chain[2], ("latency_failure_p99_ms", 0.01), "three labels still belong to ratio, latency and cost")
 
 
+def departures():
+    # Node 2 is down before the first publication can reach it.  In a ring, only this node misses it: 1 of 41.
+    kinds = {"rows": "x = variant\n" + LATENCY, "box": "x = box(latency)\n",
+             "alone": "x = variant\nvariants = ring\n" + LATENCY}
+    sections = "".join(f"[plot {name}]\n{keys}" for name, keys in kinds.items())
+    answer = "scenario.answer=delivery_ratio, latency_p99_ms"
+    run(write("e.ini", BASE + "at = 5 ms\n" + sections), "-j", 1, "--set", answer)
+    text("plot", "out")
+
+    ring = {row["metric"]: row for row in data("summary") if row["variant"] == "ring"}
+    equal((round(float(ring["delivery_ratio"]["mean"]), 1), ring["latency_p99_ms"]["hollow"]), (97.6, "0"),
+          "a receiver's own crash leaves the mark filled")
+    equal(["go down" in words(figure) for figure in ("summary", *kinds)], [True, True, True, False],
+          "a figure says so if its legend suggests otherwise")
+
+
 def wide_interval():
     lossy = "[sweep]\nnetwork.loss = 20 %, 40 %\nworkload.w.size = 100 B, 200 B\n"
     run(write("d.ini", BASE + lossy + "[plot wide]\ny = delivery_ratio\nx = network.loss, workload.w.size\n"), "-j", 1)
@@ -120,6 +136,7 @@ def wide_interval():
 
 
 every_kind()
+departures()
 wide_interval()
 report()
 recovery()

@@ -274,6 +274,32 @@ bool view_mark_partial(PlotSheet *sheet, PartialSymbol symbol, const Samples *sa
     return true;
 }
 
+/* True if the value would be marked, but for the misses of departing receivers. */
+static bool is_excused(const Samples *samples, const PlotCell *cell, const char *metric)
+{
+    const char *name = plot_cell_name(cell, metric);
+    int share = caveat_share(samples, name);
+    if (share < 0 || caveat_is_partial(samples, cell->variant, cell->point, name))
+        return false;
+    return caveat_share_earns_mark(samples_mean(samples, cell->variant, cell->point, (guint)share).value, name);
+}
+
+void view_remark_departures(PlotSheet *sheet, PartialSymbol symbol, const PlotRoles *roles, const char *metric)
+{
+    bool has_marked = false;
+    bool has_excused = false;
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        JudgedCell judged = plot_cell_judge(roles->samples, cell, metric);
+        has_marked |= !judged.missing && judged.marks & MARKS_PARTIAL;
+        has_excused |= is_excused(roles->samples, cell, metric);
+    }
+
+    if (has_marked && has_excused)
+        plot_sheet_remark(sheet, "Receivers that go down before a copy can reach them cause no %s.",
+                          symbol == PARTIAL_HOLLOW ? "hollow mark" : "star");
+}
+
 void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
 {
     g_autoptr(GPtrArray) all = rows_of(roles, metric);

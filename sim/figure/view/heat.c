@@ -250,6 +250,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     g_autofree char *both = g_strdup_printf("%s and %s", heat.x->title, heat.y->title);
     view_describe(sheet, heat.value.noun, both, roles, ask->y);
     view_caveat(sheet, roles, ask->y);
+    view_remark_departures(sheet, PARTIAL_STAR, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);
     if (heat.has_wide) {
         plot_sheet_explain(

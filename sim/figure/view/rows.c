@@ -130,9 +130,14 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     rows_add(rows, row);
 }
 
+static PartialSymbol partial_symbol(const Rows *rows)
+{
+    return rows->ask->bars ? PARTIAL_STAR : PARTIAL_HOLLOW;
+}
+
 static bool mark_partial(const Rows *rows, const PlotCell *cell, const char *metric)
 {
-    return view_mark_partial(rows->sheet, rows->ask->bars ? PARTIAL_STAR : PARTIAL_HOLLOW, rows->samples, cell, metric);
+    return view_mark_partial(rows->sheet, partial_symbol(rows), rows->samples, cell, metric);
 }
 
 /* Sets the ends of the axis, and writes the `means` of the rows. */
@@ -144,8 +149,10 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     for (guint i = 0; i < means->len; i++)
         extent_add(&values, mean[i].value * axis->scale.factor);
 
-    for (char **metric = rows->roles->metrics; *metric; metric++)
+    for (char **metric = rows->roles->metrics; *metric; metric++) {
         view_caveat(rows->sheet, rows->roles, *metric);
+        view_remark_departures(rows->sheet, partial_symbol(rows), rows->roles, *metric);
+    }
     view_statistics(rows->sheet, view_runs(rows->roles, rows->roles->metrics[0]),
                     rows->interval ? "horizontal lines" : NULL);
 

@@ -35,6 +35,11 @@ static void mark_partial(PlotCurves *chart, PlotSheet *sheet, const char *x)
             point->hollow |= x && view_mark_partial(sheet, PARTIAL_HOLLOW, chart->samples, cell, x);
         }
     }
+
+    for (char **metric = chart->roles->metrics; *metric; metric++)
+        view_remark_departures(sheet, PARTIAL_HOLLOW, chart->roles, *metric);
+    if (x)
+        view_remark_departures(sheet, PARTIAL_HOLLOW, chart->roles, x);
 }
 
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)

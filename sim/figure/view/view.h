@@ -91,6 +91,9 @@ void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *rea
 bool view_mark_partial(PlotSheet *sheet, PartialSymbol symbol, const Samples *samples, const PlotCell *cell,
                        const char *metric);
 
+/* Says below the figure why a value has no symbol although it meets the condition of the legend, as under churn. */
+void view_remark_departures(PlotSheet *sheet, PartialSymbol symbol, const PlotRoles *roles, const char *metric);
+
 /* For curves without marks or numbers: names the rows that leave out cases below the figure. */
 void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *metric);
 
