@@ -86,7 +86,6 @@ void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples)
     ask->by_name |= ask->unlisted;
     ask->unlisted = false;
     ask->y = PLOT_OPEN_CALLS ", " CALLS_AT_SERVERS;
-    ask->y_axis.label = "calls";
     if (samples->variants->len > 1)
         ask->curves = "variant";
     else if (samples->keys->len == 1 && samples->points->len > 1)

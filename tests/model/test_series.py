@@ -44,6 +44,9 @@ def completions():
 
     row, = simulate(QUEUE, LOAD, "socket-server t: process = b\nsocket-client j: processes = a; server = t; send = 1 B",
                     "scenario: duration = 9.02 s", "producer p: arrivals = 999 ms")
+    text("plot", "out")
+    check(Path("out/plots/completed-over-time.caption.md").read_text().startswith("Completions per second"),
+          "the caption of calls and messages together begins with a noun")
     for sender in "", "[p]", "[k]", "[j]":
         check(0 < row[f"work_completed{sender}"] == round(sum(series(f"completed_per_s{sender}")) * 0.0902),
               f"the area below completed_per_s{sender} is the number of completed items")
@@ -68,7 +71,7 @@ def waiting_calls():
 
     check("waiting-over-time" not in text("plot", "out"), "programs get no further path")
     equal({name: round(max(values), -1) for name, values in drawn("waiting-over-time").items()},
-          {"open calls": 20, "waiting at servers": 1000}, "the figure has both curves")
+          {"open": 20, "waiting at servers": 1000}, "the figure has both curves")
 
     simulate(*overload, "process b: count = 2; node = 1, 2", "rpc s: service-time = 40 ms")
     check(abs(series("rpc_line_mean[s]")[-1] - 1000) <= 4, "the queues of several servers add up")

@@ -433,9 +433,11 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
         return;
     }
 
+    const char *of_work = series->kind == SERIES_RATE ? work_heading(chart->samples, chart->roles->metrics[0]) : NULL;
+    const char *label = of_work ? of_work : series->label;
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
-    g_autofree char *noun = series->label && !chart->roles->subject ? g_strjoin(", ", series->label, object, NULL)
-                                                                    : g_strdup(chart->y.noun);
+    g_autofree char *noun =
+        label && !chart->roles->subject ? g_strjoin(", ", label, object, NULL) : g_strdup(chart->y.noun);
     g_autofree char *rate = g_strconcat(noun, series->kind == SERIES_COUNTED ? " per second" : NULL, NULL);
     chart->y = axis_new(rate, measure_scale(series->like, curves_most(chart)), &ask->y_axis);
 }

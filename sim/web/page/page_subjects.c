@@ -3,8 +3,6 @@
 #include "figure/plot_parts.h"
 #include "figure/view/view.h"
 #include "report/answer/answer.h"
-#include "report/stored/account.h"
-#include "report/stored/work.h"
 #include "scenario/quantity.h"
 #include "web/page/page_private.h"
 #include "web/page/page_why.h"
@@ -96,33 +94,14 @@ static bool adds_nothing(const Page *page, const ReportFigure *figure)
 
 /* ---- the document ---- */
 
-static bool shows(const PlotSheet *sheet, const char *metric)
-{
-    return g_ptr_array_find(sheet->metrics, g_intern_string(metric), NULL);
-}
-
-/* Returns the words that follow "shows the".  The names of some curves of messaging are no nouns. */
-static const char *topic_of(const Samples *samples, const ReportFigure *figure)
-{
-    const PlotSheet *sheet = figure->sheet;
-    guint series = figure->entry->make == plot_time ? sheet->metrics->len : 0;
-    if (series == 1 && shows(sheet, WORK_RATE) && work_is_measured(samples) && !account_common_item(samples))
-        return "calls and messages completed per second over time";
-    if (series == 1 && shows(sheet, "rpc_line_mean"))
-        return "calls that wait at servers over time";
-    if (series == 2 && shows(sheet, "rpc_line_mean") && shows(sheet, "rpc_queued"))
-        return "open calls over time, and the calls that wait at servers";
-    return sheet->topic;
-}
-
 /* The figures from number `first` to `last` have the same topic. */
-static void introduce(const Page *page, Passage *passage, const ReportFigure *figure, guint first, guint last)
+static void introduce(Passage *passage, const ReportFigure *figure, guint first, guint last)
 {
     passage_next_sentence(passage);
     passage_cite(passage, FLOAT_FIGURE, first, last);
     passage_text(passage, first == last ? " shows " : " each show ");
 
-    g_autoptr(GString) topic = g_string_new(topic_of(page->samples, figure));
+    g_autoptr(GString) topic = g_string_new(figure->sheet->topic);
     view_spell_percentiles(topic);
     if (figure->entry->make == page_why_figure)
         passage_text(passage, "the missed deliveries by cause.");
@@ -160,7 +139,7 @@ static void add_group(const Page *page, GPtrArray *group, Passage *introduction)
         return;
 
     guint first = document_count(page->document, FLOAT_FIGURE) + 1;
-    introduce(page, introduction, group->pdata[0], first, first + group->len - 1);
+    introduce(introduction, group->pdata[0], first, first + group->len - 1);
     for (guint i = 0; i < group->len; i++) {
         page_describe_figure(page, introduction, group->pdata[i]);
         add_figure(page, group->pdata[i]);
