@@ -69,6 +69,7 @@ check(len(ends) == 3 and all(b - a >= LINE_WIDTH for a, b in itertools.pairwise(
       "no curve hides another", str(ends))
 check(100 <= drawn[1] < drawn[0] < 102 and abs(drawn[2] - 70) < 0.05 and "stacked" in caption("time"),
       "only the curves at 100 % are raised, as the caption says", str(drawn))
+check(any("offset" in words for words in texts("time")), "so does the figure itself", str(texts("time")))
 
 names = {row[7]: float(row[1]) for row in table("time.layout") if row[0] == "text"}
 check(all(names[name] > left + width for name in ("chain", "ring", "star")), "the names stand at the ends", str(names))
@@ -104,6 +105,7 @@ for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes cr
                        ("kind = partition\nfraction = 50 %\n", "a partition cuts off 50 % of the nodes")]:
     draw(failure + "[plot t]\nx = time\n")
     check(label in texts("t"), f"the failure is named as written: {label}", str(texts("t")))
+check(not any("offset" in words for words in texts("t")), "a single curve needs no line on shifts", str(texts("t")))
 
 # The runs lose different nodes, so the bands of the three equal variants coincide.
 for count, has_bands in (2, True), (3, False):
@@ -144,6 +146,11 @@ text("plot", "out")
 rates = points("completed-over-time")
 during = [rate for (start, rate), (stop, _) in itertools.pairwise(rates) if start < 11.5 < stop]
 check(during == [0] and len(rates) < 100, "a smoothed rate is 0 while the server is down", str(rates))
+
+run(write("s.ini", CALLS + "[plot calls]\nx = time\ny = rpc_queued, rpc_line_mean\n"), "-j", 1)
+text("plot", "out")
+heights = [float(row[2]) for row in table("calls.layout") if row[0] == "text" and "waiting at servers" in row[7]]
+check(heights and max(heights) < layout("calls", "panel")[0][1], "two metrics that both end at 0 get a legend")
 
 # 400 calls, one every 50 ms, take 20 s.  A step lasts 0.6 s.
 STEADY = CALLS.replace("1200", "400").replace("exponential(50 ms)", "50 ms")

@@ -104,7 +104,10 @@ static void choose_ends(GridLayout *layout)
 {
     const Grid *grid = layout->grid;
     guint last = grid->panels->len - 1;
-    layout->at_ends = grid->column || (!grid->aligned && ends_fit(layout) && (grid->ends_differ || !ends_meet(grid)));
+    if (grid->column)
+        layout->at_ends = last > 0 || !ends_meet(grid);
+    else
+        layout->at_ends = !grid->aligned && ends_fit(layout) && (grid->ends_differ || !ends_meet(grid));
     layout->guides_at_ends = !grid->named_points && !grid->aligned && (layout->at_ends || last == 0);
 
     if (layout->at_ends)

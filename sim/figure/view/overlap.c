@@ -331,6 +331,16 @@ static void explain_shifts(const PlotCurves *chart, PlotSheet *sheet)
                        *unit ? "\u00a0" : "", unit);
 }
 
+/* A figure may be shown without its caption. */
+static void remark_shifts(const PlotCurves *chart, PlotSheet *sheet)
+{
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const FrameShift *shift = &curve_of(chart, c)->shift;
+        if (shift->lift > 0 || shift->addend != 0 || shift->factor != 1)
+            plot_sheet_remark(sheet, "Curves that coincide are offset to stay visible.");
+    }
+}
+
 void curves_separate(PlotCurves *chart, PlotSheet *sheet)
 {
     if (chart->split || chart->roles->curves_are_metrics)
@@ -353,4 +363,5 @@ void curves_separate(PlotCurves *chart, PlotSheet *sheet)
     if (!chart->y.wish.range_key)
         extend_axis(chart);
     explain_shifts(chart, sheet);
+    remark_shifts(chart, sheet);
 }
