@@ -166,7 +166,8 @@ def recovery():
     made = Report(None)
     check("at least four fifths of its mean before the failure for brief, but not for endless."
           in made.above("completed-over-time"), "the text says which rate recovers", made.above("completed-over-time"))
-    check("the calls over time (open, waiting at servers)" in made.above("waiting-over-time"), "and names the waiting calls")
+    check("the calls over time (open, waiting at servers)" in made.above("waiting-over-time"),
+          "and names the waiting calls")
 
 
 def opening_comment():
