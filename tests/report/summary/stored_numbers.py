@@ -107,7 +107,9 @@ def has_interval(cell, mean, stored, factor):
     ends = INTERVAL.fullmatch(cell)
     if not stored or not stored["ci_low"] or mean.startswith(">"):
         return cell == ""
-    if not ends or stored["min"] == stored["max"]:
+
+    is_zero_share = factor == 100 and float(stored["max"]) == 0 < float(stored["ci_high"])
+    if not ends or (stored["min"] == stored["max"] and not is_zero_share):
         return bool(cell) and not re.search(r"\d", cell) and math.isclose(float(stored["min"]), float(stored["max"]))
 
     step = 0.1 if factor == 100 else number(VALUE.fullmatch(mean)["number"])[1]
