@@ -151,6 +151,15 @@ class Figure:
                 self.explain(rounded, agrees(rounded, true), "summary")
         self.open = [text for text in self.open if not re.match("hollow: |(.* )?below 99 %$|(99 )?%$", text)]
         self.check_early_ends()
+        self.check_constant_ratio()
+
+    def check_constant_ratio(self):
+        """A sentence replaces the panel of a ratio that every run has."""
+        for text in list(self.open):
+            if found := re.fullmatch(r"The same in all runs shown: delivery ratio ?(.*?) \(([\d.]+) %\)\.", text):
+                values = self.db.execute("SELECT DISTINCT value FROM metric WHERE name = ?",
+                                         (TITLES.get(found[1], "delivery_ratio"),)).fetchall()
+                self.explain(text, len(values) == 1 and agrees(found[2], 100 * values[0][0]), "summary")
 
     def check_early_ends(self):
         """Each sweep point that the caption names has a run with the warning that it ended too early."""
