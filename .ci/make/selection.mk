@@ -28,7 +28,7 @@ SUITABLE         := $(or $(suitable.$(VARIANT)),$(filter-out $(REAL_TIME),$(TEST
 
 # ---- WHICH chooses among them: all, quick, medium, rest, or a tier ----
 
-WHICH := all
+WHICH := $(if $(filter mutants,$(MAKECMDGOALS)),quick,all)
 
 # `make asan` runs a test in full unless its source asks whether the sanitizers are on.  The rest of the slow tests is
 # what `.ci/run --all` still has to run after that.
