@@ -6,26 +6,34 @@
 #include "core/metric_text.h"
 #include "metric/metric.h"
 
-#define ALL "interruption_ms interruption_open interruption_limit_ms"
+#define VALUE "interruption_ms interruption_open interruption_limit_ms"
+#define FINAL "interruption_final_loss interruption_final_error"
 
 static const MetricName names[] = {
     { "interruption_ms", "ms", "interruption per receiver", BETTER_LOWER, 0,
       "time of the stream that a receiver misses or gets late because of a failure in mid-stream, on average; 2 s if "
       "half of the receivers miss 4 s; with several workloads or groups, the largest" },
     { "interruption_open", "1", "interruption still growing", BETTER_LOWER, 0,
-      "1 if interruption_ms was still growing when the stream ended, so that it is a lower bound; otherwise 0" },
+      "1 if interruption_ms was still growing when the stream ended: the final loss exceeds 1 % and 5 standard "
+      "errors; otherwise 0" },
     { "interruption_limit_ms", "ms", "limit of lateness", BETTER_NEITHER, 0,
       "longest latency that interruption_ms counts as on time: the deadline, or else about 4 times the mean latency "
       "before the failure" },
+    { "interruption_final_loss", "%", "final loss", BETTER_LOWER, 0,
+      "share of the usual on-time deliveries that is still missed or late at the end of the stream; negative if more "
+      "are on time than before the failure" },
+    { "interruption_final_error", "%", "standard error of the final loss", BETTER_NEITHER, 0,
+      "standard error of interruption_final_loss within a run; a final loss of this size can be chance" },
     METRIC_END
 };
 
 METRIC_TEXTS(names, { "interruption_ms", METRIC_OPEN_SHARE, "interruption_open" },
              { "interruption_ms", METRIC_UNENDED, "never recover" }, { "interruption_ms", METRIC_UNIT_BY_LARGEST, "" },
              { "interruption_ms", METRIC_FILE_NAME, "time-to-recover" },
-             { ALL, METRIC_UNDEFINED_IF, "there was no working stream before the failure, or no receiver after it" })
+             { VALUE " " FINAL, METRIC_UNDEFINED_IF,
+               "there was no working stream before the failure, or no receiver after it" })
 
-METRIC_FACTS(names, { ALL, METRIC_SINCE_1_4 })
+METRIC_FACTS(names, { VALUE, METRIC_SINCE_1_4 }, { FINAL, METRIC_SINCE_1_5 })
 
 static void report(const Observation *seen, Report *out)
 {
@@ -36,6 +44,8 @@ static void report(const Observation *seen, Report *out)
     report_value(out, "interruption_ms", has_value ? seen->interruption.time / 1e6 : NAN);
     report_value(out, "interruption_open", has_value ? (double)seen->interruption.open : NAN);
     report_value(out, "interruption_limit_ms", has_value ? (double)seen->interruption.limit / 1e6 : NAN);
+    report_value(out, "interruption_final_loss", has_value ? seen->interruption_final.loss : NAN);
+    report_value(out, "interruption_final_error", has_value ? seen->interruption_final.error : NAN);
 }
 
 const Metric metric_interruption = {

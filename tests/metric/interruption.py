@@ -1,26 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A second computation of interruption_ms, interruption_open and interruption_limit_ms, from the stored deliveries.
+"""A second computation of the interruption, from the stored deliveries: values, marks, goals and verdicts.
 
-It needs `[record] deliveries = yes`, and one workload that goes from one source to all nodes.  It reads `kind` and `at`
-of the failures from the scenario that the results keep; `at` must be a time or uniform(a, b).  A fixed `drain` must
-exceed the limit of lateness.  All times are whole nanoseconds."""
+It needs `[record] deliveries = yes`, and workloads that go to all nodes.  With several workloads, no publication may be
+skipped.  `at` of a failure must be a time or uniform(a, b).  A fixed `drain` must exceed the limit of lateness.
+Verdicts are not corrected for the number of tests.  All times are whole nanoseconds."""
 import json
 import re
 import sqlite3
 import sys
-from collections import defaultdict
-from itertools import accumulate
-from math import inf, sqrt
-from pathlib import Path
-from statistics import fmean, median_low, pstdev, stdev
-
-from lab import HERE, check, run as run_scenario
+from collections import defaultdict, namedtuple
+from itertools import accumulate, combinations
+from math import atan, ceil, cos, inf, pi, sqrt
+from statistics import fmean, median_low, pstdev, pvariance, stdev
 
 LATE_FACTOR = 4     # late: this many times the usual latency
-LASTING = 0.01      # a smaller loss in the last quarter counts as recovered
-ERRORS = 3          # so does a loss within this many standard errors
 LEAST_LEVEL = 0.5   # below this, there was no stream to interrupt
+END_ERRORS = 2      # standard errors that chance may add to a sum of losses
+LAST = 4            # the end of a stream has at least this many publications
+LASTING = 0.01      # a smaller final loss counts as recovered
+RUN_ERRORS = 5      # so does one within this many standard errors, in a run
+ROW_ERRORS = 3      # and in a row
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600}
+
+# `final` is the final loss and `error` its standard error.  `during` has the publications made during the failure.
+Run = namedtuple("Run", "time open limit final error during")
 
 
 def ns(seconds):
@@ -34,19 +37,91 @@ def late_limit(mean_latencies):
     return (limit // step + 1) * step - 1
 
 
+def exceeds(value, bound):
+    return round(value - bound, 9) > 0
+
+
+# ---- the definition ----
+
 def interruption(before, later, interval):
-    """Takes the on-time shares of the publications.  Returns the time in ns, and whether it is still growing."""
+    """Takes the on-time shares of the publications.  Returns the time in ns, the final loss and its standard error."""
     level = fmean(before)
     noise = pstdev(before) / level
     losses = [1 - share / level for share in later]
 
-    excess = [round(total, 9) for total in accumulate((loss - noise for loss in losses), initial=0)]
-    end = excess.index(max(excess))
-    quarter = losses[len(losses) * 3 // 4:]
-    error = stdev(quarter) / sqrt(len(quarter)) if len(quarter) > 1 else 0
-    is_open = end > len(losses) - len(quarter) and round(fmean(quarter) - max(LASTING, ERRORS * error), 9) > 0
-    return sum(losses[:end]) * interval, is_open
+    sums = list(accumulate(losses, initial=0))
+    sure = [round(total - END_ERRORS * noise * sqrt(k + k * k / len(before)), 9) for k, total in enumerate(sums)]
+    time = sums[sure.index(max(sure))] * interval
 
+    tail = losses[-max(ceil(len(losses) / 10), LAST):]
+    has_healed = min(later[-min(LAST, ceil(len(later) / 4)):]) == 1
+    final = min(fmean(tail), 0) if has_healed else fmean(tail)
+    return time, final, sqrt(noise ** 2 / len(before) + pvariance(tail) / len(tail))
+
+
+def is_open(final, error):
+    return exceeds(final, max(LASTING, RUN_ERRORS * error))
+
+
+def combine(streams):
+    """Of several workloads, the largest value counts, with its limit; and the largest final loss, with its error."""
+    lasting = max(streams, key=lambda stream: (stream.open, stream.final))
+    return max(streams, key=lambda stream: stream.time)._replace(
+        open=lasting.open, final=lasting.final, error=lasting.error,
+        during=[publication for stream in streams for publication in stream.during])
+
+
+def row_mark(runs):
+    """Whether the mean has `>`.  From 9 runs on, more runs do not lower the bound."""
+    runs = [run for run in runs if run]
+    if not any(exceeds(run.final, LASTING) for run in runs):
+        return False
+    error = sqrt(fmean(run.error ** 2 for run in runs))
+    return exceeds(fmean(run.final for run in runs), error * max(ROW_ERRORS / sqrt(len(runs)), 1))
+
+
+def meets_goal(runs, most):
+    runs = [run for run in runs if run]
+    return bool(runs) and not row_mark(runs) and not any(run.open for run in runs) and fmean(run.time for run in runs) <= most
+
+
+def is_positive(differences):
+    """The two-sided t-test at 5 %, with a mean above 0."""
+    if len(differences) < 2 or not exceeds(fmean(differences), 0):
+        return False
+    freedom, error = len(differences) - 1, stdev(differences) / sqrt(len(differences))
+
+    def area(angle):
+        return angle * fmean(cos(angle * (i + 0.5) / 2000) ** (freedom - 1) for i in range(2000))
+
+    return not error or area(atan(fmean(differences) / error / sqrt(freedom))) > 0.95 * area(pi / 2)
+
+
+def share_within(run, limit):
+    """The share of the deliveries due during the failure that arrive within the limit."""
+    arrived = sum(latency <= limit for _, _, latencies, _ in run.during for latency in latencies)
+    return arrived / max(sum(receivers for _, receivers, _, _ in run.during), 1)
+
+
+def verdict(rows, a, b, has_deadline=False):
+    """`rows` has the runs of each row, in the order of the replications.
+
+    Returns "NAME", "NAME so far", "unclear" or "not comparable"."""
+    for winner, rival in (a, b), (b, a):
+        pairs = [pair for pair in zip(rows[winner], rows[rival]) if all(pair)]
+        if not is_positive([(other.time - own.time) / 1e9 for own, other in pairs]):
+            continue
+
+        limit = fmean(own.limit for own, _ in pairs)
+        if not has_deadline and limit > fmean(other.limit for _, other in pairs):
+            if not is_positive([share_within(own, limit) - share_within(other, limit) for own, other in pairs]):
+                return "not comparable"
+        loses_more = exceeds(fmean(own.final - other.final for own, other in pairs), 0)
+        return winner + " so far" if row_mark(rows[winner]) and loses_more else winner
+    return "unclear"
+
+
+# ---- reading the results ----
 
 def time_range(text):
     """The earliest and the latest time that a value of `at` allows."""
@@ -102,24 +177,27 @@ def read_outages(db, run):
     return outages
 
 
-def read_publications(db, run, outages, first, last):
+def read_publications(db, run, outages, first, last, workload=None):
     """Returns (time, receivers, latencies, exits) of each due publication, and the mean interval.
 
     `latencies` are those of the receivers that got it without going down first.  `exits` has, for each receiver
     that goes down later, how long it stays up and its latency."""
+    where, keys = "WHERE run = ? AND workload = coalesce(?, workload)", (run, workload)
     arrivals = defaultdict(dict)
-    for number, node, time in db.execute("SELECT publication, node, delivered_s FROM delivery WHERE run = ?", (run,)):
+    for number, node, time in db.execute(f"SELECT publication, node, delivered_s FROM delivery {where}", keys):
         arrivals[number][node] = ns(time)
 
     made = {}
-    query = "SELECT publication, published_s, source, expected FROM publication WHERE run = ? ORDER BY 1"
-    for number, seconds, source, receivers in db.execute(query, (run,)):
+    query = f"SELECT publication, published_s, source, expected FROM publication {where} ORDER BY 1"
+    for number, seconds, source, receivers in db.execute(query, keys):
         time = ns(seconds)
         stays = {node: min((down - time for down, up in periods if up > time), default=inf)
                  for node, periods in outages.items() if node != source}
         latency = {node: at - time for node, at in arrivals[number].items() if at - time < stays.get(node, inf)}
         exits = [(stay, latency.get(node, inf)) for node, stay in stays.items() if 0 < stay < inf]
         made[number] = (time, receivers, list(latency.values()), exits)
+    if workload:
+        return list(made.values()), (last - first) / max(len(made) - 1, 1)
 
     # What a crashed source skipped is not recorded.  Its times follow from the interval, if that is constant.
     query = "SELECT sum(value) FROM metric WHERE run = ? AND name IN ('publications', 'publications_skipped')"
@@ -139,14 +217,12 @@ def counted(db, run, publications, drain):
     return [publication for publication in publications if ns(begin) <= publication[0] <= end - drain]
 
 
-def measure(db, run, deadline=None):
-    """Returns the time in ns, whether the run is open, and the limit in ns; or None."""
-    first, last = map(ns, db.execute("SELECT first_due_s, last_due_s FROM run_facts WHERE run = ?", (run,)).fetchone())
+def measure_stream(db, run, deadline, first, last, workload):
     start, strikes = read_start(db, run, first, last)
     if start is None:
         return None
 
-    publications, interval = read_publications(db, run, read_outages(db, run), first, last)
+    publications, interval = read_publications(db, run, read_outages(db, run), first, last, workload)
     usual = [fmean(latencies) for time, _, latencies, _ in publications if time < start and latencies]
     if not usual:
         return None
@@ -161,35 +237,27 @@ def measure(db, run, deadline=None):
             receiver_remains |= time >= start
     if not before or not receiver_remains or round(fmean(before), 9) < LEAST_LEVEL:
         return None
-    return (*interruption(before, later, interval), limit) if strikes else (0, False, limit)
+
+    begin, end = db.execute("SELECT first_due_during_s, last_due_during_s FROM run_facts WHERE run = ?", (run,)).fetchone()
+    during = [publication for publication in publications if begin is None or ns(begin) <= publication[0] <= ns(end)]
+    time, final, error = interruption(before, later, interval) if strikes else (0, 0, 0)
+    return Run(time, is_open(final, error), limit, final, error, during)
 
 
-def differences(path, deadline):
-    """Returns the runs whose stored metrics differ from measure(), and the number of all runs."""
-    db = sqlite3.connect(path)
-    runs = db.execute("SELECT id, variant, replication FROM run").fetchall()
-    found = []
-    for run, variant, replication in runs:
-        metrics = dict(db.execute("SELECT name, value FROM metric WHERE run = ? AND name LIKE 'interruption%'", (run,)))
-        stored = [metrics.get("interruption_" + name) for name in ("ms", "open", "limit_ms")]
-        result = measure(db, run, deadline)
-        if result is None:
-            agrees = stored == [None] * 3
-        else:
-            wanted = result[0] / 1e6, result[1], result[2] / 1e6
-            agrees = None not in stored and all(abs(a - b) < 1e-6 for a, b in zip(stored, wanted))
-        if not agrees:
-            found.append(f"{variant}, replication {replication}: stored {stored}, computed {result}")
+def measure(db, run, deadline=None):
+    """Returns a Run, or None."""
+    query = "SELECT min(published_s), max(published_s), workload FROM publication WHERE run = ? GROUP BY 3"
+    spans = db.execute(query, (run,)).fetchall()
+    if len(spans) < 2:
+        spans = db.execute("SELECT first_due_s, last_due_s, NULL FROM run_facts WHERE run = ?", (run,)).fetchall()
+    streams = [measure_stream(db, run, deadline, ns(first), ns(last), workload) for first, last, workload in spans]
+    return combine([stream for stream in streams if stream]) if any(streams) else None
+
+
+def read_rows(path, deadline=None):
+    db = sqlite3.connect(f"file:{path}?mode=ro", uri=True)
+    rows = defaultdict(list)
+    for run, variant, point in db.execute("SELECT id, variant, point FROM run ORDER BY replication, id").fetchall():
+        rows[" ".join([*map(str, json.loads(point).values()), variant])].append(measure(db, run, deadline))
     db.close()
-    return found, len(runs)
-
-
-def check_scenario(name, replications=None):
-    """Compares each run of a scenario in mid-stream/ with measure()."""
-    path = Path(HERE, "mid-stream", name + ".ini")
-    fewer = ["--set", f"scenario.replications={replications}"] if replications else []
-    run_scenario(path, "--set", "record.deliveries=yes", *fewer)
-
-    written = re.search(r"^deadline = (.*)", path.read_text(encoding="utf-8"), re.M)
-    found, runs = differences("out/results.db", time_range(written[1])[0] / 1e9 if written else None)
-    check(runs and not found, f"{name}: all {runs} runs agree", "\n".join(found))
+    return rows

@@ -5,7 +5,7 @@ Node 0 floods the chain 0 - 1 - 2 at 0, 1, …, 9 s.  The mean latency is 15 ms.
 import os
 
 from by_hand import expect, metrics, scenario
-from interruption import check_scenario
+from interruption_check import check_scenario
 from lab import check, end, equal, run
 
 NAMES = "interruption_ms", "interruption_open", "interruption_limit_ms"

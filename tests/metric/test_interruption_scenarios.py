@@ -2,7 +2,7 @@
 """The interruption equals its second computation in all scenarios of mid-stream/; with `slow`, in all of their runs."""
 from pathlib import Path
 
-from interruption import check_scenario
+from interruption_check import check_scenario
 from lab import HERE, SLOW, end
 
 for path in sorted(Path(HERE, "mid-stream").glob("*.ini")):

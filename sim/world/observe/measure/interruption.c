@@ -3,21 +3,15 @@
  * A stream is the publications of one workload to one group, after the warm-up. */
 #include "world/observe/measure/interruption.h"
 
+#include <gsl/gsl_statistics_double.h>
 #include <math.h>
 
-#include "core/compare.h"
 #include "world/availability.h"
 #include "world/changes.h"
+#include "world/observe/measure/stream_damage.h"
 #include "world/observe/measure/timeliness.h"
 
-#define LASTING_LOSS 0.01 /* a smaller loss in the last quarter counts as recovered */
-#define LEAST_LEVEL 0.5   /* below this, there was no stream to interrupt */
-#define TOLERANCE 5e-10   /* a rounding error must not decide a comparison */
-
-enum {
-    LATE_FACTOR = 4,     /* a delivery is late if it takes so many times the usual latency */
-    STANDARD_ERRORS = 3, /* a smaller loss in the last quarter may be noise */
-};
+enum { LATE_FACTOR = 4 }; /* a delivery is late if it takes so many times the usual latency */
 
 typedef struct {
     SimTime time; /* SIM_NEVER: no failure can begin in this stream */
@@ -31,13 +25,13 @@ typedef struct {
 
 /* The share of the receivers that had each publication within the limit. */
 typedef struct {
-    GArray *before; /* of double; these publications were made at least one limit before the failure */
-    GArray *later;
+    ShareList before; /* these publications were made at least one limit before the failure */
+    ShareList later;
     bool has_receiver; /* in some publication from the failure on */
 } Shares;
 
 typedef struct {
-    bool measured, open;
+    StreamDamage damage;
     double time;
     SimTime limit;
 } Interruption;
@@ -102,8 +96,8 @@ static SimTime usual_limit(const GPtrArray *stream, SimTime failure)
     if (!count)
         return -1;
 
-    qsort(means, count, sizeof *means, compare_doubles);
-    return timeliness_round_up((SimTime)fmin(LATE_FACTOR * means[(count - 1) / 2], 0x1p62));
+    double median = gsl_stats_select(means, 1, count, (count - 1) / 2);
+    return timeliness_round_up((SimTime)fmin(LATE_FACTOR * median, 0x1p62));
 }
 
 /* Returns the nodes that publish in a stream, as NodeId. */
@@ -154,79 +148,10 @@ static void shares_read(const World *world, const GPtrArray *stream, SimTime fai
             continue;
 
         SimTime lead = failure - publication->public.published;
-        double share = (double)counts.on_time / (double)counts.receivers;
-        g_array_append_val(lead >= limits.late ? shares->before : shares->later, share);
+        ShareList *list = lead >= limits.late ? &shares->before : &shares->later;
+        list->values[list->count++] = (double)counts.on_time / (double)counts.receivers;
         shares->has_receiver |= lead <= 0;
     }
-}
-
-/* ---- losses ---- */
-
-static double mean_of(const double *values, guint count)
-{
-    double sum = 0;
-    for (guint i = 0; i < count; i++)
-        sum += values[i];
-    return sum / count;
-}
-
-/* The sum of the squared deviations from the mean. */
-static double squares_of(const double *values, guint count)
-{
-    double mean = mean_of(values, count);
-    double sum = 0;
-    for (guint i = 0; i < count; i++)
-        sum += (values[i] - mean) * (values[i] - mean);
-    return sum;
-}
-
-/* Returns the number of losses after which the running sum of (loss - noise) first reaches its maximum. */
-static guint damage_end(const double *losses, guint count, double noise)
-{
-    double sum = 0;
-    double most = 0;
-    guint end = 0;
-    for (guint i = 0; i < count; i++) {
-        sum += losses[i] - noise;
-        if (sum > most + TOLERANCE) {
-            most = sum;
-            end = i + 1;
-        }
-    }
-    return end;
-}
-
-static bool is_still_growing(const double *losses, guint count, guint end)
-{
-    guint begin = (guint)((uint64_t)count * 3 / 4);
-    guint quarter = count - begin;
-    if (end <= begin)
-        return false;
-
-    double error = quarter > 1 ? sqrt(squares_of(losses + begin, quarter) / (quarter - 1) / quarter) : 0;
-    return mean_of(losses + begin, quarter) > fmax(LASTING_LOSS, STANDARD_ERRORS * error) + TOLERANCE;
-}
-
-/* `interval` is the mean time between publications. */
-static Interruption judge_shares(const Shares *shares, bool strikes, double interval)
-{
-    const double *before = (const double *)(const void *)shares->before->data;
-    double level = shares->before->len ? mean_of(before, shares->before->len) : 0;
-    if (!shares->has_receiver || level < LEAST_LEVEL - TOLERANCE)
-        return (Interruption){ .measured = false };
-
-    guint count = strikes ? shares->later->len : 0;
-    g_autofree double *losses = g_new0(double, count + 1);
-    for (guint i = 0; i < count; i++)
-        losses[i] = 1 - g_array_index(shares->later, double, i) / level;
-
-    double noise = sqrt(squares_of(before, shares->before->len) / shares->before->len) / level;
-    guint end = damage_end(losses, count, noise);
-
-    double sum = 0;
-    for (guint i = 0; i < end; i++)
-        sum += losses[i];
-    return (Interruption){ .measured = true, .open = is_still_growing(losses, count, end), .time = sum * interval };
 }
 
 /* ---- streams ---- */
@@ -235,20 +160,22 @@ static Interruption stream_measure(const World *world, const GPtrArray *stream, 
 {
     SimTime usual = usual_limit(stream, onset.time);
     if (usual < 0)
-        return (Interruption){ .measured = false };
+        return (Interruption){ .damage.measured = false };
 
     SimTime deadline = world->scenario->settings.deadline;
     SimTime limit = deadline >= 0 ? deadline : usual;
     Limits limits = { .late = limit, .drain = MIN(limit, usual) };
 
-    g_autoptr(GArray) before = g_array_new(FALSE, FALSE, sizeof(double));
-    g_autoptr(GArray) later = g_array_new(FALSE, FALSE, sizeof(double));
-    Shares shares = { .before = before, .later = later };
+    g_autofree double *before = g_new(double, stream->len);
+    g_autofree double *later = g_new(double, stream->len);
+    Shares shares = { .before.values = before, .later.values = later };
     shares_read(world, stream, onset.time, limits, &shares);
+    if (!shares.has_receiver)
+        return (Interruption){ .damage.measured = false };
 
-    Interruption interruption = judge_shares(&shares, onset.strikes, (double)length / MAX(stream->len - 1, 1));
-    interruption.limit = limit;
-    return interruption;
+    StreamDamage damage = stream_damage(shares.before, onset.strikes ? shares.later : (ShareList){ 0 });
+    double interval = (double)length / MAX(stream->len - 1, 1);
+    return (Interruption){ .damage = damage, .time = damage.publications * interval, .limit = limit };
 }
 
 /* Returns a GPtrArray of publications for each stream, in the order in which the streams begin. */
@@ -256,12 +183,14 @@ static GPtrArray *streams_read(const World *world)
 {
     GPtrArray *streams = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
     g_autoptr(GHashTable) stream_of_part = g_hash_table_new(NULL, NULL);
+    GPtrArray *stream = NULL;
     for (guint i = 0; i < world->publishing->due->len; i++) {
         PublicationState *publication = publication_due(world, i);
         if (!publication->counted)
             continue;
 
-        GPtrArray *stream = g_hash_table_lookup(stream_of_part, publication->part);
+        if (stream && publication_at(stream, 0)->part != publication->part)
+            stream = g_hash_table_lookup(stream_of_part, publication->part);
         if (!stream) {
             stream = g_ptr_array_new();
             g_ptr_array_add(streams, stream);
@@ -272,18 +201,32 @@ static GPtrArray *streams_read(const World *world)
     return streams;
 }
 
-/* The largest value is only a lower bound if that of any stream still grows. */
+/* An open stream comes first, because the larger final loss of another may be noise. */
+static bool ends_worse(const StreamDamage *damage, const Observation *seen)
+{
+    if (damage->open != seen->interruption.open)
+        return damage->open;
+    return damage->final_loss > seen->interruption_final.loss;
+}
+
+/* The value and the final loss can come from different streams. */
 static void keep_largest(Observation *seen, Interruption found)
 {
-    if (!found.measured)
+    if (!found.damage.measured)
         return;
 
-    if (!seen->interruption.measured || found.time > seen->interruption.time) {
+    bool is_first = !seen->interruption.measured;
+    seen->interruption.measured = true;
+    if (is_first || found.time > seen->interruption.time) {
         seen->interruption.time = found.time;
         seen->interruption.limit = found.limit;
     }
-    seen->interruption.measured = true;
-    seen->interruption.open |= found.open;
+
+    if (is_first || ends_worse(&found.damage, seen)) {
+        seen->interruption.open = found.damage.open;
+        seen->interruption_final.loss = found.damage.final_loss;
+        seen->interruption_final.error = found.damage.final_error;
+    }
 }
 
 void interruption_measure(World *world)

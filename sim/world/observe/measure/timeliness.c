@@ -15,6 +15,7 @@ enum {
     STEP_BITS = 3, /* an octave has 8 steps */
     STEPS = 64 << STEP_BITS,
     BUCKETS_PER_STEP = HISTOGRAM_STEPS >> STEP_BITS,
+    STORAGE_BLOCK_BYTES = 1 << 14,
     MAX_NUMBER_BYTES = 5,
     MAX_LIST_BYTES = 2 * (STEPS + HISTOGRAM_STEPS) * MAX_NUMBER_BYTES,
 };
@@ -27,8 +28,9 @@ typedef struct {
 
 /* Only the thread that evaluates the publications uses it. */
 typedef struct Timeliness {
-    GPtrArray *records; /* by the index of the publication */
-    Exits exits;        /* of the publication that is being evaluated */
+    GStringChunk *storage; /* owns the records */
+    GPtrArray *records;    /* by the index of the publication */
+    Exits exits;           /* of the publication that is being evaluated */
     uint8_t draft[2 * MAX_LIST_BYTES + MAX_NUMBER_BYTES];
 } Timeliness;
 
@@ -235,7 +237,8 @@ void timeliness_evaluate(World *world, const PublicationState *publication)
     guint index = (guint)(publication - world->publications);
     if (index >= timeliness->records->len)
         g_ptr_array_set_size(timeliness->records, (gint)world->publication_count);
-    timeliness->records->pdata[index] = g_memdup2(timeliness->draft, (gsize)(writer.next - timeliness->draft));
+    timeliness->records->pdata[index] = g_string_chunk_insert_len(timeliness->storage, (const char *)timeliness->draft,
+                                                                  writer.next - timeliness->draft);
 }
 
 OnTime timeliness_within(const World *world, const PublicationState *publication, SimTime limit)
@@ -270,7 +273,8 @@ static void timeliness_prepare(World *world)
         return;
 
     Timeliness *timeliness = g_new0(Timeliness, 1);
-    timeliness->records = g_ptr_array_new_with_free_func(g_free);
+    timeliness->storage = g_string_chunk_new(STORAGE_BLOCK_BYTES);
+    timeliness->records = g_ptr_array_new();
     timeliness->exits.first = STEPS;
     world->observers.timeliness = timeliness;
 }
@@ -280,6 +284,7 @@ static void timeliness_free(World *world)
     if (!world->observers.timeliness)
         return;
 
+    g_string_chunk_free(world->observers.timeliness->storage);
     g_ptr_array_unref(world->observers.timeliness->records);
     g_free(world->observers.timeliness);
 }
