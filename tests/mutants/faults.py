@@ -134,7 +134,8 @@ class Source:
 def plant(text: str, faults: dict[int, Fault]) -> str:
     """Returns the text with the switches of these faults, which may be nested.  Each line keeps its number."""
     pieces = list(text)
-    for number, fault in sorted(faults.items(), key=lambda item: item[1].end - item[1].start):
+    innermost_first = sorted(faults.items(), key=lambda item: (item[1].end - item[1].start, not item[1].operator))
+    for number, fault in innermost_first:
         pieces[fault.start] = fault.prefix.replace("@", str(number)) + pieces[fault.start]
         pieces[fault.end - 1] += fault.suffix.replace("@", str(number))
         if fault.operator:
