@@ -38,6 +38,9 @@ typedef enum {
 Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint variant, guint against, guint point,
                            guint metric);
 
+/* Tests any difference of two rows in the same way.  The finding lacks their values and marks. */
+Finding finding_of_difference(const Samples *samples, RowPair rows, const char *metric, Paired paired);
+
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
 

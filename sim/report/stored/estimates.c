@@ -90,6 +90,7 @@ void samples_forget_estimates(Samples *samples)
 {
     g_clear_pointer(&samples->estimates, g_hash_table_unref);
     g_hash_table_remove_all(samples->extremes);
+    g_dataset_destroy(samples); /* the cache of latencies.c */
 }
 
 static CellEstimates cell_compute(const Samples *samples, guint variant, guint point, guint metric)
@@ -135,11 +136,14 @@ static Estimate value_in_runs(const char *metric, const CellEstimates *cell, con
     return runs_estimate(metric, used, pooled, NULL, SAMPLES_CONFIDENCE);
 }
 
-/* The pairs alone would then waste the runs that `precision` has added to one row. */
-static bool precision_gave_unequal_runs(const Samples *samples, EntryKey key)
+Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base,
+                         bool pooled)
 {
-    guint runs = row_facts(samples, key.variant, key.point)->runs;
-    return samples_have_precision(samples) && runs != row_facts(samples, key.against, key.against_point)->runs;
+    /* The pairs alone would waste the runs that `precision` has added to one row. */
+    guint count = row_facts(samples, rows.other.variant, rows.other.point)->runs;
+    if (samples_have_precision(samples) && count != row_facts(samples, rows.base.variant, rows.base.point)->runs)
+        return runs_subtract_means(metric, runs, base, pooled, SAMPLES_CONFIDENCE);
+    return runs_subtract(metric, runs, base, pooled, SAMPLES_CONFIDENCE);
 }
 
 static Difference difference_compute(const Samples *samples, EntryKey key)
@@ -152,9 +156,8 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
 
     g_autoptr(GArray) runs = samples_runs(samples, key.variant, key.point, key.metric);
     g_autoptr(GArray) partners = samples_runs(samples, key.against, key.against_point, key.metric);
-    Paired paired = precision_gave_unequal_runs(samples, key)
-                        ? runs_subtract_means(name, runs, partners, pooled, SAMPLES_CONFIDENCE)
-                        : runs_subtract(name, runs, partners, pooled, SAMPLES_CONFIDENCE);
+    RowPair rows = { { key.variant, key.point }, { key.against, key.against_point } };
+    Paired paired = row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
 

@@ -13,3 +13,7 @@ typedef struct {
 
 /* Like samples_difference(), but the rows may be at different sweep points. */
 Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric);
+
+/* Subtracts any values (Sample) of the runs of two rows in that way.  Removes the runs that it does not use. */
+Paired row_pair_subtract(const Samples *samples, RowPair rows, const char *metric, GArray *runs, GArray *base,
+                         bool pooled);
