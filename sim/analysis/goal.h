@@ -31,7 +31,7 @@ typedef struct {
 
     /* Only for a minimum share of trials that is not met; else 0. */
     double least;       /* this minimum */
-    double runs_least;  /* the runs that would prove it if none had a miss */
+    double runs_least;  /* the runs that would prove it at best */
     double runs_needed; /* the same for runs like the present ones; may be infinite */
 } GoalJudgement;
 

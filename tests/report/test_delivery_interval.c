@@ -139,6 +139,20 @@ static void rare_loss_is_capped(void)
     }
 }
 
+/* The worst run is 0.4 points below the mean.  So the unseen event costs 0.8 points, as one of 125 receivers would. */
+static void sampled_event_is_capped(void)
+{
+    static const double missed[] = { 0, 0.001, 0.001, 0.002, 0.006 }, equal[] = { 0.002, 0.002 };
+    const Exposure sampled = { .receivers = 10, .has_failures = true, .is_sampled = true };
+    const Exposure lasting = { .receivers = 10, .has_failures = true };
+    const Exposure larger = { .receivers = 125, .has_failures = true };
+    g_assert_cmpfloat_with_epsilon(interval_of(missed, 5, 100, &sampled).low,
+                                   interval_of(missed, 5, 100, &(Exposure){ 0 }).low, 1e-12);
+    g_assert_cmpfloat_with_epsilon(interval_of(missed, 5, 150, &sampled).low, interval_of(missed, 5, 150, &larger).low,
+                                   1e-12);
+    g_assert_cmpfloat(interval_of(equal, 2, 1000, &sampled).low, ==, interval_of(equal, 2, 1000, &lasting).low);
+}
+
 static void support_is_rounded_down(void)
 {
     g_autofree char *text = delivery_support_text(&(Estimate){ .count = 18, .low = 0.991899 }, 0.9999, 1273);
@@ -213,6 +227,7 @@ int main(int argc, char **argv)
     g_test_add_func("/interval/every_count", every_count_has_limits);
     g_test_add_func("/interval/runs_without_a_miss", runs_without_a_miss);
     g_test_add_func("/interval/rare-loss", rare_loss_is_capped);
+    g_test_add_func("/interval/sampled", sampled_event_is_capped);
     g_test_add_func("/interval/support", support_is_rounded_down);
     g_test_add_func("/interval/coverage", crashes_in_a_tree_are_covered);
     return g_test_run();

@@ -200,6 +200,40 @@ use(f"[network]; latency = uniform(10 ms, 20 ms); {ONE}; [overlay]; kind = chain
     "[expect e]; metric = reach_all_share; op = ge; value = 99 %")
 says(0, "is met, but not proven", "a goal for it gets a note, and no warning", "run", "s.ini", "--fresh", "--strict")
 
+# A link leads nowhere with the chance q = 1/4 + 3/4 q^2 = 1/3.  So a receiver is cut off with 1/27, as is the source.
+THIN_MESH = (f"{ONE}; [overlay]; kind = random-regular; degree = 3; nodes = 1000; [protocol]; kind = flood; "
+             "[network]; latency = 10 ms; ")
+for seed, damage in ((1, "[failure f]; kind = crash; fraction = 25 %"),
+                     (1, "[failure f]; kind = link-cut; fraction = 25 %"), (1, "loss = 25 %")):
+    use(THIN_MESH + damage)
+    found = estimate(seed, "delivery_ratio")
+    check(found["min"] > 0.9 and covers(found, (26 / 27) ** 2), f"a mesh can lose its source: {damage}", found)
+    says(0, "too few", "a note asks for more runs", "run", "s.ini", "-o", "out", "--seed", seed, "--format", "json")
+    if SLOW:
+        covered = sum(covers(one, (26 / 27) ** 2) for one in experiments("delivery_ratio") if one["n"] == 10)
+        check(covered >= 180, f"{covered} of 200 intervals contain 0.9273")
+
+use(THIN_MESH.replace("degree = 3", "degree = 12") + "[failure f]; kind = crash; fraction = 25 %; at = 1 ms")
+for metric in "delivery_ratio", "delivery_ratio_all":
+    found = estimate(1, metric)
+    check(covers(found, 0.75) and width(found) < 0.03, f"{metric}: crashed receivers are not cut off", found)
+
+# Only the end of the stream is lost, on 3.45 hops on average.
+RECOVERY = "replications = 5; [protocol]; kind = tree; recover = yes; "
+use(f"{RECOVERY}[network]; latency = 50 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 100; {STREAM}80")
+found = estimate(1, "delivery_ratio")
+check(covers(found, 1 - 3.45 / 99 / 80) and width(found) < 0.01, "a recovered loss costs no whole run", found)
+
+use("[protocol]; kind = tree; recover = yes; repair = grandparent; [network]; latency = uniform(10 ms, 100 ms); "
+    f"loss = 2 %; [overlay]; kind = kary-tree; arity = 3; nodes = 40; {STREAM.replace('100', '500')}40; "
+    "[failure f]; kind = crash; fraction = 10 %; at = 5 s")
+check(width(estimate(1, "delivery_ratio")) < 0.005, "nor does a repaired crash")
+
+use("deadline = 60 ms; [network]; latency = 10 ms; jitter = uniform(0 ms, 100 ms); [overlay]; kind = chain; "
+    f"nodes = 2; [protocol]; kind = flood; {STREAM}500")
+found = estimate(1, "delivery_ratio")
+check(covers(found, 0.5) and 0.027 < width(found) < 0.05, "5,000 draws of the jitter give about ±1.4 points", found)
+
 for what, (seed, metric, truth, scenario) in CASES.items():
     use(scenario)
     found = estimate(seed, metric)
