@@ -26,10 +26,14 @@ nm -D --defined-only "$BANYAN" | awk '{ print $3 }' | LC_ALL=C sort > exported
 absent() { LC_ALL=C sort "$1" | LC_ALL=C comm -23 - "$2" | xargs echo absent:; }
 
 for frozen in "$tree"/tests/released/contract-*; do
+    "$tree/.ci/contract" checksum "$frozen" | grep -qxFf "$tree/tests/released/checksums.txt"
+    outcome $? "${frozen##*/} has the released bytes"
     shows 0 '^kept$' "offsets, types, constants and names of ${frozen##*/} are kept" \
         keeps "$frozen/include" present/include
     shows 0 '^absent:$' "every symbol of ${frozen##*/} is exported" absent "$frozen/symbols.txt" exported
 done
+[ -z "$(find "$tree"/tests/released/contract-* -type f -exec sha256sum {} + | cut -c -64 | sort | uniq -d)" ]
+outcome $? "each version of a frozen file is stored once"
 shows 0 '^absent:$' "the program exports all of sim/registry/symbols.txt" absent present/symbols.txt exported
 
 # The functions that the installed headers declare and do not define.
