@@ -103,7 +103,7 @@ def paths() -> None:
         equals_networkx("directed", arrows, protocol, set(), "directed = yes")
 
 
-def near(runs: list[Any], kind: str, wanted: float, what: str, slack: float = 0) -> None:
+def check_share(runs: list[Any], kind: str, wanted: float, what: str, slack: float = 0) -> None:
     """The mean share must lie within four standard errors, or within the relative `slack` of an approximation."""
     shares = [one["missed"][kind] / one["expected"] for one in runs]
     mean, error = statistics.mean(shares), statistics.stdev(shares) / math.sqrt(len(shares))
@@ -120,15 +120,15 @@ def gossip() -> None:
 
     runs = column(scenario("complete\nnodes = 1000", f"gossip\nfanout = {fanout}", network=f"loss = {loss}"))["runs"]
     survived = [one for one in runs if sum(one["missed"].values()) < 0.3 * one["expected"]]
-    near(survived, "never_sent", unsent, "gossip with loss")
-    near(survived, "lost", 1 - reached - unsent, "gossip with loss")
+    check_share(survived, "never_sent", unsent, "gossip with loss")
+    check_share(survived, "lost", 1 - reached - unsent, "gossip with loss")
 
 
 def lossy_trees() -> None:
     """A node at depth d is missed with the probability 1 - 0.98 ** d, whether it or an ancestor lost the copy."""
     stream = "publications = 50\ninterval = 1 s"
     ternary = column(scenario("kary-tree\narity = 3\nnodes = 121", "tree", "", "loss = 2 %", stream))
-    near(ternary["runs"], "lost", sum(3 ** d * (1 - 0.98 ** d) for d in range(1, 5)) / 120, "a lossy tree")
+    check_share(ternary["runs"], "lost", sum(3 ** d * (1 - 0.98 ** d) for d in range(1, 5)) / 120, "a lossy tree")
     equal([kind for kind, share in ternary["shares"].items() if share], ["lost"], "and it has no other class")
 
     two_trees = scenario("multi-tree\ntrees = 2\narity = 4\nnodes = 121", "tree", "", "loss = 2 %", stream)
@@ -152,7 +152,8 @@ def timeouts() -> None:
                         f"tree\nrepair = grandparent\nmax-degree = 100\nheartbeat = 250 ms\ntimeout = {timeout} s",
                         "[failure c]\nkind = crash\nat = 5 s\nnodes = 1", "", "publications = 100\ninterval = 200 ms",
                         "" if SLOW else "settle = 2 s\ndrain = 2 s")
-        near(column(file)["runs"], "repairing", 39 * (timeout + 0.075) / 20 / 119.25, f"a timeout of {timeout} s", 0.03)
+        check_share(column(file)["runs"], "repairing", 39 * (timeout + 0.075) / 20 / 119.25,
+                    f"a timeout of {timeout} s", 0.03)
 
 
 classes_add_up()

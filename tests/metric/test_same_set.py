@@ -1,15 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A latency covers exactly the deliveries that its delivery ratio counts."""
-import math
-
 from by_hand import expect, scenario
-from lab import ask, check, end, run
+from lab import ask, check, end, near, run
 
 RECOVERING = "[protocol] kind = tree; repair = grandparent; recover = yes; [record] deliveries = yes; nodes = yes; "
-
-
-def close(got, wanted, what, tolerance=1e-9):
-    check(got is not None and math.isclose(got, wanted, rel_tol=tolerance), what, f"got {got}, wanted {wanted}")
 
 
 def catch_up():
@@ -21,14 +15,14 @@ def catch_up():
     (late,), = rows("SELECT 1e3 * delivered_s FROM delivery WHERE node = 2 AND publication = 0")
     check(late > 20050 and found["delivery_ratio"] == 1 and found["caught_up"] == 2, "node 2 catches up", found)
 
-    close(found["latency_max_ms"], late, "the maximum latency includes the catch-up")
-    close(found["latency_mean_ms"], (100 + 100 + late) / 3, "the mean omits the publication that the ratio omits")
-    close(found["latency_max_ms[nodes.far]"], late, "a node set has the catch-up too")
-    close(rows("SELECT latency_mean_ms FROM node_result WHERE node = 2")[0][0], late, "so has the node")
-    close(rows("SELECT max(value) FROM series WHERE name = 'latency_max_ms'")[0][0], late, "and the time series")
-    close(rows("SELECT sum(count) FROM histogram WHERE name = 'latency'")[0][0], 3, "the histogram has three values")
-    close(found["stretch_max"], 1, "the stretch leaves catch-ups out")
-    close(ask("why", "s.ini", "-j", 1)["late"]["latency_ms"], late, "`why` explains the same slowest delivery")
+    near(found["latency_max_ms"], late, "the maximum latency includes the catch-up")
+    near(found["latency_mean_ms"], (100 + 100 + late) / 3, "the mean omits the publication that the ratio omits")
+    near(found["latency_max_ms[nodes.far]"], late, "a node set has the catch-up too")
+    near(rows("SELECT latency_mean_ms FROM node_result WHERE node = 2")[0][0], late, "so has the node")
+    near(rows("SELECT max(value) FROM series WHERE name = 'latency_max_ms'")[0][0], late, "and the time series")
+    near(rows("SELECT sum(count) FROM histogram WHERE name = 'latency'")[0][0], 3, "the histogram has three values")
+    near(found["stretch_max"], 1, "the stretch leaves catch-ups out")
+    near(ask("why", "s.ini", "-j", 1)["late"]["latency_ms"], late, "`why` explains the same slowest delivery")
 
 
 def during_failure():
@@ -39,7 +33,7 @@ def during_failure():
     found = dict(rows("SELECT name, value FROM metric"))
     (slowest,), = rows("SELECT 1e3 * max(delivered_s - published_s) FROM delivery WHERE published_s IN (10, 11)")
     check(slowest > 400 > 20 == found["latency_p99_ms"], "the p99 of the whole stream hides the failure", found)
-    close(found.get("latency_failure_p99_ms"), slowest, "that during the failure does not", 0.01)
+    near(found.get("latency_failure_p99_ms"), slowest, "that during the failure does not", relative=0.01)
 
     expect("without a failure, it covers the whole stream", "", latency_failure_p99_ms=20)
     expect("so it does if the failure begins within the warm-up",

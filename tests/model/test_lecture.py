@@ -2,17 +2,13 @@
 """Textbook statements about messaging hold in the scenarios that a student would write for them."""
 from statistics import mean
 
-from lab import HERE, check, end, equal
+from lab import HERE, end, equal, near
 from rows import Row, run, values
 
 
 def lesson(name: str, *settings: str, replications: int = 1) -> list[Row]:
     options = (f"--set={setting}" for setting in settings)
     return run(f"{HERE}/cases/lecture/{name}.ini", *options, replications=replications)[1]
-
-
-def near(got: list[float], wanted: list[float], margin: float, what: str) -> None:
-    check(len(got) == len(wanted) and all(abs(a - b) <= margin for a, b in zip(got, wanted)), what, (got, wanted))
 
 
 def rpc() -> None:
@@ -26,9 +22,10 @@ def rpc() -> None:
 
     rows = lesson("rpc-loss", "rpc-client.caller.calls=1000", "scenario.duration=1 h")
     losses = 0, 0.1, 0.3
-    near([row["rpc_success_ratio"] for row in rows], [(1 - p) ** 2 for p in losses] + [1] * 6, 0.05, "calls under loss")
-    near([row["rpc_executions"] / 1000 for row in rows[3:]], [1 / (1 - p) for p in losses] + [1] * 3, 0.08,
-         "executions per call")
+    near([row["rpc_success_ratio"] for row in rows], [(1 - p) ** 2 for p in losses] + [1] * 6, "calls under loss",
+         absolute=0.05)
+    near([row["rpc_executions"] / 1000 for row in rows[3:]], [1 / (1 - p) for p in losses] + [1] * 3,
+         "executions per call", absolute=0.08)
 
 
 def sockets() -> None:
@@ -46,7 +43,7 @@ def zeromq() -> None:
           "subscribers miss only what is published while they are away")
 
     rows = lesson("zmq-pipeline")[:3]
-    near([row["consumer_last_s[work]"] + 0.4 for row in rows], [49, 25, 13], 0.4, "workers share the jobs")
+    near([row["consumer_last_s[work]"] + 0.4 for row in rows], [49, 25, 13], "workers share the jobs", absolute=0.4)
     equal(values(rows, "completed_ratio"), [1] * 3, "and finish all")
     equal(values(lesson("zmq-early"), "consumer_taken"), [10, 10, 5], "PUSH waits for its peer, and PUB does not")
 
@@ -55,8 +52,8 @@ def queues() -> None:
     rows = lesson("queue-modes", replications=5)
     equal(values(rows, "consumer_taken"), [50] * 15, "each mode receives all")
     latencies = sorted(row["consumer_latency_mean_ms"] for row in rows)
-    near([mean(latencies[:5]), mean(latencies[5:10])], [20, 40], 2, "get and notify")
-    near([mean(latencies[10:])], [520], 60, "poll")
+    near([mean(latencies[:5]), mean(latencies[5:10])], [20, 40], "get and notify", absolute=2)
+    near([mean(latencies[10:])], [520], "poll", absolute=60)
 
     equal(values(lesson("queue-later"), "consumer_taken", "queue_queued"),
           [(10, 0), (10, 0), (0, 10), (0, 0), (10, 0)], "a queue stores messages for later")

@@ -9,7 +9,7 @@ import re
 import shlex
 
 from generate import put, text
-from lab import banyan, check, query, write
+from lab import banyan, check, is_near, query, write
 
 CACHE = {}
 
@@ -102,10 +102,6 @@ def run(s, first=0, count=None, options=()):
     return CACHE[key]
 
 
-def near(a, b, relative=0., absolute=0.):
-    return abs(a - b) <= absolute + relative * abs(b)
-
-
 def commands_of(screen):
     return [shlex.split(line) for line in re.findall(r"^  banyan (.*?)(?:  |$)", screen, re.M)]
 
@@ -151,7 +147,7 @@ def shows(cell, value):
     number = re.search(r"[\d.]+", cell.replace(",", ""))
     if not number or value is None:
         return not number and value is None
-    return near(float(number[0]), value, 0, 1.001 * 10 ** -len(number[0].partition(".")[2]))
+    return is_near(float(number[0]), value, 0, 1.001 * 10 ** -len(number[0].partition(".")[2]))
 
 
 def numbers_of(after, variant, point, during):

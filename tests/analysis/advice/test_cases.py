@@ -5,9 +5,9 @@ import json
 import re
 from pathlib import Path
 
-from follow import (ask, changed, commands_of, follow_remedies, near, parse, remedy_tables, repeated_ratio, run, save,
+from follow import (ask, changed, commands_of, follow_remedies, parse, remedy_tables, repeated_ratio, run, save,
                     screen_of, shows)
-from lab import HERE, banyan, check, end, equal, says
+from lab import HERE, banyan, check, end, equal, is_near, says
 
 
 def case(name):
@@ -165,7 +165,7 @@ def worst():
         equal("--force" in commands[0], "--force" in more, "a forced search is repeated with --force")
         for section in "", found["section"]:
             save({**case("random-mesh"), **parse(section)})
-            check(commands and near(repeated_ratio(commands[0]), found["delivery_ratio"], 1e-6),
+            check(commands and is_near(repeated_ratio(commands[0]), found["delivery_ratio"], 1e-6),
                   f"the command repeats the worst case {more}, {'with' if section else 'without'} its section")
 
 

@@ -11,9 +11,9 @@ import shutil
 import subprocess
 
 import generate
-from follow import (alone, ask, at_point, changed, commands_of, follow_remedies, near, repeated_ratio, run, save,
+from follow import (alone, ask, at_point, changed, commands_of, follow_remedies, repeated_ratio, run, save,
                     screen_of, variants)
-from lab import BANYAN, SLOW, banyan, check, end
+from lab import BANYAN, SLOW, banyan, check, end, is_near
 
 RATIO = "delivery_ratio"
 SEED, COUNT, *CHOSEN = os.environ.get("ADVICE", "32 11" if SLOW else "32 2").split()
@@ -85,7 +85,7 @@ def causes(s, tag=""):
         if not late or not late["causes"]:
             continue
         before = run(plain, answer["replication"], 1)
-        if not near(before.slowest(late["deliveries"]), late["latency_ms"], .001):
+        if not is_near(before.slowest(late["deliveries"]), late["latency_ms"], .001):
             continue    # the stored rows include deliveries that do not count
         for cause in (c for c in late["causes"] if not c["joint"]):
             after = run(without_cause(plain, cause), answer["replication"], 1)
@@ -93,7 +93,7 @@ def causes(s, tag=""):
             if after.rows and (after.mean("caught_up") > 0 or
                                after.mean("publications") != before.mean("publications")):
                 continue    # likewise
-            record("why: latency without a cause" + tag, near(got, cause["without_ms"], .05),
+            record("why: latency without a cause" + tag, is_near(got, cause["without_ms"], .05),
                    f"{name} {cause['name']} {cause.get('changed_to', '')} promises {cause['without_ms']:.0f} ms, "
                    f"gives {got:.0f} {'' if after.rows else after.said[:130]}")
 
@@ -114,7 +114,7 @@ def calls(s):
             for sender, promise in trial["completed_ratio"].items():
                 metric = next(m for m in after.rows[0] if m.startswith("completed_ratio[") and m.endswith(sender + "]"))
                 got = after.mean(metric, row["replications"])
-                record("why: messaging", near(got, promise, 0, 5e-4),
+                record("why: messaging", is_near(got, promise, 0, 5e-4),
                        f"{sender} {trial['without']} promises {promise}, gives {got}")
 
 
@@ -127,7 +127,7 @@ def sensitivity(s, tag=""):
         if key["after"] is not None:
             after = run(changed(s, {key["key"]: key["to"]}), 1000, key["runs"])
             got = after.mean(key["metric"])
-            record("sensitivity: 'after'" + tag, near(got, key["after"], .005),
+            record("sensitivity: 'after'" + tag, is_near(got, key["after"], .005),
                    f"{key['key']} = {key['to']}: {key['metric']} promises {key['after']:.4g}, gives {got:.4g}")
 
 
@@ -144,7 +144,7 @@ def worst(s):
                 if v["delivery_ratio"] < v["without"]]
     got = [repeated_ratio(command) for command in commands_of(screen_of("worst", save(s), *options))]
     record("worst: its commands give its numbers",
-           len(got) == len(promises) and all(near(a, b, 0, 5e-4) for a, b in zip(got, promises)), (promises, got))
+           len(got) == len(promises) and all(is_near(a, b, 0, 5e-4) for a, b in zip(got, promises)), (promises, got))
 
 
 GOAL = {"metric": "delivery_ratio", "op": "ge", "value": "90 %"}    # 30 new runs may fall 1 point short by chance
@@ -174,7 +174,7 @@ def choose(s):
     for one in (f for f in answer["families"] if f["family"] == answer["best"]):
         pasted = {**s, "variant best": one["keys"]}
         same, other = run(pasted), run(pasted, 5000, 30).mean("delivery_ratio")
-        record("choose: the pasted winner has its cost", near(same.mean("bytes_per_byte"), one["cost"], .02),
+        record("choose: the pasted winner has its cost", is_near(same.mean("bytes_per_byte"), one["cost"], .02),
                f"{one['family']} promises {one['cost']}, gives {same.mean('bytes_per_byte')}")
         record("choose: the winner meets the goal with other seeds", other >= .89, f"{one['family']} gives {other:.2%}")
         done = banyan("run", "results/q-choose/chosen.ini")

@@ -3,7 +3,7 @@
 """Ordinary scenarios in which formulas for timers and the drain fail.  Without failures, everything must arrive."""
 import math
 
-from lab import HERE, SLOW, ask, check, end, equal, run
+from lab import HERE, SLOW, ask, check, end, equal, near, run
 from scenarios import CRASH, FILE, NICE, PULL, RELEASED, SCRIBE, TREE, Result, listed, scenario
 
 DELIVERY, COST, SUSPICIONS = "delivery_ratio", "bytes_per_byte", "false_suspicions"
@@ -13,16 +13,12 @@ def case(name: str, *settings: str) -> Result:
     return Result(f"{HERE}/laws/{name}.ini", *(f"--set={setting}" for setting in settings))
 
 
-def near(value: float, wanted: float, tolerance: float, what: str) -> None:
-    check(abs(value - wanted) <= tolerance, what, f"{value} is not {wanted} ± {tolerance}")
-
-
 # ---- suspect-busy ----
 
 for over in "datagram", "connection":
     busy = case("heartbeat-behind-file", f"protocol.over={over}", "scenario.replications=1")
     equal([busy.mean(DELIVERY, "repaired"), busy.mean(SUSPICIONS, "repaired")], [1, 0], f"{over}: busy is not dead")
-    near(busy.mean("payload_messages", "repaired"), 61 * 29, 0, "each node gets each publication once")
+    near(busy.mean("payload_messages", "repaired"), 61 * 29, "each node gets each publication once", absolute=0)
     threaded = Result(f"{HERE}/laws/heartbeat-behind-file.ini", f"--set=protocol.over={over}", "--replications=1",
                       "--threads=2")
     check(threaded.runs == busy.runs and "one thread" not in threaded.notices, "two threads give the same result")
@@ -43,12 +39,12 @@ MIXED = ("overlay.nodes = 24; scenario.replications = 1; network.upload = 20 Mbi
 for name, protocol in ("Scribe", SCRIBE), ("NICE", NICE), ("pull", PULL):
     mixed = Result(scenario(protocol, MIXED))
     equal(mixed.mean(DELIVERY), 1, f"{name} delivers a file among small publications")
-near(mixed.mean("payload_messages"), 11 * 23, 0, "pull requests each of them once")
+near(mixed.mean("payload_messages"), 11 * 23, "pull requests each of them once", absolute=0)
 check("timed out" not in mixed.notices, "and no note says otherwise", mixed.notices)
 
 shared = Result(scenario(PULL, "overlay.nodes = 24; overlay.degree = 4; scenario.replications = 4; network.sites = 4",
                          "network.site-download = 20 Mbit/s; workload.w.publications = 1; workload.w.size = 20 MB"))
-near(shared.mean("payload_messages"), 23, 1, "also if requests wait at the downlink of another site")
+near(shared.mean("payload_messages"), 23, "also if requests wait at the downlink of another site", absolute=1)
 
 # The parent of 3 and 4 stops at 3 s, while it sends the file.  Its last sign is at most one heartbeat old.
 for failure in "kind = crash", "kind = partition":
@@ -69,7 +65,7 @@ NEW_SEEDS = "scenario.first-replication = 1000"  # with which sensitivity confir
 for timer in "protocol.heartbeat", "protocol.timeout":
     tried = next(key for key in answer["keys"] if key["key"] == timer)
     pasted = Result(scenario(*BUSY, NEW_SEEDS, f"{timer} = {tried['to']}"), "--replications", tried["runs"])
-    near(tried["after"], pasted.mean(SUSPICIONS), 1e-9, f"and it tries {timer} as if it were written")
+    near(tried["after"], pasted.mean(SUSPICIONS), f"and it tries {timer} as if it were written", absolute=1e-9)
 
 # ---- requests = auto ----
 
@@ -87,18 +83,20 @@ slowed = scenario("overlay.kind = chain; overlay.nodes = 2; network.latency = 50
                   "failure.f.kind = slow; failure.f.nodes = 0; failure.f.factor = 4; failure.f.at = 4 s")
 (early, late), = run(slowed)("SELECT sum(delivered_s < 4), sum(delivered_s >= 8) FROM delivery WHERE node = 1")
 check(early > 5 * 4 / 0.1, "quick answers raise the limit above 5", early)
-near(late, 5 * 4 / 0.4, 5, "and slow answers lower it to 5 again")
+near(late, 5 * 4 / 0.4, "and slow answers lower it to 5 again", absolute=5)
 
 # ---- leaves, settling and Plumtree ----
 
 leaves = case("leaves-max-degree")
 check(leaves.mean(DELIVERY, "repaired") == leaves.mean(DELIVERY, "initial") > leaves.mean(DELIVERY, "plain"),
       "repair helps a tree with leaves")
-near(case("cyclon-not-settled", "scenario.replications=4").mean(DELIVERY), 1 - math.exp(-4), 0.007, "Cyclon has formed")
+near(case("cyclon-not-settled", "scenario.replications=4").mean(DELIVERY), 1 - math.exp(-4), "Cyclon has formed",
+     absolute=0.007)
 equal(Result(scenario(NICE, FILE, "overlay.nodes = 40; scenario.replications = 4")).mean(DELIVERY), 1,
       "NICE has formed, although its heartbeats are slow")
 plumtree = case("plumtree-timers", "scenario.replications=1")
-near(plumtree.mean(COST), plumtree.mean(COST, "fitted"), 0.01, "Plumtree grafts no copies that are on their way")
+near(plumtree.mean(COST), plumtree.mean(COST, "fitted"), "Plumtree grafts no copies that are on their way",
+     absolute=0.01)
 
 # ---- messages add up ----
 

@@ -4,7 +4,7 @@
 import csv
 import math
 
-from lab import HERE, banyan, check, end, equal, query, text, write
+from lab import HERE, banyan, check, end, equal, near, query, text, write
 from scenarios import Result, listed, scenario
 
 MESSAGES, BYTES = "all_messages_per_delivery", "bytes_per_byte"
@@ -18,10 +18,6 @@ MESH = f"{THIRD}; overlay.kind = random-regular; overlay.degree = 6; overlay.nod
 # The bytes of one heartbeat in each direction of all links: 20 each, and downwards 6 for each ancestor and the heir.
 ROUND = sum(2 ** depth * (20 + 20 + 6 * depth) for depth in range(1, 7))
 rows = query("out")
-
-
-def near(got: float, wanted: float, what: str, tolerance: float = 1e-9) -> None:
-    check(math.isclose(got, wanted, rel_tol=tolerance), what, f"got {got}, wanted {wanted}")
 
 
 def costs(*words: str) -> dict:
@@ -129,7 +125,7 @@ def late_duplicate() -> None:
 def cases() -> None:
     lossy = Result(f"{HERE}/window/lossy-tree.ini", "--replications", 3)
     # 1 / 0.9 copies, 2 heartbeats per 5 publications, and about one request for 7 deliveries.
-    near(lossy.mean(MESSAGES, "repaired-tree"), 1 / 0.9 + 0.4 + 0.14, "10 % loss", 0.05)
+    near(lossy.mean(MESSAGES, "repaired-tree"), 1 / 0.9 + 0.4 + 0.14, "10 % loss", relative=0.05)
 
     stragglers = Result(f"{HERE}/window/stragglers.ini", "--replications", 4)
     check(stragglers.mean(MESSAGES, "tree") < 0.7 * stragglers.mean(MESSAGES, "pull"), "20 % loss", stragglers.runs)

@@ -59,7 +59,7 @@ def sessions(found):
     return [(begin, finish) for (node, begin), (_, finish) in zip(found["start"], found["stop"]) if node]
 
 
-def near(counts, mean, what):
+def check_counts(counts, mean, what):
     """Allows four standard deviations of a Poisson count; these counts vary no more than that."""
     check(all(abs(count - mean) < 4 * math.sqrt(mean) for count in counts), what, f"{counts}, wanted {mean}")
 
@@ -71,8 +71,8 @@ for failure in ("churn; session = 10 s; downtime = 30 s",
                 "arrivals; rate = 50 /s; session = exponential(10 s)"):
     spans = sessions(calls(failure))
     instants = range(0, SETTLE + 20, 5)
-    near([sum(a <= time < b for a, b in spans) for time in instants], 500, f"{failure}: nodes that are up")
-    near([sum(time < a <= time + 5 for a, _ in spans) for time in instants], 250, "joins in 5 s")
+    check_counts([sum(a <= time < b for a, b in spans) for time in instants], 500, f"{failure}: nodes that are up")
+    check_counts([sum(time < a <= time + 5 for a, _ in spans) for time in instants], 250, "joins in 5 s")
     if "session = 10 s" in failure:
         equal({round(b - a, 6) for a, b in spans if 0 < a < SETTLE}, {10}, "sessions keep their length across time 0")
 
