@@ -24,12 +24,6 @@ static void addition_free(gpointer data)
     g_free(addition);
 }
 
-static const char *text_at(sqlite3_stmt *row, int column)
-{
-    const char *text = (const char *)sqlite3_column_text(row, column);
-    return text ? text : "";
-}
-
 /* True if the query, which takes two texts, returns a row. */
 static bool has_row(sqlite3 *db, const char *sql, const char *first, const char *second)
 {
@@ -109,18 +103,18 @@ static void add_columns(GPtrArray *additions, sqlite3 *db, sqlite3 *reference, c
 
     g_autoptr(GHashTable) own_names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     while (sql_next(known))
-        g_hash_table_add(own_names, g_strdup(text_at(known, 0)));
+        g_hash_table_add(own_names, g_strdup(query_text(known, 0)));
 
     while (sql_next(column)) {
-        g_autofree char *lower = g_ascii_strdown(text_at(column, NAME), -1);
+        g_autofree char *lower = g_ascii_strdown(query_text(column, NAME), -1);
         if (g_hash_table_contains(own_names, lower))
             continue;
 
         Addition addition = { .kind = sqlite3_column_int(column, IS_GENERATED) ? ADDED_GENERATED_COLUMN : ADDED_COLUMN,
-                              .name = g_strdup(text_at(column, NAME)),
+                              .name = g_strdup(query_text(column, NAME)),
                               .table = g_strdup(table->table),
-                              .type = g_strdup(text_at(column, TYPE)),
-                              .description = g_strdup_printf("column %s.%s", table->name, text_at(column, NAME)) };
+                              .type = g_strdup(query_text(column, TYPE)),
+                              .description = g_strdup_printf("column %s.%s", table->name, query_text(column, NAME)) };
         if (!sqlite3_column_int(column, NEEDS_VALUE))
             addition.definition = column_definition(table->sql, sqlite3_column_int(column, POSITION));
         g_ptr_array_add(additions, g_memdup2(&addition, sizeof addition));
@@ -146,7 +140,7 @@ GPtrArray *additions_find(sqlite3 *db)
         sql_prepare(db, "SELECT lower(type), name, lower(tbl_name), sql FROM main.sqlite_master "
                         "WHERE name NOT GLOB 'sqlite_*'");
     while (sql_next(row)) {
-        SchemaRow object = { text_at(row, 0), text_at(row, 1), text_at(row, 2), text_at(row, 3) };
+        SchemaRow object = { query_text(row, 0), query_text(row, 1), query_text(row, 2), query_text(row, 3) };
         if (!is_in_schema(db, reference, &object))
             add_object(additions, reference, &object);
         else if (strcmp(object.type, "table") == 0)

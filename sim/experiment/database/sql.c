@@ -75,6 +75,12 @@ bool sql_next(sqlite3_stmt *row)
     return step(row) == SQLITE_ROW;
 }
 
+const char *query_text(sqlite3_stmt *row, int column)
+{
+    const char *text = (const char *)sqlite3_column_text(row, column);
+    return text ? text : "";
+}
+
 bool sql_execute(sqlite3_stmt *statement)
 {
     int code = step(statement);

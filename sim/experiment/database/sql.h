@@ -25,6 +25,9 @@ sqlite3_stmt *sql_prepare_optional(sqlite3 *db, const char *sql);
 /* Reads the next row.  Returns false after the last one, and after a failure. */
 bool sql_next(sqlite3_stmt *row);
 
+/* The text of a column, valid until the next row; "" if it is NULL. */
+const char *query_text(sqlite3_stmt *row, int column);
+
 /* Runs a statement that returns no rows, and resets it for its next use. */
 bool sql_execute(sqlite3_stmt *statement);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "figure/view/view.h"
+#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 
 #define GROWTH 1.5        /* an axis grows by at most this factor to show a line that nobody has asked for */
@@ -68,7 +69,7 @@ static void add(const GuideBuilder *marking, FrameGuide guide)
 static void add_deadline(const GuideBuilder *marking)
 {
     const char *deadline = plot_shared(marking->samples, marking->ask, "scenario", "deadline");
-    bool cuts = marking->ask->make == plot_time && view_misses_nodes(marking->samples);
+    bool cuts = marking->ask->make == plot_time && headline_stream_has_misses(marking->samples);
     SimTime time;
     if (deadline && parse_duration(deadline, &time, NULL))
         add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME),

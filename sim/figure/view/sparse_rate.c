@@ -4,18 +4,14 @@
 #include <glib.h>
 #include <math.h>
 
+#include "core/compare.h"
+
 #define ENOUGH 8.0           /* completions in a joined step; one more or less then matters little */
 #define LONG_SILENCE 6.0     /* so many missing completions are no chance */
 #define FAILURE_SILENCE 2.0  /* the same where a failure starts or ends */
 #define BURST_DEVIATIONS 3.0 /* standard deviations of a Poisson count */
 
 enum { MOST_JOINED = 25, LEAST_GAPS = 2 };
-
-static int by_value(gconstpointer a, gconstpointer b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
 
 /* The median of the completions per step, from one step with completions to the next.  NaN if there are too few. */
 static double usual_count(const RateStep *steps, int count)
@@ -31,7 +27,7 @@ static double usual_count(const RateStep *steps, int count)
         previous = i;
     }
 
-    g_array_sort(rates, by_value);
+    g_array_sort(rates, compare_doubles);
     return rates->len >= LEAST_GAPS ? g_array_index(rates, double, rates->len / 2) : NAN;
 }
 

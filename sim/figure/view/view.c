@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "report/summary/cell_text.h"
@@ -163,20 +164,13 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 
 /* ---- axes ---- */
 
-bool view_misses_nodes(const Samples *samples)
-{
-    int reach = samples_find(samples->metrics, "delivery_ratio");
-    double least, most;
-    return reach >= 0 && samples_extremes(samples, (guint)reach, &least, &most) && least < 1;
-}
-
 /* Returns what stands between the label of a metric and the deadline that limits it; NULL if none does. */
 static const char *limited_as(const Samples *samples, const char *metric)
 {
     const MetricName *known = measure_find(metric);
     if (metric_is_reach(known))
         return "";
-    return metric_is_delivery_latency(known) && view_misses_nodes(samples) ? " of deliveries" : NULL;
+    return metric_is_delivery_latency(known) && headline_stream_has_misses(samples) ? " of deliveries" : NULL;
 }
 
 /* Adds the deadline to the label, as in "delivery ratio within 2 s".  `words` are those of limited_as(). */

@@ -28,9 +28,6 @@ const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *sectio
  * list an entry for each metric, or apply to the first. */
 AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count);
 
-/* True if some run has missed a node, so that a deadline may have left out late copies. */
-bool view_misses_nodes(const Samples *samples);
-
 /* The axis of one metric, and that of the metrics of the roles.  `most` is the greatest value. */
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);

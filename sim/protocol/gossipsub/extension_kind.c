@@ -6,6 +6,7 @@
 #include "core/phrase.h"
 #include "core/preset.h"
 #include "protocol/gossipsub/extension_private.h"
+#include "protocol/measured.h"
 
 static GSList *declared_extensions, *joined_extensions; /* lists of Extension; they grow only while plug-ins load */
 
@@ -34,14 +35,6 @@ static const Extension *extension_named(const char *name)
     g_assert_not_reached();
 }
 
-static uint32_t metrics_count(const MetricName *names)
-{
-    uint32_t count = 0;
-    while (names && names[count].name)
-        count++;
-    return count;
-}
-
 static bool metrics_have(const MetricName *names, const char *name)
 {
     for (; names && names->name; names++)
@@ -68,7 +61,7 @@ static void check(void *data, const Keys *keys)
     const Extension *extension = extension_named(keys_value(keys, "kind"));
     const Variant *own = &extension->own.variant;
     config->extension = extension;
-    config->first_counter = metrics_count(extension->own.counters);
+    config->first_counter = protocol_metrics_count(extension->own.counters);
     config->first_tag = GOSSIPSUB_TAGS;
 
     /* A key that has yielded to the plug-in's keeps its default. */
@@ -184,7 +177,7 @@ static const Param *params_join(const Protocol *own)
 
 static const MetricName *counters_join(const MetricName *own)
 {
-    uint32_t own_count = metrics_count(own), count = own_count + metrics_count(gossipsub_counters);
+    uint32_t own_count = protocol_metrics_count(own), count = own_count + protocol_metrics_count(gossipsub_counters);
     MetricName *names = g_new0(MetricName, count + 1);
     for (uint32_t i = 0; i < count; i++) {
         const MetricName *original = i < own_count ? &own[i] : &gossipsub_counters[i - own_count];

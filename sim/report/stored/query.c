@@ -48,12 +48,6 @@ bool query_fail(Samples *samples, SimError code, const char *format, ...)
     return false;
 }
 
-const char *query_text(sqlite3_stmt *row, int column)
-{
-    const char *text = (const char *)sqlite3_column_text(row, column);
-    return text ? text : "";
-}
-
 char *query_copy(sqlite3_stmt *row, int column)
 {
     const char *text = (const char *)sqlite3_column_text(row, column);

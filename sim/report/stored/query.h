@@ -19,9 +19,6 @@ bool query_next(Samples *samples, sqlite3_stmt *row);
 /* Stores an error in samples->error, unless there is already one.  Returns false. */
 bool query_fail(Samples *samples, SimError code, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* The text of a column, valid until the next row; "" if it is NULL. */
-const char *query_text(sqlite3_stmt *row, int column);
-
 /* A copy of the text of a column in valid UTF-8; NULL if the column is NULL.  Free it. */
 char *query_copy(sqlite3_stmt *row, int column);
 

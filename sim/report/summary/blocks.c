@@ -7,6 +7,7 @@
 #include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
+#include "report/stored/headline.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/source.h"
@@ -133,13 +134,6 @@ static bool can_explain(const Samples *samples)
     return is_simulated && samples_find(samples->metrics, "delivery_ratio") >= 0;
 }
 
-static bool has_misses(const Samples *samples)
-{
-    int ratio = samples_find(samples->metrics, "delivery_ratio");
-    double least, most;
-    return ratio >= 0 && samples_extremes(samples, (guint)ratio, &least, &most) && least < 1;
-}
-
 static bool has_incomplete_work(const Samples *samples)
 {
     g_autoptr(GPtrArray) states = account_states(samples);
@@ -162,7 +156,7 @@ static void add_next_commands(Document *document, const Samples *samples, const 
     if (samples->variants->len > 1)
         document_command(document, "test the differences", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
-        document_command(document, has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
+        document_command(document, headline_stream_has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);

@@ -27,7 +27,7 @@ static void columns_explain_words(const Summary *summary, const GPtrArray *colum
     }
 }
 
-static bool has_column(const GPtrArray *columns, const char *metric)
+bool columns_have(const GPtrArray *columns, const char *metric)
 {
     for (guint c = 0; c < columns->len; c++)
         if (g_strcmp0(((const SummaryColumn *)columns->pdata[c])->metric, metric) == 0)
@@ -46,7 +46,7 @@ static void explain_partial(const Samples *samples, const GPtrArray *columns, GP
             continue;
 
         int share = caveat_share(samples, column->metric);
-        bool needs_share = share >= 0 && !has_column(columns, samples_metric(samples, (guint)share));
+        bool needs_share = share >= 0 && !columns_have(columns, samples_metric(samples, (guint)share));
         g_autofree char *text = needs_share ? caveat_with_share(samples, column->metric) : g_strdup(caveat);
         notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), text);
     }

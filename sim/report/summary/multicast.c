@@ -12,14 +12,6 @@
 
 /* ---- the table of `answer` ---- */
 
-static bool has_column(const GPtrArray *columns, const char *metric)
-{
-    for (guint i = 0; i < columns->len; i++)
-        if (g_strcmp0(((const SummaryColumn *)columns->pdata[i])->metric, metric) == 0)
-            return true;
-    return false;
-}
-
 /* Puts a table with the metrics of `answer` before the one that is being built, unless that has them all.  The usual
  * tables keep their columns. */
 static void lead_with_answers(TableBuilder *builder)
@@ -29,7 +21,7 @@ static void lead_with_answers(TableBuilder *builder)
 
     bool adds_metric = false;
     for (guint i = 0; i < answers.columns->len; i++)
-        adds_metric |= !has_column(builder->columns, ((const SummaryColumn *)answers.columns->pdata[i])->metric);
+        adds_metric |= !columns_have(builder->columns, ((const SummaryColumn *)answers.columns->pdata[i])->metric);
 
     if (adds_metric)
         builder->answers = builder_end_table(&answers, "answer", ANSWER_CAPTION);

@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The metrics that a protocol declares itself: Protocol.counters and Protocol.values. */
 #pragma once
+#include "protocol/measured.h"
 #include "world/world_private.h"
 
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
 void protocol_metrics_of_set(World *world, uint32_t set, Report *report);      /* for the nodes of one set */
-
-/* Returns the length of a list of metric names.  The list may be NULL. */
-uint32_t protocol_metrics_count(const MetricName *names);
 
 /* Adds the protocol's metrics of each node to ProtocolNodes.values.  Skips nodes that are down or run elsewhere. */
 void protocol_values_add(World *world);
