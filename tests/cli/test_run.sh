@@ -85,9 +85,10 @@ outcome $? "Ctrl-C exits with 130 and explains how to continue"
 kept=$(sqlite3 cut/results.db "SELECT count(*) FROM run")
 [ "$kept" -gt 0 ]; outcome $? "Ctrl-C keeps finished runs ($kept)"
 "$BANYAN" run two.ini -o cut --replications 4000 --format none 2> err & pid=$!
-sleep 0.3; kill -KILL $pid; wait $pid 2> /dev/null
+await_runs cut $pid "$kept"
+kill -KILL $pid; wait $pid 2> /dev/null
 [ "$(sqlite3 cut/results.db "PRAGMA integrity_check")" = ok ] &&
-    [ "$(sqlite3 cut/results.db "SELECT count(*) FROM run")" -ge "$kept" ]
+    [ "$(sqlite3 cut/results.db "SELECT count(*) FROM run")" -gt "$kept" ]
 outcome $? "kill -9 leaves a valid database"
 
 shows 0 '30 % +[0-9.]+ +[0-9.]+ +\+[0-9.]+ +\+[0-9.]+ to \+[0-9.]+ +mesh' "compare prints differences" "$BANYAN" compare j1 --metric delivery_ratio

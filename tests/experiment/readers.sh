@@ -32,6 +32,7 @@ long_run() {
     long=$!
     until [ -s "$1/results.db" ] && [ "$(runs "$1")" -ge 8 ] 2> /dev/null; do kill -0 $long || return; sleep 0.05; done
 }
+sleeps_at_database() { [ -n "$(find "/proc/$1/fd" -lname '*/results.db')" ] && grep -q '^State:.S' "/proc/$1/status"; }
 kill_run() { kill -9 $long; wait $long; } 2> /dev/null
 
 run -o plain
@@ -74,7 +75,7 @@ outcome $? "it sees the new runs, and so does a copy of results.db"
 notebook plain "db.execute('BEGIN EXCLUSIVE')"
 "$BANYAN" compare plain > /dev/null &
 reader=$!
-sleep 0.5
+until sleeps_at_database $reader || ! kill -0 $reader; do sleep 0.01; done
 notebook_end "print(db.rollback())"
 wait $reader
 outcome $? "a reader waits for a lock"
@@ -88,7 +89,7 @@ shows 2 'in use by another program' "a second run is refused" run -o busy
 worker=$(cat "/proc/$long/task/$long/children")
 # An open query keeps the last commits in the log.  No commit follows after it ends.
 notebook busy "db.execute('BEGIN'); db.execute('SELECT count(*) FROM run').fetchall()"
-sleep 0.5
+await_runs busy $long "$(runs busy)"
 kill -STOP "${worker% }"
 sleep 1
 notebook_end "print(db.rollback())"

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import csv
+import fcntl
 import os
 import resource
 import signal
+import struct
 import subprocess
 import time
 from pathlib import Path
@@ -36,11 +38,21 @@ def stopped_plot(directory: str) -> subprocess.Popen[bytes]:
     return plot
 
 
+def is_claimed(directory: str) -> bool:
+    """A command that wants to replace the results locks byte 1 of their directory (sim/experiment/drawing_lock.c)."""
+    flock = struct.Struct("hhqqi4x")
+    descriptor = os.open(directory, os.O_RDONLY)
+    found = fcntl.fcntl(descriptor, fcntl.F_GETLK, flock.pack(fcntl.F_WRLCK, os.SEEK_SET, 1, 1, 0))
+    os.close(descriptor)
+    return flock.unpack(found)[0] != fcntl.F_UNLCK
+
+
 for option in "--update", "--fresh":
     place = option.strip("-")
     plot = stopped_plot(place)
     update = start("run", RING, "-j", "1", "-o", place, option, "--set=overlay.nodes=40")
-    time.sleep(0.7)
+    while not is_claimed(place) and update.poll() is None:
+        time.sleep(0.01)
     plot.send_signal(signal.SIGCONT)
     equal((plot.wait(), update.wait(), [*Path(place).glob("plots/*.*")]), (0, 0, []), f"{option} waits for the figures")
 check("20 nodes" in Path("update/earlier/1/plots/summary.caption.md").read_text("utf-8"), "they are with their results")

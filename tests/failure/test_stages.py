@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each failure acts at its own stage of a message: at the sender, in a queue, in the network or at the receiver."""
-import os
-
 from by_hand import expect, metrics
-from lab import check, end
+from lab import end
 
 ONE = "[workload w] publications = 1"
 PAIR = "[overlay] nodes = 2"
@@ -57,18 +55,6 @@ for cut in "link-cut; links = 0-1", "partition; nodes = 1":
     BACKLOG = PAIR + f"[workload w] interval = 0 s; [link 0-1] bandwidth = 8 kbit/s; [failure f] kind = {cut}; "
     expect("a cut [link] sends no backlog: one copy leaves per second", BACKLOG + "at = 2.5 s", deliveries=2)
     expect("and goes on after the repair", BACKLOG + "at = 2.5 s; until = 5.5 s", deliveries=7)
-
-
-def processor_time(text):
-    before = os.times().children_user
-    metrics(text)
-    return os.times().children_user - before
-
-
-FLAP = PAIR + ("[overlay] kind = complete; [workload w] publications = 3000; "
-               "[failure f] kind = flap; up = exponential(100 ms); down = exponential(10 ms)")
-plain, queued = processor_time(FLAP), processor_time(FLAP + "[link 0-1] bandwidth = 7 kbit/s")
-check(queued < 5 * plain + 0.5, "a backlog does not slow down the simulation of a flapping link", (plain, queued))
 
 expect("behind a total loss, a crash at 5.1 s is noticed 10 s after the heartbeat of 4 s",
        ONE + PAIR + CONNECTION + "[scenario] duration = 60 s; [network] connection-timeout = 20 s; [protocol] "

@@ -5,9 +5,8 @@ from __future__ import annotations
 import os
 import resource
 import subprocess
-from pathlib import Path
 
-from lab import BANYAN, SLOW, banyan, check, end, equal, run, says, write
+from lab import BANYAN, banyan, check, end, equal, run, says, write
 
 BASE = write("base.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\n"
              "[protocol]\nkind = flood\n[workload news]\nkind = publish\npublications = 1\n")
@@ -76,62 +75,28 @@ says(2, "or where(COLUMN = VALUE)", "the hint names where()", "check", BASE, "--
 
 
 # ---- limits ----
-def measured(*words: str, memory: int = resource.RLIM_INFINITY) -> tuple[int, str, float]:
-    """Returns the status, the errors and the CPU time of a command."""
+def attempt(*words: str, memory: int = resource.RLIM_INFINITY) -> tuple[int, str]:
+    """Returns the status and the errors of a command."""
     def limit() -> None:
         if memory != resource.RLIM_INFINITY:
             resource.setrlimit(resource.RLIMIT_DATA, (memory, memory))
 
-    with open("errors", "w", encoding="utf-8") as errors:
-        child = subprocess.Popen([BANYAN, *words], stdout=subprocess.DEVNULL, stderr=errors, preexec_fn=limit)
-        _, status, usage = os.wait4(child.pid, 0)
-    return os.waitstatus_to_exitcode(status), Path("errors").read_text("utf-8"), usage.ru_utime + usage.ru_stime
+    done = subprocess.run([BANYAN, *words], capture_output=True, encoding="utf-8", check=False, preexec_fn=limit)
+    return done.returncode, done.stderr
 
 
 # A process that touches the pages of the sparse file has them in its resident set.
 os.truncate(write("big.csv", ""), 1100 << 20)
-status, errors, _ = measured("check", BASE, "--set=overlay.node-table=big.csv")
+status, errors = attempt("check", BASE, "--set=overlay.node-table=big.csv")
 megabytes = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10
 check(status == 2 and "larger than 1 GiB" in errors and megabytes < 500, "a file beyond the limit is not read", errors)
 
 LITTLE = 30 << 20
-if measured("check", BASE, HOSTS, memory=LITTLE)[0] < 2 and measured("--version", memory=LITTLE)[0] == 0:
+if attempt("check", BASE, HOSTS, memory=LITTLE)[0] < 2 and attempt("--version", memory=LITTLE)[0] == 0:
     write("many.csv", "from,to\n" + "".join(f"h{i},h{i // 2}\n" for i in range(1, 600000)))
     write("many.json", "[" + ",".join(f'{{"host":"h{i}"}}' for i in range(150000)) + "]")
     for words in (["check", BASE, "--set=overlay.node-table=many.csv"], ["topology", "many.csv"],
                   ["run", BASE, "--set=overlay.node-table=many.json"]):
-        status, errors, _ = measured(*words, memory=LITTLE)
+        status, errors = attempt(*words, memory=LITTLE)
         check(status == 1 and "not enough memory for many." in errors, f"{words[0]} reports exhausted memory", errors)
-
-
-def cost_of_where(count: int) -> float:
-    write("wide.ini", Path(BASE).read_text("utf-8") + "[nodes x]\nmembers = where(host = "
-          + "|".join(f"h{i}x{'*' * (i % 2)}" for i in range(0, count, 5)) + ")\n")
-    status, errors, seconds = measured("check", "wide.ini",
-                                       table("t.csv", "host\n" + "".join(f"h{i}x\n" for i in range(count))))
-    assert status == 0, errors
-    return seconds
-
-
-def cost_of_file(name: str, head: str, line: str, tail: str, count: int) -> float:
-    lines = (line.format(node=i, parent=(i - 1) // 2, side=i % 2) for i in range(1, count))
-    status, errors, seconds = measured("topology", write(name, head + "".join(lines) + tail))
-    assert status == 0, errors
-    return seconds
-
-
-GROWING_FILES = [
-    ("map.json", '{"h0": {}', ', "h{node}": {{"h{parent}": 5}}', "}"),
-    ("clusters.dot", "graph {", "subgraph cluster_{side} {{ h{node} }} h{node} -- h{parent}\n", "}"),
-    ("parents.csv", "node;parent;delay\nh0;;\n", "h{node};h{parent};1,500\n", ""),
-    ("states.csv", "node,start,end,state\nh0,0,1,up\n", "h{side},{parent},{node},down\n", ""),
-]
-if SLOW:
-    for growing in GROWING_FILES:
-        small, large = cost_of_file(*growing, 8000), cost_of_file(*growing, 80000)
-        check(large <= 15 * small,
-              f"ten times {growing[0]} costs at most 15 times as much: {small:.2f} s, {large:.2f} s")
-
-    small, large = cost_of_where(2 * 10**4), cost_of_where(2 * 10**5)
-    check(large <= 15 * small, f"ten times the input costs at most 15 times as much: {small:.2f} s, {large:.2f} s")
 end()

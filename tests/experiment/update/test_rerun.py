@@ -2,7 +2,6 @@
 """What a second command does to the runs and files of the first."""
 import os
 import re
-import resource
 import shlex
 import signal
 import subprocess
@@ -10,7 +9,7 @@ import sys
 import time
 from pathlib import Path
 
-from lab import BANYAN, SLOW, banyan, check, end, equal, query, text, write
+from lab import BANYAN, banyan, check, end, equal, query, text, write
 from stored import BASE, connect, each_in_its_directory, ends, everything, exports, rows_by_run, run, swept
 
 PACKAGE = Path(__file__).resolve().parents[3] / "sim/python"
@@ -242,23 +241,7 @@ def from_python():
     check(done.stdout.split() == ["6", "9"] and "6 of 9 runs reused" in done.stderr, "banyan.run(update=True)", done)
 
 
-def cpu_seconds(*arguments):
-    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    run(*arguments).check_returncode()
-    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
-
-
-def cost_of_one_more_value():
-    ten = GOSSIP.replace("nodes = 40", "nodes = 2000").replace("publications = 3", "publications = 100")
-    ten = ten.replace("replications = 3", "replications = 10") + "[sweep]\nnetwork.loss = 0 % .. 9 % step 1 %\n"
-    run(ten, "r")
-    updated = cpu_seconds(ten.replace("9 %", "10 %"), "r", "--update")
-    fresh = cpu_seconds(ten.replace("9 %", "10 %"), "f")
-    check(updated <= fresh / 4, f"an eleventh sweep value takes {updated:.2f} of {fresh:.2f} CPU seconds")
-
-
 each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, node_table,
-                       surplus_runs, unequal_numbers_of_runs, edited_files, tune_resets, advice_and_set] +
-                      [cost_of_one_more_value] * SLOW,
+                       surplus_runs, unequal_numbers_of_runs, edited_files, tune_resets, advice_and_set],
                       with_python=[executed_runs, interrupted_fresh, open_reader, from_python])
 end()

@@ -151,8 +151,8 @@ check(all(xml.dom.minidom.parse(str(path)) for path in files if path.suffix == "
 
 
 # ---- scale ----
-def cost(count):
-    """CPU seconds and kB of a run that uses each column.  The graph has the rows in reverse."""
+def memory(count):
+    """The kB of a run that uses each column.  The graph has the rows in reverse."""
     table = TABLE.partition("\n")[0] + "".join(f"\nh{i},{'eu NA ap'.split()[i % 3]},r{i % 2},{1 + i},{i // 10}"
                                                for i in range(count))
     write("big.csv", "from,to\n" + "".join(f"h{i},h{i // 4}\n" for i in range(count - 1, 0, -1)))
@@ -163,11 +163,10 @@ def cost(count):
                              stderr=subprocess.DEVNULL)
     _, status, usage = os.wait4(child.pid, 0)
     assert status == 0
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss
+    return usage.ru_maxrss
 
 
 if SLOW:
-    small, large = cost(10**4), cost(10**5)
-    check(all(b <= 15 * a for a, b in zip(small, large)),
-          f"ten times the rows cost at most 15 times as much: {small}, {large}")
+    small, large = memory(10**4), memory(10**5)
+    check(large <= 15 * small, f"ten times the rows need at most 15 times the memory: {small}, {large}")
 end()

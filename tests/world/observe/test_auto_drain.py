@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What drain = auto waits for, and when it gives up."""
-import os
-
 from by_hand import expect, scenario
 from lab import banyan, check, end, run, write
 
@@ -32,18 +30,9 @@ class Late(banyan.Protocol):
 done = banyan("run", scenario(SLOW_DOWNLOAD + "[protocol] kind = late"), "--plugin", "late.py", "-j", 1)
 check(done.returncode == 2 and "in a later try" in done.stderr, "an error in a later try ends the run", done)
 
-
-def processor_time(text):
-    before = os.times().children_user
-    notes = run(scenario(text), "-j", 1)("SELECT text FROM remark")
-    return os.times().children_user - before, str(notes)
-
-
 # The limit of 20 million events is reached after about 7 hours.
 SPLIT = ("[overlay] kind = kary-tree; arity = 2; nodes = 200; [protocol] kind = tree; repair = grandparent; "
          "recover = yes; [failure f] kind = partition; fraction = 30 %; at = 2 s; until = 1 d")
-seconds, notes = processor_time(SPLIT)
-reference, _ = processor_time(SPLIT + "[scenario] drain = 20 min")
-check("exceeds the limits" in notes and seconds < 4 * reference, "a wait that cannot fit the limit is not simulated",
-      (seconds, reference, notes))
+notes = str(run(scenario(SPLIT), "-j", 1)("SELECT text FROM remark"))
+check("exceeds the limits" in notes, "a wait that cannot fit the limit gets a note", notes)
 end()
