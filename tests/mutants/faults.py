@@ -16,7 +16,7 @@ TOKEN = re.compile(r'''(?P<ignored> /\*.*?\*/ | //[^\n]* | ^\#(?:\\\n|[^\n])* )
                        | \d[\d.]*e[-+]\d+ | [\w.]+
                        | -> | \+\+ | -- | && | \|\| | <<=? | >>=? | [-+*/%&|^<>=!]= | \S''', re.S | re.M | re.X)
 STATEMENT = re.compile(r"(continue|[*a-z][\w.>\[\]-]*(\+\+|--| [-+*/|&]?= [^;{]*|\([^;{]*\)));")
-RELEASES_MEMORY = re.compile(r"free|unref|destroy|g_auto|g_clear")
+RELEASES_MEMORY = re.compile(r"free|unref|destroy|g_auto|g_clear|_clear\(")
 IGNORED_LINE = re.compile(r"assert|static |for \(")
 
 LEVELS = ("; , return else case = += -= *= /= %= |= &= ^= <<= >>= ? :", "||", "&&", "|", "^", "&", "== !=",
