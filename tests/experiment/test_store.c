@@ -10,6 +10,7 @@
 
 #include "core/error.h"
 #include "experiment/database/database.h"
+#include "experiment/update/text_inputs.h"
 #include "../experiment/synthetic.h"
 
 typedef struct { char *directory, *file; Plan *plan; } Place;
@@ -463,6 +464,12 @@ static void results_in_a_read_only_directory_can_be_read(Place *place, gconstpoi
     g_chmod(place->directory, 0755);
 }
 
+static void joined_inputs_keep_the_first_checksum(void)
+{
+    g_autofree char *joined = text_inputs_join("11 b.txt", "22 a.txt\n33 b.txt");
+    g_assert_cmpstr(g_strchomp(joined), ==, "22 a.txt\n11 b.txt");
+}
+
 #define CASE(name) g_test_add("/store/" #name, Place, NULL, set_up, name, tear_down)
 
 int main(int argc, char **argv)
@@ -486,5 +493,6 @@ int main(int argc, char **argv)
     CASE(a_run_is_removed_completely);
     CASE(views_answer_common_questions);
     CASE(results_in_a_read_only_directory_can_be_read);
+    g_test_add_func("/store/joined_inputs_keep_the_first_checksum", joined_inputs_keep_the_first_checksum);
     return g_test_run();
 }

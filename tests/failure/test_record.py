@@ -92,6 +92,7 @@ expect("it agrees with the share that is up", HALF + "at = 1 s; recover-after = 
 TEN = STREAM + "[overlay] kind = star; nodes = 11; "
 expect("an attack counts the nodes that fell within the run", TEN + "[failure f] kind = attack; count = 5; every = 8 s",
        failure_f_fallen=0.3, failure_f_nodes=3)
+expect("also in its last instant", TEN + "[failure f] kind = attack; count = 5; every = 10 s", failure_f_fallen=0.3)
 drawn = metrics(TEN + "[failure f] kind = crash; count = 10; at = uniform(0 s, 40 s)")
 check(0 < drawn["failure_f_nodes"] < 10, "some drawn crashes come after the end", drawn)
 equal(drawn["failure_f_crashed"], drawn["failure_f_nodes"], "and do not count")

@@ -59,6 +59,14 @@ def refusal():
     ends(run(BASE, "r", "--replications", 4), 2, "no run was added", "a changed value in the last run is refused")
     check(everything("r") == before, "and the runs before it get no rows")
 
+    changed = ("messages", "bytes", "deliveries", "hops_max", "hops_mean", "duplicates", "load_max")
+    for count, unlisted in (5, []), (7, ["  and 2 more"]):
+        place = f"c{count}"
+        run(BASE, place)
+        alter(place, AS_EARLIER + f"UPDATE metric SET value = value + 1 WHERE name IN {changed[:count]}")
+        lines = run(BASE, place, "--replications", 4).stderr.splitlines()
+        equal([line for line in lines if line.endswith(" more")], unlisted, f"it lists 5 of {count} changed metrics")
+
     run(BASE, "d")
     alter("d", AS_EARLIER + "UPDATE metric SET denominator = 2 * denominator WHERE name = 'delivery_ratio'")
     ends(run(BASE, "d", "--replications", 4), 2, "the denominator", "so is an equal ratio of other counts")

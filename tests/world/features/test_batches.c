@@ -3,6 +3,8 @@
 #include "protocol/batch.h"
 #include "protocol/fail.h"
 #include "run_text.h"
+#include "world/features/batches.h"
+#include "world/world_private.h"
 
 enum { COUNT = 3, KIND = 7, WORD = 99, SIZE = 250 };
 
@@ -30,6 +32,15 @@ static void publish(Node *self, const Message *message)
         node_release(self, i);
 }
 
+/* On real sockets, a batch can name a publication that its receiver does not know. */
+static void check_unknown_publication(const Node *self, const Message *batch)
+{
+    World world = { .publications = self->world->publications, .publication_count = COUNT };
+    g_assert_cmpint(batch_published(&world, batch), ==, 2 * SIM_S);
+    world.publication_count--;
+    g_assert_cmpint(batch_published(&world, batch), ==, -1);
+}
+
 static void receive(Node *self, NodeId from, const Message *message)
 {
     BatchItem items[COUNT];
@@ -37,6 +48,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     g_atomic_int_inc(&received);
     g_assert_true(message->kind == KIND && message->word == WORD && batch_length(message) == COUNT);
     g_assert_cmpmem(message->data, batch_data_size(message), data, sizeof data);
+    check_unknown_publication(self, message);
     for (uint32_t i = 0; i < COUNT; i++) {
         Message item = batch_item(self, message, i);
         items[i] = (BatchItem){ item.publication, item.hops };

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What drain = auto waits for, and when it gives up."""
 from by_hand import expect, scenario
-from lab import banyan, check, end, run, write
+from lab import banyan, check, end, near, run, write
 
 ONE = "[workload w] publications = 1; [scenario] drain = auto"
 SLOW_DOWNLOAD = ONE + "[network] download = 160 bit/s; [overlay] nodes = 2"
@@ -35,4 +35,11 @@ SPLIT = ("[overlay] kind = kary-tree; arity = 2; nodes = 200; [protocol] kind = 
          "recover = yes; [failure f] kind = partition; fraction = 30 %; at = 2 s; until = 1 d")
 notes = str(run(scenario(SPLIT), "-j", 1)("SELECT text FROM remark"))
 check("exceeds the limits" in notes, "a wait that cannot fit the limit gets a note", notes)
+
+# The relay sends 100 s after the source has finished.  Its copy takes 1 ms or 5 s, and the run looks every 5 s.
+RELAY = ("[workload w] publications = 1; size = 10 MB; [network] upload = 1 Mbit/s; jitter = exponential(1 ms); "
+         "[protocol] kind = managed-flood; hold = 100.3 s; [nodes relay] members = 1..1; network.upload = ")
+brief, long = (run(scenario(RELAY + upload), "-j", 1)("SELECT drain_s FROM run_length")[0][0]
+               for upload in ("80 Gbit/s", "16 Mbit/s"))
+near(brief, long, "a copy counts even if it is never seen in flight", absolute=15)
 end()

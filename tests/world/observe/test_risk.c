@@ -106,6 +106,71 @@ static void threads_give_the_same_row(void)
     g_assert_cmpmem(risk_of(one), sizeof(RiskRow), risk_of(several), sizeof(RiskRow));
 }
 
+#define TEN "[overlay]\nkind = complete\nnodes = 10\n[protocol]\nkind = flood\n"
+#define FAILURE "\n[failure f]\nkind = "
+#define LOSS FAILURE "loss\nloss = 100 %\n"
+
+/* A run in which the source was hit has shown the loss, and so has the risk 0. */
+static void a_source_that_chance_has_spared_is_a_risk(void)
+{
+    static const struct {
+        const char *keys;
+        double loss;
+    } rows[] = {
+        /* Each of 3 nodes would reach 4 fewer than the other 7 do. */
+        { "source = random(1)" FAILURE "partition\nnodes = 1..3", 0.3 * 0.4 },
+        { "source = random(1)" LOSS "nodes = 1..3", 0.3 },
+        { LOSS "count = 3", 0.3 },
+        { LOSS "count = 2\nnodes = 0..3", 0.5 },
+        { "source = random(1)" LOSS "count = 2\nnodes = 0..3", 0.2 },
+        { FAILURE "slow\ncount = 3\nfactor = 200\n[scenario]\ndeadline = 1 s", 0.3 },
+        { FAILURE "slow\ncount = 3\nfactor = 200", NAN },
+        { LOSS "count = 3\nspare = source", NAN },
+        { FAILURE "mute\ncount = 3", NAN },
+        { FAILURE "partition\nnodes = 1..3", NAN },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = g_strconcat(NETWORK TEN NEWS, rows[i].keys, NULL);
+        g_autoptr(Plan) plan = plan_text(text);
+        g_test_message("%s", rows[i].keys);
+        for (uint32_t replication = 0; replication < 8; replication++) {
+            g_autoptr(RunResult) result = run_plan(plan, replication, false);
+            double found = result->risks->len ? risk_of(result)->source_loss : NAN;
+            bool was_hit = metric_value(result, "delivery_ratio") < 0.5;
+            if (isnan(rows[i].loss))
+                g_assert_true(isnan(found));
+            else
+                g_assert_cmpfloat_with_epsilon(found, was_hit ? 0 : rows[i].loss, 1e-12);
+        }
+    }
+}
+
+/* A corner of the grid has the neighbors 1 and 6.  One of the 6 pairs of four nodes isolates it, and 2 of the 4 triples. */
+static void a_draw_from_a_set_can_isolate_the_source(void)
+{
+    static const struct {
+        const char *keys;
+        double chance;
+    } rows[] = {
+        { "nodes = 1, 6, 30, 35\ncount = 1", 0 },
+        { "nodes = 1, 6, 30, 35\ncount = 2", 1.0 / 6 },
+        { "nodes = 1, 6, 30, 35\ncount = 3", 0.5 },
+        { "nodes = 1, 5, 30, 35\ncount = 3", 0 },
+        { "nodes = 1, 6, 30, 35\ncount = 2\nrecover-after = 2 s", 1.0 / 6 },
+        { "nodes = 1, 6, 30, 35\ncount = 2\nat = 4 s", 1.0 / 6 },
+        { "nodes = 1, 6, 30, 35\ncount = 2\nat = 5 s", 0 },
+        { "nodes = 1, 6, 30, 35\ncount = 2\n[failure g]\nkind = crash\nnodes = 4, 5\ncount = 1", 1.0 / 6 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text =
+            g_strconcat(NETWORK NEWS "[overlay]\nkind = grid\nwidth = 6\nheight = 6\n[protocol]\nkind = flood",
+                        FAILURE "crash\n", rows[i].keys, NULL);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_test_message("%s", rows[i].keys);
+        g_assert_cmpfloat_with_epsilon(risk_of(result)->cut_off, rows[i].chance, 1e-12);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -118,5 +183,7 @@ int main(int argc, char **argv)
     g_test_add_func("/risk/a_tree_has_nodes_behind_its_relays", a_tree_has_nodes_behind_its_relays);
     g_test_add_func("/risk/only_chance_is_a_risk", only_chance_is_a_risk);
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
+    g_test_add_func("/risk/a_source_that_chance_has_spared_is_a_risk", a_source_that_chance_has_spared_is_a_risk);
+    g_test_add_func("/risk/a_draw_from_a_set_can_isolate_the_source", a_draw_from_a_set_can_isolate_the_source);
     return g_test_run();
 }

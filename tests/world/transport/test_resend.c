@@ -151,6 +151,18 @@ static void threads_and_node_order_give_equal_rows(void)
     }
 }
 
+/* A segment has 1,448 B, and costs 80 B more.  With its header, a publication of 1,408 B fills one. */
+static void the_header_can_need_a_segment(void)
+{
+    double bytes[2];
+    for (int i = 0; i < 2; i++) {
+        g_autofree char *workload = g_strdup_printf("start = 5 s\npublications = 1\nsize = %d B", 1408 + i);
+        g_autoptr(RunResult) result = run("latency = 20 ms\nheader = 40 B", "hyparview\nnodes = 2", "flood", workload);
+        bytes[i] = metric_row(result, "bytes_per_byte")->numerator;
+    }
+    g_assert_cmpfloat(bytes[1] - bytes[0], ==, 1 + 80);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -160,5 +172,6 @@ int main(int argc, char **argv)
     g_test_add_func("/resend/only_a_long_partition_breaks", only_a_long_partition_breaks);
     g_test_add_func("/resend/a_hop_does_not_depend_on_the_one_before", a_hop_does_not_depend_on_the_one_before);
     g_test_add_func("/resend/threads_and_node_order_give_equal_rows", threads_and_node_order_give_equal_rows);
+    g_test_add_func("/resend/the_header_can_need_a_segment", the_header_can_need_a_segment);
     return g_test_run();
 }

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* CDFs, histograms, boxes and ranks of a few values. */
+#include "shown.h"
+
+#define HOPS "histogram hops: "
+#define LOAD "histogram load: "
+
+static const FigureCase cdf[] = {
+    { "equal values are one step", "x = cdf(hops);" HOPS "2 4 | 1 2",
+      "x: 0 1 2 4 4.2; mean: 0 25 75 100*2; median: 1.5*5; p99: 3*5; xlog:; says all 2 runs; says \t1.5; omits ends below" },
+    { "it ends at the delivery ratio", "x = cdf(hops); delivery_ratio: 2/5;" HOPS "1 2",
+      "mean: 0 20 40*2; reached: 40*4; says ends below; says all expected; says \t40.0; says One run" },
+    { "complete delivery", "x = cdf(hops); delivery_ratio: 2/2;" HOPS "1 2", "omits ends below; omits \tdelivered" },
+    { "a run without deliveries", "x = cdf(hops); delivery_ratio: 0/2 2/2;" HOPS "- | 3 3",
+      "mean: 0 50*2; median: 3*3" },
+    { "nodes are not missed", "x = cdf(load); delivery_ratio: 2/5;" LOAD "1 2",
+      "mean: 0 50 100*2; omits all expected" },
+    { "its numbers are those of the table",
+      "x = cdf(latency); latency_p50_ms: 9.9; latency_p99_ms: 19.9; histogram latency: 1e7 2e7",
+      "x: 0 10 20 21; median: 9.9*4; p99: 19.9*4" },
+    { "seconds", "x = cdf(latency); histogram latency: 1e10 2e10", "x: 0 10 20 21; median: 10*4; says \t10.0" },
+    { "a negative value is damage", "x = cdf(hops);" HOPS "-1 2", "mean: 0 100*2" },
+    { "a range", "x = cdf(hops); x-range = 2 .. 4;" HOPS "1 3 4 5", "x: 2 2 3 4 4; mean: 0 25 50 75*2" },
+    { "15 times the median is linear", "x = cdf(hops);" HOPS "2 2 30", "xlog:; xmin: 0" },
+    { "more is logarithmic", "x = cdf(hops);" HOPS "2 2 31", "xlog: 1; xmin: 1" },
+    { "with room for 0", "x = cdf(load);" LOAD "0 2 2 31", "xlog: 1; xmin: 1/3; omits not drawn" },
+    { "an outlier is cut off", "x = cdf(hops);" HOPS "10*499 21", "xmax: 10.5; mean: 0 99.8*2; says maximum is 21" },
+    { "not at twice the tail", "x = cdf(hops);" HOPS "10*499 20", "xmax: 21; mean: 0 99.8 100*2; omits beyond" },
+    { "not in a range", "x = cdf(hops); x-range = 0 .. 30;" HOPS "10*499 21", "omits beyond" },
+    { "not if all others are 0", "x = cdf(load);" LOAD "0*499 20", "xmax: 21" },
+    { "an invisible step joins a near one", "x = cdf(load);" LOAD "100 200 201 202*497", "x: 0 100 201 202 ?" },
+    { "the complement", "x = ccdf(hops);" HOPS "1*5 2*4 3",
+      "x: 0 1 2 3; mean: 100 50 10*2; ylog: 1; ymin: 10; says above it" },
+    { "it keeps outliers", "x = ccdf(hops);" HOPS "10*499 30", "x: 0 10 30; mean: 100 0.2*2; ymin: 0.1; omits beyond" },
+    { "it can be linear", "x = ccdf(hops); y-scale = linear;" HOPS "1 2", "ylog:; ymin: 0" },
+};
+
+#define BINS "x = histogram(latency); x-range = 0 ms .. 40 ms; deliveries: 1; histogram(name, low, high, count) VALUES "
+
+static const FigureCase histogram[] = {
+    { "whole numbers", "x = histogram(hops);" HOPS "1 3*3", "x: -0.5 0.5 1.5 2.5 3.5; mean: 0 25 0 75 0; xmin: -0.5" },
+    { "wider bins", "x = histogram(hops);" HOPS "2 3 4 40", "mean: 0 50 25 0*17 25 0*2; xlog:" },
+    { "stored bins are divided", BINS "('latency', 1e6, 3e6, 1), ('latency', 3e6, 5e6, 4)", "mean: 0 10*2 40*2 0*36" },
+    { "unless they stand alone", BINS "('latency', 1e6, 3e6, 1), ('latency', 4e6, 6e6, 4)",
+      "mean: 0*2 20 0*2 80 0*35" },
+    { "the last includes its end", BINS "('latency', 4e7, 4e7 + 1, 1)", "mean: 0*39 100 0" },
+};
+
+#define BOX "x = box(load);" LOAD
+#define AND "; row b;" LOAD
+
+static const FigureCase box[] = {
+    { "quartiles are means of the runs", BOX "1 2 3 4 5 | 3 4 5 6 7",
+      "low: 2; inner low: 3; value: 4; inner high: 5; high: 6; says mean of 2 runs; says largest; says middle half" },
+    { "seconds", "x = box(latency); histogram latency: 1e10 2e10 3e10 4e10 5e10",
+      "low: 10; inner low: 20; value: 30; inner high: 40; high: 50" },
+    { "every node counts", BOX "1 5*200 90", "low: 1; high: 90; omits arrow; says One run" },
+    { "every link too", "x = box(stress); histogram stress: 1 5*200 9", "low: 1; high: 9" },
+    { "extreme deliveries do not", "x = box(hops);" HOPS "1 5*200 9", "low: 5; high: 5; says p99" },
+    { "the maximum is that of the table", BOX "1 2 9; load_max: 8", "high: 8" },
+    { "missed deliveries give a star",
+      "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7", "says *" },
+    { "five times the median is linear", BOX "2" AND "10", "xlog:; omits logarithmic" },
+    { "more is logarithmic", BOX "2" AND "11*4 50", "xlog: 1; xmin: 2/1.2; xmax: 60; says logarithmic; omits arrow" },
+    { "not with a 0", BOX "0 2 2" AND "11*4 50", "xlog:; says arrow" },
+    { "a range turns both off", BOX "2" AND "11*4 50; x-range = 1 .. 60", "xlog:; omits arrow" },
+    { "a whisker of three times the rest", BOX "10" AND "5*4 30", "omits arrow" },
+    { "a longer one is cut", BOX "10" AND "5*4 31", "says arrow" },
+    { "not if the rest is 0", BOX "0" AND "0*4 31", "omits arrow" },
+};
+
+#define RANK "x = rank(load);" LOAD
+#define USE \
+    "x = rank(upload_use); upload_use_max: 1; distribution(name, count, value) " \
+    "SELECT 'upload_use', 1, value FROM json_each"
+
+static const FigureCase rank[] = {
+    { "each run is sorted", RANK "1 5 3 | 7 5",
+      "x: 1 2 3; mean: 6 4 1; xmax: 3; says of 2 runs; omits limit; omits offered" },
+    { "a range of 100 is linear", RANK "2 200", "ylog:; ymin: 0; says One run" },
+    { "more is logarithmic", RANK "2 201", "ylog: 1" },
+    { "0 stays off the axis", RANK "0 100", "ymin: -2; ymax: 100" },
+    { "nodes above the limit", USE "('[0.01, 1, 2, 2]')",
+      "mean: 200*2 100 1; ylog:; says the limit: 2.; says offered" },
+    { "none above it", USE "('[0.5, 1]')", "omits above the limit; omits offered load, %" },
+};
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    ADD_FIGURES(cdf);
+    ADD_FIGURES(histogram);
+    ADD_FIGURES(box);
+    ADD_FIGURES(rank);
+    return g_test_run();
+}

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Figures of means: reference lines, differences, Pareto fronts, sweeps and heat maps. */
+#include "shown.h"
+
+#define TWO "x = variant; y = latency_p99_ms; latency_p99_ms: 50; row b; latency_p99_ms: 100;"
+#define GOAL(name, value) "[expect " name "]; metric = latency_p99_ms; op = le; value = " value ";"
+#define SHARES \
+    "x = variant; delivery_ratio: 0.9; row b; delivery_ratio: 1; [expect e]; metric = delivery_ratio; op = ge;"
+
+static const FigureCase lines[] = {
+    { "a goal", TWO GOAL("e", "80"), "says Goal: at most 80; says dashed" },
+    { "the axis grows by half", TWO GOAL("e", "150 ms"), "says Goal" },
+    { "but no more", TWO GOAL("e", "151 ms"), "omits Goal; omits goal" },
+    { "two goals", TWO GOAL("e", "70") GOAL("f", "80"), "says most 70; says most 80" },
+    { "three are checks", TWO GOAL("e", "70") GOAL("f", "80") GOAL("g", "90"), "omits Goal" },
+    { "not that of one variant", TWO GOAL("e", "80") "of = b", "omits Goal" },
+    { "nor of one point", TWO GOAL("e", "80") "where = network.loss = 0", "omits Goal" },
+    { "nor of a difference", TWO GOAL("e", "80") "against = b", "omits Goal" },
+    { "nor of another metric", TWO "[expect e]; metric = latency_max_ms; op = le; value = 80", "omits Goal" },
+    { "nor at 0", TWO GOAL("e", "0"), "omits Goal" },
+    { "nor in a CDF",
+      "x = cdf(latency); histogram latency: 1e8; [expect e]; metric = latency_mean_ms; op = le; value = 80",
+      "omits Goal" },
+    { "a share", SHARES "value = 95 %", "says at least 95" },
+    { "not 100 %", SHARES "value = 100 %", "omits Goal" },
+    { "a deadline", TWO "[scenario]; deadline = 120 ms", "says 120 ms (dashed; says do not count" },
+    { "a far one", TWO "[scenario]; deadline = 400 ms; delivery_ratio: 0.5", "says 400 ms (outside" },
+    { "one line for each place", TWO GOAL("e", "80") "[scenario]; deadline = 80 ms", "says Deadline; omits Goal" },
+    { "a written line is always shown", TWO "marks = far 900 ms;" GOAL("e", "80"), "says 900 ms (dashed; omits Goal" },
+    { "except beyond a range", TWO "marks = far 900 ms; x-range = 0 ms .. 200 ms", "says 900 ms (outside" },
+};
+
+#define DIFFERENCE "x = difference; y = messages; messages: 10 20 30; row b; messages: "
+
+/* The differences have a standard deviation of 1, so the interval is ± t(0.975, 2) / sqrt(3) = 2.48414. */
+static const FigureCase differences[] = {
+    { "runs are paired", DIFFERENCE "19 30 41",
+      "value: 10; low: 7.51586; high: 12.48414; xmin: -0.99873; xmax: 13.48287; says b minus a; says b worse; "
+      "says 3 runs; says is filled; omits Holm; omits no such correction" },
+    { "several variants", DIFFERENCE "19 30 41; row c; messages: 4 15 26",
+      "value: 10 -5; says difference to a; says up to 2 comparisons; says no such correction; omits chance" },
+    { "the correction can undo an interval", DIFFERENCE "12 23 34; row c; messages: 9 20 31", "says chance" },
+    { "one run has no test", "x = difference; y = messages; messages: 1; row b; messages: 1",
+      "xmax: 1; omits significant" },
+    { "latencies of different receivers",
+      "x = difference; y = latency_p99_ms; latency_p99_ms: 5 6; delivery_ratio: 1/2*2; "
+      "row b; latency_p99_ms: 8 9; delivery_ratio: 2/2*2",
+      "says leaves out some cases" },
+};
+
+#define FRONT "x = messages; y = control_messages;"
+#define AT(name, x, y) "row " #name "; messages: " #x "; control_messages: " #y ";"
+#define FOUR FRONT AT(a, 2, 8) AT(b, 4, 6) AT(c, 6, 4) AT(d, 8, 2)
+
+/* The data have the marks by their x, and then the corners of the stairs. */
+static const FigureCase front[] = {
+    { "a mark is beaten on both axes", FRONT AT(a, 10, 5) AT(b, 2, 4) AT(c, 6, 1),
+      "on the front: 1 1 0; x: 2 6 10 2 2 6 6 10.8; y: 4 1 5 5.4 4 4 1 1; says Pareto; omits leaves out; omits Arrow" },
+    { "or on one, with a tie", FRONT AT(a, 2, 2) AT(b, 2, 4) AT(c, 4, 2), "on the front: 1 0 0" },
+    { "a higher ratio is better",
+      "x = messages; y = delivery_ratio; messages: 1; delivery_ratio: 0.5; row b; messages: 2; delivery_ratio: 0.9; "
+      "row c; messages: 3; delivery_ratio: 0.7",
+      "on the front: 1 1 0; hollow: 0*3; y: 50 90 70 ? 50 50 90 90" },
+    { "a hollow mark beats nothing", FRONT AT(a, 1, 1) "delivery_ratio: 0.98;" AT(b, 2, 2) "delivery_ratio: 0.99",
+      "on the front: 0 1; hollow: 1 0; says front leaves out" },
+    { "unless all are", FRONT AT(a, 1, 1) "delivery_ratio: 0.5;" AT(b, 2, 2) "delivery_ratio: 0.5",
+      "on the front: 1 0; omits front leaves out; says below 99" },
+    { "intervals", FRONT AT(a, 9 10 11, 19 20 21) AT(b, 20 20 20, 10 10 10),
+      "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 24.28287; says lines" },
+    { "a missing value", FOUR "row e; messages: 5; row f; control_messages: 5", "says value: e, f" },
+    { "a range", FOUR "x-range = 3 .. 7", "on the front: 1 1" },
+    { "a range of y", FOUR "y-range = 3 .. 7", "on the front: 1 1" },
+    { "linear axes", FRONT AT(a, 2, 16) AT(b, 48, 2), "xlog:; ylog:; omits logarithmic" },
+    { "logarithmic axes", FRONT AT(a, 2, 20) AT(b, 50, 2),
+      "xlog: 1; ylog: 1; xmin: 2/1.3; xmax: 62.5; says logarithmic" },
+    { "not with a 0", FRONT AT(a, 0, 20) AT(b, 50, 0), "xlog:; ylog:" },
+    { "five times the next value", FOUR AT(e, 5, 40), "omits beyond" },
+    { "more is an outlier", FOUR AT(e, 5, 41), "ymax: 11.6; says of e lies beyond" },
+    { "not on the front", FOUR AT(e, 1, 41), "omits beyond" },
+    { "not among few", FRONT AT(a, 2, 8) AT(b, 5, 41), "omits beyond" },
+};
+
+#define LOSS(loss) "; row a {\"network.loss\": " #loss "};"
+#define LOSSES \
+    LOSS(0.1) \
+    "latency_p99_ms: 10; messages: 7; delivery_ratio: 0.99" LOSS( \
+        0.2) "latency_p99_ms: 30; messages: 5; delivery_ratio: 0.98; [sweep]; network.loss = 10 %, 20 %"
+
+static const FigureCase sweep[] = {
+    { "a latency of few deliveries is hollow", "x = network.loss; y = latency_p99_ms" LOSSES,
+      "x: 10 20; mean: 10 30; hollow: 0 1" },
+    { "also on the x axis", "x = latency_p99_ms; y = messages" LOSSES,
+      "x: 10 30; mean: 7 5; hollow: 0 1; says one value of; says labels:; omits Pareto" },
+};
+
+#define CELL(nodes, degree) "; row a {\"overlay.nodes\": " #nodes ", \"overlay.degree\": " #degree "}; delivery_ratio: "
+#define GRID(first, others) \
+    "x = overlay.nodes, overlay.degree; y = delivery_ratio" CELL(10, 2) first CELL(10, 3) others CELL(10, 4) \
+        others CELL(20, 2) others CELL(20, 3) others CELL(20, 4) others
+
+static const FigureCase heat[] = {
+    { "the longer key is across", GRID("0.5", "0.9"),
+      "x: 1*2 2*2 3*2; y: 1 2 1 2 1 2; value: 50 90*5; xmax: 3.5; ymax: 2.5; class: 0 50 90 99 99.9; omits omitted" },
+    { "unless x has a label", GRID("0.5", "0.9") "; x-label = n", "x: 1*3 2*3" },
+    { "or y", GRID("0.5", "0.9") "; y-label = d", "x: 1*3 2*3" },
+    { "low shares have no classes", GRID("0.1", "0.89"), "class:" },
+    { "nor have those of one class", GRID("0.9", "0.98"), "class:" },
+    { "nor has a range", GRID("0.5", "0.9") "; y-range = 20 % .. 95 %", "class:; cmin: 20; cmax: 95" },
+    { "a narrow interval", GRID("0.49 0.5 0.51", "0.9*3"), "omits question mark; says 3 runs" },
+    { "a wide one", GRID("0.47 0.5 0.53", "0.9*3"), "says question mark; says is wide" },
+};
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    ADD_FIGURES(lines);
+    ADD_FIGURES(differences);
+    ADD_FIGURES(front);
+    ADD_FIGURES(sweep);
+    ADD_FIGURES(heat);
+    return g_test_run();
+}

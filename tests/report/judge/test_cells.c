@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The marks of cells and rows, the words in empty cells, and the metrics that lead. */
+#include "report/invented.h"
+#include "report/judge/cell.h"
+#include "report/judge/departures.h"
+#include "report/judge/survivor_bias.h"
+#include "report/stored/absence.h"
+#include "report/stored/headline.h"
+#include "world/features/note_topics.h"
+
+#define MARK(name) (1U << MARK_##name)
+#define REMARK(topic) "; remark(topic) VALUES ('" REMARK_##topic "')"
+#define ONLY_IN_FIRST "; DELETE FROM remark WHERE run > 100"
+#define NO_RECEIVER(count) "; run_facts(first_due_s, without_receiver) VALUES (0, " #count ")"
+#define DURING(due, skipped, without_receiver) \
+    "; run_facts(first_due_s, has_failure, publications_due_during, skipped_during, without_receiver_during) " \
+    "VALUES (0, 1, " #due ", " #skipped ", " #without_receiver ")"
+
+/* Each row is about its first metric. */
+static void a_cell_has_its_marks(void)
+{
+    static const struct {
+        const char *results;
+        guint marks;
+    } rows[] = {
+        { "latency_p99_ms: -", MARK(NO_VALUE) },
+        { "latency_p99_ms: 5; delivery_ratio: 99/100", 0 },
+        { "latency_p99_ms: 5; delivery_ratio: 989/1000", MARK(DELIVERED_ONLY) },
+        { "latency_max_ms: 5; delivery_ratio: 999/1000", MARK(PARTIAL) },
+        { "latency_max_ms: 5; delivery_ratio: 9/9", 0 },
+        { "latency_p99_ms[nodes.x]: 5; delivery_ratio[nodes.x]: 1/1; delivery_ratio: 1/2", 0 },
+        { "latency_p99_ms: 5 5; delivery_ratio: 99/110*2; missed_by_departure: 10 10", 0 },
+        { "latency_p99_ms: 5 5; delivery_ratio: 99/110*2; missed_by_departure: 10 9", MARK(DELIVERED_ONLY) },
+        { "latency_failure_p99_ms: 5; delivery_ratio_failure: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", 0 },
+        { "recovery_ms: 5; recovered_share: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", MARK(PARTIAL) },
+
+        { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -", MARK(SOME_RUNS) },
+        { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -; publications_skipped: 0 1", MARK(ABSENCE) },
+        { "latency_p99_ms: 5 -; delivery_ratio: 1/1*2; publications_skipped: 0 1", MARK(SOME_RUNS) },
+        { "delivery_ratio: 1/1; publications_skipped: 1", MARK(ABSENCE) },
+        { "delivery_ratio_before: 1/1; publications_skipped: 1", 0 },
+        { "delivery_ratio_after: 1/1; publications_skipped: 1", 0 },
+        { "delivery_ratio_end: 1/1; publications_skipped: 1", 0 },
+        { "delivery_ratio_end: 1/1 -; publications_skipped: 1 1", MARK(ABSENCE) },
+        { "delivery_ratio: 1/1" NO_RECEIVER(1), MARK(ABSENCE) },
+        { "delivery_ratio_all: 1/2" NO_RECEIVER(1), 0 },
+        { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(5, 0, 0), 0 },
+        { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(0, 0, 0), MARK(ABSENCE) | MARK(WHOLE_STREAM) },
+        { "delivery_ratio: 1/1" DURING(0, 0, 0), 0 },
+
+        { "delivery_ratio: 1/2", 0 },
+        { "delivery_ratio: 1/2" REMARK(END), MARK(CUT_OFF) },
+        { "delivery_ratio: 1/2*3" REMARK(END_OVERLOADED) ONLY_IN_FIRST, MARK(CUT_OFF) },
+        { "delivery_ratio_before: 1/2; delivery_ratio: 1/2" REMARK(END), 0 },
+        { "delivery_ratio_during: 2/2; delivery_ratio: 1/2" REMARK(END), 0 },
+        { "delivery_ratio_all: 1/2; delivery_ratio: 1/1" REMARK(END), 0 },
+        { "available_mean: 0.5; delivery_ratio: 1/2" REMARK(END), 0 },
+        { "latency_p99_ms: 5; delivery_ratio: 999/1000" REMARK(END), MARK(CUT_OFF) },
+        { "latency_p99_ms: 5; delivery_ratio: 9/9" REMARK(END), 0 },
+        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1", MARK(UNENDED) },
+        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 0", 0 },
+
+        { "bytes_per_byte: 2/1 9/2" REMARK(ROUNDS_LEFT), MARK(ROUNDS_LEFT) },
+        { "bytes_per_byte: 2/1" REMARK(ENDLESS_ROUNDS), MARK(ROUNDS_LEFT) },
+        { "useful_ratio: 1/2" REMARK(ROUNDS_LEFT), 0 },
+        { "bytes_per_byte: 2/1" REMARK(RESTART_CUTS_COST), MARK(UNTIL_RESTART) },
+        { "messages: 2" REMARK(RESTART_CUTS_COST) REMARK(ROUNDS_LEFT), 0 },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_autofree char *metric = g_strndup(row->results, strcspn(row->results, ":"));
+        JudgedCell cell = cell_judge(samples, 0, 0, metric);
+        bool is_bound = row->marks & (MARK(CUT_OFF) | MARK(UNENDED) | MARK(ROUNDS_LEFT));
+        g_assert_cmphex(cell.marks, ==, row->marks);
+        g_assert_cmpint(cell.estimate.cut, ==, is_bound);
+    }
+}
+
+static void a_row_has_the_marks_of_most_runs(void)
+{
+    static const struct {
+        const char *results;
+        guint marks;
+    } rows[] = {
+        { "overloaded_nodes: 1 0", 0 },
+        { "overloaded_nodes: 1 0 1", MARK(OVERLOADED) },
+        { "overloaded_nodes: 1 - -" REMARK(LOAD_PASSED), MARK(OVERLOADED) },
+        { "overloaded_nodes[nodes.x]: 1", 0 },
+        { "upload_use_max: 1.5", 0 },
+        { "upload_use_max: 1.6", MARK(OVERLOADED) },
+        { "upload_use_max: 1.6; overloaded_nodes: 0" REMARK(LOAD_PASSED), 0 },
+        { "messages: 1 1" REMARK(UNCHECKED_EXCESS), MARK(BRIEF_OVERLOAD) },
+        { "messages: 1 1" REMARK(UNCHECKED_EXCESS) ONLY_IN_FIRST, MARK(LOAD_UNCHECKED) },
+        { "messages: 1" REMARK(START), MARK(STARTS_WITH_CRASH) },
+        { "messages: 1" REMARK(FORMING), MARK(STARTS_UNFORMED) },
+        { "messages: 1" REMARK(LATE_REPAIR), MARK(LATE_REPAIR) },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_assert_cmphex(marks_of_row(samples, 0, 0), ==, row->marks);
+    }
+}
+
+static void an_empty_cell_has_a_reason(void)
+{
+    static const struct {
+        const char *metric, *results, *reason;
+    } rows[] = {
+        { "delivery_ratio", "publications_skipped: 2" NO_RECEIVER(2), ABSENCE_SOURCE },
+        { "latency_p99_ms", "publications_skipped: 2" NO_RECEIVER(3), ABSENCE_RECEIVER },
+        { "delivery_ratio", "publications: 0; run_facts(has_failure) VALUES (0)", ABSENCE_PUBLICATION },
+        { "delivery_ratio", "publications_skipped: 2", "not measured" },
+        { "delivery_ratio_during", "delivery_ratio: 1/1" DURING(2, 0, 2), ABSENCE_RECEIVER },
+        { "delivery_ratio_end", "delivery_ratio: 1/1; publications_skipped: 2" DURING(2, 2, 0), ABSENCE_SOURCE },
+        { "delivery_ratio_end", "delivery_ratio: 1/1" NO_RECEIVER(1), "no failure" },
+        { "delivery_ratio_after", "delivery_ratio: 1/1" NO_RECEIVER(1), "no failure" },
+        { "delivery_ratio_stayed", "delivery_ratio: 1/1" NO_RECEIVER(1), "not measured" },
+        { "latency_p99_ms", "delivery_ratio: 0/9", "no delivery" },
+        { "bytes_per_byte", "delivery_ratio: 0/9", "no delivery" },
+        { "bytes_per_byte", "delivery_ratio: 1/9", "not measured" },
+        { "messages", "delivery_ratio: 0/9", "not measured" },
+        { "recovery_ms", "recovered_share: 0/1", "no case" },
+        { "delivery_drop_ms", "delivery_drop_ms: 5 -; delivery_recovered: 1 0", "to the end" },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_assert_cmpstr(cell_why_empty(samples, 0, 0, row->metric), ==, row->reason);
+    }
+}
+
+static void a_dip_without_an_end_is_the_longest(void)
+{
+    static const struct {
+        const char *results;
+        double value;
+        guint marks;
+    } rows[] = {
+        { "delivery_drop_ms: 9 1 2; delivery_recovered: 1*3", 2, 0 },
+        { "delivery_drop_ms: 9 1 2; delivery_recovered: 1*3; [scenario]; answer = delivery_drop_ms", 4, 0 },
+        { "delivery_drop_ms: 9 1 -; delivery_recovered: 1 1 0; [scenario]; answer = delivery_drop_ms", 9,
+          MARK(ENDLESS) },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        JudgedCell cell = cell_judge(samples, 0, 0, "delivery_drop_ms");
+        g_assert_cmpfloat(cell.estimate.value, ==, row->value);
+        g_assert_cmpuint(cell.estimate.count, ==, 3);
+        g_assert_cmphex(cell.marks, ==, row->marks);
+    }
+}
+
+static void a_footnote_counts_the_absences(void)
+{
+    static const struct {
+        const char *results, *count;
+    } rows[] = {
+        { "publications: 7 7; publications_skipped: 3 3", "for 3 of 10 publications" },
+        { "publications: 7 7 6; publications_skipped: 3 3 4", "for about 3 of 10 publications" },
+        { "publications: 7 10; publications_skipped: 3 0", "in 1 of 2 runs" },
+        { "publications: 7; publications_skipped: 3; row b; publications: 5; publications_skipped: 5", "3-5 of 10" },
+        { "publications: 7; publications_skipped: 3; row b; publications: 9; publications_skipped: 3", "for some" },
+        { "publications: 9" NO_RECEIVER(2) "; row b; publications: 5", "for 2 of 9 publications" },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_autofree char *sentence = absence_sentence(samples);
+        g_assert_true(sentence && strstr(sentence, row->count));
+    }
+}
+
+static void a_caveat_names_the_lowest_share(void)
+{
+    static const struct {
+        const char *results, *words;
+    } rows[] = {
+        { "latency_p99_ms: 5; delivery_ratio: 3/4; row b; latency_p99_ms: 5; delivery_ratio: 1/2", "for b" },
+        { "latency_p99_ms: 5; delivery_ratio: 3/4; row b; delivery_ratio: 0/2", "for a" },
+        { "latency_p99_ms: 5; delivery_ratio: 99/100", NULL },
+        { "latency_max_ms: 5; delivery_ratio: 995/1000", "99.5" },
+        { "latency_max_ms: 5; delivery_ratio: 1/2; missed_by_departure: 1", NULL },
+        { "messages: 5 5 - -", "2 of 4 runs have" },
+        { "bytes_per_byte: 5/1 5/0", NULL },
+        { "delivery_ratio: 0.8; delivery_ratio_stayed: 0.91", "later" },
+        { "delivery_ratio: 0.8; delivery_ratio_stayed: 0.89", NULL },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
+        g_array_append_vals(chosen, &(guint){ 1 }, 1); /* the first after `events` */
+        g_auto(GStrv) caveats = caveat_list(samples, chosen);
+        g_assert_true(*caveats ? row->words && strstr(*caveats, row->words) : !row->words);
+    }
+}
+
+static void catching_up_is_frequent_and_late(void)
+{
+    g_autoptr(Samples) samples =
+        invent("deliveries: 2000; latency_p50_ms: 10; caught_up: 3; catch_up_mean_ms: 21; row b;"
+               "deliveries: 2000; latency_p50_ms: 10; caught_up: 2; catch_up_mean_ms: 21; row c;"
+               "deliveries: 2000; latency_p50_ms: 10; caught_up: 3; catch_up_mean_ms: 20");
+    for (guint variant = 0; variant < 3; variant++)
+        g_assert_cmpint(row_serves_restarted_nodes(samples, variant, 0), ==, variant == 0);
+}
+
+#define FAILS(first, last, due) \
+    "delivery_ratio: 3/4; delivery_ratio_failure: 1/2; latency_failure_p99_ms: 5; run_facts(first_due_during_s, " \
+    "last_due_during_s, publications_due_during) VALUES (" #first ", " #last ", " #due ");"
+#define VARIANTS "[failure f]; kind = crash; at = 2 s; [variant a]; [variant b];"
+#define FIRST FAILS(2, 5, 4) "row b;"
+
+static void the_failure_leads_if_its_times_are_equal(void)
+{
+    static const struct {
+        const char *results;
+        bool is_of_failure;
+        const char *latency;
+    } rows[] = {
+        { FAILS(2, 5, 4), true, HEADLINE_LATENCY },
+        { FAILS(NULL, NULL, 0), false, "latency_p99_ms" },
+        { FIRST "delivery_ratio: 1/2", false, "latency_p99_ms" },
+        { FIRST "delivery_ratio: 1/2" DURING(4, 4, 0), true, HEADLINE_LATENCY },
+        { FIRST "delivery_ratio: 1/2; delivery_ratio_failure: 0/2", true, HEADLINE_LATENCY },
+        { FIRST "delivery_ratio: 1/2; delivery_ratio_failure: 1/2", true, "latency_p99_ms" },
+        { FIRST FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
+        { FIRST FAILS(3, 5, 4) VARIANTS "failure.f.at = 3 s", false, "latency_max_ms" },
+        { FIRST FAILS(2, 6, 4) VARIANTS "failure.f.recover-after = 5 s", false, "latency_max_ms" },
+        { FIRST FAILS(2, 5, 3) VARIANTS "failure.g.kind = crash; failure.g.at = 3 s", false, "latency_max_ms" },
+        { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.g.kind = crash; failure.g.at = 0 s", true, HEADLINE_LATENCY },
+        { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.f.at = 0 s", false, "latency_max_ms" },
+        { FIRST FAILS(3, 5, 3) VARIANTS "failure.f.count = 3", true, HEADLINE_LATENCY },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        g_assert_cmpint(headline_is_of_failure(samples), ==, row->is_of_failure);
+        g_assert_cmpstr(headline_latency(samples), ==, row->latency);
+    }
+}
+
+#define CASE(name) g_test_add_func("/cells/" #name, name)
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    CASE(a_cell_has_its_marks);
+    CASE(a_row_has_the_marks_of_most_runs);
+    CASE(an_empty_cell_has_a_reason);
+    CASE(a_dip_without_an_end_is_the_longest);
+    CASE(a_footnote_counts_the_absences);
+    CASE(a_caveat_names_the_lowest_share);
+    CASE(catching_up_is_frequent_and_late);
+    CASE(the_failure_leads_if_its_times_are_equal);
+    return g_test_run();
+}
