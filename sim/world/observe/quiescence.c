@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/quiescence.h"
+
+#include "registry/plugins.h"
+#include "scenario/effect/effects.h"
+#include "world/availability.h"
+#include "world/changes.h"
+#include "world/failure_record.h"
+#include "world/observe/longest_latency.h"
+#include "world/observe/patience.h"
+#include "world/observe/recorder.h"
+#include "world/shard.h"
+#include "world/transport/access.h"
+
+bool has_payload_in_flight(World *world)
+{
+    for (uint32_t s = 0; s < shard_count(world); s++) {
+        const World *shard = shard_at(world, s);
+        if (shard->observers.recorder->payload_lost_at >= world->now)
+            return true;
+
+        for (const Body *body = shard->bodies.list; body < shard->bodies.list + shard->bodies.size; body++)
+            if (body->copies && body->message.flags & MESSAGE_PAYLOAD)
+                return true;
+    }
+    return false;
+}
+
+bool has_disturbances(const World *world)
+{
+    for (guint i = 0; i < world->changes->list->len; i++) {
+        const Change *change = &g_array_index(world->changes->list, Change, i);
+        bool disturbs = change->type == CHANGE_PARTITION || change->type == CHANGE_DISTURBANCE;
+        if (disturbs && record_of_change(world, change)->counts)
+            return true;
+    }
+    return false;
+}
+
+/* True if a message may take longer than the slowest timer. */
+static bool messages_can_be_slow(const World *world)
+{
+    if (world->pauses || has_disturbances(world) || world->path_links || access_has_processors(world))
+        return true;
+    return longest_latency(world) > repair_patience(world) / PATIENCE_TIMERS;
+}
+
+bool catching_up_is_off(const Scenario *scenario)
+{
+    if (protocol_has_trait(scenario, TRAIT_CATCHES_UP))
+        return false;
+
+    for (const Param *param = scenario->protocol.variant->params; param && param->type; param++)
+        if (key_is(param, KEY_CATCHES_UP))
+            return true;
+    return false;
+}
+
+bool restarts_skip_the_past(const World *world)
+{
+    return catching_up_is_off(world->scenario) && !messages_can_be_slow(world);
+}
+
+/* True if a node lacks a publication or packet, and has been up from its publication until `time`. */
+static bool is_wanted_at(const World *world, const PublicationState *publication, SimTime time)
+{
+    SimTime published = publication->public.published;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (!bit_get(publication->had, v) && up_during(world, v, published, MAX(published, time)))
+            return true;
+    return false;
+}
+
+bool misses_are_final(World *world, const Outstanding *left)
+{
+    if (!left->open.members || left->either.members)
+        return false;
+
+    /* A plug-in may have timers that it does not declare, and a model may store messages for a crashed node. */
+    if (registry_is_added(world->scenario->protocol.variant) || world->models || world->followers)
+        return false;
+    if (!restarts_skip_the_past(world) || has_payload_in_flight(world))
+        return false;
+
+    /* A request from just before a crash can still be answered after the restart. */
+    SimTime oldest_request = world->end - repair_patience(world) / PATIENCE_TIMERS;
+    for (uint32_t i = 0; i < world->publication_count; i++)
+        if (world->publications[i].had && is_wanted_at(world, &world->publications[i], oldest_request))
+            return false;
+    return true;
+}
