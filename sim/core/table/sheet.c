@@ -301,6 +301,17 @@ bool sheet_cell_is_present(const Sheet *table, guint row, guint column)
     return *cell || (column < sheet_count(table, row) && cell > table->text->data && cell[-1] == '"');
 }
 
+void sheet_repeat_rows(Sheet *table, const guint *copies)
+{
+    g_autofree SheetRow *rows = g_memdup2(sheet_row(table, 0), table->rows * sizeof *rows);
+    g_array_set_size(table->kept, table->top);
+
+    for (guint row = 0; row < table->rows; row++)
+        for (guint i = 0; i < copies[row]; i++)
+            g_array_append_val(table->kept, rows[row]);
+    table->rows = table->kept->len - table->top;
+}
+
 void sheet_remove_rows(Sheet *table, const bool *removed)
 {
     guint kept = 0;

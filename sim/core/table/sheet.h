@@ -102,6 +102,9 @@ bool sheet_cell_is_present(const Sheet *table, guint row, guint column);
 /* Removes each row for which `removed` is true. */
 void sheet_remove_rows(Sheet *table, const bool *removed);
 
+/* Replaces each row by so many copies, which can be none. */
+void sheet_repeat_rows(Sheet *table, const guint *copies);
+
 /* A cell as a name (see name_tidy()).  Free it. */
 char *sheet_name(const Sheet *table, guint row, guint column);
 

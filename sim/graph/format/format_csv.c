@@ -8,6 +8,7 @@
 #include "core/table/json.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
+#include "graph/format/peer_lists.h"
 
 enum { SAMPLE = 1000, COLUMNS_MOST = 500 };
 
@@ -17,7 +18,13 @@ typedef struct {
     guint ends[2];                  /* the two columns that contain the ends of a link */
     bool named;                     /* their titles say so */
     bool has_comment_header;
+    GPtrArray *listed[2];           /* if the column of an end has lists: its node in each row (peer_lists.h) */
 } Reader;
+
+static const char *end_of(const Reader *reader, guint row, guint end)
+{
+    return reader->listed[end] ? reader->listed[end]->pdata[row] : sheet_cell(&reader->table, row, reader->ends[end]);
+}
 
 static bool is_text(const char *cell) { return !cell_is_missing(cell) && !cell_is_quantity(cell) && *cell != '{'; }
 
@@ -178,7 +185,7 @@ static bool find_ends(Reader *reader)
 static bool check_ends(const Reader *reader)
 {
     for (guint end = 0; end < 2 && reader->table.rows && !reader->named; end++) {
-        const char *cell = sheet_cell(&reader->table, 0, reader->ends[end]);
+        const char *cell = end_of(reader, 0, end);
         uint64_t id;
         Numeral numeral;
         if (!numeral_read(cell, &numeral) || *numeral.rest || cell_whole(cell, &id) ||
@@ -199,7 +206,7 @@ static bool check_rows(const Reader *reader)
         if (cell_is_quantity(sheet_cell(table, 0, c))) least = c + 1;
     for (guint row = 0; row < table->rows; row++) {
         if (!sheet_check_row(table, row, least, reader->draft->error)) return false;
-        if (!*sheet_cell(table, row, reader->ends[0]) || !*sheet_cell(table, row, reader->ends[1]))
+        if (!*end_of(reader, row, 0) || !*end_of(reader, row, 1))
             return sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->draft->error,
                                "link %u has an end without a name; write both nodes", row + 1);
     }
@@ -212,8 +219,8 @@ static bool add_numbered_links(const Reader *reader, const GPtrArray *roots)
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
     for (guint row = 0; row < reader->table.rows; row++) {
         IdPair pair;
-        if (!cell_whole(sheet_cell(&reader->table, row, reader->ends[0]), &pair.a) ||
-            !cell_whole(sheet_cell(&reader->table, row, reader->ends[1]), &pair.b)) return false;
+        if (!cell_whole(end_of(reader, row, 0), &pair.a) ||
+            !cell_whole(end_of(reader, row, 1), &pair.b)) return false;
         g_array_append_val(pairs, pair);
     }
     for (guint i = 0; i < roots->len; i++) {
@@ -236,8 +243,7 @@ static void add_named_links(const Reader *reader, const GPtrArray *roots)
         draft_mention(reader->draft, tidy ? tidy : roots->pdata[i]);
     }
     for (guint row = 0; row < table->rows; row++)
-        draft_typed_link(reader->draft, sheet_cell(table, row, reader->ends[0]),
-                         sheet_cell(table, row, reader->ends[1]));
+        draft_typed_link(reader->draft, end_of(reader, row, 0), end_of(reader, row, 1));
 }
 
 /* Adds the column as numbers, if it has only numbers and missing values, and then sets *done. */
@@ -341,6 +347,9 @@ static bool read_links(Reader *reader)
         return false;
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
+    reader->listed[1] = peer_lists_expand(table, reader->ends[0], reader->ends[1], roots);
+    if (!reader->listed[1])
+        reader->listed[0] = peer_lists_expand(table, reader->ends[1], reader->ends[0], roots);
     if (!check_ends(reader) || !check_rows(reader)) return false;
 
     draft->directed = true;
@@ -357,6 +366,8 @@ bool format_csv(Draft *draft)
 {
     Reader reader = { .draft = draft };
     bool ok = read_links(&reader);
+    for (guint end = 0; end < 2; end++)
+        g_clear_pointer(&reader.listed[end], g_ptr_array_unref);
     sheet_clear(&reader.table);
     return ok;
 }

@@ -134,7 +134,33 @@ static bool refuse_chosen_ends(Draft *draft, JsonObject *link, guint i)
     return draft_fault(draft, "link %u lacks a key that 'from' or 'to' names; its keys are: %s", i, keys->str);
 }
 
-static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
+/* Reads a link of which the end number `listed` is a list of nodes, as one link for each of them. */
+static bool read_listed_ends(Draft *draft, JsonArray *links, guint i, Naming naming, guint listed)
+{
+    JsonNode *ends[2];
+    NodeId nodes[2] = { 0, 0 };
+    find_ends(draft, item(links, i), ends);
+    g_autofree char *owner = json_node_id(ends[!listed]);
+    if (!find_end(draft, owner, naming, &nodes[!listed]))
+        return false;
+
+    JsonArray *peers = json_list(ends[listed]);
+    for (guint k = 0; k < json_array_get_length(peers); k++) {
+        g_autofree char *peer = json_node_id(json_array_get_element(peers, k));
+        if (!peer)
+            return draft_fault(draft, "link %u lists a node without an id; add its id", i);
+        if (!find_end(draft, peer, naming, &nodes[listed]))
+            return false;
+
+        add_link(draft, nodes[0], nodes[1], json_array_get_element(links, i));
+        json_read_link_way(draft, item(links, i));
+        set_texts(draft, item(links, i), false);
+    }
+    return true;
+}
+
+/* With `lists_are_names`, an end such as [0, 1] is one node. */
+static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming, bool lists_are_names)
 {
     JsonObject *object = item(links, i);
     JsonArray *list = json_list(json_array_get_element(links, i));
@@ -152,6 +178,10 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
         return false;
     }
     if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
+    for (guint end = 0; end < 2 && object && !lists_are_names; end++)
+        if (json_list(ends[end]) && !g_hash_table_contains(draft->by_name, end ? to : from))
+            return read_listed_ends(draft, links, i, naming, end);
+
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     add_link(draft, a, b, length ? json_array_get_element(list, length - 1) : json_array_get_element(links, i));
     json_read_link_way(draft, object);
@@ -162,10 +192,24 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     return true;
 }
 
+/* NetworkX writes the nodes of a grid as lists, which then stand at both ends of links. */
+static bool has_lists_at_both_ends(const Draft *draft, JsonArray *links)
+{
+    bool found[2] = { false, false };
+    for (guint i = 0; i < json_array_get_length(links); i++) {
+        JsonNode *ends[2];
+        find_ends(draft, item(links, i), ends);
+        for (guint end = 0; end < 2; end++)
+            found[end] |= json_list(ends[end]) != NULL;
+    }
+    return found[0] && found[1];
+}
+
 static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 {
+    bool lists_are_names = has_lists_at_both_ends(draft, links);
     for (guint i = 0; i < json_array_get_length(links); i++)
-        if (!read_link(draft, links, i, naming)) return false;
+        if (!read_link(draft, links, i, naming, lists_are_names)) return false;
     return true;
 }
 
@@ -238,7 +282,9 @@ static bool read_group(Draft *draft, JsonNode *group, bool links)
     for (guint i = 0; map ? name != NULL : i < json_array_get_length(json_list(group)); i++) {
         JsonNode *node = name ? json_member(map, name->data) : json_array_get_element(json_list(group), i);
         g_autofree char *id = name ? g_utf8_make_valid(name->data, -1) : json_node_id(node);
-        if (!id) return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node", i);
+        if (!id)
+            return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node, or name the keys of a "
+                                      "node and its peers: " CHOOSE_ENDS, i);
         if (name && !json_map(node) && !json_node_is_null(node))
             return draft_fault(draft, "'%s' stands among the nodes, but is no object; " JSON_SHAPES, id);
         guint known = draft->ids->len;
@@ -316,7 +362,7 @@ static bool read_elements(Draft *draft, JsonArray *list)
         set_texts(draft, item(list, i), true);
     }
     for (guint i = 0; i < json_array_get_length(list); i++)
-        if (json_member(item(list, i), "source") && !read_link(draft, list, i, WITHOUT_LIST)) return false;
+        if (json_member(item(list, i), "source") && !read_link(draft, list, i, WITHOUT_LIST, true)) return false;
     return true;
 }
 

@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cell that lists several nodes gives a link for each.  A name with brackets or a comma stays one node."""
+import json
+import re
+
+from by_hand import expect
+from lab import end, equal, says, text, write
+
+PEERS = {"a": ["b", "c"], "b": ["a", "c"], "c": ["a", "b"]}
+TRIANGLE = (3, 3)
+
+
+def size(path):
+    shown = text("topology", path)
+    return tuple(int(re.search(rf"^{what} +(\d+)", shown, re.MULTILINE)[1]) for what in ("nodes", "links"))
+
+
+def records(node_key, peers_key, form=list):
+    return write("net.json", json.dumps([{node_key: node, peers_key: form(peers)} for node, peers in PEERS.items()]))
+
+
+equal(size(records("pubkey", "peers")), TRIANGLE, "a public key is an id")
+equal(size(records("source", "target")), TRIANGLE, "a link with several targets")
+equal(size(records("target", "source")), TRIANGLE, "a link with several sources")
+says(2, "table(FILE, from =", "an unknown id gets the line to write", "topology", records("enr", "peers"))
+equal(size("table(net.json, from = enr, to = peers)"), TRIANGLE, "that line works")
+equal(size("table(net.json, from = peers, to = enr)"), TRIANGLE, "also in the other direction")
+records("enr", "peers", lambda peers: [{"id": peer, "since": 5} for peer in peers])
+equal(size("table(net.json, from = enr, to = peers)"), TRIANGLE, "peers as objects")
+
+for form in "['{}', '{}']", "['{}' '{}']", "[{}, {}]", "{{{},{}}}", "{};{}", "{}|{}", "{}, {}", "{} {}":
+    rows = "".join(f'{node},"{form.format(*peers)}"\n' for node, peers in PEERS.items())
+    equal(size(write("net.csv", "source,target\n" + rows)), TRIANGLE, f"cells such as {form.format('b', 'c')}")
+
+for what, rows, wanted in [
+    ("an empty list keeps its node", '0,"[1, 2]"\n1,[2]\n7,[]\n', (4, 3)),
+    ("the points of a grid", '"[0, 0]","[0, 1]"\n"[0, 1]","[1, 1]"\n', (3, 2)),
+    ("a name with a comma", 'Paris,"Paris, Texas"\nRome,Paris\n', (3, 2)),
+    ("a name with a blank", "York,New York\nLeeds,York\n", (3, 2)),
+]:
+    equal(size(write("net.csv", "source,target\n" + rows)), wanted, what)
+
+grid = [{"source": [0, 0], "target": [0, 1]}, {"source": [0, 1], "target": [1, 1]}]
+equal(size(write("net.json", json.dumps(grid))), (3, 2), "the points of a grid in JSON")
+
+write("net.csv", 'source,target,latency_ms\na,"[b, c]",10\nc,[d],30\n')
+expect("each link has the values of its row",
+       "[overlay] kind = file; path = net.csv; [network] latency = link(latency_ms, ms)",
+       latency_mean_ms=(10 + 10 + 40) / 3)
+end()
