@@ -32,6 +32,7 @@ static const char *const state_codes[] = { "1", "0", "1.0", "0.0", "true", "fals
 
 #define EVENT_TITLES "event|eventtype|action|state|status|online|isonline|up|isup|alive|available|type|kind|command|" \
                      "ereignis"
+#define ENDING_TITLES "end|exit|leave|stop|last|final"
 #define NODE_TITLES "node|nodeid|peer|peerid|host|hostid|hostname|machine|machineid|device|deviceid|user|userid|name|" \
                     "client|clientid|server|ip|address|id|knoten"
 
@@ -51,10 +52,16 @@ static const SheetColumn of_sessions[COLUMNS] = {
       "duration|length",
       false, NULL },
 };
+static const SheetColumn of_periods[COLUMNS] = {
+    { "start", "start|started", false, NULL },
+    { "node", NODE_TITLES, false, NULL },
+    { "end", "end|ended|resolved", false, NULL },
+};
 
 typedef struct {
     TraceDraft *draft;
     Sheet table;
+    const SheetColumn *of_sessions;     /* the titles that apply if the rows are intervals */
     guint at[ROLES];
     TimeColumn times, ends;
 } List;
@@ -98,13 +105,24 @@ static void adopt_comment(Sheet *table)
         sheet_hide_comment(table);
 }
 
+static bool has_times_of(const Sheet *table, const SheetColumn *columns)
+{
+    const SheetColumn times[] = { columns[START], columns[END] };
+    guint at[G_N_ELEMENTS(times)];
+    return sheet_find_header(table, times, G_N_ELEMENTS(times), at) != SHEET_NONE;
+}
+
+/* A column `ended` can also say yes or no, so such titles count only without the usual ones. */
+static const SheetColumn *session_columns(const Sheet *table)
+{
+    return !has_times_of(table, of_sessions) && has_times_of(table, of_periods) ? of_periods : of_sessions;
+}
+
 /* True if the header has a start and an end, so that only the title of the nodes is unknown. */
 static bool has_only_session_times(const Sheet *table)
 {
-    const SheetColumn times[] = { of_sessions[START], of_sessions[END] };
     guint at[COLUMNS];
-    if (sheet_find_header(table, of_events, COLUMNS, at) != SHEET_NONE ||
-        sheet_find_header(table, times, G_N_ELEMENTS(times), at) == SHEET_NONE)
+    if (sheet_find_header(table, of_events, COLUMNS, at) != SHEET_NONE || !has_times_of(table, session_columns(table)))
         return false;
 
     /* Titles such as "start" can also stand above the times of events. */
@@ -345,6 +363,53 @@ static bool lists_incidents(const Sheet *table)
     return false;
 }
 
+/* Returns a column such as `severity` that says "outage" in all rows; SHEET_NONE if there is none.  A column such as
+ * `end_reason` tells how an uptime has ended. */
+static guint find_outage_column(const Sheet *table)
+{
+    static const char *const words[] = { "outage", "downtime", NULL };
+    for (guint c = 0; c < table->width; c++) {
+        guint row = 0;
+        while (row < table->rows && is_among(sheet_cell(table, row, c), words))
+            row++;
+        if (row == table->rows && !title_match(table->titles[c], ENDING_TITLES "|ended|reason|cause"))
+            return c;
+    }
+    return SHEET_NONE;
+}
+
+/* In a log of outages, `id` only numbers the rows if another column names the nodes. */
+static void pass_over_row_ids(List *list)
+{
+    Sheet *table = &list->table;
+    g_autoptr(GHashTable) ids = sheet_column_set(table, 0, list->at[NODE]);
+    if (table_source_value(&table->source, "node") || !title_match(table->titles[list->at[NODE]], "id") ||
+        g_hash_table_size(ids) < table->rows)
+        return;
+
+    int best = 0;
+    for (guint c = 0; c < table->width; c++) {
+        int rank = title_match(table->titles[c], "node|host|machine|device|server|resource|service|component");
+        if (rank > best) {
+            best = rank;
+            list->at[NODE] = c;
+        }
+    }
+
+    g_string_truncate(table->roles, 0);
+    for (guint i = 0; i < COLUMNS; i++)
+        sheet_role(table, of_sessions[i].what, list->at[i]);
+}
+
+/* Both sessions and incidents have the titles `started` and `ended`, so the name of the file tells them apart. */
+static bool file_says_outage(const List *list)
+{
+    const Sheet *table = &list->table;
+    g_autofree char *name = g_path_get_basename(table->text->file);
+    return list->of_sessions == of_periods && !table_source_value(&table->source, "start") &&
+           !table_source_value(&table->source, "end") && title_match(name, "outages|downtimes|incidents");
+}
+
 static bool title_says_outage(const List *list)
 {
     const char *title = list->table.titles[list->at[START]];
@@ -368,7 +433,7 @@ static RowStates find_states(List *list)
 
     for (guint c = 0; c < table->width; c++) {
         bool has_title = title_match(table->titles[c], EVENT_TITLES) &&
-                         !title_match(table->titles[c], "end|exit|leave|stop|last|final");
+                         !title_match(table->titles[c], ENDING_TITLES);
         RowStates states = has_title && c != list->at[NODE] ? states_in(table, c, false) : ROWS_UP;
         if (states == ROWS_UP) continue;
 
@@ -378,7 +443,18 @@ static RowStates find_states(List *list)
     }
 
     /* A list of uptimes can name the incident that ended each. */
-    return lists_incidents(table) && !title_match(start, "up|uptime|online|boot") ? ROWS_DOWN : ROWS_UP;
+    if (title_match(start, "up|uptime|online|boot"))
+        return ROWS_UP;
+    if (lists_incidents(table))
+        return ROWS_DOWN;
+
+    list->at[STATE] = find_outage_column(table);
+    if (list->at[STATE] == SHEET_NONE)
+        return file_says_outage(list) ? ROWS_DOWN : ROWS_UP;
+
+    pass_over_row_ids(list);
+    sheet_role(table, "event", list->at[STATE]);
+    return ROWS_DOWN;
 }
 
 static void describe_states(const List *list, RowStates states)
@@ -388,6 +464,9 @@ static void describe_states(const List *list, RowStates states)
     };
     TraceDraft *draft = list->draft;
     draft->reading = readings[states];
+    if (states == ROWS_DOWN && list->at[STATE] == SHEET_NONE && file_says_outage(list))
+        draft->reading = "rows are read as outages, as the name of the file says";
+
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
@@ -636,7 +715,7 @@ static void main_columns(const List *list, bool sessions, SheetColumn wanted[COL
     static const struct { const char *key; int role; } others[] = {
         { "outage_start", START }, { "outage_end", END }, { "duration", END },
     };
-    memcpy(wanted, sessions ? of_sessions : of_events, sizeof of_events);
+    memcpy(wanted, sessions ? list->of_sessions : of_events, sizeof of_events);
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         if (table_source_value(&list->table.source, others[i].key))
             wanted[others[i].role] = (SheetColumn){ others[i].key, others[i].key, false, NULL };
@@ -734,6 +813,7 @@ static bool read_list(List *list)
     if (!sheet_read(table, list->draft->text, COLUMNS, list->draft->error)) return false;
 
     adopt_comment(table);
+    list->of_sessions = session_columns(table);
     bool sessions = has_sessions(table);
     if (!check_choices(list) || !assign_columns(list, sessions) || (sessions && !check_session_columns(list)))
         return false;

@@ -25,4 +25,18 @@ write("log.csv", "incident_id,provider,uptime_start,uptime_end\n" + ROWS)
 says(0, "read as uptimes", "the titles of the times decide first", "check", scenario(TRACE.format("")))
 write("log.csv", "incident_id,provider,incident_start,incident_end\n" + ROWS)
 says(0, "name the columns start and end, and", "so 'event = none' is not enough", "check", scenario(TRACE.format("")))
+
+# One node is down, or up, for 20 of 100 s.
+SEVERITIES = "ID,{},StartTime,EndTime,ResourceName\n71,Outage,0,10,cache\n72,Outage,90,100,cache\n"
+DATES = "{},source\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00:01:30Z,2020-01-01T00:01:40Z,cdn\n"
+for what, name, table, shown in [
+    ("a column that always says outage", "log.csv", SEVERITIES.format("Severity"), "up 80 %"),
+    ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), "read as uptimes"),
+    ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), "up 80 %"),
+    ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
+    ("a start and an end are uptimes in any file", "outages.csv", DATES.format("start,end"), "up 20 %"),
+    ("dates below from and to are no nodes", "log.csv", DATES.format("from,to"), "up 20 %"),
+]:
+    says(0, shown, what, "topology", write(name, table))
+says(2, "table(FILE,", "nor are dates below unknown titles", "topology", write("log.csv", DATES.format("alpha,omega")))
 end()
