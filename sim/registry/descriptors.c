@@ -225,6 +225,19 @@ static bool default_check(const Variant *variant, const Param *param, GError **e
     return valid;
 }
 
+/* A field that is too small lets its key overwrite the next one.  Released plug-ins with this fault must still load. */
+static void note_overlapping_keys(const Variant *variant)
+{
+    for (const Param *key = variant->params; key && key->type; key++) {
+        size_t size = value_size(key->type);
+        for (const Param *next = variant->params; next->type; next++)
+            if (next->offset > key->offset && next->offset < key->offset + size)
+                g_printerr("note: in the plug-in's kind '%s', the keys '%s' and '%s' overwrite each other, so results "
+                           "can be wrong; give the field of '%s' the C type of its key, with %zu bytes (core/param.h)\n",
+                           variant->name, key->name, next->name, key->name, size);
+    }
+}
+
 static bool params_check(const Variant *variant, GError **error)
 {
     for (const Param *p = variant->params; p && p->type; p++) {
@@ -241,6 +254,8 @@ static bool params_check(const Variant *variant, GError **error)
         if (!default_check(variant, p, error))
             return false;
     }
+
+    note_overlapping_keys(variant);
     return true;
 }
 
