@@ -11,7 +11,7 @@ enum { HINT_MAX_SECTIONS = 100 };
 /* ---- unknown_key.c ---- */
 
 /* Returns the error message for an unknown key; free it.  The other sections of `file` may have the key. */
-char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key);
+char *unknown_key_text(const Ini *file, const Vocabulary *outer, const Entry *entry);
 
 /* The same if the user has written no kind, and the key seems to be meant for another one; else NULL. */
 char *implied_kind_text(const Ini *file, const Vocabulary *words, const char *key);

@@ -271,10 +271,39 @@ static char *other_kinds_with(const Vocabulary *words, const char *key)
     return g_string_free(text, FALSE);
 }
 
-char *unknown_key_text(const Ini *file, const Vocabulary *outer, const char *key)
+/* A single number is a node in `nodes`, but a count in `members`.  So the hint for one of these keys in place of the
+ * other gives the line that selects the same nodes.  Returns NULL for other keys. */
+static char *same_nodes_text(const Vocabulary *words, const char *word, const Entry *entry)
+{
+    const Param *members = vocabulary_find(words, "members");
+    const Param *nodes = vocabulary_find(words, "nodes");
+    if (!entry->value)
+        return NULL;
+
+    g_auto(GStrv) swept = entry->layer == LAYER_SWEEP ? parse_list(entry->value) : NULL;
+    g_autofree char *value = error_text(swept && *swept ? *swept : entry->value);
+    bool is_number = *value && !value[strspn(value, "0123456789")];
+
+    if (members && members->type == PARAM_MEMBERS && synonyms_contain("nodes node ids id range", word)) {
+        if (!is_number)
+            return g_strdup_printf("unknown key; write members = %s", value);
+        return g_strdup_printf("unknown key; write members = %s..%s for node %s, or members = %s for so many "
+                               "random nodes", value, value, value, value);
+    }
+
+    if (nodes && nodes->type == PARAM_NODES && is_number && g_str_equal(word, "members"))
+        return g_strdup_printf("unknown key; write nodes = random(%s) for so many random nodes, or nodes = %s for "
+                               "node %s", value, value, value);
+    return NULL;
+}
+
+char *unknown_key_text(const Ini *file, const Vocabulary *outer, const Entry *entry)
 {
     Vocabulary words = *outer;
-    g_autofree char *word = typed_word(vocabulary_enter(&words, key));
+    g_autofree char *word = typed_word(vocabulary_enter(&words, entry->key));
+    char *same_nodes = same_nodes_text(&words, word, entry);
+    if (same_nodes)
+        return same_nodes;
     if (section_borrows(words.kind))
         return borrowed_key_text(&words, word);
 
