@@ -5,12 +5,12 @@
 
 #include "cli/words.h"
 #include "core/synonym.h"
+#include "core/word_search.h"
 #include "scenario/metrics.h"
 
 typedef struct {
     const char *word;
-    char *stem;            /* the word in small letters; without a final y, so that "retry" finds "retries" */
-    bool inside;           /* true if the stem may also begin in the middle of a word */
+    bool inside;           /* true if it may also begin in the middle of a word */
     GPtrArray *by_synonym; /* lines for the entries that declare the word */
     GPtrArray *by_name;    /* lines for matches in names and values */
     GPtrArray *by_text;    /* lines for matches in descriptions */
@@ -18,19 +18,7 @@ typedef struct {
 
 static bool contains(const Finder *finder, const char *text)
 {
-    if (!text)
-        return false;
-
-    g_autofree char *small = g_ascii_strdown(text, -1);
-    size_t length = strlen(finder->stem);
-    bool lost_y = length < strlen(finder->word);
-    for (const char *at = strstr(small, finder->stem); at; at = strstr(at + 1, finder->stem)) {
-        if (lost_y && at[length] != 'y' && !g_str_has_prefix(at + length, "ie"))
-            continue;
-        if (finder->inside || at == small || !g_ascii_isalnum(at[-1]))
-            return true;
-    }
-    return false;
+    return text_mentions(text, finder->word, finder->inside);
 }
 
 /* Returns the list to which an entry belongs; NULL if it does not match. */
@@ -114,23 +102,18 @@ static void find_all(const Finder *finder)
 
 GPtrArray *explain_search(const char *word)
 {
-    enum { SHORTEST = 2, SHORTEST_STEM = 4 };
+    enum { SHORTEST = 2, SHORTEST_INSIDE = 4 };
     GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
     size_t length = strlen(word);
     if (length < SHORTEST)
         return lines;
 
-    g_autofree char *stem = g_ascii_strdown(word, -1);
-    if (length > SHORTEST_STEM && stem[length - 1] == 'y')
-        stem[length - 1] = '\0';
-
     Finder finder = { .word = word,
-                      .stem = stem,
                       .by_synonym = lines,
                       .by_name = g_ptr_array_new_with_free_func(g_free),
                       .by_text = g_ptr_array_new_with_free_func(g_free) };
     find_all(&finder);
-    if (!lines->len && !finder.by_name->len && !finder.by_text->len && length >= SHORTEST_STEM) {
+    if (!lines->len && !finder.by_name->len && !finder.by_text->len && length >= SHORTEST_INSIDE) {
         finder.inside = true;
         find_all(&finder);
     }

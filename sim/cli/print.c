@@ -14,13 +14,13 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 #include "report/format/layout.h"
+#include "report/stored/unmeasured.h"
 #include "report/summary/listing.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "report/judge/violation.h"
 #include "scenario/metrics.h"
-#include "scenario/quantity.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
 {
@@ -145,14 +145,10 @@ static bool asks_for_all(const Samples *samples, const PrintOrder *order)
     return order->all || g_strv_contains((const char *const *)names, "all");
 }
 
-static void note_missing_metric(const char *name)
+static void note_missing_metric(const Samples *samples, const char *name)
 {
-    g_autofree char *shown = error_text(name);
-    const Quantity *quantity = quantity_of_metric(name);
-    if (quantity && quantity->needs)
-        g_printerr("note: --metric: no run has a value of '%s'; it needs %s\n", shown, quantity->needs);
-    else
-        g_printerr("note: --metric: no run has a value of '%s'\n", shown);
+    g_autofree char *message = unmeasured_message(samples, name);
+    g_printerr("note: --metric: %s\n", message);
 }
 
 GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
@@ -173,7 +169,7 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
             guint empty = samples_add_empty(samples, *name);
             g_array_append_val(chosen, empty);
             if (!samples_extremes(samples, empty, &(double){ 0 }, &(double){ 0 }))
-                note_missing_metric(*name);
+                note_missing_metric(samples, *name);
             continue;
         }
         g_autofree char *hint = metric_hint(*name, samples->metrics);

@@ -17,6 +17,16 @@ Faults *faults_of_command(const char *command);
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 
+/* The scenario that has the errors, for hints that depend on all its variants.  It is NULL until it has been read. */
+struct Layers;
+void faults_set_layers(Faults *faults, const struct Layers *layers);
+const struct Layers *faults_layers(const Faults *faults);
+
+/* Maps a wrong name to its hint, because each sweep point repeats an error.  The table frees both texts. */
+GHashTable *faults_hints(const Faults *faults);
+
+const Faults *keys_faults(const Keys *keys);
+
 /* Returns the title of the section in errors, such as "failure storm"; may be NULL. */
 const char *keys_section(const Keys *keys);
 

@@ -13,8 +13,10 @@ struct Faults {
     GArray *list;                   /* array of Fault, sorted by line */
     GStringChunk *strings;          /* owns the strings in `list` */
     GHashTable *texts;              /* set of all texts in `list`, to find repeated ones */
+    GHashTable *hints;
     unsigned reports;
     bool of_command;                /* `file` is a command, so lines and sections mean nothing to the user */
+    const struct Layers *layers;    /* not owned; may be NULL */
     Faults *warnings;               /* NULL until faults_warnings() is called */
     Faults *notes;                  /* NULL until faults_notes() is called */
 };
@@ -31,6 +33,7 @@ Faults *faults_new(const char *file)
     faults->list = g_array_new(FALSE, FALSE, sizeof(Fault));
     faults->strings = g_string_chunk_new(256);
     faults->texts = g_hash_table_new(g_str_hash, g_str_equal);
+    faults->hints = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     return faults;
 }
 
@@ -47,6 +50,7 @@ void faults_free(Faults *faults)
     faults_free(faults->warnings);
     faults_free(faults->notes);
     g_hash_table_unref(faults->texts);
+    g_hash_table_unref(faults->hints);
     g_array_unref(faults->list);
     g_string_chunk_free(faults->strings);
     g_free(faults->file);
@@ -64,6 +68,21 @@ Faults *faults_notes(Faults *faults)
     if (!faults->notes)
         faults->notes = faults_new(faults->file);
     return faults->notes;
+}
+
+void faults_set_layers(Faults *faults, const struct Layers *layers)
+{
+    faults->layers = layers;
+}
+
+const struct Layers *faults_layers(const Faults *faults)
+{
+    return faults->layers;
+}
+
+GHashTable *faults_hints(const Faults *faults)
+{
+    return faults->hints;
 }
 
 unsigned faults_count(const Faults *faults)
@@ -161,6 +180,11 @@ Keys *keys_anchored_at(const Keys *keys, const char *key)
     Keys *anchored = keys_new(keys->faults, keys->section, keys_line(keys, key), keys->directory);
     g_array_append_vals(anchored->given, keys->given->data, keys->given->len);
     return anchored;
+}
+
+const Faults *keys_faults(const Keys *keys)
+{
+    return keys->faults;
 }
 
 const char *keys_directory(const Keys *keys)

@@ -22,6 +22,7 @@ typedef enum {
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
     METRIC_TAIL,            /* it is TAIL_P99 or TAIL_MAXIMUM of its cases, so omitted cases make it look too good */
     METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
+    METRIC_NEEDS,           /* a run has a value only with this, such as "shape = yes in [record]" */
 
     /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these. */
     METRIC_COVERED_CASES, /* the counts that add up to its cases, separated by blanks; "-NAME" is subtracted */

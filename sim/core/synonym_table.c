@@ -222,18 +222,23 @@ const ValueSynonyms value_synonyms[] = {
 
 const MetricSynonyms metric_synonyms[] = {
     { "bytes_per_byte", "overhead cost amplification" },
-    { "delivery_ratio", "reliability coverage reach reached delivered delivery delivery-rate success-rate pdr" },
+    { "completed_per_s", "throughput goodput" },
+    { "completion_mean_ms", "response-time sojourn-time" },
+    { "delivery_gap_max_ms", "stall freeze" },
+    { "delivery_ratio", "reliability coverage reach reached delivered delivery delivery-rate success-rate pdr "
+                        "loss lost miss missed misses" },
     { "first_delivery_mean_ms", "join-latency join-delay startup-delay zapping-time switching-time" },
     { "hops_max", "depth" },
+    { "interruption_ms", "downtime disruption" },
     { "latency_mean_ms", "delay mean-latency average-latency avg-latency" },
     { "latency_p50_ms", "median median-latency" },
-    { "latency_p99_ms", "p99 tail tail-latency p99-latency" },
+    { "latency_p99_ms", "p99 p95 p999 99 99th percentile tail tail-latency p99-latency" },
     { "latency_max_ms", "max-latency completion-time" },
     { "messages_per_delivery", "overhead cost" },
-    { "bytes", "traffic bandwidth" },
+    { "bytes", "traffic bandwidth upload" },
     { "redundancy", "rmr" },
     { "stretch_mean", "rdp relative-delay-penalty" },
-    { "upload_use_max", "utilization utilisation" },
+    { "upload_use_max", "utilization utilisation upload" },
     { 0 }
 };
 

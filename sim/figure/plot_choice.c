@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/metric_text.h"
 #include "core/strv.h"
 #include "figure/plot_parts.h"
 
@@ -107,8 +108,9 @@ static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *sect
 static bool lacks(Samples *samples, const char *section, const char *metric, char **known, bool measured)
 {
     g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
-    const Quantity *quantity = quantity_of_metric(base);
-    const char *needs = quantity ? quantity->needs : quantity_series(metric).needs;
+    const char *needs = quantity_series(metric).needs;
+    if (!needs)
+        needs = metric_text(measure_find(base), METRIC_NEEDS);
     if (!measured && needs)
         return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
                           needs);

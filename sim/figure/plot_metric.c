@@ -4,6 +4,7 @@
 
 #include "figure/plot_parts.h"
 #include "report/answer/answer.h"
+#include "report/stored/unmeasured.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 
@@ -11,18 +12,11 @@
 static void set_fault(PlotAsk *ask, const Samples *samples)
 {
     g_autofree char *name = error_text(ask->y), *hint = metric_hint(ask->y, samples->metrics);
-    const Quantity *quantity = quantity_of_metric(ask->y);
-    const char *needs = quantity ? quantity->needs : NULL;
     bool exists = samples_find(samples->metrics, ask->y) >= 0 || (metric_find(ask->y) && !strchr(ask->y, '['));
 
-    g_autofree char *fault = NULL;
-    if (!exists)
-        fault = g_strdup_printf("--metric: the results have no metric '%s'%s", name, hint);
-    else if (needs)
-        fault = g_strdup_printf("--metric: no run has a value of '%s'; it needs %s", name, needs);
-    else
-        fault = g_strdup_printf("--metric: no run has a value of '%s'; 'banyan explain %.*s' says what it measures",
-                                name, (int)strcspn(name, "["), name);
+    g_autofree char *cause = exists ? unmeasured_message(samples, ask->y)
+                                    : g_strdup_printf("the results have no metric '%s'%s", name, hint);
+    g_autofree char *fault = g_strconcat("--metric: ", cause, NULL);
 
     ask->fault = g_intern_string(fault);
     ask->fault_code = exists ? SIM_ERROR_RESULT : SIM_ERROR_UNKNOWN;

@@ -36,6 +36,20 @@ static const MetricName names[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(names,
+    { "detection_ms detection_min_ms detection_max_ms detection_first_ms detected_share", METRIC_NEEDS,
+      "a crash, and nodes that detect it, as with repair = grandparent in [protocol], or detector = heartbeat in "
+      "[overlay]" },
+    { "detections false_suspicions false_victims", METRIC_NEEDS,
+      "nodes that detect failures, as with repair = grandparent in [protocol], or detector = heartbeat in "
+      "[overlay]" },
+    { "repairs", METRIC_NEEDS,
+      "a protocol that replaces failed neighbors, as with repair = grandparent in [protocol]" },
+    { "repair_ms repair_max_ms", METRIC_NEEDS,
+      "a crashed neighbor that is replaced, as with repair = grandparent in [protocol]" },
+    { "detector_messages detector_messages_per_node_s detector_bytes_per_node_s", METRIC_NEEDS,
+      "detector = heartbeat or detector = swim in [overlay]" })
+
 METRIC_TEXTS(names, { "repair_max_ms", METRIC_FILE_NAME, "longest-time-to-repair" })
 
 METRIC_TEXTS(names,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Drops: messages that did not arrive, by reason. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -24,6 +25,9 @@ static const MetricName names[] = {
       "messages still in flight at the end of the run" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "dropped_carrier", METRIC_NEEDS, "a communication model, as with over = zeromq in [protocol]" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Packets of the communication models, including handshakes and acknowledgements. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -10,6 +11,10 @@ static const MetricName names[] = {
       "packets of the communication models that did not arrive, including those for which the overlay had no route" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "packets packet_bytes packets_lost", METRIC_NEEDS,
+      "a communication model, as with over = zeromq in [protocol]" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The warm-up that `warmup = auto` detected. */
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -7,6 +8,9 @@ static const MetricName names[] = {
       "length of the warm-up that `warmup = auto` detected; metrics ignore events during the warm-up" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "warmup_s", METRIC_NEEDS, "warmup = auto in [scenario]" })
 
 static void report(const Observation *seen, Report *out)
 {

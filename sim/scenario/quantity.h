@@ -27,7 +27,7 @@ typedef struct {
     const char *median, *p99, *most; /* the metrics that give these values of a run; NULL: there is none */
     double limit;                    /* a greater value means overload; 0: there is no such limit */
     const char *about;               /* a sentence for the caption, or NULL */
-    const char *needs;               /* what a scenario needs to have values, or NULL */
+    const char *needs;               /* for one without a metric; see quantity_needs() */
     const char *sql;                 /* of node_result: an expression in place of the column, or NULL */
 } Quantity;
 
@@ -39,6 +39,9 @@ const Quantity *quantity_of_metric(const char *metric);
 
 /* The metric whose facts also hold for the quantity; "" if there is none. */
 const char *quantity_metric(const Quantity *quantity);
+
+/* Returns what a scenario needs to have values, or NULL. */
+const char *quantity_needs(const Quantity *quantity);
 
 /* Describes the measure `name` of a protocol or an overlay, also if its plug-in is not loaded. */
 Quantity quantity_of_measure(const char *name);

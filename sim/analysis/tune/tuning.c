@@ -16,6 +16,7 @@
 #include "report/stored/absence.h"
 #include "report/stored/lower_bound.h"
 #include "report/stored/validity.h"
+#include "scenario/hint/metrics.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 
@@ -516,9 +517,7 @@ static bool is_swept(const Plan *plan, const char *key)
 bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
 {
     if (!metric_find(metric) && !is_swept(plan, metric)) {
-        g_autoptr(GPtrArray) all = metrics_declared(true), names = g_ptr_array_new();
-        for (guint i = 0; i < all->len; i++)
-            g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
+        g_autoptr(GPtrArray) names = metrics_of_scenario(plan->layers);
         for (uint32_t i = 0; i < plan->axis_count; i++)
             g_ptr_array_add(names, plan->axes[i].key);
         g_autofree char *hint = metric_hint(metric, names);

@@ -20,7 +20,8 @@ static guint explain_cell(const Samples *samples, RowId row, const char *metric,
 {
     guint marks = cell_judge(samples, row.variant, row.point, metric).marks;
     if (marks & 1U << MARK_NO_VALUE)
-        glossary_explain(cell_why_empty(samples, row.variant, row.point, metric), notes);
+        glossary_explain_empty(samples, row.variant, row.point, metric,
+                               cell_why_empty(samples, row.variant, row.point, metric), notes);
     return marks | marks_of_row(samples, row.variant, row.point);
 }
 

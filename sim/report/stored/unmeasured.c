@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/unmeasured.h"
+
+#include <string.h>
+
+#include "core/error.h"
+#include "core/metric_text.h"
+#include "report/stored/model_use.h"
+#include "report/stored/query.h"
+#include "report/stored/settings.h"
+#include "scenario/columns.h"
+#include "scenario/ini.h"
+#include "scenario/metrics.h"
+
+/* The first cause that applies is the reason. */
+typedef enum { LACKS_SECTION, LACKS_PROTOCOL, LACKS_WORKLOAD, LACKS_RELEASE, LACKS_SETTING } Lack;
+
+static bool has_workload(const Ini *settings)
+{
+    for (guint i = 0; i < settings->sections->len; i++)
+        if (((const Section *)settings->sections->pdata[i])->type == section_kind("workload"))
+            return true;
+    return false;
+}
+
+static bool is_of_other_protocols(const Ini *settings, const char *metric)
+{
+    g_autofree char *list = metric_protocols(metric);
+    if (!list)
+        return false;
+
+    g_auto(GStrv) owners = parse_list(list);
+    const char *kind = settings_value(settings, "protocol", "kind");
+    return !kind || !g_strv_contains((const char *const *)owners, kind);
+}
+
+static bool is_newer_than_results(const Samples *samples, const char *metric)
+{
+    g_autofree char *version = database_meta(samples->db, "version");
+    const char *release = column_release(metric);
+    return version && release && strverscmp(version, release) < 0;
+}
+
+static Lack lack_of(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    g_autofree char *base = measure_base(metric);
+    const Ini *settings = settings_of(samples, variant, point);
+    bool declares_needs = metric_text(metric_find(base), METRIC_NEEDS) != NULL;
+    if (!declares_needs && model_is_unused(samples, variant, point, metric))
+        return LACKS_SECTION;
+    if (is_of_other_protocols(settings, base))
+        return LACKS_PROTOCOL;
+
+    bool is_of_publications = !declares_needs && measure_is_built_in(base) && !model_owns_metric(metric);
+    if (is_of_publications && !has_workload(settings))
+        return LACKS_WORKLOAD;
+    return is_newer_than_results(samples, base) ? LACKS_RELEASE : LACKS_SETTING;
+}
+
+static char *lack_text(Lack lack, const char *metric)
+{
+    g_autofree char *base = measure_base(metric);
+    g_autofree char *owners = metric_protocols(base);
+    const char *needs = metric_text(metric_find(base), METRIC_NEEDS);
+
+    switch (lack) {
+    case LACKS_SECTION:
+        return g_strdup("it belongs to a communication model or a section that is not used");
+    case LACKS_PROTOCOL:
+        return g_strdup_printf("it needs another kind in [protocol]: %s", owners);
+    case LACKS_WORKLOAD:
+        return g_strdup("it needs publications, from a section [workload NAME] with kind = publish");
+    case LACKS_RELEASE:
+        return g_strdup_printf("it is new in Banyan %s, so repeat the runs with --update", column_release(base));
+    case LACKS_SETTING:
+        break;
+    }
+
+    if (needs)
+        return g_strconcat("it needs ", needs, NULL);
+    return g_strdup_printf("'banyan explain %s' says what it measures", base);
+}
+
+char *unmeasured_reason(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    return lack_text(lack_of(samples, variant, point, metric), metric);
+}
+
+char *unmeasured_message(const Samples *samples, const char *metric)
+{
+    Lack least = LACKS_SECTION;
+    for (guint variant = 0; variant < samples->variants->len; variant++)
+        for (guint point = 0; point < samples->points->len && least < LACKS_RELEASE; point++) {
+            Lack lack = lack_of(samples, variant, point, metric);
+            least = MAX(least, lack);
+        }
+
+    g_autofree char *name = error_text(metric);
+    g_autofree char *reason = lack_text(least, name);
+    return g_strdup_printf("no run has a value of '%s'; %s", name, reason);
+}
