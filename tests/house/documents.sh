@@ -129,6 +129,9 @@ cat "$scratch/missing"
 [ ! -s "$scratch/missing" ]
 outcome $? "the map of the source names every directory"
 
+! grep '^| `' sim/docs/details/corrections.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
+outcome $? "no correction is listed twice"
+
 .ci/install "${BANYAN:-./banyan}" "$scratch" /usr
 find "$scratch/usr/share/banyan" -name '*.md' | while read -r document; do dead_links "$document"; done > "$scratch/missing"
 cat "$scratch/missing"
