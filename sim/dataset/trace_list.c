@@ -389,7 +389,8 @@ static void pass_over_row_ids(List *list)
 
     int best = 0;
     for (guint c = 0; c < table->width; c++) {
-        int rank = title_match(table->titles[c], "node|host|machine|device|server|resource|service|component");
+        int rank = title_match(table->titles[c], "node|host|machine|device|server|resource|resourcename|service|"
+                                                 "servicename|component|componentname");
         if (rank > best) {
             best = rank;
             list->at[NODE] = c;

@@ -158,6 +158,12 @@ static void search_words(const char *typed, const GPtrArray *names, GPtrArray *m
         if (strlen(*word) > 1)
             add_scores(*word, names, scores);
 
+    /* Of equal metrics, those that need no further key come first. */
+    const double discount = 0.95;
+    for (guint i = 0; i < names->len; i++)
+        if (scores[i] > 0 && metric_text(metric_find(names->pdata[i]), METRIC_NEEDS))
+            scores[i] *= discount;
+
     for (double threshold = 0; meant->len < MAX_OFFERED;) {
         guint best = 0;
         for (guint i = 1; i < names->len; i++)
