@@ -14,8 +14,8 @@ static void set_fault(PlotAsk *ask, const Samples *samples)
     g_autofree char *name = error_text(ask->y), *hint = metric_hint(ask->y, samples->metrics);
     bool exists = samples_find(samples->metrics, ask->y) >= 0 || (metric_find(ask->y) && !strchr(ask->y, '['));
 
-    g_autofree char *cause = exists ? unmeasured_message(samples, ask->y)
-                                    : g_strdup_printf("the results have no metric '%s'%s", name, hint);
+    g_autofree char *cause =
+        exists ? unmeasured_message(samples, ask->y) : g_strdup_printf("the results have no metric '%s'%s", name, hint);
     g_autofree char *fault = g_strconcat("--metric: ", cause, NULL);
 
     ask->fault = g_intern_string(fault);

@@ -24,10 +24,9 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names,
-    { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_longest_bytes copies_taken_back "
-      "retransmissions connections_broken", METRIC_NEEDS,
-      "over = connection in [protocol]" })
+METRIC_TEXTS(names, { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_longest_bytes copies_taken_back "
+                      "retransmissions connections_broken",
+                      METRIC_NEEDS, "over = connection in [protocol]" })
 
 METRIC_FACTS(names, { "connection_share", METRIC_SINCE_0_8 })
 

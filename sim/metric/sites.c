@@ -18,10 +18,10 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names,
-    { "site_bytes", METRIC_NEEDS, "sites, such as sites = 4 in [network]" },
-    { "site_upload_use_max", METRIC_NEEDS, "sites with a limit, such as site-upload = 1 Gbit/s in [network]" },
-    { "site_download_use_max", METRIC_NEEDS, "sites with a limit, such as site-download = 1 Gbit/s in [network]" })
+METRIC_TEXTS(names, { "site_bytes", METRIC_NEEDS, "sites, such as sites = 4 in [network]" },
+             { "site_upload_use_max", METRIC_NEEDS, "sites with a limit, such as site-upload = 1 Gbit/s in [network]" },
+             { "site_download_use_max", METRIC_NEEDS,
+               "sites with a limit, such as site-download = 1 Gbit/s in [network]" })
 
 METRIC_TEXTS(names, { "site_bytes site_upload_use_max site_download_use_max", METRIC_SUMMARY, SUMMARY_IF_MEASURED },
              { "site_upload_use_max site_download_use_max", METRIC_PEAK_LOAD_OF, "site link" })

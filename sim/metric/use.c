@@ -28,14 +28,14 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names,
-    { "overloaded_nodes overflowing_nodes", METRIC_NEEDS,
-      "a stream, and a limit in [network], such as upload = 10 Mbit/s" },
-    { "upload_use_max upload_use_mean", METRIC_NEEDS,
-      "a limit of the uplink in [network], such as upload = 10 Mbit/s" },
-    { "download_use_max download_use_mean", METRIC_NEEDS,
-      "a limit of the downlink in [network], such as download = 10 Mbit/s" },
-    { "processor_use_max processor_use_mean", METRIC_NEEDS,
-      "a limit of the processor in [network], such as processing = 1 ms" })
+             { "overloaded_nodes overflowing_nodes", METRIC_NEEDS,
+               "a stream, and a limit in [network], such as upload = 10 Mbit/s" },
+             { "upload_use_max upload_use_mean", METRIC_NEEDS,
+               "a limit of the uplink in [network], such as upload = 10 Mbit/s" },
+             { "download_use_max download_use_mean", METRIC_NEEDS,
+               "a limit of the downlink in [network], such as download = 10 Mbit/s" },
+             { "processor_use_max processor_use_mean", METRIC_NEEDS,
+               "a limit of the processor in [network], such as processing = 1 ms" })
 
 METRIC_TEXTS(names, { "upload_use_max download_use_max", METRIC_PEAK_LOAD_OF, "access link" },
              { "processor_use_max", METRIC_PEAK_LOAD_OF, "processor" },

@@ -18,8 +18,8 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_TEXTS(names,
-    { "weight_ratio weight_two_thirds_ms weight_two_thirds_share", METRIC_NEEDS, "weights = FILE in [overlay]" })
+METRIC_TEXTS(names, { "weight_ratio weight_two_thirds_ms weight_two_thirds_share", METRIC_NEEDS,
+                      "weights = FILE in [overlay]" })
 
 METRIC_TEXTS(names, { "weight_ratio", METRIC_FILE_NAME, "weight-reached" })
 

@@ -232,9 +232,10 @@ static void note_overlapping_keys(const Variant *variant)
         size_t size = value_size(key->type);
         for (const Param *next = variant->params; next->type; next++)
             if (next->offset > key->offset && next->offset < key->offset + size)
-                g_printerr("note: in the plug-in's kind '%s', the keys '%s' and '%s' overwrite each other, so results "
-                           "can be wrong; give the field of '%s' the C type of its key, with %zu bytes (core/param.h)\n",
-                           variant->name, key->name, next->name, key->name, size);
+                g_printerr(
+                    "note: in the plug-in's kind '%s', the keys '%s' and '%s' overwrite each other, so results "
+                    "can be wrong; give the field of '%s' the C type of its key, with %zu bytes (core/param.h)\n",
+                    variant->name, key->name, next->name, key->name, size);
     }
 }
 

@@ -21,7 +21,8 @@ static void columns_explain_words(const Summary *summary, const GPtrArray *colum
             const SummaryCell *cell = summary_cell(column, row);
             const SummaryRow *id = summary_row(summary, row);
             if (cell->is_empty)
-                glossary_explain_empty(summary->samples, id->variant, id->point, column->metric, cell->value, footnotes);
+                glossary_explain_empty(summary->samples, id->variant, id->point, column->metric, cell->value,
+                                       footnotes);
             else if (column->has_intervals && cell->interval)
                 glossary_explain(cell->interval, footnotes);
         }

@@ -288,12 +288,14 @@ static char *same_nodes_text(const Vocabulary *words, const char *word, const En
         if (!is_number)
             return g_strdup_printf("unknown key; write members = %s", value);
         return g_strdup_printf("unknown key; write members = %s..%s for node %s, or members = %s for so many "
-                               "random nodes", value, value, value, value);
+                               "random nodes",
+                               value, value, value, value);
     }
 
     if (nodes && nodes->type == PARAM_NODES && is_number && g_str_equal(word, "members"))
         return g_strdup_printf("unknown key; write nodes = random(%s) for so many random nodes, or nodes = %s for "
-                               "node %s", value, value, value);
+                               "node %s",
+                               value, value, value);
     return NULL;
 }
 
