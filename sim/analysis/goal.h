@@ -13,6 +13,7 @@ typedef struct {
     GArray *own;      /* of Sample */
     GArray *baseline; /* the same for the variant Expect.against; NULL if there is none */
     Exposure exposure;
+    double unseen_interruption; /* for a goal on the interruption, see interruption_unseen_cost(); else 0 */
 } GoalRuns;
 
 void goal_runs_clear(GoalRuns *runs);

@@ -67,7 +67,8 @@ double printed_imprecision(sqlite3 *db, const Plan *plan)
     samples_add_zeros(samples, metric);
     Estimate mean = samples_reported(samples, 0, 0, metric);
     double wanted = plan->precision * (measure_is_share(metric) ? 1 : fabs(mean.value));
-    double width = estimate_half_width(&mean), excess = width == 0 ? 0 : width / wanted;
+    bool is_always_zero = wanted == 0 && mean.variance == 0;    /* no number of runs gives it a relative precision */
+    double width = estimate_half_width(&mean), excess = width == 0 || is_always_zero ? 0 : width / wanted;
     return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
 }
 

@@ -8,7 +8,7 @@ from by_hand import expect, metrics, scenario
 from interruption_check import check_scenario
 from lab import check, end, equal, run
 
-NAMES = "interruption_ms", "interruption_open", "interruption_limit_ms"
+NAMES = "interruption_ms", "interruption_open", "interruption_limit_ms", "interruption_final_loss"
 RELAY = "[failure f] kind = crash; nodes = 1; at = 3.5 s"
 OUTAGE = RELAY + "; recover-after = 3 s"
 PAUSE = "[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s"
@@ -16,7 +16,7 @@ PAUSE = "[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s"
 
 def has_no_value(what, text):
     found = metrics(text)
-    equal([found.get(name) for name in NAMES], [None] * 3, what)
+    equal([found.get(name) for name in NAMES], [None] * len(NAMES), what)
 
 
 def one_stream():
@@ -63,6 +63,20 @@ def the_ends_of_the_stream():
            OUTAGE + "[failure g] kind = crash; nodes = 0; at = 0 s; recover-after = 1.5 s", interruption_ms=3000)
 
 
+def the_final_loss():
+    long = RELAY + "[workload w] publications = 104 [failure f]"
+    expect("one of three receivers stays cut off", RELAY + "; nodes = 3 [overlay] nodes = 5",
+           interruption_final_loss=1 / 3, interruption_final_error=0, interruption_open=1)
+    expect("four whole publications at the end are a recovery", long + "recover-after = 96 s",
+           interruption_ms=96000, interruption_final_loss=0, interruption_open=0)
+    expect("7 missed of the last 10 are within five errors", long + "recover-after = 97 s",
+           interruption_final_loss=0.7, interruption_final_error=(0.7 * 0.3 / 10) ** 0.5, interruption_open=0)
+    expect("8 of them are not", long + "recover-after = 98 s", interruption_final_loss=0.8, interruption_open=1)
+    expect("a final loss of 1 % counts as recovered",
+           RELAY + "; nodes = 100 [overlay] nodes = 102 [network] latency = 1 ms",
+           interruption_ms=60, interruption_final_loss=0.01, interruption_open=0)
+
+
 def several_sources():
     in_turn = "[overlay] nodes = 4 [workload w] source = 0, 1"
     expect("the stream goes on while one source is up", in_turn + RELAY + "; nodes = 0",
@@ -77,7 +91,7 @@ def several_streams():
     expect("the slow workload misses 2 × 1 s, and the fast one 11 × 0.25 s",
            fast + RELAY + "; at = 3.1 s; recover-after = 2.8 s", interruption_ms=2750)
     expect("a workload that ends during the outage leaves it open", fast + "; publications = 20" + OUTAGE,
-           interruption_ms=3000, interruption_open=1)
+           interruption_ms=3000, interruption_open=1, interruption_final_loss=1)
 
     groups = ("[overlay] nodes = 5 [group near] members = 1, 2; overlay = all "
               "[group far] members = 2, 4; overlay = all [workload w] group = near "
@@ -122,11 +136,12 @@ one_stream()
 receivers_that_go_down()
 without_damage()
 the_ends_of_the_stream()
+the_final_loss()
 several_sources()
 several_streams()
 random_intervals()
 erasure_codes()
 same_on_all_paths()
-for name in "stall", "chance-loss", "low-level":
+for name in "stall", "chance-loss", "low-level", "lasting-under-loss", "few-publications":
     check_scenario(name, 1)
 end()

@@ -14,6 +14,9 @@
 #include "report/judge/expectation.h"
 #include "report/judge/winner.h"
 #include "report/stored/absence.h"
+#include "report/stored/final_losses.h"
+#include "report/stored/headline.h"
+#include "report/stored/interruption_interval.h"
 #include "report/stored/lower_bound.h"
 #include "report/stored/validity.h"
 #include "scenario/hint/metrics.h"
@@ -66,6 +69,13 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
     if (base >= 0)
         runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
     runs.exposure = samples_exposure(samples, v, p, goal->metric);
+
+    if (is_interruption(goal->metric)) {
+        Expect ratio = { .metric = HEADLINE_OF_FAILURE };
+        g_auto(GoalRuns) ratios = runs_for(tuning, setting, &ratio, from);
+        Estimate delivered = goal_estimate(&ratio, &ratios, SAMPLES_CONFIDENCE);
+        runs.unseen_interruption = interruption_unseen_cost(samples, (RowId){ v, p }, delivered);
+    }
     return runs;
 }
 
@@ -189,9 +199,22 @@ static double setting_mean(const void *data, const char *metric)
     return mean_of(runs->tuning, runs->setting, metric).value;
 }
 
+static bool is_still_growing(const Tuning *tuning, const Candidate *setting, const char *metric)
+{
+    RowId row;
+    if (!is_interruption(metric) || !tuning_find_row(tuning, setting, &row.variant, &row.point))
+        return false;
+
+    g_auto(GoalRuns) runs = runs_for(tuning, setting, &(Expect){ .metric = (char *)metric }, 0);
+    return final_losses_persist(final_losses_of_runs(tuning->samples, row, runs.own));
+}
+
 static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
-    return expectation_needs_end(goal) && time_lacks_end(goal->metric, setting_mean, &(SettingRuns){ tuning, setting });
+    if (!expectation_needs_end(goal))
+        return false;
+    return time_lacks_end(goal->metric, setting_mean, &(SettingRuns){ tuning, setting }) ||
+           is_still_growing(tuning, setting, goal->metric);
 }
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)

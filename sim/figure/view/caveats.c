@@ -244,7 +244,7 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
         return caveat_condition(samples, cell->variant, cell->point, plot_cell_name(cell, metric));
     if (marks & 1U << MARK_UNTIL_RESTART)
         return "counted only until a restart";
-    return marks & 1U << MARK_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
+    return marks & MARKS_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
 }
 
 void view_explain_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)

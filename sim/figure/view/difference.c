@@ -63,7 +63,9 @@ static const char *why_not_comparable(Obstacle obstacle)
     if (obstacle == OBSTACLE_CATCH_UP)
         return OBSTACLE_CATCH_UP_REASON;
     if (obstacle == OBSTACLE_LENIENT)
-        return "one of the two counts much later deliveries as on time";
+        return "the smaller interruption may come only from a more generous limit of lateness";
+    if (obstacle == OBSTACLE_SHORTER_STREAM)
+        return OBSTACLE_SHORTER_STREAM_REASON;
     return obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
                                      : "the variant with the higher rate completes less";
 }

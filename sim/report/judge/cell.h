@@ -19,6 +19,7 @@ typedef enum {
     MARK_DELIVERED_ONLY,
     MARK_PARTIAL,
     MARK_SOME_RUNS,
+    MARK_UNDEFINED_RUNS,
     MARK_UNTIL_RESTART,
     MARK_CUT_OFF,
     MARK_UNENDED,
@@ -39,7 +40,8 @@ typedef enum {
 
 enum {
     MARKS_PARTIAL = 1U << MARK_DELIVERED_ONLY | 1U << MARK_PARTIAL,
-    MARKS_NOT_COMPARABLE = MARKS_PARTIAL | 1U << MARK_SOME_RUNS | 1U << MARK_UNTIL_RESTART,
+    MARKS_SOME_RUNS = 1U << MARK_SOME_RUNS | 1U << MARK_UNDEFINED_RUNS,
+    MARKS_NOT_COMPARABLE = MARKS_PARTIAL | MARKS_SOME_RUNS | 1U << MARK_UNTIL_RESTART,
     MARKS_AFTER_NUMBER = MARKS_NOT_COMPARABLE | 1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM,
 };
 
@@ -69,7 +71,8 @@ bool cell_is_median(const Samples *samples, const char *metric);
 /* The upper median of the longest drops in ms.  A drop without an end is the longest. */
 JudgedCell cell_of_drop(const Samples *samples, guint variant, guint point);
 
-/* False if one of the two cells is a lower bound, or has a drop that never ends. */
+/* False if one of the two cells is a lower bound, or has a drop that never ends.  A growing interruption is complete
+ * for its stream, so it has a difference. */
 bool cells_have_difference(const Samples *samples, guint variant, guint against, guint point, const char *metric);
 
 guint marks_of_row(const Samples *samples, guint variant, guint point);

@@ -6,77 +6,96 @@
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/stored/headline.h"
-#include "report/stored/settings.h"
-#include "report/stored/validity.h"
+#include "report/stored/latencies.h"
+#include "report/stored/row_facts.h"
 
-#define LIMIT "interruption_limit_ms"
-#define OPEN "interruption_open"
+/* ---- the runs behind a mark ---- */
 
-/* With a factor of 4, links that are three times slower would win. */
-enum { LENIENT_FACTOR = 2 };
+/* Returns a text such as "4 of 10 runs"; NULL if there are none.  Free it. */
+typedef char *RunsText(const Samples *samples, guint variant);
 
-bool is_interruption(const char *metric)
+static char *count_text(size_t count, size_t all)
 {
-    return g_str_equal(metric, HEADLINE_INTERRUPTION) && measure_is_built_in(metric);
+    if (!count)
+        return NULL;
+    if (all == 1)
+        return g_strdup("the run");
+
+    g_autofree char *some = measure_count((double)count);
+    g_autofree char *runs = measure_count((double)all);
+    return g_strdup_printf("%s of %s runs", some, runs);
 }
 
-/* ---- runs in which it still grows ---- */
-
-/* Returns a text such as `4 of 10 runs of "tree"`; NULL if there are none.  Free it. */
 static char *growing_runs(const Samples *samples, guint variant)
 {
-    guint growing = 0;
+    size_t growing = 0;
     size_t all = 0;
     for (guint point = 0; point < samples->points->len; point++) {
-        growing += validity_unended_runs(samples, variant, point, HEADLINE_INTERRUPTION);
-        all += samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count;
-    }
-    if (!growing)
-        return NULL;
+        FinalLosses losses = final_losses_of_row(samples, (RowId){ variant, point });
+        all += losses.runs;
+        if (!final_losses_persist(losses))
+            continue;
 
-    g_autofree char *some = measure_count(growing);
-    g_autofree char *runs = measure_count((double)all);
-    g_autoptr(GString) text = g_string_new("the run");
-    if (all > 1)
-        g_string_printf(text, "%s of %s runs", some, runs);
-    if (samples->variants->len > 1)
-        g_string_append_printf(text, " of \"%s\"", samples_label(samples, variant));
-    return table_clean(text->str);
+        /* Noise hides which of the runs have recovered. */
+        if (losses.lasting > losses.open && losses.runs > 1)
+            return g_strdup("the mean");
+        growing += MAX(losses.open, losses.lasting);
+    }
+    return count_text(growing, all);
+}
+
+static char *undefined_runs(const Samples *samples, guint variant)
+{
+    size_t undefined = 0;
+    size_t all = 0;
+    for (guint point = 0; point < samples->points->len; point++) {
+        size_t runs = row_facts(samples, variant, point)->runs;
+        size_t measured = samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count;
+        if (measured) {
+            undefined += runs - measured;
+            all += runs;
+        }
+    }
+    return count_text(undefined, all);
+}
+
+/* Returns a text such as `4 of 10 runs of "tree" and 1 of 10 runs of "mesh"`.  Free it. */
+static char *list_runs(const Samples *samples, RunsText *runs_of)
+{
+    enum { MAX_NAMED = 8 };
+    g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
+    for (guint variant = 0; variant < samples->variants->len; variant++) {
+        g_autofree char *runs = runs_of(samples, variant);
+        if (!runs)
+            continue;
+
+        g_autofree char *named = g_strdup_printf("%s of \"%s\"", runs, samples_label(samples, variant));
+        g_ptr_array_add(parts, table_clean(samples->variants->len > 1 ? named : runs));
+    }
+
+    if (!parts->len || parts->len > MAX_NAMED)
+        return g_strdup("at least one run");
+    return layout_list(parts);
 }
 
 char *interruption_growing_text(const Samples *samples)
 {
-    enum { MAX_NAMED = 8 };
-    g_autoptr(GPtrArray) counts = g_ptr_array_new_with_free_func(g_free);
-    for (guint variant = 0; variant < samples->variants->len; variant++) {
-        char *count = growing_runs(samples, variant);
-        if (count)
-            g_ptr_array_add(counts, count);
-    }
-    if (!counts->len || counts->len > MAX_NAMED)
-        return g_strdup("Still growing when the stream ended, in at least one run.");
+    g_autofree char *runs = list_runs(samples, growing_runs);
+    return g_strdup_printf("Still growing when the stream ended, in %s.", runs);
+}
 
-    g_autofree char *list = layout_list(counts);
-    return g_strdup_printf("Still growing when the stream ended, in %s.", list);
+char *interruption_undefined_text(const Samples *samples)
+{
+    g_autofree char *runs = list_runs(samples, undefined_runs);
+    return g_strdup_printf("The mean leaves out %s, where the interruption is undefined. If the stream is short or "
+                           "unsteady before the failure, the other runs can be far off too.", runs);
 }
 
 /* ---- limits of lateness ---- */
 
 static double limit_of(const Samples *samples, RowId row)
 {
-    return measure_is_built_in(LIMIT) ? samples_named(samples, row.variant, row.point, LIMIT).value : NAN;
-}
-
-static bool has_deadline(const Samples *samples, RowId row)
-{
-    const char *deadline = settings_value(settings_of(samples, row.variant, row.point), "scenario", "deadline");
-    return deadline && !g_str_equal(deadline, "off");
-}
-
-/* A deadline that the user has written is not questioned. */
-bool interruption_is_lenient(const Samples *samples, RowId row, RowId rival)
-{
-    return !has_deadline(samples, row) && limit_of(samples, row) > LENIENT_FACTOR * limit_of(samples, rival);
+    return samples_named(samples, row.variant, row.point, INTERRUPTION_LIMIT).value;
 }
 
 static RowId row_at(const Samples *samples, guint i)
@@ -88,8 +107,8 @@ static void explain_replaced_metric(GPtrArray *footnotes)
 {
     ResultNotice *note =
         notices_add(footnotes, NOTICE_FOOTNOTE,
-                    "The study's own metric \"" OPEN "\" replaces the built-in one. So an interruption "
-                    "that is still growing has no mark, and can win a comparison or meet a goal.");
+                    "The study's own metric \"" INTERRUPTION_OPEN "\" replaces the built-in one. So an interruption "
+                    "that is still growing may lack its mark, or meet a goal.");
     note->advice = g_strdup("Give your metric another name.");
 }
 
@@ -98,7 +117,7 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
     bool with_deadline = false;
     bool without_deadline = false;
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        bool is_set = has_deadline(samples, row_at(samples, i));
+        bool is_set = row_deadline(samples, row_at(samples, i)) != SIM_NEVER;
         with_deadline |= is_set;
         without_deadline |= !is_set;
     }
@@ -108,7 +127,7 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
                 "interruption is 2" NO_BREAK "s. Late means after %s%s%s.",
                 with_deadline ? "the deadline" : "", with_deadline && without_deadline ? ", or else after " : "",
                 without_deadline ? "about 4 times the mean latency before the failure" : "");
-    if (!measure_is_built_in(OPEN))
+    if (!measure_is_built_in(INTERRUPTION_OPEN))
         explain_replaced_metric(footnotes);
 }
 
@@ -132,7 +151,7 @@ void interruption_explain_limits(const Samples *samples, GPtrArray *footnotes)
     g_autofree char *line = common_deadline(samples);
     ResultNotice *note = notices_add(
         footnotes, NOTICE_FOOTNOTE,
-        "One row is over twice as slow as another before the failure, so fewer of its deliveries count as late. Its "
-        "interruption can look too good.");
+        "A slower row has a more generous limit of lateness. Its smaller interruption wins only if it also delivers "
+        "more within that limit.");
     note->advice = g_strdup_printf("To give all the same limit, write \"%s\" in [scenario].", line);
 }

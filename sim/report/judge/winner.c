@@ -3,9 +3,10 @@
 
 #include "core/metric_text.h"
 #include "report/judge/departures.h"
-#include "report/judge/interruption.h"
+#include "report/judge/interruption_lead.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
+#include "report/stored/final_losses.h"
 #include "report/stored/work.h"
 
 static double count_in(const Samples *samples, RowId row, const char *metric, const char *sender)
@@ -61,7 +62,7 @@ static bool order_rows(const Finding *finding, RowId *low, RowId *high)
 static bool is_worse_despite_advantage(const Samples *samples, const Finding *finding)
 {
     RowId low, high;
-    if (!prefers_lower(finding->metric) || !order_rows(finding, &low, &high))
+    if (is_interruption(finding->metric) || !prefers_lower(finding->metric) || !order_rows(finding, &low, &high))
         return false;
 
     JudgedCell smaller = cell_judge(samples, low.variant, low.point, finding->metric);
@@ -107,18 +108,27 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
     return gains_rate_with_less_work(samples, finding) ? OBSTACLE_LESS_WORK : OBSTACLE_NONE;
 }
 
-static bool gains_from_lenient_limit(const Samples *samples, const Finding *finding)
+static bool has_smaller_interruption(const Finding *finding, RowId *winner, RowId *rival)
 {
-    RowId low, high;
-    return is_interruption(finding->metric) && order_rows(finding, &low, &high) &&
-           interruption_is_lenient(samples, low, high);
+    return is_interruption(finding->metric) && order_rows(finding, winner, rival) && finding_winner(finding) != WINNER_UNCLEAR;
 }
 
 Obstacle finding_obstacle(const Samples *samples, const Finding *finding)
 {
+    RowId winner, rival;
     Obstacle obstacle = obstacle_of_values(samples, finding);
-    bool has_verdict = obstacle == OBSTACLE_NONE || obstacle == OBSTACLE_TOO_GOOD;
-    return has_verdict && gains_from_lenient_limit(samples, finding) ? OBSTACLE_LENIENT : obstacle;
+    if (obstacle != OBSTACLE_NONE || !has_smaller_interruption(finding, &winner, &rival))
+        return obstacle;
+
+    if (lead_has_shorter_stream(samples, winner, rival))
+        return OBSTACLE_SHORTER_STREAM;
+    return lead_has_lenient_limit(samples, winner, rival) ? OBSTACLE_LENIENT : OBSTACLE_NONE;
+}
+
+bool finding_is_provisional(const Samples *samples, const Finding *finding)
+{
+    RowId winner, rival;
+    return has_smaller_interruption(finding, &winner, &rival) && lead_is_shrinking(samples, winner, rival);
 }
 
 static Winner winner_of_test(const Finding *finding)

@@ -14,12 +14,14 @@ typedef enum {
     OBSTACLE_LESS_WORK, /* the row with the higher rate completes less */
     OBSTACLE_CATCH_UP,  /* departures are left out, but only one row serves the nodes that return */
     OBSTACLE_TOO_GOOD,  /* the worse value can only look too good, so the test still decides */
-    OBSTACLE_LENIENT,   /* the row with the smaller interruption has a much larger limit of lateness */
+    OBSTACLE_LENIENT,   /* the smaller interruption may come only from a larger limit of lateness */
+    OBSTACLE_SHORTER_STREAM, /* it is still growing, and has had less time to grow */
 } Obstacle;
 
 Obstacle finding_obstacle(const Samples *samples, const Finding *finding);
 
 #define OBSTACLE_CATCH_UP_REASON "only one of the two also delivers to restarted nodes, which takes longer"
+#define OBSTACLE_SHORTER_STREAM_REASON "the smaller interruption is still growing, and its stream ends sooner after the failure"
 #define OBSTACLE_TOO_GOOD_LEGEND \
     "A value that can only look too good can still lose to a smaller one without a mark, by an unknown amount."
 
@@ -42,3 +44,9 @@ typedef enum {
 
 /* For a finding without an obstacle, or with OBSTACLE_TOO_GOOD. */
 Winner finding_winner(const Finding *finding);
+
+/* For a finding without an obstacle: true if it has a winner, whose interruption may overtake that of its rival. */
+bool finding_is_provisional(const Samples *samples, const Finding *finding);
+
+#define WINNER_SO_FAR "so far"
+#define WINNER_SO_FAR_MEANING "the smaller interruption is still growing, so a longer stream may reverse the order."

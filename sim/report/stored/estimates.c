@@ -7,6 +7,9 @@
 #include <string.h>
 
 #include "report/stored/estimator.h"
+#include "report/stored/final_losses.h"
+#include "report/stored/headline.h"
+#include "report/stored/interruption_interval.h"
 #include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
@@ -105,6 +108,12 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
     doubt_mark(samples, variant, point, metric, &cell.mean);
     cell.pooled.few_runs = cell.mean.few_runs;
     cell.pooled.cut = cell.pooled.count && validity_cuts_cost(samples, variant, point, name);
+
+    if (is_interruption(name)) {
+        Estimate ratio = samples_named(samples, variant, point, HEADLINE_OF_FAILURE);
+        double unseen_cost = interruption_unseen_cost(samples, (RowId){ variant, point }, ratio);
+        cell.mean = interruption_interval(cell.mean, unseen_cost);
+    }
     return cell;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/lower_bound.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "core/declared.h"
@@ -12,6 +13,15 @@
 double metric_in_result(const void *runs, const char *metric)
 {
     return result_metric(runs, metric);
+}
+
+double metric_in_stored_run(const void *runs, const char *metric)
+{
+    const RunOfRow *run = runs;
+    int index = samples_find(run->samples->metrics, metric);
+    if (index < 0)
+        return NAN;
+    return samples_at(run->samples, run->row.variant, run->row.point, (guint)index, run->replication);
 }
 
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)

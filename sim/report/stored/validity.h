@@ -36,7 +36,7 @@ bool validity_has_failures(const Samples *samples);
 /* True if the runs have sampled too few random crashes to show their cost. */
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
 
-/* True for the length of a gap or outage that had not ended in some run. */
+/* True for the length of a gap or outage that had not ended in some run, and for a mean interruption that still grows. */
 bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* Returns the number of runs with time_lacks_end(). */

@@ -119,6 +119,8 @@ static void explain_obstacle(const Samples *samples, const Finding *finding, Obs
         table_note(table, "", OBSTACLE_TOO_GOOD_LEGEND);
     if (obstacle == OBSTACLE_CATCH_UP)
         table_note(table, "", "Values are not compared where " OBSTACLE_CATCH_UP_REASON ".");
+    if (obstacle == OBSTACLE_SHORTER_STREAM)
+        table_note(table, "", "Values are not compared where " OBSTACLE_SHORTER_STREAM_REASON ".");
     if (obstacle == OBSTACLE_LENIENT) {
         g_autoptr(GPtrArray) notes = notices_new();
         interruption_explain_limits(samples, notes);
@@ -174,6 +176,7 @@ typedef struct {
     bool has_test;
     bool has_too_few_pairs;
     bool may_be_chance;
+    bool is_provisional;
 } Tests;
 
 static void tests_add(Tests *tests, const Samples *samples, const ComparedQuantity *quantity, const Finding *finding)
@@ -189,6 +192,7 @@ static void tests_add(Tests *tests, const Samples *samples, const ComparedQuanti
     tests->has_test |= !finding->exact;
     tests->has_too_few_pairs |= is_constant && finding_winner(finding) == WINNER_UNCLEAR;
     tests->may_be_chance |= !is_constant && finding_may_be_chance(finding);
+    tests->is_provisional |= finding_is_provisional(samples, finding);
 }
 
 static void explain_tests(const DifferenceTable *content, const Tests *tests, Table *table)
@@ -205,6 +209,8 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
     else if (tests->pairs.most)
         table_note(table, "", "Nothing random affects these differences, so they need no test.");
 
+    if (tests->is_provisional)
+        table_note(table, "", "\"So far\" means that " WINNER_SO_FAR_MEANING);
     if (tests->may_be_chance)
         table_note(table, "", FINDING_CHANCE_LEGEND);
     if (tests->has_too_few_pairs) {

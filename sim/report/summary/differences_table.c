@@ -202,7 +202,10 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
         return g_strdup("unclear");
     if (winner == WINNER_NEITHER)
         return g_strdup("neither");
-    return winner_name(content, finding->rows, winner);
+
+    g_autofree char *name = winner_name(content, finding->rows, winner);
+    bool is_provisional = finding_is_provisional(content->samples, finding);
+    return g_strjoin(" ", name, is_provisional ? WINNER_SO_FAR : NULL, NULL);
 }
 
 static void add_row(Table *table, const DifferenceTable *content, Columns has, const ComparedQuantity *quantity,

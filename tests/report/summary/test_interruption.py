@@ -8,7 +8,7 @@ from pathlib import Path
 
 from by_hand import scenario
 from document_reader import markdown_notes, markdown_tables, number
-from lab import banyan, check, end, equal, query, text
+from lab import ask, banyan, check, end, equal, query, text, write
 
 RELAY = "[failure f] kind = crash; nodes = 1; at = 3.5 s"
 TREE = "[overlay] kind = kary-tree; arity = 2; nodes = 15 [protocol] kind = tree"
@@ -16,6 +16,9 @@ GOAL = "[expect goal] metric = {}; op = {}; value = {}"
 
 # A crash cuts off the other nodes only if it hits node 1.
 SOMETIMES = "[scenario] replications = 12 [failure f] kind = crash; count = 1; at = 3.5 s"
+
+# One of three receivers misses the last 6 s, or all of them do.
+FEW_OR_ALL = RELAY + "[overlay] nodes = 5 [variant few] failure.f.nodes = 3 [variant all] label = all"
 
 
 def document(keys, *options):
@@ -67,34 +70,93 @@ def rare_damage_counts():
     equal(verdicts()[0], ["back"], "a lower bound loses to a smaller value")
 
 
-def a_lower_bound_never_wins():
-    document(RELAY + "[overlay] nodes = 5 [variant few] failure.f.nodes = 3 "
-             "[variant all] failure.f.recover-after = 3 s")
-    equal(verdicts()[0], ["not comparable"], "more than 2 s is not better than 3 s")
+def a_growing_value_can_win():
+    document(FEW_OR_ALL)
+    equal(verdicts()[0], ["few"], "of two growing values, the smaller one wins")
+    compared, = ask("run", "s.ini", "-o", "out", "--metric", "interruption_ms")["comparisons"]
+    equal(round(compared["difference"]), 4000, "the exports have their difference")
+
+    document(FEW_OR_ALL + "; failure.f.recover-after = 3 s")
+    found, shown = verdicts()
+    check(found == ["few so far"] and '"So far"' in shown, "a growing 2 s beats a final 3 s, for the time being", shown)
 
 
-def an_own_metric_that_hides_the_mark_is_named():
+def a_shorter_stream_gains_nothing():
+    for keys, wanted, what in (
+            ("workload.w.publications = 9", "not comparable", "a growing value does not win against a longer stream"),
+            ("failure.f.at = 5.5 s", "not comparable", "nor against an earlier failure"),
+            ("workload.w.publications = 9; failure.f.recover-after = 2 s", "b", "a value that has ended does"),
+            ("workload.w.publications = 12; failure.f.nodes = 3", "b", "so does a growing one with the longer stream"),
+            ("workload.w.publications = 5; workload.w.interval = 2 s; failure.f.nodes = 3", "b",
+             "a lower rate does not shorten the stream")):
+        document(RELAY + "[overlay] nodes = 5 [variant a] label = a [variant b] " + keys)
+        equal(verdicts()[0], [wanted], what)
+
+
+def without_final_losses_an_open_run_decides():
+    """The results of 1.4.0 lack them too."""
+    shown = document(FEW_OR_ALL + "[metric interruption_final_loss] of = publications_skipped; per = publications")
+    equal(interruptions(shown), [">2.00", ">6.00"], "an open run gives the mark")
+    equal(verdicts()[0], ["few so far"], "and a marked winner may still be overtaken")
+
+
+def an_own_metric_that_hides_open_runs_is_named():
     for name in "interruption_open", "my_open":
         shown = document(RELAY + f"[metric {name}] of = deliveries; per = publications")
         is_marked = interruptions(shown)[0].startswith(">")
         is_named = any(name in note for note in markdown_notes(shown))
-        equal((is_marked, is_named), (name == "my_open", name != "my_open"), f"[metric {name}]: a mark, or else a note")
+        equal((is_marked, is_named), (True, name != "my_open"), f"[metric {name}]: the mark stays")
+
+
+def loss_hides_no_lasting_outage():
+    """The crash cuts off 2 of 61 receivers for the last 100 s."""
+    file = scenario("[scenario] deadline = 1 s; replications = 10 [network] loss = 1 %" + TREE +
+                    "[overlay] nodes = 63 [workload w] interval = 100 ms; publications = 1200" +
+                    RELAY + "; nodes = 15; at = 20 s" + GOAL.format("interruption_ms", "le", 60000) +
+                    "[variant broken] label = broken [variant repaired] protocol.repair = grandparent; "
+                    "protocol.recover = yes; protocol.retry = 100 ms")
+    done = banyan("run", file, "-o", "out", "--fresh", "-j", 1, "--format", "md")
+    (mean,), = query("out")("SELECT avg(value) FROM metric JOIN run ON id = run "
+                            "WHERE name = 'interruption_ms' AND variant = 'broken'")
+    check(abs(mean / (100000 * 2 / 61) - 1) < 0.2, "a lasting outage shows under loss", mean)
+    equal([cell[0] == ">" for cell in interruptions(done.stdout)], [True, False], "only the broken tree has the mark")
+    equal(verdicts()[0], ["repaired"], "and the repaired one wins")
+
+
+def the_runs_together_show_a_lasting_loss():
+    """Each publication reaches 10 of 50 receivers no more, but a lost first copy costs all of them."""
+    write("tree.txt", "0 1\n" + "".join(f"{1 if node < 42 else 2} {node}\n" for node in range(2, 52)))
+    file = scenario("[scenario] replications = 10 [overlay] kind = file; path = tree.txt [network] loss = 20 % "
+                    "[workload w] publications = 300" + RELAY + "; nodes = 2; at = 99.5 s" +
+                    GOAL.format("interruption_ms", "le", 1000000) + "[variant plain] label = plain "
+                    "[variant back] failure.f.recover-after = 2 s")
+    done = banyan("run", file, "-o", "out", "--fresh", "-j", 1)
+    equal(query("out")("SELECT max(value) FROM metric WHERE name = 'interruption_open'"), [(0,)], "no run is open")
+    check(done.returncode == 3 and "still growing" in done.stderr, "but the goal fails", done.stderr)
 
 
 def a_generous_limit_never_wins():
     """With 300 ms per hop, the limit is over 1.8 s, so only the first paused publication is late."""
     keys = ("[failure f] kind = pause; nodes = 1; at = 3.5 s; until = 6.5 s "
             "[variant near] network.latency = 10 ms [variant far] network.latency = 300 ms")
-    near, far = numbers(shown := document(keys))
+    near, far = numbers(document(keys))
     found, compared = verdicts()
     check(far < near == 3 and found == ["not comparable"], "the slow variant looks better, but does not win", compared)
 
-    lines = [re.findall(r'"(deadline = .*?)"', " ".join(banyan(*words).stdout.split()))
-             for words in (["run", "s.ini", "-o", "out"], ["compare", "out"])]
-    check(lines[0] and lines[0] == lines[1], "run and compare give the same deadline", (lines, shown))
+    line, = re.findall(r'"(deadline = .*?)"', " ".join(text("compare", "out").split()))
+    near, far = numbers(document(keys + "[scenario] " + line))
+    check(0 < near <= far, "with the advised deadline, the slow variant no longer looks better", (near, far))
 
-    near, far = numbers(document(keys + "[scenario] " + lines[0][0]))
-    check(0 < near <= far, "with that line, the slow variant no longer looks better", (near, far))
+
+def a_slower_winner_must_deliver_more():
+    document("[overlay] nodes = 2 [failure f] kind = spike; extra = 200 ms; at = 3.5 s; until = 6.5 s "
+             "[variant near] network.latency = 50 ms [variant far] network.latency = 80 ms")
+    equal(verdicts()[0], ["not comparable"], "280 ms does not beat 250 ms, although only the second is late")
+
+    for rival, what in ("1", "a much slower variant wins if it delivers more"), ("0", "also against a dead source"):
+        document(RELAY + f"[variant near] failure.f.nodes = {rival} "
+                 "[variant far] network.latency = 100 ms; failure.f.nodes = 2")
+        equal(verdicts()[0], ["far"], what)
 
 
 def the_source_has_one_overall_ratio():
@@ -113,6 +175,23 @@ def an_empty_cell_names_its_cause():
           "each row says why it has no interruption")
     check("no receiver" in markdown_tables(shown)[1].rows[-1], "the last row says it once, in an earlier column", shown)
     check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
+
+
+def the_column_stays_without_a_value():
+    shown = document(RELAY + "; at = 30 ms")
+    check(interruptions(shown) == ["undefined"] and '"Undefined"' in shown, "an early failure keeps the column", shown)
+
+    shown = document(RELAY + "; at = uniform(21 ms, 100 ms) [scenario] replications = 12 [overlay] nodes = 4 "
+                     "[network] latency = 7 ms [failure f] nodes = 2")
+    (early,), = query("out")("SELECT count(*) FROM event WHERE time_s < ?", 14 * 2 ** 22 / 1e9)
+    stars = [note for note in markdown_notes(shown) if "undefined" in note]
+    check(len(stars) == 1 and f"{early} of 12" in stars[0], "the star's note counts the runs without a value", shown)
+
+
+def a_total_failure_has_no_overall_ratio():
+    shown = document(RELAY + "[variant all] failure.f.nodes = 1, 2 [variant relay] label = relay")
+    overall = [row[1].rstrip("*") for row in markdown_tables(shown)[1].rows]
+    equal(overall, ["no receiver", f"{100 * 8 / 14:.1f}"], "the crash of all receivers does not look best")
 
 
 def a_detected_warmup_can_hide_the_failure():
@@ -166,8 +245,15 @@ def searches_need_a_recovery():
 a_stall_loses_to_a_short_outage()
 a_longer_stream_changes_nothing()
 rare_damage_counts()
-a_lower_bound_never_wins()
-an_own_metric_that_hides_the_mark_is_named()
+a_growing_value_can_win()
+a_shorter_stream_gains_nothing()
+without_final_losses_an_open_run_decides()
+an_own_metric_that_hides_open_runs_is_named()
+loss_hides_no_lasting_outage()
+the_runs_together_show_a_lasting_loss()
+a_slower_winner_must_deliver_more()
+the_column_stays_without_a_value()
+a_total_failure_has_no_overall_ratio()
 a_generous_limit_never_wins()
 the_source_has_one_overall_ratio()
 an_empty_cell_names_its_cause()
