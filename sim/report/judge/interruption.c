@@ -88,7 +88,8 @@ char *interruption_undefined_text(const Samples *samples)
 {
     g_autofree char *runs = list_runs(samples, undefined_runs);
     return g_strdup_printf("The mean leaves out %s, where the interruption is undefined. If the stream is short or "
-                           "unsteady before the failure, the other runs can be far off too.", runs);
+                           "unsteady before the failure, the other runs can be far off too.",
+                           runs);
 }
 
 /* ---- limits of lateness ---- */

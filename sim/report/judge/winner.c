@@ -110,7 +110,8 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
 
 static bool has_smaller_interruption(const Finding *finding, RowId *winner, RowId *rival)
 {
-    return is_interruption(finding->metric) && order_rows(finding, winner, rival) && finding_winner(finding) != WINNER_UNCLEAR;
+    return is_interruption(finding->metric) && order_rows(finding, winner, rival) &&
+           finding_winner(finding) != WINNER_UNCLEAR;
 }
 
 Obstacle finding_obstacle(const Samples *samples, const Finding *finding)

@@ -10,18 +10,19 @@ typedef enum {
     OBSTACLE_NONE,
     OBSTACLE_UNFINISHED, /* a value is a lower bound, or has no end */
     OBSTACLE_NO_PAIR,
-    OBSTACLE_STAR,      /* a value leaves out cases */
-    OBSTACLE_LESS_WORK, /* the row with the higher rate completes less */
-    OBSTACLE_CATCH_UP,  /* departures are left out, but only one row serves the nodes that return */
-    OBSTACLE_TOO_GOOD,  /* the worse value can only look too good, so the test still decides */
-    OBSTACLE_LENIENT,   /* the smaller interruption may come only from a larger limit of lateness */
+    OBSTACLE_STAR,           /* a value leaves out cases */
+    OBSTACLE_LESS_WORK,      /* the row with the higher rate completes less */
+    OBSTACLE_CATCH_UP,       /* departures are left out, but only one row serves the nodes that return */
+    OBSTACLE_TOO_GOOD,       /* the worse value can only look too good, so the test still decides */
+    OBSTACLE_LENIENT,        /* the smaller interruption may come only from a larger limit of lateness */
     OBSTACLE_SHORTER_STREAM, /* it is still growing, and has had less time to grow */
 } Obstacle;
 
 Obstacle finding_obstacle(const Samples *samples, const Finding *finding);
 
 #define OBSTACLE_CATCH_UP_REASON "only one of the two also delivers to restarted nodes, which takes longer"
-#define OBSTACLE_SHORTER_STREAM_REASON "the smaller interruption is still growing, and its stream ends sooner after the failure"
+#define OBSTACLE_SHORTER_STREAM_REASON \
+    "the smaller interruption is still growing, and its stream ends sooner after the failure"
 #define OBSTACLE_TOO_GOOD_LEGEND \
     "A value that can only look too good can still lose to a smaller one without a mark, by an unknown amount."
 

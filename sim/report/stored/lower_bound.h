@@ -12,7 +12,7 @@ typedef struct {
     uint32_t replication;
 } RunOfRow;
 
-MetricLookup metric_in_result; /* for one RunResult */
+MetricLookup metric_in_result;     /* for one RunResult */
 MetricLookup metric_in_stored_run; /* for one RunOfRow */
 
 /* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */

@@ -88,6 +88,18 @@ def has_right_star(cell, name, row):
     return omits <= ("*" in cell) <= (omits or may_omit)
 
 
+def has_right_bound(cell, row):
+    """The root mean square of the errors lies between their mean and their maximum."""
+    if "interruption_final_loss" not in row:
+        return cell.startswith(">") == (float(row["interruption_open"]["mean"]) > 0)
+
+    loss, error = row["interruption_final_loss"], row["interruption_final_error"]
+    factor = max(1, 3 / math.sqrt(float(loss["n"])))
+    must, may = (float(loss["max"]) > 0.01 + 1e-9 and float(loss["mean"]) > factor * float(error[field]) + 1e-9
+                 for field in ("max", "mean"))
+    return must <= cell.startswith(">") <= may
+
+
 def has_value(cell, name, row, factor):
     if name == RUNS:
         return cell in [row.get(ratio, {"n": "0"})["n"] for ratio in ("delivery_ratio", "delivery_ratio_failure")]
@@ -96,7 +108,7 @@ def has_value(cell, name, row, factor):
     if name not in row:
         return False
 
-    if name == "interruption_ms" and cell.startswith(">") != (float(row["interruption_open"]["mean"]) > 0):
+    if name == "interruption_ms" and not has_right_bound(cell, row):
         return False
 
     value = factor * float(row[name]["pooled" if name in COSTS else "mean"])
@@ -109,7 +121,8 @@ def has_interval(cell, mean, stored, factor):
         return cell == ""
 
     is_zero_share = factor == 100 and float(stored["max"]) == 0 < float(stored["ci_high"])
-    if not ends or (stored["min"] == stored["max"] and not is_zero_share):
+    may_widen = is_zero_share or stored["metric"] == "interruption_ms"
+    if not ends or (stored["min"] == stored["max"] and not may_widen):
         return bool(cell) and not re.search(r"\d", cell) and math.isclose(float(stored["min"]), float(stored["max"]))
 
     step = 0.1 if factor == 100 else number(VALUE.fullmatch(mean)["number"])[1]

@@ -133,7 +133,8 @@ def check_compare(rows):
             first, second, *rest = line[1 + has_names:]
             cells = [first, second] if has_names else [second, first]
             assert cells == [each.cells[name] + each.marks for each in (row, baselines[row.upload])], (line, row)
-            can_subtract = is_numeric(first) and is_numeric(second) and not re.search("[>*]", first + second)
+            obstacles = "[*]" if name == INTERRUPTION else "[>*]"
+            can_subtract = is_numeric(first) and is_numeric(second) and not re.search(obstacles, first + second)
             may_refuse = can_subtract and any(omits_departures(name, each) for each in (row, baselines[row.upload]))
             assert may_refuse or any(map(is_numeric, rest)) == can_subtract, line
 

@@ -112,7 +112,7 @@ def loss_hides_no_lasting_outage():
     """The crash cuts off 2 of 61 receivers for the last 100 s."""
     file = scenario("[scenario] deadline = 1 s; replications = 10 [network] loss = 1 %" + TREE +
                     "[overlay] nodes = 63 [workload w] interval = 100 ms; publications = 1200" +
-                    RELAY + "; nodes = 15; at = 20 s" + GOAL.format("interruption_ms", "le", 60000) +
+                    RELAY + "; nodes = 15; at = 20 s"
                     "[variant broken] label = broken [variant repaired] protocol.repair = grandparent; "
                     "protocol.recover = yes; protocol.retry = 100 ms")
     done = banyan("run", file, "-o", "out", "--fresh", "-j", 1, "--format", "md")
@@ -124,8 +124,8 @@ def loss_hides_no_lasting_outage():
 
 
 def the_runs_together_show_a_lasting_loss():
-    """Each publication reaches 10 of 50 receivers no more, but a lost first copy costs all of them."""
-    write("tree.txt", "0 1\n" + "".join(f"{1 if node < 42 else 2} {node}\n" for node in range(2, 52)))
+    """The crash cuts off 14 of 50 receivers.  A lost first copy costs all of them, so single runs are noisy."""
+    write("tree.txt", "0 1\n" + "".join(f"{1 if node < 38 else 2} {node}\n" for node in range(2, 52)))
     file = scenario("[scenario] replications = 10 [overlay] kind = file; path = tree.txt [network] loss = 20 % "
                     "[workload w] publications = 300" + RELAY + "; nodes = 2; at = 99.5 s" +
                     GOAL.format("interruption_ms", "le", 1000000) + "[variant plain] label = plain "
@@ -133,6 +133,9 @@ def the_runs_together_show_a_lasting_loss():
     done = banyan("run", file, "-o", "out", "--fresh", "-j", 1)
     equal(query("out")("SELECT max(value) FROM metric WHERE name = 'interruption_open'"), [(0,)], "no run is open")
     check(done.returncode == 3 and "still growing" in done.stderr, "but the goal fails", done.stderr)
+
+    tuned = json.loads(banyan("tune", file, "-o", "together", "-j", 1, "--format", "json").stdout)
+    equal([setting["verdict"] for setting in tuned["settings"]], ["misses", "meets"], "also in tune")
 
 
 def a_generous_limit_never_wins():
