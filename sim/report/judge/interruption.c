@@ -38,7 +38,7 @@ static char *growing_runs(const Samples *samples, guint variant)
 
         /* Noise hides which of the runs have recovered. */
         if (losses.lasting > losses.open && losses.runs > 1)
-            return g_strdup("the mean");
+            return g_strdup("some or all runs");
         growing += MAX(losses.open, losses.lasting);
     }
     return count_text(growing, all);
