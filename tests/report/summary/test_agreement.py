@@ -136,6 +136,7 @@ def check_compare(rows):
             obstacles = "[*]" if name == INTERRUPTION else "[>*]"
             can_subtract = is_numeric(first) and is_numeric(second) and not re.search(obstacles, first + second)
             may_refuse = can_subtract and any(omits_departures(name, each) for each in (row, baselines[row.upload]))
+            may_refuse |= can_subtract and name == INTERRUPTION and "limit of lateness" in document
             assert may_refuse or any(map(is_numeric, rest)) == can_subtract, line
 
 

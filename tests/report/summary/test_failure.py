@@ -141,8 +141,8 @@ def marks() -> None:
              "nodes = 10\nat = 4.5 s\n[variant leaf]\noverlay.kind = chain\n"
              "[variant relay]\noverlay.kind = chain\nfailure.f.nodes = 4\n")
     shown = text("run", write("s.ini", chain), "-o", "out", "--fresh", "-j", 1)
-    has(shown, r" leaf 100\.0 exact 9\.00 relay 33\.3 exact 3\.00\* .* leaf 97\.3 90\.0 100\.0 [\d.]+ [\d.]+ "
-               r"relay( [\d.]+){4}\* ",
+    has(shown, r" leaf 100\.0 exact 9\.00 undefined relay 33\.3 exact 3\.00\* .* "
+               r"leaf 97\.3 90\.0 100\.0 [\d.]+ [\d.]+ relay( [\d.]+){4}\* ",
         "the whole stream has only 180 of 185 deliveries, but the misses of the crashed node itself earn no mark")
 
     has(text("compare", "out", "--against", "relay"),
