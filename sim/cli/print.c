@@ -234,11 +234,15 @@ void print_document(const Document *document, const PrintOrder *order, const Sam
 
 bool print_is_data(const PrintOrder *order) { return print_style(order) == TABLE_PLAIN && !is_format(order, "table"); }
 
-void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const PrintOrder *order)
+void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const Baseline *baseline,
+                    const PrintOrder *order)
 {
     if (is_format(order, "none")) return;
-    g_autofree char *text =
-        (is_format(order, "csv") ? export_findings_csv : export_findings_json)(samples, findings, pooled);
+
+    bool is_csv = is_format(order, "csv");
+    g_autoptr(InTime) in_time = baseline && !is_csv ? in_time_new(samples, *baseline) : NULL;
+    g_autofree char *text = is_csv ? export_findings_csv(samples, findings, pooled)
+                                   : export_findings_json(samples, findings, pooled, in_time);
     fputs(text, stdout);
 }
 

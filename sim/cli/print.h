@@ -2,6 +2,7 @@
 /* What several commands share: running an experiment, and printing its results in the format that the user chose. */
 #pragma once
 #include "experiment/experiment.h"
+#include "report/judge/baseline.h"
 #include "report/judge/expectation.h"
 #include "report/stored/samples.h"
 #include "report/document/document.h"
@@ -29,7 +30,10 @@ TableStyle print_style(const PrintOrder *order);
 
 /* True if the format is json, csv or none; then print_findings() prints comparisons (report/export.h). */
 bool print_is_data(const PrintOrder *order);
-void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const PrintOrder *order);
+
+/* JSON also gets the field `in_time`, unless `baseline` is NULL. */
+void print_findings(const Samples *samples, const GArray *findings, const GArray *pooled, const Baseline *baseline,
+                    const PrintOrder *order);
 
 /* Returns the settings of the command line, each as "section.key=value": `first`, then the values of --set, --seed and
  * --replications.  Each argument can be NULL.  Free the list with g_strfreev(). */

@@ -192,7 +192,7 @@ static bool run(char **arguments, GError **error)
     if (print_is_data(&order)) {
         g_autoptr(GArray) findings = verification_list(DIFFERENCE_OF_MEANS, samples, pairs, chosen);
         g_autoptr(GArray) pooled = verification_list(DIFFERENCE_REPORTED, samples, pairs, chosen);
-        print_findings(samples, findings, pooled, &order);
+        print_findings(samples, findings, pooled, NULL, &order);
         return true;
     }
     g_autoptr(Document) document = verification_document(samples, pairs, chosen);

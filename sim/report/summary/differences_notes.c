@@ -2,11 +2,9 @@
 /* The notes below the tables of `compare`. */
 #include <math.h>
 
-#include "report/format/layout.h"
 #include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
-#include "report/stored/settings.h"
 #include "report/stored/sweep_scope.h"
 #include "report/stored/work.h"
 #include "report/summary/differences_private.h"
@@ -25,28 +23,20 @@ static guint explain_cell(const Samples *samples, RowId row, const char *metric,
     return marks | marks_of_row(samples, row.variant, row.point);
 }
 
+static guint explain_pairs(const DifferenceTable *content, const char *metric, GPtrArray *notes)
+{
+    guint marks = 0;
+    for (guint i = 0; i < content->pairs->len; i++) {
+        marks |= explain_cell(content->samples, differences_pair(content, i).base, metric, notes);
+        marks |= explain_cell(content->samples, differences_pair(content, i).other, metric, notes);
+    }
+    return marks;
+}
+
 static void append_sentence(ResultNotice *note, const char *sentence)
 {
     g_autofree char *beginning = note->text;
     note->text = g_strjoin(" ", beginning, sentence, NULL);
-}
-
-/* The winner often depends on the deadline, so the user has to choose it. */
-static void name_fair_comparisons(const Samples *samples, ResultNotice *note)
-{
-    const char *deadline = settings_value(settings_of(samples, 0, 0), "scenario", "deadline");
-    if (deadline && !g_str_equal(deadline, "off")) {
-        append_sentence(
-            note,
-            "To compare speed fairly, use the delivery ratio within the deadline, or the distribution of the latency.");
-        return;
-    }
-
-    append_sentence(note, "A fair comparison of speed needs a deadline, or the distribution of the latency.");
-    if (!note->advice)
-        note->advice = g_strdup("Write for example \"deadline" NO_BREAK "=" NO_BREAK "300" NO_BREAK
-                                "ms\" in [scenario]; a late delivery then counts as missed. "
-                                "'banyan plot' draws the distribution as \"spread\".");
 }
 
 static void explain_stars(const Samples *samples, const char *metric, guint stars, Table *table)
@@ -61,11 +51,7 @@ static void explain_stars(const Samples *samples, const char *metric, guint star
     if (!notes->len)
         return;
 
-    ResultNotice *last = notes->pdata[notes->len - 1];
-    if (stars & 1U << MARK_DELIVERED_ONLY && measure_is_time(metric))
-        name_fair_comparisons(samples, last);
-    else
-        append_sentence(last, "Such a value cannot win a comparison.");
+    append_sentence(notes->pdata[notes->len - 1], "Such a value cannot win a comparison.");
     table_add_notes(table, notes);
 }
 
@@ -73,11 +59,7 @@ static void explain_values(const DifferenceTable *content, const char *metric, T
 {
     const Samples *samples = content->samples;
     g_autoptr(GPtrArray) notes = notices_new();
-    guint marks = 0;
-    for (guint i = 0; i < content->pairs->len; i++) {
-        marks |= explain_cell(samples, differences_pair(content, i).base, metric, notes);
-        marks |= explain_cell(samples, differences_pair(content, i).other, metric, notes);
-    }
+    guint marks = explain_pairs(content, metric, notes);
 
     explain_stars(samples, metric, marks & MARKS_STARRED, table);
     marks_explain(samples, marks & ~(guint)MARKS_STARRED, notes);
@@ -102,6 +84,17 @@ static void explain_keys(const DifferenceTable *content, RowPair rows, Table *ta
             table_note(table, "", "The swept keys change together: in the baseline, \"%s\" is %s.", swept->heading,
                        sweep_value(samples, rows.base.point, key)->text);
     }
+}
+
+void differences_explain_cells(const DifferenceTable *content, const char *metric, Table *table)
+{
+    g_autoptr(GPtrArray) notes = notices_new();
+    guint marks = explain_pairs(content, metric, notes);
+    marks_explain(content->samples, marks, notes);
+    table_add_notes(table, notes);
+
+    for (guint i = 0; i < content->pairs->len; i++)
+        explain_keys(content, differences_pair(content, i), table);
 }
 
 /* ---- differences ---- */

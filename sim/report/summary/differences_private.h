@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The content of the tables of `compare`. */
 #pragma once
+#include "report/judge/in_time.h"
 #include "report/judge/winner.h"
 #include "report/summary/differences.h"
 
@@ -12,6 +13,7 @@ typedef struct {
     Finding *findings; /* from baseline_findings(); NULL if only the values are shown */
     bool shows_counts; /* the values are the counts behind a ratio, such as "14 of 15" */
     guint number;      /* its position among all quantities, from 1 */
+    InTime *in_time;   /* the shares that stand in place of this latency; else NULL */
 } ComparedQuantity;
 
 /* A table has a row for each quantity and pair. */
@@ -46,8 +48,27 @@ char *differences_name(const DifferenceTable *content, RowId row);
 /* False if the headings say only "baseline", so that the title has to name it. */
 bool differences_headings_have_names(const DifferenceTable *content);
 
+/* For a table in which each row names its variant or setting: add these columns, and their cells for rows.other. */
+void differences_add_label_columns(Table *table, const DifferenceTable *content);
+void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows);
+
+/* The name of the winner, "unclear" or "neither".  Free it. */
+char *differences_winner_text(const DifferenceTable *content, RowPair rows, Winner winner);
+
+/* Brings together the pairs that the same keys concern, and then those with the same baseline. */
+int differences_order(const Samples *samples, RowPair one, RowPair other);
+
 bool differences_key_concerns(const Samples *samples, RowPair rows, guint key);
 bool quantity_has_direction(const ComparedQuantity *quantity);
+
+/* ---- differences_in_time.c ---- */
+
+/* True for the headline latency, if it has a star or is not comparable in some pair.  Ignores content->quantities. */
+bool differences_need_in_time(const DifferenceTable *content, const ComparedQuantity *quantity);
+
+char *differences_in_time_heading(const InTime *in_time);
+Table *differences_make_in_time(const DifferenceTable *content, const InTime *in_time);
+void differences_explain_in_time(const DifferenceTable *content, const InTime *in_time, Table *table);
 
 /* ---- differences_equal.c ---- */
 
@@ -65,6 +86,9 @@ void differences_explain_rows(const Samples *samples, Table *table);
 
 /* Adds the notes on the marks, words and verdicts of a table. */
 void differences_explain(const DifferenceTable *content, Table *table);
+
+/* Adds only those on the row labels, and on the marks and words of one metric. */
+void differences_explain_cells(const DifferenceTable *content, const char *metric, Table *table);
 
 /* Adds the notes of `run` that concern all values. */
 void differences_explain_study(const Samples *samples, Table *table);

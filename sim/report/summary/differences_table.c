@@ -25,6 +25,16 @@ bool differences_key_concerns(const Samples *samples, RowPair rows, guint key)
            sweep_concerns_row(samples, rows.base.variant, rows.base.point, key);
 }
 
+int differences_order(const Samples *samples, RowPair one, RowPair other)
+{
+    for (guint key = 0; key < samples->keys->len; key++) {
+        int order = differences_key_concerns(samples, other, key) - differences_key_concerns(samples, one, key);
+        if (order)
+            return order;
+    }
+    return (one.base.point > other.base.point) - (one.base.point < other.base.point);
+}
+
 bool quantity_has_direction(const ComparedQuantity *quantity)
 {
     const MetricName *declared = measure_find(quantity->metric);
@@ -106,6 +116,11 @@ static void add_label_columns(Table *table, const DifferenceTable *content, Colu
         table_column(table, 'l', "variant", "");
 }
 
+void differences_add_label_columns(Table *table, const DifferenceTable *content)
+{
+    add_label_columns(table, content, (Columns){ .rival = true });
+}
+
 static void add_number_columns(Table *table, const DifferenceTable *content, Columns has)
 {
     g_autofree char *base = differences_name(content, differences_pair(content, 0).base);
@@ -146,6 +161,12 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
     }
 }
 
+void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows)
+{
+    add_point(table, content, rows);
+    table_take(table, colored_name(content, rows.other));
+}
+
 static void add_value(Table *table, const Samples *samples, const ComparedQuantity *quantity, RowId row)
 {
     if (quantity->shows_counts) {
@@ -180,9 +201,14 @@ static CellText difference_cell(const Samples *samples, const Finding *finding, 
     return cell;
 }
 
-/* Below the heading "better", a swept "yes" or "no" would read as an answer. */
-static char *winner_name(const DifferenceTable *content, RowPair rows, Winner winner)
+char *differences_winner_text(const DifferenceTable *content, RowPair rows, Winner winner)
 {
+    if (winner == WINNER_UNCLEAR)
+        return g_strdup("unclear");
+    if (winner == WINNER_NEITHER)
+        return g_strdup("neither");
+
+    /* Below the heading "better", a swept "yes" or "no" would read as an answer. */
     g_autofree char *name = colored_name(content, winner == WINNER_BASE ? rows.base : rows.other);
     bool is_switch = content->baseline.is_swept && (g_str_equal(name, "yes") || g_str_equal(name, "no"));
     if (is_switch)
@@ -197,13 +223,7 @@ static char *verdict_text(const DifferenceTable *content, const Finding *finding
     if (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD)
         return g_strdup(has.quantity && has.interval && !content->is_wide ? "" : "not comparable");
 
-    Winner winner = finding_winner(finding);
-    if (winner == WINNER_UNCLEAR)
-        return g_strdup("unclear");
-    if (winner == WINNER_NEITHER)
-        return g_strdup("neither");
-
-    g_autofree char *name = winner_name(content, finding->rows, winner);
+    g_autofree char *name = differences_winner_text(content, finding->rows, finding_winner(finding));
     bool is_provisional = finding_is_provisional(content->samples, finding);
     return g_strjoin(" ", name, is_provisional ? WINNER_SO_FAR : NULL, NULL);
 }

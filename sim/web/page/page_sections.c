@@ -144,7 +144,7 @@ static Passage *add_comparison(const Page *page)
     return next_table(page) > first ? document_passage(page->document) : NULL;
 }
 
-/* The note below a compared latency that leaves out missed deliveries recommends this figure. */
+/* This figure shows the deliveries in time for all limits at once. */
 static void cite_latency_cdf(const Page *page, Passage *passage)
 {
     const SummaryColumn *latency = page_find_column(page->summary, headline_latency(page->samples), NULL);

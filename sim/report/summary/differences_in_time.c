@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The table "Deliveries that arrive in time", which replaces that of a latency that cannot be compared. */
+#include <math.h>
+
+#include "report/format/layout.h"
+#include "report/stored/headline.h"
+#include "report/stored/latencies.h"
+#include "report/summary/cell_text.h"
+#include "report/summary/differences_private.h"
+
+bool differences_need_in_time(const DifferenceTable *content, const ComparedQuantity *quantity)
+{
+    if (!quantity->findings || !g_str_equal(quantity->metric, headline_latency(content->samples)))
+        return false;
+
+    for (guint i = 0; i < content->pairs->len; i++) {
+        const Finding *finding = differences_finding(content, quantity, i);
+        Obstacle obstacle = finding_obstacle(content->samples, finding);
+        if (finding->marks & MARKS_STARRED || (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD))
+            return true;
+    }
+    return false;
+}
+
+char *differences_in_time_heading(const InTime *in_time)
+{
+    const char *scope = "";
+    if (g_str_equal(in_time->ratio, HEADLINE_OF_FAILURE))
+        scope = " during the failure";
+    else if (headline_fails_in_mid_stream(in_time->samples))
+        scope = ", all publications";
+    return g_strdup_printf("Deliveries that arrive in time%s (%%)", scope);
+}
+
+static const InTimeRow *judged_row(const InTime *in_time, RowId row)
+{
+    return &in_time->rows[row.variant * in_time->samples->points->len + row.point];
+}
+
+/* ---- cells ---- */
+
+/* Has no zeros after the point, and no line break.  Free the text. */
+static char *time_text(SimTime time)
+{
+    g_autofree char *exact = format_duration(time);
+    GString *text = g_string_new(exact);
+    g_string_replace(text, " ", NO_BREAK, 0);
+    return g_string_free(text, FALSE);
+}
+
+/* In a sweep of numbers, "2 up to 30 ms, then 8" would read as a range. */
+static char *leader_name(const DifferenceTable *content, RowPair rows, Winner leader)
+{
+    if (content->baseline.is_swept && sweep_key(content->samples, content->baseline.key)->numeric)
+        return g_strdup(leader == WINNER_BASE ? "baseline" : "this setting");
+    return differences_winner_text(content, rows, leader);
+}
+
+static char *change_of_lead(const DifferenceTable *content, const InTimeRow *row, Winner early, Winner late)
+{
+    g_autofree char *first = leader_name(content, row->rows, early);
+    g_autofree char *second = leader_name(content, row->rows, late);
+    g_autofree char *time = time_text(row->up_to);
+    return g_strdup_printf("%s up to %s, then" NO_BREAK "%s", first, time, second);
+}
+
+static char *verdict_text(const DifferenceTable *content, const InTimeRow *row)
+{
+    switch (row->verdict) {
+    case IN_TIME_BASELINE:
+        return g_strdup("(baseline)");
+    case IN_TIME_NOT_COMPARABLE:
+        return g_strdup("not comparable");
+    case IN_TIME_NEITHER:
+        return differences_winner_text(content, row->rows, WINNER_NEITHER);
+    case IN_TIME_UNCLEAR:
+        return differences_winner_text(content, row->rows, WINNER_UNCLEAR);
+    case IN_TIME_BETTER:
+        return differences_winner_text(content, row->rows, WINNER_OTHER);
+    case IN_TIME_WORSE:
+        return differences_winner_text(content, row->rows, WINNER_BASE);
+    case IN_TIME_BETTER_THEN_WORSE:
+        return change_of_lead(content, row, WINNER_OTHER, WINNER_BASE);
+    case IN_TIME_WORSE_THEN_BETTER:
+        return change_of_lead(content, row, WINNER_BASE, WINNER_OTHER);
+    case IN_TIME_DEPENDS:
+        return g_strdup("depends on the limit");
+    }
+    g_assert_not_reached();
+}
+
+static void add_shares(Table *table, const InTime *in_time, RowId row)
+{
+    const Samples *samples = in_time->samples;
+    Scale percent = measure_scale(in_time->ratio, 0);
+    g_auto(CellText) ratio = cell_text(samples, row.variant, row.point, in_time->ratio, percent);
+    g_autofree char *marks =
+        g_strconcat(ratio.mark, summary_symbols(marks_of_row(samples, row.variant, row.point)), NULL);
+
+    if (ratio.is_empty || !in_time->limits->len) {
+        table_add_marked(table, ratio.value, marks);
+        for (guint i = 1; i < in_time->limits->len; i++)
+            table_add(table, "");
+        return;
+    }
+
+    bool is_lower_bound = cell_judge(samples, row.variant, row.point, in_time->ratio).estimate.cut;
+    for (guint i = 0; i < in_time->limits->len; i++) {
+        double share = in_time_share(in_time, row, g_array_index(in_time->limits, SimTime, i));
+        if (isnan(share)) {
+            table_add(table, "");
+            continue;
+        }
+
+        Estimate mean = { .value = share, .count = 1, .low = NAN, .high = NAN, .cut = is_lower_bound };
+        g_auto(CellText) cell = value_cell(&mean, percent, marks);
+        table_add_value(table, &cell, false);
+    }
+}
+
+/* Adds rows.other, with the swept keys that concern the pair. */
+static void add_row(Table *table, const DifferenceTable *content, const InTime *in_time, RowPair rows)
+{
+    differences_add_labels(table, content, rows);
+    add_shares(table, in_time, rows.other);
+    table_take(table, verdict_text(content, judged_row(in_time, rows.other)));
+}
+
+/* ---- the table ---- */
+
+static void add_columns(Table *table, const DifferenceTable *content, const GArray *limits)
+{
+    differences_add_label_columns(table, content);
+    for (guint i = 0; i < limits->len; i++) {
+        g_autofree char *limit = time_text(g_array_index(limits, SimTime, i));
+        table_column(table, 'r', "within", limit);
+    }
+    if (!limits->len)
+        table_column(table, 'r', "at any time", "");
+
+    table_add_column(table, (TableColumn){ .align = 'l', .is_prose = true }, "better");
+    table_join_last_columns(table, MAX(limits->len, 1) + 1);
+}
+
+Table *differences_make_in_time(const DifferenceTable *content, const InTime *in_time)
+{
+    Table *table = table_new("");
+    add_columns(table, content, in_time->limits);
+
+    for (guint i = 0; i < content->pairs->len; i++) {
+        RowPair rows = differences_pair(content, i);
+        if (i == 0 || differences_order(content->samples, differences_pair(content, i - 1), rows) != 0)
+            add_row(table, content, in_time, (RowPair){ .other = rows.base, .base = rows.other });
+        add_row(table, content, in_time, rows);
+    }
+    return table;
+}
+
+/* ---- notes ---- */
+
+static void explain_deadlines(const InTime *in_time, RowPair rows, Table *table)
+{
+    SimTime own = row_deadline(in_time->samples, rows.other);
+    SimTime base = row_deadline(in_time->samples, rows.base);
+    const GArray *limits = in_time->limits;
+
+    if (limits->len && MIN(own, base) < g_array_index(limits, SimTime, limits->len - 1))
+        table_note(table, "", "Cells beyond a row's deadline are empty.");
+    if (own != base)
+        table_note(table, "", "Two rows are compared up to the shorter of their deadlines.");
+}
+
+void differences_explain_in_time(const DifferenceTable *content, const InTime *in_time, Table *table)
+{
+    differences_explain_cells(content, in_time->ratio, table);
+
+    bool has_test = false;
+    for (guint i = 0; i < content->pairs->len; i++) {
+        RowPair rows = differences_pair(content, i);
+        has_test |= !judged_row(in_time, rows.other)->is_exact;
+        explain_deadlines(in_time, rows, table);
+    }
+
+    table_note(table, "", "A missed delivery is never in time. The last column names %s at times between the columns.",
+               has_test ? "only leads that are unlikely to be chance, also" : "the row that leads, also");
+    if (!g_str_equal(in_time->ratio, headline_metric(in_time->samples))) {
+        ResultNotice *note = table_note(table, "", "Runs from before 1.5.0 lack these shares for the failure alone.");
+        note->advice = g_strdup("To get them, run the scenario again with --update.");
+    }
+}

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The deliveries in time of random studies: against a count of single deliveries, and between equal variants."""
+import os
+from collections.abc import Callable
+from statistics import fmean
+from unittest import mock
+
+from by_hand import scenario
+from lab import SLOW, ask, check, end, equal, run, text
+
+BUCKET_WIDTH = 1 / 128
+ROUNDING = 1e-9
+
+MESH = "[network] latency = uniform(10 ms, 100 ms); [overlay] kind = random-regular; degree = 4; nodes = 40; "
+FAMILIES = ("[scenario] replications = 3; [record] deliveries = yes; [variant tree] protocol.kind = tree; "
+            "[variant repaired] protocol.kind = tree; protocol.repair = neighbor; protocol.recover = yes; "
+            "[variant flood]; [variant pull] protocol.kind = mesh-pull; [failure f] at = 2.5 s; ")
+FAILURES = {
+    "crashes and loss": ("kind = crash; fraction = 20 %; [network] loss = 2 %", 10),
+    "churn": ("kind = churn; until = 7.5 s; session = exponential(8 s); downtime = exponential(1 s)", 7.5),
+    "a partition and a deadline": ("kind = partition; nodes = 1..9; until = 5.5 s; [scenario] deadline = 450 ms", 5.5),
+}
+
+
+def counted_shares(rows: Callable, run_id: int, until: float, limits: list[float]) -> list[float]:
+    """Counts the deliveries to the nodes that were up at a publication of the failure."""
+    changes = rows("SELECT time_s, node, kind FROM event WHERE run = ? AND kind IN ('down', 'up') ORDER BY 1", run_id)
+    expected, latencies = 0, []
+    for second in (second for second in range(10) if 2.5 <= second < until):
+        states = {node: kind for time, node, kind in changes if time <= second}
+        receivers = {node for node in range(1, 40) if states.get(node) != "down"}
+        arrivals = rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second)
+        latencies += [1000 * (time - second) for node, time in arrivals if node in receivers]
+        expected += len(receivers)
+    return [sum(latency <= limit for latency in latencies) / expected for limit in limits]
+
+
+def mean_shares(rows: Callable, variant: str, until: float, limits: list[float]) -> list[float]:
+    runs = rows("SELECT id FROM run WHERE variant = ?", variant)
+    return list(map(fmean, zip(*(counted_shares(rows, run_id, until, limits) for run_id, in runs))))
+
+
+def single_deliveries(what: str, failure: str, until: float) -> None:
+    rows = run(scenario(MESH + FAMILIES + failure), "-j", 1)
+    table = ask("compare", "out")["in_time"]
+    bucket_ends = [limit * (1 + BUCKET_WIDTH) for limit in table["limits_ms"]]
+
+    for row in table["rows"]:
+        lows = mean_shares(rows, row["variant"], until, table["limits_ms"])
+        highs = mean_shares(rows, row["variant"], until, bucket_ends)
+        cells = list(zip(lows, row["shares"], highs))
+        check(cells and all(low - ROUNDING <= share <= high + ROUNDING for low, share, high in cells),
+              f"{what}: {row['variant']} has the shares of its single deliveries", cells)
+
+
+def outputs(*options: object) -> tuple:
+    rows = run(scenario(MESH + FAMILIES + FAILURES["churn"][0] + "; [record] deliveries = no"), "-j", 1, *options)
+    return rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low"), text("compare", "out")
+
+
+def paths_agree() -> None:
+    usual = outputs()
+    equal(outputs("--threads", 2), usual, "threads give the same histograms and tables")
+    with mock.patch.dict(os.environ, BANYAN_PLAIN="1"):
+        equal(outputs(), usual, "so does the plain path")
+
+
+def has_winner(seed: int, runs: int) -> bool:
+    """The name of a failure selects its random stream, so the two trees lose different nodes."""
+    variants = "".join(f"[variant {name}] failure.{name}.kind = crash; failure.{name}.fraction = 20 %; "
+                       f"failure.{name}.at = 0.5 s; " for name in "ab")
+    run(scenario(MESH + variants + "[protocol] kind = tree; [workload w] publications = 3; [record] series = no; "
+                 f"[scenario] seed = {seed}; replications = {runs}"), "-j", 1)
+    row = ask("compare", "out", "--metric", "delivery_ratio")["in_time"]["rows"][1]
+    return row["verdict"] != "unclear"
+
+
+def false_winners(runs: int) -> None:
+    """The levels of the tests add up to 7.5 %.  At that rate, chance exceeds either bound in under 1 % of the tries."""
+    tables, bound = (1000, 100) if SLOW else (40, 8)
+    winners = sum(has_winner(seed, runs) for seed in range(1, tables + 1))
+    check(winners <= bound, f"with {runs} runs, equal variants get a winner in {winners} of {tables} tables")
+
+
+for name, (keys, failure_end) in FAILURES.items():
+    single_deliveries(name, keys, failure_end)
+paths_agree()
+false_winners(5)
+false_winners(10)
+end()
