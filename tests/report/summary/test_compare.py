@@ -51,13 +51,7 @@ def check_row(rows, cells, found):
     factor = 100 if metric == "delivery_ratio" else 1
     values = [factor * value for value in stored_values(rows, variants, found["point"], metric)]
     assert is_rounded(own, values[0]) and is_rounded(base, values[1]), values
-
-    ratios = stored_values(rows, variants, found["point"], "delivery_ratio")
-    marked = [metric == "latency_p99_ms" and ratio < 0.99 for ratio in ratios]
-    assert ["*" in own, "*" in base] == marked, ratios
-    if any(marked):
-        assert not any(change) and verdict not in variants and found["difference"] is not None, cells
-        return
+    assert "*" not in own + base, cells
 
     difference, interval = change
     pooled = "pooled_" if "pooled" in found else ""
@@ -79,16 +73,38 @@ def numeric_cells(rows):
     return sorted(cell for row in rows for cell in row if is_numeric(cell))
 
 
+def check_in_time(table, names, sweep):
+    records = ask("compare", "out", "--against", names[0])["in_time"]["rows"]
+    wanted = list(itertools.product(*sweep.values(), names))
+    assert len(table.rows) == len(wanted)
+
+    for row, (*percents, variant) in zip(table.rows, wanted):
+        labels = [f"{percent} %" for percent in percents] + [variant]
+        point = {key: percent / 100 for key, percent in zip(sweep, percents)}
+        found, = (one for one in records if (one["variant"], one["point"]) == (variant, point))
+        assert row[:len(labels)] == labels, row
+        assert all(is_rounded(cell, 100 * share) for cell, share in zip(row[len(labels):], found["shares"])), row
+        assert (row[-1] == variant, row[-1] == names[0]) == (found["verdict"] == "better", found["verdict"] == "worse")
+
+
 def check_screen(rows, screen, names, sweep):
     """The first name is the baseline."""
-    shown = markdown_rows(text("compare", "out", "--against", names[0], "--format", "markdown"))
+    all_tables = markdown_tables(text("compare", "out", "--against", names[0], "--format", "markdown"))
+    assert numeric_cells(terminal_rows(screen)) == numeric_cells(row for table in all_tables for row in table.rows)
+
     records = ask("compare", "out", "--against", names[0])["comparisons"]
     wanted = list(itertools.product(METRICS, *sweep.values(), names[1:]))
     if not sweep and set(stored_values(rows, names, {}, METRICS[0])) == {1}:
         wanted = [row for row in wanted if row[0] != METRICS[0]]    # a sentence has it
+    if rows("SELECT 1 FROM summary WHERE metric = 'delivery_ratio' AND mean < 0.99"):
+        in_time, = (table for table in all_tables if table.rows[0][-1] == "(baseline)")
+        check_in_time(in_time, names, sweep)
+        all_tables.remove(in_time)
+        wanted = [row for row in wanted if row[0] != METRICS[1]]
+
+    shown = [row for table in all_tables for row in table.rows]
     names_rows = len(names) > 2 or names[0] in LONG
     assert max(map(len, screen.splitlines())) <= 80 and len(shown) == len(wanted)
-    assert numeric_cells(terminal_rows(screen)) == numeric_cells(shown)
 
     for row, (metric, *percents, variant) in zip(shown, wanted):
         labels = [f"{percent} %" for percent in percents] + [variant] * names_rows
@@ -117,8 +133,7 @@ def exports():
     for form, read in ("markdown", markdown_rows), ("latex", latex_rows):
         document = text("compare", "out", "--format", form)
         equal(numeric_cells(read(document)), shown, f"{form} has the numbers of the screen")
-        check("deadline" in document and "distribution" in document and not re.search("spread|--all", document),
-              "it names the fair comparisons, and gives no instructions", document)
+        check("--all" not in document, "it gives no instructions", document)
 
     everything = text("compare", "out", "--all")
     names = {one["metric"] for one in ask("compare", "out")["comparisons"]}

@@ -76,8 +76,8 @@ def earlier_release() -> None:
 
 def deadlines() -> None:
     study(CRASH + "[variant tight] scenario.deadline = 10 ms; [variant none]; [variant slow] network.latency = 12 ms")
-    equal(lines(), [f"tight 33.3 - - - {BASELINE}", "none 33.3 33.3 66.7 66.7 neither",
-                    "slow 0.0 33.3 33.3 66.7 tight"], "a pair is compared up to its shorter deadline")
+    equal(lines(), [f"tight 33.3 - - - - {BASELINE}", "none 33.3 33.3 33.3 66.7 66.7 neither",
+                    "slow 0.0 33.3 33.3 33.3 66.7 tight"], "a pair is compared up to its shorter deadline")
 
     study(CRASH + "[network] latency = 10.01 ms; [variant tight] scenario.deadline = 20 ms; [variant none]")
     equal(verdicts(), ["neither"], "a delivery just after the rival's deadline gives no lead")
@@ -93,10 +93,11 @@ def groups() -> None:
 
 
 def erasure_codes() -> None:
-    """An uplink needs 20 ms for a publication, and 10 ms for a packet.  So node 2 has it after 60 or 40 ms."""
+    """An uplink needs 20 ms for a publication, and 10 ms for a packet.  So node 2 has it after 60 ms, or two
+    packets after 50 ms: node 1 gets the second at 30 ms, and forwards it at once."""
     study(CRASH + "[network] upload = 400 kbit/s; [variant whole]; "
           "[variant coded] workload.w.packets = 3; workload.w.needed = 2")
-    equal(lines(), [f"whole 33.3 33.3 33.3 66.7 {BASELINE}", "coded 33.3 66.7 66.7 66.7 coded"],
+    equal(lines(), [f"whole 33.3 33.3 33.3 66.7 {BASELINE}", "coded 33.3 33.3 66.7 66.7 coded"],
           "a coded publication counts once, when it can be decoded")
 
 

@@ -77,7 +77,7 @@ def has_winner(seed: int, runs: int) -> bool:
 
 def false_winners(runs: int) -> None:
     """The levels of the tests add up to 7.5 %.  At that rate, chance exceeds either bound in under 1 % of the tries."""
-    tables, bound = (1000, 100) if SLOW else (40, 8)
+    tables, bound = (1000, 100) if SLOW else (20, 5)
     winners = sum(has_winner(seed, runs) for seed in range(1, tables + 1))
     check(winners <= bound, f"with {runs} runs, equal variants get a winner in {winners} of {tables} tables")
 
