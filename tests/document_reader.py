@@ -45,6 +45,11 @@ def markdown_tables(document):
     return tables
 
 
+def is_in_time(table):
+    """True for the table of `compare` on the deliveries in time, which alone has a row for the baseline."""
+    return table.rows[0][-1] == "(baseline)"
+
+
 def markdown_paragraphs(document):
     """Returns the entries of the set-up without their labels, the titles of tables, and the notes."""
     lines = [re.sub(r"^ *- (\*\*.*?:\*\*)?", "", line) for line in document.splitlines() if line[:1] not in "|#"]

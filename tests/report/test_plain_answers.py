@@ -133,7 +133,7 @@ def incomplete_pairs():
     check(1 < found["n"] < 10 and isclose(found["mean"] - found["mean_against"], found["difference"]),
           "the means beside a difference cover its pairs", screen)
 
-    screen = " ".join(text("compare", "out").split())
+    screen = " ".join(text("compare", "out", "--metric", "latency_p99_ms").split())
     mean = ask("run", "s.ini", "-o", "out")["variants"][0]["metrics"]["latency_p99_ms"]["mean"]
     check(re.search(rf" {mean:.3g} [\d.]+\* [^+−]", screen), "the screen has the mean of all runs, and no difference",
           screen)

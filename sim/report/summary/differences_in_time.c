@@ -8,14 +8,17 @@
 #include "report/summary/cell_text.h"
 #include "report/summary/differences_private.h"
 
-bool differences_need_in_time(const DifferenceTable *content, const ComparedQuantity *quantity)
+bool differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity)
 {
-    if (!quantity->findings || !g_str_equal(quantity->metric, headline_latency(content->samples)))
+    if (!quantity->findings || !g_str_equal(quantity->metric, headline_latency(samples)))
         return false;
 
-    for (guint i = 0; i < content->pairs->len; i++) {
-        const Finding *finding = differences_finding(content, quantity, i);
-        Obstacle obstacle = finding_obstacle(content->samples, finding);
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        const Finding *finding = &quantity->findings[i];
+        if (row_pair_is_one_row(finding->rows))
+            continue;
+
+        Obstacle obstacle = finding_obstacle(samples, finding);
         if (finding->marks & MARKS_STARRED || (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD))
             return true;
     }

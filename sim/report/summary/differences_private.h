@@ -63,8 +63,8 @@ bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_in_time.c ---- */
 
-/* True for the headline latency, if it has a star or is not comparable in some pair.  Ignores content->quantities. */
-bool differences_need_in_time(const DifferenceTable *content, const ComparedQuantity *quantity);
+/* True for the headline latency, if it has a star or is not comparable in some row. */
+bool differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity);
 
 char *differences_in_time_heading(const InTime *in_time);
 Table *differences_make_in_time(const DifferenceTable *content, const InTime *in_time);

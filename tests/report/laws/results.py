@@ -121,6 +121,9 @@ def leading_cells(results, baseline):
         return [sentence[1]]
 
     for table in re.findall(r"(?:^\|.*\n)+", document, re.M):
+        if "| (baseline) |" in table:       # the deliveries in time have no such column
+            continue
+
         columns = zip(*(line.strip("| ").split(" | ") for line in table.replace("|  ", "| - ").splitlines()))
         cells, = (cells for heading, _, *cells in columns if heading in (baseline, f"baseline ({baseline})"))
         if any(map(numbers, cells)):

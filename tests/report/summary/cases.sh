@@ -23,7 +23,7 @@ says with-cleo-nodes ' Cleo +50\.0 ' "a swept node has its name"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"
 lacks '\(%\).*\(%\)' "crashes at the start have no phases"
 says latency-of-survivors 'tree [0-9. to]*[0-9]\* .* \* ' "the latency of few nodes has a mark" --set overlay.nodes=200
-shows 0 '[0-9]\* .* \* ' "also in compare" joined compare results/latency-of-survivors
+shows 0 '[0-9]\* .* \* ' "also in compare" joined compare results/latency-of-survivors --metric latency_p99_ms
 shows 0 '>\* ' "also on the page" document results/latency-of-survivors
 says recovery-time-omits-never '[0-9]\* .* \* ' \
     "a time that many runs never reach has a caveat" --metric recovery_ms
@@ -45,7 +45,7 @@ shows 0 'repair .* not measured' "a metric without a value is named" joined run 
 
 { two_variants 'replications = 2'; echo 'network.loss = 0 % .. 20 % step 1 %'; } > many.ini
 "$BANYAN" compare many.ini --format md > out
-[ "$(grep -cE '^\| [0-9]' out)" = $((3 * 42)) ]; outcome $? "compare has all rows of two swept keys"
+[ "$(grep -cE '^\| [0-9]' out)" = $((42 + 2 * 42 + 42)) ]; outcome $? "compare has all rows of two swept keys"
 printf '%s\n' '[scenario]' 'drain = 100 ms' '[network]' 'latency = 20 ms' '[overlay]' 'kind = ring' 'nodes = 4' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1' 'start = 0 s' > small.ini
 for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2"; do

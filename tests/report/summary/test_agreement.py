@@ -12,7 +12,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from document_reader import html_rows, is_numeric, markdown_tables
+from document_reader import html_rows, is_in_time, is_numeric, markdown_tables
 from lab import SLOW, banyan, check, end, query, text, write
 from stored_numbers import check_screen, screen_tables
 
@@ -117,6 +117,15 @@ def omits_departures(name, row):
     return name == LATENCY_OF[ratio] and float(row.cells[ratio].strip(">*")) <= 99
 
 
+def check_in_time(table, rows):
+    """A share has the marks of the delivery ratio, and exceeds it at most by its rounding."""
+    for line, row in zip(table.rows, rows, strict=True):
+        ratio = next(iter(row.cells.values())) + row.marks
+        for share in filter(None, line[2:-1]):
+            assert re.sub(r"[\d.]", "", share) == re.sub(r"[\d.]", "", ratio), (line, row)
+            assert not is_numeric(share) or float(share.strip(">*#!")) <= float(ratio.strip(">*#!")) + 0.05, (line, row)
+
+
 def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     others = [row for row in rows if row.variant != rows[0].variant]
@@ -129,6 +138,11 @@ def check_compare(rows):
     assert stated == [rows[0].cells[name] for name in equal], document
 
     for table, name in zip(markdown_tables(document), [name for name in names if name not in equal], strict=True):
+        if is_in_time(table):
+            assert name in LATENCY_OF.values(), name
+            check_in_time(table, rows)
+            continue
+
         for line, row in zip(table.rows, others, strict=True):
             first, second, *rest = line[1 + has_names:]
             cells = [first, second] if has_names else [second, first]

@@ -6,7 +6,7 @@ import re
 import statistics
 
 from by_hand import scenario
-from document_reader import is_numeric, latex_rows, markdown_tables, terminal_rows
+from document_reader import is_in_time, is_numeric, latex_rows, markdown_tables, terminal_rows
 from lab import SLOW, ask, check, end, equal, run, text
 from screen_reader import tables, words
 
@@ -97,7 +97,7 @@ def check_screen(rows, screen, names, sweep):
     if not sweep and set(stored_values(rows, names, {}, METRICS[0])) == {1}:
         wanted = [row for row in wanted if row[0] != METRICS[0]]    # a sentence has it
     if rows("SELECT 1 FROM summary WHERE metric = 'delivery_ratio' AND mean < 0.99"):
-        in_time, = (table for table in all_tables if table.rows[0][-1] == "(baseline)")
+        in_time, = (table for table in all_tables if is_in_time(table))
         check_in_time(in_time, names, sweep)
         all_tables.remove(in_time)
         wanted = [row for row in wanted if row[0] != METRICS[1]]

@@ -119,7 +119,7 @@ def expectations() -> None:
 
 def comparison() -> None:
     case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
-    equal([len(table.rows) for table in markdown_tables(text("compare", "out", "--format", "md"))], [18] * 3,
+    equal([len(table.rows) for table in markdown_tables(text("compare", "out", "--format", "md"))], [18, 24, 18],
           "compare has all rows")
 
     latex = text("compare", "out", "--format", "latex")
@@ -145,7 +145,7 @@ def marks() -> None:
                r"leaf 97\.3 90\.0 100\.0 [\d.]+ [\d.]+ relay( [\d.]+){4}\* ",
         "the whole stream has only 180 of 185 deliveries, but the misses of the crashed node itself earn no mark")
 
-    has(text("compare", "out", "--against", "relay"),
+    has(text("compare", "out", "--against", "relay", "--metric", "delivery_ratio_failure,latency_failure_p99_ms"),
         r" 33\.3 100\.0 \+66\.7 .* 3\.00\* 9\.00 [^+]",
         "compare begins with the means of the baseline, and does not subtract a marked one")
     text("plot", "out")

@@ -4,7 +4,7 @@ import contextlib
 import sqlite3
 
 from by_hand import scenario
-from document_reader import Table, latex_rows, markdown_tables
+from document_reader import Table, is_in_time, latex_rows, markdown_tables
 from lab import ask, check, end, equal, run, text
 
 # From the sixth publication on, the receivers of the chain 0-1-2-3-4 are 1, 2 and 4.  Node 4 gets nothing.
@@ -23,7 +23,7 @@ def tables(*options: str) -> list[Table]:
 
 def lines(*options: str) -> list[str]:
     """Returns the rows of the table, with a dash for an empty cell."""
-    found = [table for table in tables(*options) if table.rows[0][-1] == BASELINE]
+    found = filter(is_in_time, tables(*options))
     return [" ".join(cell or "-" for cell in row) for table in found for row in table.rows]
 
 

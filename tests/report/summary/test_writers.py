@@ -133,7 +133,8 @@ def check_senders(table):
 def check_compared_values(of_compare, of_run):
     """Only differences have a sign, or are 0."""
     values = {cell.rstrip("!") for row in rows_in(of_run) for cell in row}
-    for row in rows_in(of_compare):
+    differences = [table for table in reader.markdown_tables(of_compare) if not reader.is_in_time(table)]
+    for row in (row for table in differences for row in table.rows):
         for cell in filter(reader.VALUE.fullmatch, row):
             assert cell[0] in "+−" or not float(cell.strip(">*#!").replace(",", "")) or cell.rstrip("!") in values, row
 

@@ -152,8 +152,9 @@ def churn():
     equal(comparison.count(r"\banyantable"), 1, "a long name does not part the differences from their intervals")
 
     first = printed("compare")
-    equal(values(made.rows("comparison")[:len(first)]), values(first), "all variants are compared with the first")
-    second = [row for row in printed("compare", "--against", "mesh") if "direct-from-source" in row[:2]]
+    equal(sorted(values([row]) for row in made.rows("comparison")[:len(first)]), sorted(values([row]) for row in first),
+          "all variants are compared with the first")
+    second = [row for row in printed("compare", "--against", "mesh") if row[0] in ("mesh", "direct-from-source")]
     equal(sorted(values(made.rows("comparison")[len(first):])), sorted(values(second)), "and the third with the second")
 
 
