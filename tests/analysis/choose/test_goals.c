@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/choose/goals.h"
+#include "scenario/ini.h"
 
 enum { RUNS = 3 };
 
@@ -58,10 +59,50 @@ static void a_pooled_goal_weights_the_runs(void)
     g_assert_cmpfloat_with_epsilon(goals_shortfall(goals, runs, 2, false), log(2.8 / 2), 1e-9);
 }
 
+/* Under churn, 10 receivers miss 1, 2 and 3 of their 10,000 deliveries.  Returns whether these runs prove 99.9 %. */
+static bool churn_is_proven(int harmed_runs)
+{
+    static const char text[] = "[protocol]\nkind = flood\n[failure f]\nkind = churn\nsession = exponential(9 s)\n";
+    Faults *faults = faults_new("");
+    g_autoptr(Ini) setting = ini_parse(text, sizeof text - 1, faults);
+    faults_free(faults);
+
+    char metric[] = "delivery_ratio";
+    MeasuredRun measured[RUNS];
+    const MeasuredRun *runs[RUNS];
+    for (int i = 0; i < RUNS; i++) {
+        MetricRow rows[] = { { metric, (9999 - i) / 1e4, 9999 - i, 1e4 }, { "publications", 1000, NAN, NAN } };
+        RunResult *result = result_new();
+        g_array_append_vals(result->metrics, rows, G_N_ELEMENTS(rows));
+        measured[i] = (MeasuredRun){ .trial = { .end = TRIAL_DONE, .result = result },
+                                     .goals = &g_array_index(result->metrics, MetricRow, 0),
+                                     .setting = setting,
+                                     .has_failure = i < harmed_runs };
+        runs[i] = &measured[i];
+    }
+
+    Expect goal = { .metric = metric, .op = EXPECT_GE, .value = 0.999 };
+    g_autoptr(GPtrArray) goals = g_ptr_array_new();
+    g_ptr_array_add(goals, &goal);
+    bool is_proven = goals_unproven(goals, runs, RUNS).runs_needed == 0;
+
+    for (int i = 0; i < RUNS; i++)
+        result_free(measured[i].trial.result);
+    return is_proven;
+}
+
+/* The unseen event costs two deliveries if all runs have sampled the churn, and otherwise a whole receiver. */
+static void sampled_damage_proves_more(void)
+{
+    g_assert_true(churn_is_proven(RUNS));
+    g_assert_false(churn_is_proven(RUNS - 1));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/goals/interval", both_ends_of_the_interval_count);
     g_test_add_func("/goals/pooled", a_pooled_goal_weights_the_runs);
+    g_test_add_func("/goals/sampled", sampled_damage_proves_more);
     return g_test_run();
 }
