@@ -126,16 +126,22 @@ static char *swept_values(const Plan *plan, uint32_t point, const Edit *edit)
     return g_string_free(list, FALSE);
 }
 
-const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit)
+const char *advice_replaced(const Plan *plan, uint32_t point, const Edit *edit)
 {
     if (advice_layer(plan->layers, edit) != LAYER_SWEEP)
         return NULL;
 
     int axis = index_in(plan->layers->swept, edit);
-    if (!plan->axes[axis].zipped)
+    return plan->axes[axis].zipped ? plan->points[point].values[axis] : NULL;
+}
+
+const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit)
+{
+    const char *replaced = advice_replaced(plan, point, edit);
+    if (!replaced)
         return NULL;
 
-    const char *replaced = plan->points[point].values[axis];
+    int axis = index_in(plan->layers->swept, edit);
     for (char **value = plan->axes[axis].values; *value; value++)
         if (*value != replaced && g_str_equal(*value, replaced))
             return NULL;
@@ -165,6 +171,11 @@ char *advice_line(const Plan *plan, uint32_t point, const Edit *edit)
 
 char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit)
 {
+    g_autofree char *path = advice_path(edit);
+    const char *replaced = advice_replaced(plan, point, edit);
+    if (replaced)
+        return g_strdup_printf("%s = %s instead of %s in [sweep]", path, edit->value, replaced);
+
     Layer layer = advice_layer(plan->layers, edit);
     g_autofree char *line = advice_line(plan, point, edit);
     g_autofree char *place = layer == LAYER_SET ? NULL : advice_place(layer, plan->variants[variant], edit);

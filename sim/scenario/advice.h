@@ -26,6 +26,9 @@ char *advice_override(const Edit *edit);
 /* Returns what to write there: "protocol.fanout = 4", "--set protocol.fanout=4" or "fanout = 4". */
 char *advice_line(const Plan *plan, uint32_t point, const Edit *edit);
 
+/* For a key that is swept with `zip`, returns the one value of its list that the edit replaces; else NULL.  The plan owns it. */
+const char *advice_replaced(const Plan *plan, uint32_t point, const Edit *edit);
+
 /* Returns the line with its place, for a sentence. */
 char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit);
 

@@ -192,6 +192,8 @@ void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
 
     record->hits = true;
     record->first_hit = MIN(record->first_hit, failure.begin);
+    if (failure.end != SIM_NEVER)
+        record->longest = MAX(record->longest, failure.end - failure.begin);
 }
 
 /* A replay has ended when it has been quiet for longer than ever before. */

@@ -22,19 +22,32 @@ def confirm(what, keys, wanted, ratio, where=""):
     return missed
 
 
-missed = confirm("a buffer for all 400 publications",
+missed = confirm("a buffer of 64, plus the 292 publications within the partition and a retry",
                  "[overlay] kind = star; [protocol] kind = tree; recover = yes; [workload w] publications = 400; "
                  "interval = 1 s; [failure f] kind = partition; nodes = 2; at = 10.5 s; until = 300.5 s",
-                 ["protocol.buffer=400"], "delivery_ratio_failure")
+                 ["protocol.buffer=356"], "delivery_ratio_failure")
 equal(missed, 0, "it recovers everything")
 
-missed = confirm("GossipSub's cache for all 60 heartbeats of the run, which are fewer than the publications",
+missed = confirm("GossipSub's cache grows by the 20 heartbeats of the partition",
                  "[overlay] kind = complete; nodes = 4; [protocol] kind = gossipsub; d = 0; d-low = 0; "
                  "heartbeat = 2 s; [scenario] duration = 120 s; "
                  "[workload w] publications = 200; interval = 500 ms; start = 5 s; "
-                 "[failure f] kind = partition; nodes = 2; at = 10.2 s; until = 70.2 s",
-                 ["protocol.mcache-len=60", "protocol.mcache-gossip=60"], "delivery_ratio_failure")
+                 "[failure f] kind = partition; nodes = 2; at = 10.2 s; until = 50.2 s",
+                 ["protocol.mcache-len=25", "protocol.mcache-gossip=23"], "delivery_ratio_failure")
 equal(missed, 0, "it recovers everything")
+
+confirm("real GossipSub has connections",
+        "[overlay] kind = complete; nodes = 4; [protocol] kind = gossipsub; preset = go; [workload w] "
+        "publications = 30; interval = 1 s; [failure f] kind = partition; nodes = 2; at = 10 s; until = 20 s",
+        ["protocol.over=connection"], "delivery_ratio_failure")
+
+LOSSY = ("[overlay] kind = star; nodes = 30; [protocol] kind = tree; recover = yes; [network] loss = 10 %; "
+         "[workload w] publications = 3; interval = 1 s; [scenario] replications = 3; drain = 20 s; defaults = ")
+equal(confirm("heartbeats reveal a loss at the end", LOSSY + "3", ["protocol.repair=grandparent"], "delivery_ratio"),
+      0, "they recover everything")
+variant, = ask("why", scenario(LOSSY + "2"), "-j", 1)["mechanisms"]
+equal([remedy["sets"] for remedy in variant["combined_remedies"]],
+      [["protocol.repair=grandparent", "protocol.recover-last=yes"]], "earlier defaults need a second line")
 
 SHORT = ("[overlay] kind = pastry; nodes = 30; [protocol] kind = splitstream; stripes = 2; "
          "[workload w] publications = 50; interval = 200 ms; [failure f] kind = crash; fraction = 30 %; at = 2 s")

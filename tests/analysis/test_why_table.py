@@ -138,7 +138,7 @@ def advice() -> None:
     follow("no_path", [degree], scenario(MESH, "flood", CRASH))
     follow("no_path", [degree], scenario("erdos-renyi\ndegree = 2", "tree"))
     follow("no_path", ["raise edges"], scenario("barabasi-albert\nedges = 1", "flood", CRASH))
-    follow("no_path", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
+    follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH.replace("2 s", "12 s")))
     follow("repairing", ["shorten timeout", recover], scenario(TREE, REPAIRED, CRASH))
     follow("repairing", [recover, degree], scenario(MESH, "tree\nrepair = neighbor", CRASH))
     follow("repairing", ["shorten timeout", "shorten heartbeat"], scenario("pastry", "scribe", CRASH))

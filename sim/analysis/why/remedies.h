@@ -58,8 +58,11 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
 bool remedy_faster_timers(const Scenario *scenario, const MissColumn *column, RemedyCandidate *timeout,
                           RemedyCandidate *heartbeat);
 
-/* Raises the stores that count periods, so that they last for the whole run.  Returns how many are shorter. */
+/* Raises the stores that count periods, so that they outlast the failure.  Returns how many are shorter. */
 guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2]);
+
+/* Sets the keys that recovery still needs to notice the loss of the last publications.  Returns their number. */
+guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2]);
 
 /* ---- remedy_sweep.c ---- */
 

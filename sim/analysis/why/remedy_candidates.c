@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The changes that may prevent misses: lifted limits, the keys that protocols and overlays declare (core/facts.h), and the
  * settings that are suspected of delays. */
-#include <math.h>
-
 #include "analysis/why/remedies.h"
 #include "analysis/why/why_text.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
-#include "workload/publish.h"
 
 enum { LIMITS_MOST = 8 };
 
@@ -153,32 +150,17 @@ static SimTime longest_run(const MissColumn *column)
     return length;
 }
 
-/* Returns infinity if a plug-in publishes. */
-static double all_packets(const Scenario *scenario)
+static StoreDemand largest_demand(const MissColumn *column)
 {
-    double packets = scenario_protocol(scenario)->publishes ? INFINITY : 0;
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
-        PublishLoad load;
-        packets += publish_load(workload->variant, workload->config, SIM_S, &load) ? load.packets : INFINITY;
+    StoreDemand largest = { 0 };
+    for (uint32_t i = 0; i < column->count; i++) {
+        const StoreDemand *demand = &column->runs[i].mechanisms.store;
+        largest.outage = MAX(largest.outage, demand->outage);
+        largest.span = MAX(largest.span, demand->span);
+        largest.packets = MAX(largest.packets, demand->packets);
+        largest.all_packets = MAX(largest.all_packets, demand->all_packets);
     }
-    return packets;
-}
-
-/* Returns a value with which a store holds all publications; NULL if it already does, or if the key limits no store.
- * Memory bounds a store, so it is never unlimited.  Free the text. */
-static char *larger_store(const Scenario *scenario, const MissColumn *column, Setting setting)
-{
-    const char *largest = key_fact_value(setting.param, KEY_CAPACITY);
-    double most;
-    if (largest && setting.param->type == PARAM_DURATION)
-        return *(const SimTime *)setting.field < longest_run(column) ? g_strdup(largest) : NULL;
-    if (!largest || setting.param->type != PARAM_COUNT || !parse_number(largest, &most, NULL))
-        return NULL;
-
-    uint32_t periods = store_periods_covering(scenario, setting.param, longest_run(column));
-    double enough = periods ? periods : fmin(all_packets(scenario), most);
-    return *(const uint32_t *)setting.field < enough ? g_strdup_printf("%.0f", enough) : NULL;
+    return largest;
 }
 
 static void add_stores(GArray *candidates, const Scenario *scenario, const MissColumn *column)
@@ -186,12 +168,31 @@ static void add_stores(GArray *candidates, const Scenario *scenario, const MissC
     Subject protocol;
     (void)subject_unnamed(scenario, "protocol", &protocol);
     for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
-        g_autofree char *value = larger_store(scenario, column, subject_setting(&protocol, param->name));
-        if (value && setting_applies(&protocol, param))
+        g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
+        if (value && key_is(param, KEY_CAPACITY) && setting_applies(&protocol, param))
             candidate_add(candidates, "raise", KEY_CAPACITY,
                           (Edit){ .section = "protocol", .key = param->name, .value = value },
                           "a node stores publications for longer");
     }
+}
+
+static void add_connections(GArray *candidates, const Scenario *scenario, const MissColumn *column)
+{
+    bool may_outlast =
+        largest_demand(column).outage > 0 && column->shares[MISS_PARTITION] + column->shares[MISS_NO_PATH] > 0;
+    bool is_realistic = part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS);
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+    if (!(column->shares[MISS_LOST] > 0) &&
+        !(may_outlast && is_realistic && condition_holds(&protocol, "over = datagram")))
+        return;
+
+    const char *effect = "lost data is sent again";
+    if (is_realistic)
+        effect = "lost data is sent again, as in the real system";
+    else if (scenario->failures->len && part_has_trait(scenario, &scenario->protocol, TRAIT_OWN_LINKS))
+        effect = "lost data is sent again, and a broken connection reveals a crash before the timeout";
+    candidate_add(candidates, NULL, 0, (Edit){ .section = "protocol", .key = "over", .value = "connection" }, effect);
 }
 
 static bool waits_for_timers(const MissColumn *column)
@@ -231,9 +232,7 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
 
     add_section(candidates, scenario, "protocol");
     add_section(candidates, scenario, "overlay");
-    if (column->shares[MISS_LOST] > 0)
-        candidate_add(candidates, NULL, 0, (Edit){ .section = "protocol", .key = "over", .value = "connection" },
-                      "lost data is sent again");
+    add_connections(candidates, scenario, column);
 
     /* Against other misses, a timer would help only by chance. */
     if (waits_for_timers(column))
@@ -275,14 +274,48 @@ guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, R
 
     guint count = 0;
     for (const Param *param = protocol.part->variant->params; param && param->type && count < 2; param++) {
-        uint32_t periods = store_periods_covering(scenario, param, longest_run(column));
-        if (!periods || periods <= *(const uint32_t *)subject_setting(&protocol, param->name).field)
+        g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
+        if (!value || !key_is(param, KEY_COUNTS_PERIODS))
             continue;
 
-        g_autofree char *value = g_strdup_printf("%u", periods);
         pair[count++] = (RemedyCandidate){ .edit = { "protocol", NULL, param->name, g_intern_string(value), false },
                                            .fact = KEY_COUNTS_PERIODS };
     }
+    return count;
+}
+
+/* Returns the first key of the protocol with this fact, or NULL. */
+static const Param *key_with(const Subject *protocol, KeyFactKind fact)
+{
+    for (const Param *param = protocol->part->variant->params; param && param->type; param++)
+        if (key_is(param, fact))
+            return param;
+    return NULL;
+}
+
+guint remedy_end_of_stream(const Scenario *scenario, const MissColumn *column, RemedyCandidate pair[2])
+{
+    static const KeyFactKind needed[] = { KEY_REPAIRS, KEY_RECOVERS_LAST };
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+    const Param *recovers = key_with(&protocol, KEY_RECOVERS);
+    if (miss_column_main_kind(column) != MISS_LOST || !recovers || !is_set(&protocol, recovers->name))
+        return 0;
+
+    guint count = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
+        const Param *param = key_with(&protocol, needed[i]);
+        if (!param)
+            return 0;
+
+        const char *value = g_intern_string(key_fact_value(param, needed[i]));
+        if (!is_set(&protocol, param->name))
+            pair[count++] =
+                (RemedyCandidate){ .edit = { "protocol", NULL, param->name, value, false }, .fact = needed[i] };
+    }
+
+    if (count)
+        pair[0].effect = "heartbeats reveal losses at the end of the stream, which otherwise go unnoticed";
     return count;
 }
 

@@ -12,12 +12,15 @@ enum { PRICES = 2 }; /* the latency and the cost */
 
 /* ---- the lines ---- */
 
-/* Only a line for the variant or for --set stands without its section.  Free the text. */
+/* Only a line for the variant or for --set stands without its section.  A zipped key shows only its new value.  Free the text. */
 static char *line_text(const MissTable *table, const Edit *edit)
 {
     Layer layer = advice_layer(table->plan->layers, edit);
     g_autofree char *section = suspect_title(&(Edit){ .section = edit->section, .name = edit->name });
-    g_autofree char *line = advice_line(table->plan, table->point, edit);
+    g_autofree char *path = advice_path(edit);
+    g_autofree char *line = advice_replaced(table->plan, table->point, edit)
+                                ? g_strconcat(path, " = ", edit->value, NULL)
+                                : advice_line(table->plan, table->point, edit);
 
     GString *text = g_string_new("");
     if (layer == LAYER_FILE || layer == LAYER_SWEEP)
@@ -75,6 +78,22 @@ static void add_conflicts(Document *document, const MissTable *table, const Miss
                               "To use %s, also update each \"where\" that names the old value, as in [expect %s].",
                               change, goal);
         }
+    }
+}
+
+/* Zipped keys need equal numbers of values, so the line to paste is longer than that of the table. */
+static void add_zipped_lines(Document *document, const MissTable *table, const Remedy *remedy)
+{
+    for (guint i = 0; i < remedy->lines->len; i++) {
+        const Edit *edit = &g_array_index(remedy->lines, Edit, i);
+        const char *replaced = advice_replaced(table->plan, table->point, edit);
+        if (!replaced)
+            continue;
+
+        g_autofree char *line = advice_line(table->plan, table->point, edit);
+        document_paragraph(document, "The sweep has \"zip\", so %s replaces only %s. The whole line is:", edit->value,
+                           replaced);
+        document_code(document, line);
     }
 }
 
@@ -186,6 +205,8 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
 
     add_scope(document, table, column->remedies, question);
     document_table(document, NULL, remedy_table(table, column->remedies));
+    for (guint i = 0; i < column->remedies->helpful->len; i++)
+        add_zipped_lines(document, table, column->remedies->helpful->pdata[i]);
 }
 
 static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies,

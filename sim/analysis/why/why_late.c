@@ -88,6 +88,11 @@ static char *trial_text(const WhyRun *run, const LateCause *cause)
     return g_strconcat("With ", change, NULL);
 }
 
+static char *late_share_text(const Slowest *slowest)
+{
+    return why_percent_text((double)slowest->late / (double)MAX(slowest->all, 1));
+}
+
 static void cause_add(Document *document, const Why *why, const WhyRun *run, const LateCause *cause)
 {
     g_autofree char *title = cause_title(why, cause), *after = mean_time_text(cause->without.latency);
@@ -99,6 +104,11 @@ static void cause_add(Document *document, const Why *why, const WhyRun *run, con
     if (load)
         g_string_append_printf(text, ": %s", load);
     g_string_append_printf(text, ". %s, the slowest deliveries take %s", trial, after);
+    if (why->late->causes->len > 1 && why->late->slowest.late > 0) {
+        g_autofree char *before = late_share_text(&why->late->slowest), *left = late_share_text(&cause->without);
+        g_string_append_printf(text, ", and %s" NO_BREAK "%% of all are late instead of %s" NO_BREAK "%%", left,
+                               before);
+    }
     if (cause->handles_failure && cause->missed > why->missed) {
         g_autofree char *missing = why_missing_text(cause->missed);
         g_string_append_printf(text, ", but %s", missing);

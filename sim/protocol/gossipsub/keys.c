@@ -245,6 +245,10 @@ KEY_FACTS(gossipsub_params, { "send-queue", KEY_CAPACITY, "unlimited" }, { "mcac
 KEY_FACTS(gossipsub_params, { "mcache-len mcache-gossip", KEY_COUNTS_PERIODS, "heartbeat" })
 
 KEY_FACTS(gossipsub_params,
+    { "forget-after", KEY_FORGETS, "60 s if preset = rust" },
+    { "forget-after", KEY_FORGETS, "120 s" })
+
+KEY_FACTS(gossipsub_params,
     { "d d-low d-high d-lazy gossip-factor heartbeat mcache-len mcache-gossip fanout-ttl prune-backoff flood-publish "
       "preset subscribe graft-at-once full-mesh-refuses prune-at-d-high d-out publish-to-d validation real-sizes "
       "ihave-messages ihave-ids iwant-answers idontwant idontwant-size idontwant-heartbeats idontwant-publish "

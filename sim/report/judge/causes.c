@@ -92,9 +92,15 @@ static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
     return cause;
 }
 
+/* The store that the longest failure needs also suits the other runs.  Its note is the last in natural order. */
+static bool advises_larger_store(const Remark *remark, const Quotation *quotation)
+{
+    return g_str_has_prefix(remark->topic, REMARK_NOTE REMARK_STORE) && strverscmp(remark->text, quotation->text) > 0;
+}
+
 static void quote_if_better(Quotation *quotation, const Remark *remark, guint rank)
 {
-    if (quotation->text && quotation->rank <= rank)
+    if (quotation->text && quotation->rank <= rank && !advises_larger_store(remark, quotation))
         return;
 
     g_free(quotation->text);

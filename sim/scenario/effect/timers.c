@@ -6,8 +6,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 
-/* Returns -1 if the section has no such duration, or if it has no effect. */
-static SimTime duration_of(const Subject *subject, const char *key)
+SimTime timer_duration(const Subject *subject, const char *key)
 {
     Setting setting = subject_setting(subject, key);
     if (!setting.param || setting.param->type != PARAM_DURATION || !setting_applies(subject, setting.param))
@@ -24,18 +23,33 @@ bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers)
 
     Subject protocol;
     (void)subject_unnamed(scenario, "protocol", &protocol);
-    *timers = (HeartbeatTimers){ duration_of(&protocol, HEARTBEAT_KEY), duration_of(&protocol, TIMEOUT_KEY) };
+    *timers = (HeartbeatTimers){ timer_duration(&protocol, HEARTBEAT_KEY), timer_duration(&protocol, TIMEOUT_KEY) };
     return timers->heartbeat > 0 && timers->timeout > 0;
 }
 
-uint32_t store_periods_covering(const Scenario *scenario, const Param *store, SimTime time)
+/* Sums the means of the timers that detect failures, or have this fact. */
+static double sum_timers(const Scenario *scenario, const char *section, KeyFactKind fact)
 {
-    const char *key = key_fact_value(store, KEY_COUNTS_PERIODS);
-    if (!key)
+    Subject subject;
+    if (!subject_unnamed(scenario, section, &subject) || !subject.part->variant)
         return 0;
 
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
-    SimTime period = duration_of(&protocol, key);
-    return period > 0 ? (uint32_t)fmin(ceil((double)time / (double)period), store->max) : 0;
+    double sum = 0;
+    for (const Param *param = subject.part->variant->params; param && param->type; param++) {
+        if (!(key_is(param, KEY_DETECTS) || key_is(param, fact)) || !setting_applies(&subject, param))
+            continue;
+
+        const void *field = subject_setting(&subject, param->name).field;
+        if (param->type == PARAM_DURATION)
+            sum += fmax((double)*(const SimTime *)field, 0);
+        else if (((const Distribution *)field)->kind != LAW_ABSENT)
+            sum += distribution_mean(field);
+    }
+    return sum;
+}
+
+SimTime timers_reaction_time(const Scenario *scenario)
+{
+    double sum = sum_timers(scenario, "protocol", KEY_WAIT) + sum_timers(scenario, "overlay", KEY_FORMING_PERIOD);
+    return (SimTime)fmin(sum, (double)SIM_NEVER / 4);
 }

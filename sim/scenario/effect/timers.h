@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The timers of a protocol: those that detect failures by missing heartbeats, and those that empty a store. */
+/* The timers of a protocol: those that detect failures by missing heartbeats, and those for which a repair waits. */
 #pragma once
-#include "scenario/scenario.h"
+#include "scenario/effect/effects.h"
 
 #define HEARTBEAT_KEY "heartbeat"
 #define TIMEOUT_KEY "timeout"
@@ -13,6 +13,8 @@ typedef struct {
 /* Finds the values of [protocol].  Returns false if the protocol has no such timers, or does not use them. */
 bool heartbeat_timers_find(const Scenario *scenario, HeartbeatTimers *timers);
 
-/* `store` is a key of [protocol].  Returns how many of its periods cover `time`, but at most its largest value.  Returns
- * 0 if it does not count periods (KEY_COUNTS_PERIODS). */
-uint32_t store_periods_covering(const Scenario *scenario, const Param *store, SimTime time);
+/* Returns -1 if the section has no such duration, or if it has no effect. */
+SimTime timer_duration(const Subject *subject, const char *key);
+
+/* Returns about how long the nodes need to notice a failure and to act on it: the sum of their declared timers. */
+SimTime timers_reaction_time(const Scenario *scenario);

@@ -115,7 +115,7 @@ def repeated_ratio(command):
 # ---- the tables of remedies ----
 
 def remedy_tables(screen):
-    """Yields the text above each table, and its rows.  A row is a list of lines and a list of cells."""
+    """Yields each table's instruction, with the lines for zipped keys, and its rows: lists of lines and of cells."""
     for block in screen.split("What helps")[1:]:
         rows = []
         for body in re.findall(r"^─+\n(none .*?)\n\n", block, re.M | re.S):    # a wide table has several parts
@@ -127,7 +127,8 @@ def remedy_tables(screen):
                     part[-1][0].append(label.partition(" ")[2])
             rows = [(lines, cells + more) for (lines, cells), (_, more) in zip(rows, part)] if rows else part
         if rows:
-            yield " ".join(block.partition("─")[0].split()), rows
+            whole_lines = re.findall(r"is:\n\n(\S+ = .*)", block)
+            yield "\n".join([" ".join(block.partition("─")[0].split()), *whole_lines]), rows
 
 
 def paste(s, instruction, lines):
@@ -138,6 +139,8 @@ def paste(s, instruction, lines):
             options += shlex.split(line)
         elif line != "none":
             section, key, value = re.fullmatch(r"(?:\[(.*?)\] )?(\S+) = (.*)", line).groups()
+            whole = re.search(rf"^{re.escape(key)} = (.*)", instruction, re.M)
+            value = whole[1] if whole else value
             s.setdefault(section or re.search(r"\[(variant .*?)\]", instruction)[1], {})[key] = value
     return s, options
 

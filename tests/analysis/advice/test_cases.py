@@ -29,7 +29,7 @@ def places():
     equal(list(remedies({**s, "expect goal": goal}, "goal")), ["[sweep] protocol.fanout = 4, 5"],
           "a value that a goal names stays")
     s["sweep"].update({"network.latency": "10 ms, 20 ms", "zip": "yes"})
-    equal(list(remedies(s, "zip")), ["[sweep] protocol.fanout = 4, 5"], "a zipped key keeps its other values")
+    equal(list(remedies(s, "zip")), ["[sweep] protocol.fanout = 4"], "a zipped key shows its changed value")
     for named in 2, 5:
         s["expect goal"] = {**goal, "where": f"protocol.fanout={named}"}
         is_refused = banyan("check", save({**s, "sweep": {**s["sweep"], "protocol.fanout": "4, 5"}})).returncode != 0

@@ -54,8 +54,39 @@ def small_buffer():
 
     slow = ("[overlay] kind = ring; nodes = 4; [protocol] kind = plumtree; [workload w] publications = 5; "
             "[failure f] kind = crash; nodes = 1; at = 2.5 s; [protocol] keep = ")
-    check("set keep = 1 h" in screen(slow + "1 ms") and ratio() < 1, "plumtree's store gets the note too")
-    check("could not be recovered" not in screen(slow + "1 h") and ratio() == 1, "and its line helps")
+    check((line := re.search(r"set keep = (\d\d s)", screen(slow + "1 ms"))) and ratio() < 1,
+          "plumtree's store gets the note too")
+    check("could not be recovered" not in screen(slow + line[1]) and ratio() == 1, "and its line helps")
+
+
+def sized_by_the_failure() -> None:
+    """The usual 64, and the publications from the start of the outage until the timers have fired."""
+    longer = PARTITION + "at = 0.95 s; until = 2.95 s; [protocol] retry = 1 s; [workload w] publications = "
+    equal({advised_buffer(longer + count) for count in ("200", "900")}, {"buffer = 95"}, "the stream does not matter")
+    equal(advised_buffer(longer + "200; [sweep] failure.f.until = 2.95 s, 9.95 s, 3.95 s"), "buffer = 165",
+          "a sweep gets the size for its longest failure")
+
+    in_set = "40; [protocol] buffer = 500; [nodes hub] members = 0..0; protocol.buffer = 8"
+    check(re.search(r"only the last 8\. Raise protocol.buffer", screen(longer + in_set)), "no advice lowers a store")
+
+    slow = ("[overlay] kind = chain; [protocol] kind = tree; repair = grandparent; recover = yes; timeout = 60 s; "
+            "heartbeat = 1 s; retry = 1 s; [workload w] publications = 1200; interval = 100 ms; "
+            "[failure f] kind = crash; nodes = 1; at = 20 s")
+    check(re.search("up to 300 publications back.* set buffer = 921", screen(slow)), "a timeout is an outage too")
+    equal((advised_buffer(slow + "; [protocol] buffer = 921"), ratio()), (None, 1), "the line helps")
+
+
+def real_memory() -> None:
+    """A cache stays below half of the time for which a node remembers a publication."""
+    mesh = ("[overlay] kind = complete; nodes = 12; [workload w] publications = 250; interval = 1 s; "
+            "[failure f] kind = partition; nodes = 6..11; at = 20 s; until = 120 s; [protocol] kind = gossipsub; ")
+    for keys, memory, lines in (("preset = go", 120, "mcache-len = 59 and mcache-gossip = 59"),
+                                ("preset = rust", 60, "mcache-len = 29 and mcache-gossip = 29"),
+                                ("preset = go; forget-after = 40 s; mcache-len = 200", 40, "mcache-gossip = 19")):
+        shown = screen(mesh + keys)
+        check(re.search(f"set {lines} in .* forgets .* over = connection", shown), f"{keys}: {lines}", shown)
+        screen(f"{mesh}{keys}; forget-after = {memory} s; {lines.replace(' and', ';')}")
+        equal(query("out")("SELECT value FROM metric WHERE name = 'repeated_deliveries'"), [(0,)], "nothing repeats")
 
 
 def small_window():
@@ -76,11 +107,11 @@ def small_window():
 
 
 def short_announcements():
-    """Without a mesh, nodes get only what is announced.  Node 2 is cut off for 20 heartbeats, and the run has 70."""
+    """Without a mesh, nodes get only what is announced.  Node 2 is cut off for 20 heartbeats, which add to 5 and 3."""
     stream = ("[overlay] kind = complete; nodes = 4; [workload w] publications = 40; interval = 1 s; start = 20 s; "
               "[scenario] duration = 70 s; [protocol] kind = gossipsub; d = 0; d-low = 0; "
               "[failure f] kind = partition; nodes = 2; at = 29.5 s; ")
-    lines = "mcache-len = 70", "mcache-gossip = 70"
+    lines = "mcache-len = 25", "mcache-gossip = 23"
     for rules in "", "; [protocol] real-sizes = yes":
         keys = stream + "until = 49.5 s" + rules
         shown = screen(keys)
@@ -150,6 +181,8 @@ def timeouts():
 
 
 small_buffer()
+sized_by_the_failure()
+real_memory()
 small_window()
 short_announcements()
 settling_time()

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The note that a store for recovery was too small. */
+/* The note that a store for recovery was too small.  A node gives the finding, and the end of the run adds the advice. */
+#include "world/observe/remark/stores.h"
+
 #include "protocol/built_in.h"
 #include "protocol/note.h"
 #include "protocol/store_note.h"
@@ -12,13 +14,7 @@
 #include "world/origin.h"
 #include "world/publications.h"
 
-/* Returns a value with which the store holds all publications of the run.  Free it. */
-static char *sufficient_value(const World *world, const Param *key)
-{
-    if (key->type != PARAM_COUNT)
-        return g_strdup(key_fact_value(key, KEY_CAPACITY));
-    return g_strdup_printf("%u", MIN(world->publication_count, (uint32_t)key->max));
-}
+/* ---- the findings ---- */
 
 /* True if the scenario has lowered the store to meet its deadline. */
 static bool is_small_on_purpose(const World *world, Setting store)
@@ -47,6 +43,25 @@ static bool is_worth_recovering(const Node *self, NodeId receiver, SimTime since
     return deadline < 0 || world->now - since <= deadline / 2;
 }
 
+static bool is_lowered_by_set(const World *world, Setting store)
+{
+    const void *common = (const char *)world->scenario->protocol.config + store.param->offset;
+    if (store.param->type == PARAM_COUNT)
+        return *(const uint32_t *)store.field < *(const uint32_t *)common;
+    return *(const SimTime *)store.field < *(const SimTime *)common;
+}
+
+/* `limit` continues "because a node".  A line in [protocol] would not reach a node set, so that gets another topic. */
+static void note_finding(Node *self, Setting store, const char *limit)
+{
+    const char *key = store.param->name;
+    bool is_of_set = is_lowered_by_set(self->world, store);
+    g_autofree char *topic = g_strconcat(REMARK_STORE, is_of_set ? "of a set " : "", key, NULL);
+    g_autofree char *advice = g_strdup_printf("  Raise protocol.%s in its section [nodes].", key);
+    node_note(self, topic, "some publications could not be recovered, because a node %s.%s", limit,
+              is_of_set ? advice : "");
+}
+
 void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication)
 {
     const World *world = self->world;
@@ -59,13 +74,10 @@ void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_
     if (is_small_on_purpose(world, store))
         return;
 
-    g_autofree char *limit = setting_text(store);
-    g_autofree char *enough = sufficient_value(world, store.param);
-    g_autofree char *topic = g_strconcat(REMARK_STORE, key, NULL);
-    node_note(self, topic,
-              "some publications could not be recovered, because a node stores only %s %s.  To store all, set "
-              "%s = %s in [protocol]; recovering them costs bandwidth.",
-              store.param->type == PARAM_COUNT ? "the last" : "those of the last", limit, key, enough);
+    g_autofree char *size = setting_text(store);
+    g_autofree char *limit =
+        g_strdup_printf("stores only %sthe last %s", store.param->type == PARAM_COUNT ? "" : "those of ", size);
+    note_finding(self, store, limit);
 }
 
 void node_note_passed_gap(Node *self, const char *key, uint32_t publication)
@@ -103,18 +115,6 @@ static const FailurePeriod *past_separation(const World *world, SimTime first, S
     return NULL;
 }
 
-/* Returns the lines with which all stores that count periods last for the whole run.  Free the text. */
-static char *longer_periods_text(const World *world)
-{
-    GString *lines = g_string_new(NULL);
-    for (const Param *param = world->scenario->protocol.variant->params; param->type; param++) {
-        uint32_t periods = store_periods_covering(world->scenario, param, world_duration(world));
-        if (periods)
-            g_string_append_printf(lines, "%s%s = %u", lines->len ? " and " : "", param->name, periods);
-    }
-    return g_string_free(lines, FALSE);
-}
-
 void node_note_short_announcements(Node *self, const char *key, SimTime announced, uint32_t publication)
 {
     const World *world = self->world;
@@ -132,24 +132,93 @@ void node_note_short_announcements(Node *self, const char *key, SimTime announce
     if (!can_grow || !is_worth_recovering(self, self->id, period->begin) || is_small_on_purpose(world, store))
         return;
 
-    g_autofree char *limit = format_duration(announced);
-    g_autofree char *lines = longer_periods_text(world);
-    g_autofree char *topic = g_strconcat(REMARK_STORE, key, NULL);
-    node_note(self, topic,
-              "some publications could not be recovered, because a node announces only those of the last %s.  To "
-              "announce them for longer, set %s in [protocol]; this costs bandwidth.",
-              limit, lines);
+    g_autofree char *time = format_duration(announced);
+    g_autofree char *limit = g_strconcat("announces only those of the last ", time, NULL);
+    note_finding(self, store, limit);
+}
+
+/* ---- the advice ---- */
+
+/* Returns the most packets that are published within `span`.  A store counts publication numbers, and a coded
+ * publication takes one besides those of its packets. */
+static uint32_t most_packets_within(const World *world, SimTime span)
+{
+    uint32_t most = 0, within = 0;
+    for (guint first = 0, last = 0; last < world->publishing->due->len; last++) {
+        const PublicationState *newest = publication_due(world, last);
+        within += 1 + newest->packets;
+        for (; newest->public.published - publication_due(world, first)->public.published > span; first++)
+            within -= 1 + publication_due(world, first)->packets;
+        most = MAX(most, within);
+    }
+    return most;
+}
+
+StoreDemand stores_demand(const World *world)
+{
+    StoreDemand demand = { .all_packets = most_packets_within(world, SIM_NEVER) };
+    for (guint i = 0; i < world->scenario->failures->len; i++)
+        demand.outage = MAX(demand.outage, MIN(failure_record(world, i)->longest, world_duration(world)));
+
+    demand.span = demand.outage + timers_reaction_time(world->scenario);
+    demand.packets = most_packets_within(world, demand.span);
+    return demand;
+}
+
+/* All stores that count periods grow together.  Returns NULL if none can grow.  Free the text. */
+static char *advised_lines(const Scenario *scenario, const Param *store, StoreDemand demand)
+{
+    GString *lines = g_string_new(NULL);
+    for (const Param *param = scenario->protocol.variant->params; param->type; param++) {
+        bool grows = param == store || (key_is(store, KEY_COUNTS_PERIODS) && key_is(param, KEY_COUNTS_PERIODS));
+        g_autofree char *value = grows ? store_size_advise(scenario, param, demand) : NULL;
+        if (value)
+            g_string_append_printf(lines, "%s%s = %s", lines->len ? " and " : "", param->name, value);
+    }
+    return g_string_free(lines, lines->len == 0);
+}
+
+static void append_advice(GString *text, const World *world, const Param *store)
+{
+    const Scenario *scenario = world->scenario;
+    StoreDemand demand = stores_demand(world);
+    g_autofree char *lines = advised_lines(scenario, store, demand);
+    if (lines)
+        g_string_append_printf(text, "  To reach further back, set %s in [protocol]; this costs bandwidth.", lines);
+
+    if (demand.outage >= store_safe_time(scenario)) {
+        g_autofree char *memory = format_duration(store_memory(scenario));
+        g_string_append_printf(
+            text,
+            "  No safe value covers the whole failure: a node that forgets a publication after %s would "
+            "request it again.",
+            memory);
+    }
+    if (!world->connections && part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS))
+        g_string_append(
+            text, "  The real system uses connections, which outlast a short failure, so first try over = connection.");
 }
 
 void remarks_of_stores(World *world)
 {
     /* A larger store does not cure an overload. */
     bool has_misses = world->seen.all.delivered < world->seen.all.expected;
-    if (has_misses && !result_has_remark(world->result, REMARK_OVERLOAD))
-        return;
+    bool can_help = has_misses && !result_has_remark(world->result, REMARK_OVERLOAD);
 
+    static const char prefix[] = REMARK_NOTE REMARK_STORE;
     GArray *remarks = world->result->remarks;
-    for (guint i = remarks->len; i-- > 0;)
-        if (g_str_has_prefix(g_array_index(remarks, RemarkRow, i).topic, REMARK_NOTE REMARK_STORE))
+    for (guint i = remarks->len; i-- > 0;) {
+        RemarkRow *row = &g_array_index(remarks, RemarkRow, i);
+        if (!g_str_has_prefix(row->topic, prefix))
+            continue;
+
+        const Param *store = params_find(world->scenario->protocol.variant->params, row->topic + sizeof prefix - 1);
+        if (!can_help) {
             g_array_remove_index(remarks, i);
+        } else if (store) {
+            g_autoptr(GString) text = g_string_new(row->text);
+            append_advice(text, world, store);
+            row->text = result_text(world->result, text->str);
+        }
+    }
 }
