@@ -94,6 +94,7 @@ for release in "$here"/[0-9]*; do
     continues file
 
     unpack sweep
+    shows 0 '30 % +tree( +[0-9.]+)+ +\(baseline\)' "$version: compare has the deliveries in time" "$BANYAN" compare use
     shows 2 'other settings' "$version: other settings are refused" \
         "$BANYAN" run "$release/sweep.ini" -o use --set overlay.nodes=22
     if [ "$version" = 0.1.0 ]; then

@@ -87,7 +87,8 @@ static SimTime smaller_quantile(const InTime *in_time, RowPair rows, double shar
 static ShareTest test_at(const InTime *in_time, RowPair rows, SimTime time)
 {
     Paired paired = latencies_difference(in_time->samples, in_time->ratio, rows, time);
-    return (ShareTest){ .time = time, .finding = finding_of_difference(in_time->samples, rows, in_time->ratio, paired) };
+    return (ShareTest){ .time = time,
+                        .finding = finding_of_difference(in_time->samples, rows, in_time->ratio, paired) };
 }
 
 /* With equal deadlines, this is the test of the delivery ratio, which can be exact although the times are random. */

@@ -148,6 +148,21 @@ def leads() -> None:
         equal(verdicts(), [verdict], f"the same lead in {runs} random runs")
 
 
+def significance_level() -> None:
+    """Two early tests share 2.5 %, so five pairs need t > 4.31.  Leads of 1 to 5 points have t = 4.24."""
+    early, late = 2 ** 23, 2 ** 24
+    study("[overlay] kind = star; nodes = 101; [workload w] publications = 1; [variant a]; [variant b]", 5)
+
+    for least_lead, verdict in (1, "unclear"), (2, "better"):
+        with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+            db.execute("DELETE FROM histogram WHERE name = 'latency'")
+            for run_id, variant, replication in db.execute("SELECT id, variant, replication FROM run").fetchall():
+                count = 50 if variant == "a" else 50 + least_lead + replication
+                db.executemany("INSERT INTO histogram VALUES (?, 'latency', ?, ?, ?)",
+                               [(run_id, early, early + 1, count), (run_id, late, late + 1, 100 - count)])
+        equal(verdicts(), [verdict], f"leads of {least_lead} to {least_lead + 4} points")
+
+
 def unfinished_runs() -> None:
     study(CRASH + "[workload w] publications = 1; [failure f] at = 0 s; [variant whole]; "
           "[variant stopped] scenario.drain = 15 ms")
@@ -163,5 +178,6 @@ no_deliveries()
 unequal_periods()
 sweeps()
 leads()
+significance_level()
 unfinished_runs()
 end()
