@@ -50,26 +50,31 @@ static char *words_shared(char **labels, const char *label, bool shared)
     return g_string_free(kept, FALSE);
 }
 
-char **plot_metric_names(char **metrics, char **subject)
+static char *noun_of(const char *metric)
+{
+    return quantity_is_only_series(metric) ? g_strdup(quantity_series(metric).label) : measure_noun(metric);
+}
+
+char **plot_metric_names(char **metrics, bool of_misses, char **subject)
 {
     guint count = g_strv_length(metrics);
     g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
-    for (guint i = 0; i < count; i++) {
-        TimeSeries series = quantity_series(metrics[i]);
-        labels[i] = quantity_is_only_series(metrics[i]) ? g_strdup(series.label) : measure_noun(metrics[i]);
-    }
+    for (guint i = 0; i < count; i++)
+        labels[i] = of_misses ? axis_misses_noun(metrics[i]) : noun_of(metrics[i]);
 
     *subject = words_shared(labels, labels[0], true);
-    bool brief = **subject;
+    bool has_subject = **subject;
+    bool has_rests = true; /* "call c" would not do for "call latency, c" */
     for (guint i = 0; i < count; i++) {
         rests[i] = words_shared(labels, labels[i], false);
-        brief = brief && *rests[i] && strstr(labels[i], *subject);
+        has_subject &= *rests[i] && strstr(labels[i], *subject);
+        has_rests &= strstr(labels[i], rests[i]) != NULL;
     }
-    if (brief)
-        return g_steal_pointer(&rests);
+    if (has_subject)
+        return has_rests ? g_steal_pointer(&rests) : g_steal_pointer(&labels);
 
     g_free(*subject);
-    *subject = g_strjoinv(count > 2 ? ", " : " and ", labels);
+    *subject = of_misses ? g_strdup("misses") : g_strjoinv(count > 2 ? ", " : " and ", labels);
     return g_steal_pointer(&labels);
 }
 

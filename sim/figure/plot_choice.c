@@ -245,6 +245,8 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     ask->bars = bars;
     ask->x_is_written = x != NULL;
     read_look(ask, samples, section);
+    ask->misses = look_misses(y);
+    ask->y_axis.is_complement = ask->misses & 1;
     int key = x || samples->error ? -1 : plot_default_x(samples, ask);
     if (!x) ask->x = g_intern_string(key < 0 ? "variant" : sweep_key(samples, (guint)key)->key);
     if (samples->error) {

@@ -33,6 +33,7 @@ struct PlotAsk {
     const char *format;         /* image formats, such as "svg, pdf"; NULL: the default */
     const char *y;              /* metrics or series with commas, or the value that colours the nodes of an overlay */
     bool bars;                  /* draw y as bars */
+    guint misses;               /* bit i is set if metric number i of y stands in misses() */
     const char *x;              /* a key of [sweep] (or two), a metric, or the name of a quantity */
     bool x_is_written;          /* [plot] has chosen x, so no variant gets another key as its axis */
     const char *curves, *panels;        /* "variant", "sets" or a key of [sweep]; NULL: the default */

@@ -58,7 +58,7 @@ static PlotAsk *over_time(const GPtrArray *requests, const char *name)
     for (guint i = 0; !usual->x_is_written && !usual->counts_skipped && i < requests->len; i++) {
         PlotAsk *own = requests->pdata[i];
         if (own->x_is_written && own->make == plot_time && g_str_equal(own->y, usual->y) && !own->variants &&
-            !own->curves && !own->x_axis.range_key)
+            !own->curves && !own->misses && !own->x_axis.range_key)
             return own;
     }
     return usual;

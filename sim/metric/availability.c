@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Measures the share of the nodes that are up, and the connected components of the overlay at the start. */
 #include "metric/metric.h"
+#include "core/metric_text.h"
 
 static const MetricName names[] = {
     { "available_mean", "%", "nodes up", BETTER_HIGHER, 0, "share of the nodes that are up, averaged over time" },
@@ -10,6 +11,8 @@ static const MetricName names[] = {
       "share of the nodes in the largest connected component when the run starts" },
     METRIC_END
 };
+
+METRIC_TEXTS(names, { "available_mean", METRIC_MISSES, "nodes down" })
 
 static void report(const Observation *seen, Report *out)
 {

@@ -278,6 +278,7 @@ METRIC_TEXTS(metrics,
     { "rpc_utilisation", METRIC_FILE_NAME, "utilisation-of-the-server" })
 
 METRIC_TEXTS(metrics, { "rpc_latency_p99_ms", METRIC_TAIL, TAIL_P99 })
+METRIC_TEXTS(metrics, { "rpc_success_ratio", METRIC_MISSES, "unsuccessful calls" })
 
 METRIC_CASES(metrics,
     { "rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms", "rpc_success_ratio", 0.9,

@@ -5,7 +5,6 @@
 
 #include "core/error.h"
 #include "core/spelling.h"
-#include "core/strv.h"
 
 enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
 enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
@@ -246,19 +245,62 @@ GArray *look_marks(const char *text, bool *automatic, GError **error)
     return g_steal_pointer(&marks);
 }
 
-char **look_metrics(const char *text, bool *bars)
+char *look_argument(const char *text, const char *function)
 {
-    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    g_autofree char *inner = NULL;
+    g_autofree char *name = parse_call(text, &inner);
+    return g_strcmp0(name, function) == 0 ? g_steal_pointer(&inner) : NULL;
+}
+
+static void add_metrics(GPtrArray *names, const char *item, guint *misses)
+{
+    g_autofree char *shares = look_argument(item, "misses");
+    g_auto(GStrv) listed = parse_list(shares ? shares : item);
+    for (char **name = listed; *name; name++) {
+        if (shares && names->len < CHAR_BIT * sizeof *misses)
+            *misses |= 1U << names->len;
+        g_ptr_array_add(names, g_strdup(*name));
+    }
+}
+
+static char **read_metrics(const char *text, bool *bars, guint *misses)
+{
+    GPtrArray *names = g_ptr_array_new();
     g_auto(GStrv) items = parse_list(text);
     *bars = false;
+    *misses = 0;
     for (char **item = items; *item; item++) {
-        g_autofree char *inner = NULL, *function = parse_call(*item, &inner);
-        bool of_bars = g_strcmp0(function, "bars") == 0;
-        g_auto(GStrv) listed = parse_list(of_bars ? inner : *item);
-        strv_builder_add_all(names, listed);
-        *bars |= of_bars;
+        g_autofree char *of_bars = look_argument(*item, "bars");
+        g_auto(GStrv) listed = parse_list(of_bars ? of_bars : *item);
+        for (char **entry = listed; *entry; entry++)
+            add_metrics(names, *entry, misses);
+        *bars |= of_bars != NULL;
     }
-    return g_strv_builder_end(names);
+
+    g_ptr_array_add(names, NULL);
+    return (char **)g_ptr_array_free(names, FALSE);
+}
+
+char **look_metrics(const char *text, bool *bars)
+{
+    guint misses;
+    return read_metrics(text, bars, &misses);
+}
+
+guint look_misses(const char *text)
+{
+    bool bars;
+    guint misses;
+    g_strfreev(read_metrics(text, &bars, &misses));
+    return misses;
+}
+
+char *look_metric_of_runs(const char *text, bool *misses)
+{
+    g_autofree char *metric = look_argument(text, "runs");
+    char *share = metric ? look_argument(metric, "misses") : NULL;
+    *misses = share != NULL;
+    return share ? share : g_steal_pointer(&metric);
 }
 
 const char *const look_forms[] = { "cdf", "ccdf", "histogram", "box", "rank", NULL };

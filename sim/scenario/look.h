@@ -38,8 +38,18 @@ typedef struct {
 /* Reads the key `marks`.  Returns its lines (an array of LookMark), and sets *automatic if it has the word "auto". */
 GArray *look_marks(const char *text, bool *automatic, GError **error);
 
-/* Reads the key `y`: metrics, or bars(METRIC, …).  Returns the metrics, and sets *bars.  Free with g_strfreev(). */
+/* Returns the argument of `text` if that is a call of `function`, such as "runs(bytes)"; else NULL.  Free it. */
+char *look_argument(const char *text, const char *function);
+
+/* Reads the key `y`: metrics, which may stand in misses() and in bars().  Returns the metrics, and sets *bars.  Free
+ * with g_strfreev(). */
 char **look_metrics(const char *text, bool *bars);
+
+/* Bit i is set if metric number i of the key `y` stands in misses(). */
+guint look_misses(const char *text);
+
+/* Returns the metric of "runs(METRIC)" or "runs(misses(METRIC))", and sets *misses; NULL for other texts.  Free it. */
+char *look_metric_of_runs(const char *text, bool *misses);
 
 /* The functions of the key `x` that show many values of a run; look_forms has their names and ends with NULL. */
 typedef enum { LOOK_CDF, LOOK_CCDF, LOOK_HISTOGRAM, LOOK_BOX, LOOK_RANK } LookForm;

@@ -5,6 +5,7 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/plot_functions.h"
 #include "scenario/quantity.h"
 
 typedef struct {
@@ -19,11 +20,12 @@ typedef struct {
 
 const Param plot_params[] = {
     { "y", PARAM_TEXT, FIELD(y), "", 0, 0,
-      "metric on the y axis, or a comma-separated list; bars(METRIC) draws bars, stacked if the metric has components",
-      NULL },
+      "metric on the y axis, or a comma-separated list; bars(METRIC) draws bars, stacked if the metric has components; "
+      "misses(METRIC) is 100 % minus a share, also inside bars()", NULL },
     { "x", PARAM_TEXT, FIELD(x), "", 0, 0,
       "x axis: one or two keys of [sweep]; the name of a metric; cdf, ccdf, histogram, box or rank of a quantity, such "
-      "as cdf(latency); or one of the words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
+      "as cdf(latency), or of a metric over the runs, such as histogram(runs(delivery_ratio)); "
+      "or one of the words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
     { "curves", PARAM_TEXT, FIELD(curves), "", 0, 0,
       "variable that distinguishes the curves: 'variant', a key of [sweep], or 'sets' of nodes; default: the variants",
       NULL },
@@ -97,10 +99,15 @@ static void check_y(const Keys *keys, const Config *plot)
     bool bars, in_time = g_strcmp0(plot->x, "time") == 0;
     g_auto(GStrv) names = look_metrics(plot->y, &bars);
     guint count = g_strv_length(names);
-    for (guint i = 0; i < count; i++) {
-        if (!in_time || !quantity_is_only_series(names[i])) metric_check(keys, "y", names[i]);
-        if (g_strv_contains((const char *const *)names + i + 1, names[i]))
-            keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
+    guint misses = look_misses(plot->y);
+    for (guint i = 0; i < MIN(count, MOST); i++) {
+        bool of_misses = misses >> i & 1;
+        bool is_series = in_time && quantity_is_only_series(names[i]);
+        if (!is_series || of_misses)
+            plot_check_metric(keys, "y", is_series ? quantity_series(names[i]).like : names[i], of_misses);
+        for (guint k = 0; k < i; k++)
+            if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)
+                keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
     }
     bool drawing = g_strcmp0(plot->x, "overlay") == 0 || g_strcmp0(plot->x, "sequence") == 0 || is_distribution(plot);
     bool no_rows = drawing || in_time || (plot->x && (strchr(plot->x, ',') || metric_find(plot->x))) ||
@@ -123,6 +130,8 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     };
     if (!plot->x) return;
     g_autofree char *inner = NULL, *function = parse_call(plot->x, &inner);
+    if (function && plot_check_runs(keys, function, inner))
+        return;
     if (function) {                     /* a distribution such as cdf(latency) */
         g_auto(GStrv) quantities = quantity_names();
         check_choice(keys, "x", function, look_forms);
@@ -277,11 +286,15 @@ static void check_misses(const Keys *keys, const Config *plot, const char *name)
     bool has_other_x = plot->x && (g_str_equal(plot->x, "time") || g_str_equal(plot->x, "difference") ||
                                    strchr(plot->x, '('));
 
-    if (is_summary || bars || !can_have_misses(names))
+    if (bars && can_have_misses(names))
+        keys_fault(keys, "y-scale", "misses is logarithmic, but bars begin at 0; remove it, and write "
+                   "y = bars(misses(METRIC))");
+    else if (is_summary || !can_have_misses(names))
         keys_fault(keys, "y-scale", "misses needs a figure of a share that should be 100 %%; write y = delivery_ratio, "
                    "or remove 'y-scale'");
     else if (has_other_x)
-        keys_fault(keys, "y-scale", "misses is not supported with x = %s; use a swept key or variant", plot->x);
+        keys_fault(keys, "y-scale", "misses is not supported with x = %s; use a swept key or variant, or "
+                   "remove it and write misses(METRIC)", plot->x);
     else if (plot->y_range && g_strv_length(names) < 2)
         keys_fault(keys, "y-range", "has no effect with y-scale = misses, which chooses its own range; remove it");
 }

@@ -9,8 +9,8 @@
 
 /* ---- quantities with many values in a run, which cdf(), ccdf(), histogram(), box() and rank() show ---- */
 
-typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE } QuantityPer;
-typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION } QuantityTable; /* tables of results.db */
+typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE, PER_RUN } QuantityPer;
+typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION, IN_METRIC } QuantityTable; /* tables of results.db */
 
 typedef struct {
     const char *name; /* in [plot] and in the table; of node_result, the column */
@@ -29,6 +29,7 @@ typedef struct {
     const char *about;               /* a sentence for the caption, or NULL */
     const char *needs;               /* for one without a metric; see quantity_needs() */
     const char *sql;                 /* of node_result: an expression in place of the column, or NULL */
+    bool is_complement;              /* of a metric over the runs: the values are 1 minus those of `like` */
 } Quantity;
 
 /* Finds a built-in quantity; NULL if there is none. */
@@ -49,7 +50,7 @@ Quantity quantity_of_measure(const char *name);
 /* Returns the names of the built-in quantities and of all known measures.  Free with g_strfreev(). */
 char **quantity_names(void);
 
-/* "deliveries", "nodes", "links" or "values". */
+/* "deliveries", "nodes", "links", "values" or "runs". */
 const char *quantity_population(const Quantity *quantity);
 
 /* ---- quantities over time ---- */
@@ -92,9 +93,6 @@ typedef struct {
 } MetricParts;
 
 const MetricParts *metric_parts(const char *metric); /* NULL: the metric has no parts */
-
-/* The label for 100 % minus a share, such as "deliveries missed"; NULL if there is none. */
-const char *metric_complement_label(const MetricName *metric);
 
 /* The denominator of a mean, such as "delivery"; NULL for a total, and if `metric` is NULL. */
 const char *metric_per(const MetricName *metric);

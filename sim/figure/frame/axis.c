@@ -75,6 +75,7 @@ void axis_name_scale(PlotAxis *axis)
 PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
 {
     PlotAxis axis = { .scale = scale, .is_share = strcmp(scale.unit, "%") == 0, .wish = *wish };
+    axis.missed = wish->is_complement;
     axis_rename(&axis, noun);
     if (wish->label)
         take_label(&axis, wish->label);
@@ -83,7 +84,7 @@ PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
 
 PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish)
 {
-    g_autofree char *noun = measure_noun(name);
+    g_autofree char *noun = wish->is_complement ? axis_misses_noun(name) : measure_noun(name);
     return axis_new(noun, measure_scale(name, most), wish);
 }
 

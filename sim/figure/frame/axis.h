@@ -10,7 +10,8 @@ typedef struct {
     const char *range_key; /* "x-range" or "y-range"; NULL: no range is given */
     LookRange range;
     enum { AXIS_AUTO, AXIS_LINEAR, AXIS_LOG } scale;
-    bool of_misses; /* y-scale = misses; `scale` is then AXIS_AUTO */
+    bool of_misses;     /* y-scale = misses; `scale` is then AXIS_AUTO */
+    bool is_complement; /* its metrics stand in misses() */
 } AxisWish;
 
 typedef struct {
@@ -24,7 +25,7 @@ typedef struct {
     double low, high; /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
     bool log;
     double step; /* both ends are multiples of it and get a tick; 0: they need none */
-    bool missed; /* the axis shows 100 % minus the share; set by axis_show_missed() */
+    bool missed; /* the axis shows 100 % minus the share, on request or after axis_show_missed() */
     bool zero;   /* the low end of this logarithmic axis stands for 0 */
 } PlotAxis;
 
@@ -71,6 +72,9 @@ double axis_round_down(double value);
 
 /* ---- shares near 0 or 100 % (shares.c) ---- */
 
+/* The name of 100 % minus a share, such as "deliveries missed".  Free it. */
+char *axis_misses_noun(const char *metric);
+
 /* If the `shares` (an array of double, from 0 to 1) of a metric differ only in their nines, and the scenario says
  * nothing about the axis, turns it into an axis of the share missed and returns true.  Also does so on request. */
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares);
@@ -82,6 +86,9 @@ Estimate axis_estimate(const PlotAxis *axis, Estimate share);
  * ends.  `bands` includes the means and their intervals. */
 void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
                     Samples *samples);
+
+/* Like axis_fit(), but an axis of small shares ends well below 100 %. */
+void axis_fit_bars(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples);
 
 /* ---- positions and ticks ---- */
 

@@ -159,14 +159,25 @@ void frame_ring(PlotSheet *sheet, double x, double y)
     put(sheet, "ring", (double[6]){ x, y }, "");
 }
 
+void frame_bound_on(PlotSheet *sheet, const PlotAxis *axis, double x, double y, bool vertical, int colour)
+{
+    const double radius = 0.7; /* of the mark, which may be hollow */
+    double start = axis->missed ? -radius : radius;
+    double end = axis->missed ? -FRAME_BOUND : FRAME_BOUND;
+    if (vertical)
+        put(sheet, "arrow", (double[6]){ x, y - start, x, y - end, colour }, "");
+    else
+        put(sheet, "arrow", (double[6]){ x + start, y, x + end, y, colour }, "");
+
+    if (axis->missed)
+        plot_sheet_explain(sheet, "A share of misses with an arrow is an upper bound.");
+    else
+        plot_sheet_explain(sheet, "A mark with an arrow is a lower bound.");
+}
+
 void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour)
 {
-    const double gap = 0.7; /* the radius of the mark, which may be hollow */
-    if (upwards)
-        put(sheet, "arrow", (double[6]){ x, y - gap, x, y - FRAME_BOUND, colour }, "");
-    else
-        put(sheet, "arrow", (double[6]){ x + gap, y, x + FRAME_BOUND, y, colour }, "");
-    plot_sheet_explain(sheet, "A mark with an arrow is a lower bound.");
+    frame_bound_on(sheet, &(PlotAxis){ 0 }, x, y, upwards, colour);
 }
 
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb)

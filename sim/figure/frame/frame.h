@@ -59,6 +59,9 @@ void frame_ring(PlotSheet *sheet, double x, double y); /* a black ring around a 
 /* Draws an arrow from the mark of a lower bound towards greater values, which lie above it or to its right. */
 void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour);
 
+/* The same for a value on `axis`.  On an axis of misses, it is an upper bound, and the arrow is reversed. */
+void frame_bound_on(PlotSheet *sheet, const PlotAxis *axis, double x, double y, bool vertical, int colour);
+
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour);
 void frame_mark(PlotSheet *sheet, double x, double y, int look); /* FRAME_SOFT: a hollow circle */
 
@@ -112,6 +115,7 @@ typedef struct {
     bool cuts;               /* greater values are left out, so the axis grows more than usual to show it */
     const char *word, *text; /* a short and a complete name, such as "goal" and "goal: at most 400 ms" */
     const char *about;       /* a sentence for the caption, or NULL */
+    const char *written;     /* interned: identifies a line of the key `marks`; else NULL */
 } FrameGuide;
 
 /* Draws the line in a panel; `axis` is the one that it crosses. */

@@ -75,9 +75,9 @@ static void draw_bounds(LabelPlacer *placer, PlotSheet *sheet, const PlotAxis *y
     }
 
     /* Near 100 %, an arrow would cross the title of the panel.  The caption still names the bound. */
-    if (inside && spot->point->y_bound && (!y->is_share || spot->y - FRAME_BOUND > box->top - 1)) {
-        frame_bound(sheet, spot->x, spot->y, true, spot->point->y_bound);
-        placer_add_line(placer, spot->x, spot->y, spot->x, spot->y - FRAME_BOUND);
+    if (inside && spot->point->y_bound && (!y->is_share || y->missed || spot->y - FRAME_BOUND > box->top - 1)) {
+        frame_bound_on(sheet, y, spot->x, spot->y, true, spot->point->y_bound);
+        placer_add_line(placer, spot->x, spot->y, spot->x, spot->y + (y->missed ? FRAME_BOUND : -FRAME_BOUND));
     }
 }
 

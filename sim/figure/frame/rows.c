@@ -140,7 +140,7 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
 
     double share = axis_share(&rows->axis, row->value);
     if (row->bound && share >= 0 && share <= 1)
-        frame_bound(sheet, x_of(rows, box, row->value), top + step / 2, false, look);
+        frame_bound_on(sheet, &rows->axis, x_of(rows, box, row->value), top + step / 2, false, look);
 
     frame_text(sheet, box->left - PANEL_GAP, top + (step - frame_height(row->name, room->names)) / 2, room->names,
                FRAME_RIGHT, look, row->name);

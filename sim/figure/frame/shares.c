@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "figure/frame/axis.h"
 #include "scenario/quantity.h"
 
@@ -17,6 +18,17 @@ enum { TINY_SHORTFALL = 2, TINY_RATIO = 20 };
 
 #define USED_UNROUNDED (USED + 0.2) /* the same as USED, with a reserve for rounding the ends */
 #define LOW_MARGIN 0.02             /* of the range; keeps the lowest mark off the end of the axis */
+
+char *axis_misses_noun(const char *metric)
+{
+    const char *declared = metric_text(measure_find(quantity_series(metric).like), METRIC_MISSES);
+    g_autofree char *object = measure_object(metric);
+    if (declared)
+        return g_strjoin(", ", declared, object, NULL);
+
+    g_autofree char *noun = measure_noun(metric);
+    return g_strconcat("100\u00a0% minus ", noun, NULL);
+}
 
 bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
 {
@@ -45,9 +57,7 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
     if (wish->of_misses ? some == 0 : none > some || !needs_log)
         return false;
 
-    const char *rest = metric_complement_label(known);
-    g_autofree char *object = measure_object(metric);
-    g_autofree char *noun = rest ? g_strjoin(", ", rest, object, NULL) : g_strconcat("100 minus ", axis->noun, NULL);
+    g_autofree char *noun = axis_misses_noun(metric);
     axis_rename(axis, noun);
     axis->missed = true;
     return true;
@@ -59,9 +69,13 @@ Estimate axis_estimate(const PlotAxis *axis, Estimate share)
         return share;
 
     double low = share.low, missed = 1 - share.value;
-    share.value = 100 * missed <= EQUAL ? 0 : missed;
+    share.value = 100 * fabs(missed) <= EQUAL ? 0 : missed;
     share.low = share.high > 1 ? 0 : 1 - share.high;
     share.high = 1 - low;
+
+    double least = share.least;
+    share.least = 1 - share.most;
+    share.most = 1 - least;
     return share;
 }
 
@@ -116,6 +130,23 @@ static double ends_near_all(const Extent *bands, bool equal, double *low, double
     return *low > 0 ? step : 0;
 }
 
+/* The axis of misses() is linear, unless the scenario asks for another scale. */
+static bool has_log_of_misses(const PlotAxis *axis, const Extent *means)
+{
+    const AxisWish *wish = &axis->wish;
+    if (!wish->is_complement)
+        return axis->missed;
+    return (wish->of_misses || wish->scale == AXIS_LOG) && !wish->range_key && means->most > 0;
+}
+
+void axis_fit_bars(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples)
+{
+    if (values->most <= NEAR)
+        axis_fit_marks(axis, values, values, false, sheet, samples);
+    else
+        axis_fit(axis, values, false, sheet, samples);
+}
+
 void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
                     Samples *samples)
 {
@@ -123,7 +154,7 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
                   axis->wish.scale != AXIS_LOG;
     double low = 0, high = 100;
 
-    if (axis->missed) {
+    if (has_log_of_misses(axis, means)) {
         fit_missed(axis, means, bands, sheet);
     } else if (shares && means->least >= 100 - NEAR) {
         axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);

@@ -47,10 +47,12 @@ static void write_value(const SummaryChart *chart, const SummaryPanel *panel, gu
     const PanelValue *value = &panel->values[i];
     const char *name = name_of(chart, cell);
     g_autofree char *point = sweep_label(chart->samples, cell->point, G_MAXUINT, G_MAXUINT);
+    const char *metric = plot_cell_name(cell, panel->metric);
+    g_autofree char *shown = g_strdup_printf(panel->axis.missed ? "misses(%s)" : "%s", metric);
 
     plot_sheet_row(chart->sheet, "snnnnnsssss", *name ? name : "-", place, value->mean, value->low, value->high,
-                   (double)value->hollow, value->text + strspn(value->text, ">"), panel->axis.scale.unit,
-                   plot_cell_name(cell, panel->metric), samples_variant(chart->samples, cell->variant), point);
+                   (double)value->hollow, value->text + strspn(value->text, "<>"), panel->axis.scale.unit, shown,
+                   samples_variant(chart->samples, cell->variant), point);
 }
 
 /* Writes the title of a panel, and returns the height of the tallest title, so that all panels are aligned. */
@@ -125,8 +127,10 @@ static double write_symbols(const SummaryChart *chart, const PanelLine *line, co
         height += write_explanation(chart->sheet, area, top, text);
     }
     if (has_bound) {
-        frame_bound(chart->sheet, area->left - radius, top + height + FRAME_LINE / 2, false, FRAME_SOFT);
-        height += write_explanation(chart->sheet, area, top + height, "lower bound");
+        double start = area->left - radius + (panel->axis.missed ? FRAME_BOUND : 0);
+        frame_bound_on(chart->sheet, &panel->axis, start, top + height + FRAME_LINE / 2, false, FRAME_SOFT);
+        height +=
+            write_explanation(chart->sheet, area, top + height, panel->axis.missed ? "upper bound" : "lower bound");
     }
     return height;
 }
@@ -177,8 +181,8 @@ static void write_curve(const SummaryChart *chart, const SummaryPanel *panel, co
             frame_error_bar(chart->sheet, box, &panel->axis, box->left + box->width * axis_share(axis, x),
                             (Extent){ .least = value->low, .most = value->high }, look);
         if (panel->values[i].bound && is_on_axis(axis, x) && is_on_axis(&panel->axis, y))
-            frame_bound(chart->sheet, box->left + box->width * axis_share(axis, x),
-                        box->top + box->height * (1 - axis_share(&panel->axis, y)), true, look);
+            frame_bound_on(chart->sheet, &panel->axis, box->left + box->width * axis_share(axis, x),
+                           box->top + box->height * (1 - axis_share(&panel->axis, y)), true, look);
     }
 }
 
@@ -353,8 +357,8 @@ static double place_rows(const SummaryChart *chart, const PanelLine *line, const
         frame_block(sheet, look, false);
         write_value(chart, panel, i, box.height - middles[i]);
         if (panel->values[i].bound && is_on_axis(&panel->axis, panel->values[i].mean))
-            frame_bound(sheet, box.left + box.width * axis_share(&panel->axis, panel->values[i].mean),
-                        box.top + middles[i], false, look);
+            frame_bound_on(sheet, &panel->axis, box.left + box.width * axis_share(&panel->axis, panel->values[i].mean),
+                           box.top + middles[i], false, look);
     }
     frame_panel(sheet, &box, first_block, sheet->blocks);
 

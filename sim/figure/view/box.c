@@ -4,6 +4,7 @@
 
 #include "figure/view/rows.h"
 #include "figure/view/empirical.h"
+#include "figure/view/over_runs.h"
 
 #define OUTLIER_RATIO 3.0   /* a whisker becomes an arrow if it is so many times as long as all that remains */
 #define LOG_SCALE_RATIO 5.0 /* the axis is logarithmic if the medians differ by more than this factor */
@@ -42,6 +43,8 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     if (log && shown.least > 0)
         axis_span(axis, shown.least / LOG_AXIS_MARGIN, shown.most * LOG_AXIS_MARGIN, true, &shown, rows->sheet,
                   rows->samples);
+    else if (quantity->per == PER_RUN)
+        axis_fit_marks(axis, &shown, &shown, false, rows->sheet, rows->samples);
     else
         axis_fit(axis, &shown, false, rows->sheet, rows->samples);
     if (axis->log)
@@ -58,8 +61,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     if (!spreads)
         return NULL;
 
-    /* A single node or link can be the bottleneck, so none is left out. */
-    bool all = quantity.per == PER_NODE || quantity.per == PER_LINK;
+    /* A single node, link or run can be the one that matters, so none is left out. */
+    bool all = quantity.per == PER_NODE || quantity.per == PER_LINK || quantity.per == PER_RUN;
     const double shares[QUANTILES] = { all ? 0 : 0.01, 0.25, 0.5, 0.75, all ? 1 : 0.99 };
     g_autofree double *values = g_new0(double, (size_t)spreads->len *QUANTILES);
     Extent medians = EXTENT_EMPTY;
@@ -98,7 +101,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     rows.frame.heads[0] = "median";
     rows.frame.heads[1] = all ? "largest" : "p99";
 
-    view_describe(rows.sheet, quantity.label, NULL, rows.roles, NULL);
+    g_autofree char *what = g_strconcat("quartiles of the ", quantity.label, NULL);
+    view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     plot_sheet_explain(
         rows.sheet,
         "A box holds the middle half of the %s, and its black line is the median. Whiskers reach from the %s.",
@@ -111,7 +115,9 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 
     fit_axis(&rows, &quantity);
     RunCount runs = view_runs(rows.roles, quantity.median);
-    if (runs.most < 2)
+    if (quantity.per == PER_RUN)
+        over_runs_explain(rows.sheet, rows.roles, &quantity, ask->form);
+    else if (runs.most < 2)
         g_string_assign(rows.sheet->statistics, "One run.");
     else
         g_string_printf(rows.sheet->statistics, "Each percentile is the mean of %s.", run_count_text(runs));

@@ -195,7 +195,7 @@ PlotSheet *curves_sheet(PlotCurves *chart)
                                                  view_width(chart->ask, wide), chart->ask->height, header));
 }
 
-/* If the shares differ only in their nines, replaces them by the shares missed. */
+/* Replaces the shares by the shares missed: on request, or if they differ only in their nines. */
 static void show_missed(PlotCurves *chart)
 {
     g_autoptr(GArray) shares = g_array_new(FALSE, FALSE, sizeof(double));
@@ -241,7 +241,8 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
     }
 
     axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
-    if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) { /* its panels are low */
+    if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.zero &&
+        !chart->y.wish.range_key) { /* its panels are low */
         chart->y.low = fmax(chart->y.low, axis_round_down(all.least_positive));
         chart->y.high = fmin(chart->y.high, all.most * LOG_AXIS_MARGIN);
     }
@@ -250,7 +251,7 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
 PlotSheet *curves_of_metrics(PlotCurves *chart)
 {
     const PlotRoles *roles = chart->roles;
-    if (chart->kind != CURVES_TIME && !chart->ask->lines)
+    if (chart->y.missed || (chart->kind != CURVES_TIME && !chart->ask->lines))
         show_missed(chart);
     marks_add(chart->guides, chart->samples, chart->ask, chart->ask->y, &chart->y, false);
     /* A first fit decides whether the curves are split into panels, which in turn decides whether they have bands. */

@@ -21,6 +21,9 @@ static void name_difference(Rows *rows)
     const PlotRoles *roles = rows->roles;
     const MetricName *metric = measure_find(rows->ask->y);
     const char *const *sides = words[metric ? metric->better : BETTER_NEITHER];
+    if (rows->frame.axis.missed)
+        sides = words[BETTER_LOWER];
+
     guint variant = plot_cell(roles, 0)->variant;
     bool two = true;
     for (guint i = 0; i < roles->cells->len; i++)
@@ -36,6 +39,17 @@ static void name_difference(Rows *rows)
                                           : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
+static Estimate shown_difference(const Rows *rows, const Finding *finding)
+{
+    Estimate difference = finding->paired.difference;
+    if (rows->frame.axis.missed) {
+        difference.value = 0 - difference.value; /* never -0 */
+        difference.low = 0 - finding->paired.difference.high;
+        difference.high = 0 - finding->paired.difference.low;
+    }
+    return difference;
+}
+
 /* The line shows the interval, so only the data file has its text. */
 static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Finding *finding)
 {
@@ -43,7 +57,13 @@ static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Fin
     double value = cell_judge(rows->samples, cell->variant, cell->point, metric).estimate.value;
     double base = cell_judge(rows->samples, rows->roles->first, cell->point, metric).estimate.value;
 
-    g_auto(CellText) text = value_difference(&finding->paired.difference, value, base, rows->frame.axis.scale);
+    if (rows->frame.axis.missed) {
+        value = 1 - value;
+        base = 1 - base;
+    }
+
+    Estimate difference = shown_difference(rows, finding);
+    g_auto(CellText) text = value_difference(&difference, value, base, rows->frame.axis.scale);
     row->words = rows_keep(rows, g_strdup(text.value));
     row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
 }
@@ -131,7 +151,7 @@ static bool add_rows(Rows *rows, RunCount *pairs)
             continue;
         }
 
-        Estimate mean = digits_scaled(findings[i].paired.difference, rows->frame.axis.scale.factor);
+        Estimate mean = digits_scaled(shown_difference(rows, &findings[i]), rows->frame.axis.scale.factor);
         row.value = mean.value;
         row.low = mean.low;
         row.high = mean.high;

@@ -19,10 +19,10 @@ typedef struct {
 
 typedef struct {
     EmpiricalValues all; /* of all runs together */
-    GArray *runs;        /* array of EmpiricalValues: each run that has values, or expected some */
+    GArray *runs; /* array of EmpiricalValues: each run that has values, or expected some; with PER_RUN, only `all` */
 } Empirical;
 
-/* Describes a built-in quantity, or a measure that the results have.  If there is none, its name is NULL. */
+/* Describes a built-in quantity, runs(METRIC), or a measure that the results have.  If there is none, its name is NULL. */
 Quantity spread_quantity(const Samples *samples, const char *name);
 
 /* Returns an Empirical * for each cell.  If no cell has values, returns NULL and sets samples->error. */

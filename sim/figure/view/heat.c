@@ -42,7 +42,7 @@ typedef struct {
 
 static double mean_of(const Heat *heat, const PlotCell *cell)
 {
-    return plot_cell_mean(heat->samples, heat->roles, cell).value;
+    return axis_estimate(&heat->value, plot_cell_mean(heat->samples, heat->roles, cell)).value;
 }
 
 static guint class_of(double share)
@@ -63,8 +63,8 @@ static bool has_wide_interval(const Heat *heat, const PlotCell *cell)
 /* Free the text. */
 static char *text_of(const Heat *heat, const PlotCell *cell)
 {
-    Estimate mean = plot_cell_mean(heat->samples, heat->roles, cell);
-    g_autofree char *number = view_number(&mean, heat->value.scale);
+    Estimate mean = axis_estimate(&heat->value, plot_cell_mean(heat->samples, heat->roles, cell));
+    g_autofree char *number = view_number_on(&heat->value, &mean);
     bool is_partial = view_why_partial(heat->samples, cell, heat->roles->metrics[cell->y]);
     return g_strconcat(number, is_partial ? "*" : "", has_wide_interval(heat, cell) ? "?" : "", NULL);
 }
@@ -186,19 +186,23 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
     for (guint i = 0; i < roles->cells->len; i++)
         extent_add(&raw, plot_cell_mean(heat->samples, roles, plot_cell(roles, i)).value);
 
-    AxisWish wish = { .range_key = ask->y_axis.range_key, .range = ask->y_axis.range };
+    AxisWish wish = { .range_key = ask->y_axis.range_key,
+                      .range = ask->y_axis.range,
+                      .is_complement = ask->y_axis.is_complement };
     PlotAxis *value = &heat->value;
     *value = view_axis(heat->samples, ask, roles, raw.most, &wish);
-    double f = value->scale.factor;
-    Extent shown = { raw.least * f, raw.most * f, raw.least_positive * f };
+
+    Extent shown = EXTENT_EMPTY;
+    for (guint i = 0; i < roles->cells->len; i++)
+        extent_add(&shown, value->scale.factor * mean_of(heat, plot_cell(roles, i)));
     if (value->is_share)
         axis_fit_marks(value, &shown, &shown, false, NULL, heat->samples);
     else
         axis_span(value, shown.least, shown.most, false, &shown, NULL, heat->samples);
 
     const MetricName *known = measure_find(ask->y);
-    heat->classes = value->is_share && known && known->better == BETTER_HIGHER && !wish.range_key && !ask->stacked &&
-                    class_of(shown.most) > MAX(class_of(shown.least), 1);
+    heat->classes = value->is_share && !value->missed && known && known->better == BETTER_HIGHER && !wish.range_key &&
+                    !ask->stacked && class_of(shown.most) > MAX(class_of(shown.least), 1);
 
     for (guint i = 0; heat->classes && i < G_N_ELEMENTS(classes); i++) {
         plot_sheet_number(sheet, "class", class_starts[i]);
@@ -248,7 +252,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = heat.y->count + 0.5 }, NULL);
 
     g_autofree char *both = g_strdup_printf("%s and %s", heat.x->title, heat.y->title);
-    view_describe(sheet, heat.value.noun, both, roles, ask->y);
+    view_describe(sheet, heat.value.noun, both, roles, heat.value.missed ? NULL : ask->y);
     view_caveat(sheet, roles, ask->y);
     view_remark_departures(sheet, PARTIAL_STAR, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);

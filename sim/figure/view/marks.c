@@ -44,21 +44,37 @@ bool marks_are_automatic(const PlotAsk *ask)
 
 static const char *text_of(const char *name, const char *value)
 {
+    g_autofree char *words = g_strconcat(" ", name, " ", NULL);
+    g_autofree char *wanted = g_strconcat(" ", value, " ", NULL);
+    if (strstr(words, wanted)) /* as in "99 % on time" */
+        return g_intern_string(name);
+
     g_autofree char *text = g_strconcat(name, *name ? ": " : "", value, NULL);
     return g_intern_string(text);
+}
+
+/* Moves the line of a share to its misses, and names both. */
+static void convert_to_misses(FrameGuide *guide)
+{
+    guide->at = 100 - guide->at;
+
+    g_autofree char *missed = digits_number(guide->at);
+    g_autofree char *text = g_strdup_printf("%s (%s\u00a0%%\u00a0missed)", guide->text, missed);
+    guide->text = g_intern_string(text);
 }
 
 /* Adds a line, unless there is one with its text or at its place. */
 static void add(const GuideBuilder *marking, FrameGuide guide)
 {
     guide.vertical = marking->vertical;
-    if (marking->axis->missed)
-        guide.at = 100 - guide.at;
+    bool is_of_misses = guide.written && marking->axis->wish.is_complement;
+    if (marking->axis->missed && !is_of_misses)
+        convert_to_misses(&guide);
 
     for (guint i = 0; i < marking->guides->len; i++) {
         const FrameGuide *other = guide_at(marking->guides, i);
         bool same_place = other->vertical == guide.vertical && fabs(other->at - guide.at) <= 1e-9 * fabs(guide.at);
-        if (other->text == guide.text || same_place)
+        if (other->text == guide.text || (guide.written && other->written == guide.written) || same_place)
             return;
     }
 
@@ -167,7 +183,8 @@ void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char 
                                         .floor = mark->floor,
                                         .asked = true,
                                         .word = *mark->name ? mark->name : mark->written,
-                                        .text = text_of(mark->name, mark->written) });
+                                        .text = text_of(mark->name, mark->written),
+                                        .written = text_of(mark->name, mark->written) });
     }
 
     for (char **metric = names; *metric; metric++) {
@@ -200,7 +217,7 @@ void marks_warn_unused(const GArray *guides, const PlotAsk *ask, PlotSheet *shee
         const LookMark *mark = &g_array_index(marks, LookMark, m);
         bool used = false;
         for (guint i = 0; i < guides->len; i++)
-            used |= guide_at(guides, i)->text == text_of(mark->name, mark->written);
+            used |= guide_at(guides, i)->written == text_of(mark->name, mark->written);
 
         if (!used)
             plot_sheet_advise(sheet,

@@ -4,6 +4,7 @@
 
 #include "figure/view/curves.h"
 #include "figure/view/empirical.h"
+#include "figure/view/over_runs.h"
 
 enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
 
@@ -124,8 +125,9 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
 
-    g_autofree char *what = g_strdup_printf("%s of the %s, sorted from the highest to the lowest", quantity.label,
-                                            quantity_population(&quantity));
+    g_autofree char *whose = g_strconcat(" of the ", quantity_population(&quantity), NULL);
+    g_autofree char *what = g_strdup_printf("%s%s, sorted from the highest to the lowest", quantity.label,
+                                            quantity.per == PER_RUN ? "" : whose);
     view_describe(sheet, what, NULL, chart.roles, NULL);
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
     if (!(quantity.limit > 0) || values.most > quantity.limit * chart.y.scale.factor)
@@ -139,7 +141,9 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     }
     RunCount runs = view_runs(chart.roles, NULL);
     g_string_assign(sheet->statistics, "One run.");
-    if (runs.most > 1)
+    if (quantity.per == PER_RUN)
+        over_runs_explain(sheet, chart.roles, &quantity, ask->form);
+    else if (runs.most > 1)
         g_string_printf(sheet->statistics, "Means of %s, each sorted separately.", run_count_text(runs));
 
     curves_finish(&chart, sheet);

@@ -160,13 +160,11 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &rows->extent);
     if (rows->ask->bars)
-        axis_fit(axis, &rows->extent, false, rows->sheet, rows->samples);
+        axis_fit_bars(axis, &rows->extent, rows->sheet, rows->samples);
     else
         axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
 
-    /* On a logarithmic axis, 0.05 % and 0.14 % are far apart, so they need significant digits. */
-    Scale scale = axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
         if (!row->words)
@@ -175,7 +173,7 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
         /* The line shows the interval. */
         Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN, .cut = row->bound };
         if (!*row->words)
-            row->words = rows_keep(rows, view_number(&alone, scale));
+            row->words = rows_keep(rows, view_number_on(axis, &alone));
         if (row->hollow && rows->ask->bars)
             row->words = rows_keep(rows, g_strconcat(row->words, "*", NULL));
     }
@@ -309,6 +307,8 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
 
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
+        Estimate *mean = &g_array_index(means, Estimate, i);
+        *mean = axis_estimate(&rows.frame.axis, *mean);
         if (i % found->len == 0)
             add_title(&rows, rows_keep(&rows, plot_picture_name(rows.roles, cell)));
         add_mean(&rows,
@@ -317,7 +317,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
                              .inner_low = NAN,
                              .inner_high = NAN,
                              .paint = paint_of_variant(samples, cell->variant) },
-                 &g_array_index(means, Estimate, i));
+                 mean);
     }
 
     if (shown < all)

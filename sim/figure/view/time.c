@@ -436,8 +436,8 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
     const char *of_work = series->kind == SERIES_RATE ? work_heading(chart->samples, chart->roles->metrics[0]) : NULL;
     const char *label = of_work ? of_work : series->label;
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
-    g_autofree char *noun =
-        label && !chart->roles->subject ? g_strjoin(", ", label, object, NULL) : g_strdup(chart->y.noun);
+    g_autofree char *noun = label && !chart->roles->subject && !chart->y.missed ? g_strjoin(", ", label, object, NULL)
+                                                                                : g_strdup(chart->y.noun);
     g_autofree char *rate = g_strconcat(noun, series->kind == SERIES_COUNTED ? " per second" : NULL, NULL);
     chart->y = axis_new(rate, measure_scale(series->like, curves_most(chart)), &ask->y_axis);
 }
@@ -446,7 +446,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
 {
     const TimeSeries *series = &binning->series;
     bool is_metric = !series->label && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
-    const char *metric = is_metric ? view_only_metric(chart->roles) : NULL;
+    const char *metric = is_metric && !chart->y.missed ? view_only_metric(chart->roles) : NULL;
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
                   chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);

@@ -62,35 +62,45 @@ static const char *unit_of(const PlotAsk *ask, const char *metric)
     return g_intern_string(unit);
 }
 
-/* Returns a list of metrics (char *) for each axis. */
-static GPtrArray *lists_of(const PlotAsk *ask)
+static bool asks_for_misses(const PlotAsk *ask, guint index)
+{
+    return index < CHAR_BIT * sizeof ask->misses && ask->misses >> index & 1;
+}
+
+/* Returns a list of metrics (char *) for each axis.  `firsts` gets the place in ask->y of the first metric of each list
+ * (guint), unless it is NULL. */
+static GPtrArray *lists_of(const PlotAsk *ask, GArray *firsts)
 {
     GPtrArray *lists = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) units = g_ptr_array_new();
+    g_autoptr(GPtrArray) units = g_ptr_array_new_with_free_func(g_free);
     g_auto(GStrv) metrics = parse_list(ask->y ? ask->y : "");
-    for (char **metric = metrics; *metric; metric++) {
+    for (guint m = 0; metrics[m]; m++) {
+        g_autofree char *unit = g_strdup_printf("%d %s", asks_for_misses(ask, m), unit_of(ask, metrics[m]));
         guint i;
-        if (g_ptr_array_find(units, unit_of(ask, *metric), &i)) {
+        if (g_ptr_array_find_with_equal_func(units, unit, g_str_equal, &i)) {
             g_autofree char *before = lists->pdata[i];
-            lists->pdata[i] = g_strconcat(before, ", ", *metric, NULL);
+            lists->pdata[i] = g_strconcat(before, ", ", metrics[m], NULL);
             continue;
         }
 
-        g_ptr_array_add(units, (gpointer)unit_of(ask, *metric));
-        g_ptr_array_add(lists, g_strdup(*metric));
+        g_ptr_array_add(units, g_steal_pointer(&unit));
+        g_ptr_array_add(lists, g_strdup(metrics[m]));
+        if (firsts)
+            g_array_append_val(firsts, m);
     }
     return lists;
 }
 
 bool plot_has_several_axes(const PlotAsk *ask)
 {
-    g_autoptr(GPtrArray) lists = lists_of(ask);
+    g_autoptr(GPtrArray) lists = lists_of(ask, NULL);
     return lists->len > 1;
 }
 
 AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count)
 {
     AxisWish wish = index ? (AxisWish){ 0 } : ask->y_axis;
+    wish.is_complement = asks_for_misses(ask, index);
 
     g_auto(GStrv) labels = look_labels(ask->y_labels ? ask->y_labels : "");
     if (g_strv_length(labels) == count)
@@ -103,19 +113,15 @@ AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count)
 }
 
 /* An axis with several metrics takes the label and range of the first. */
-static AxisWish wish_of_part(const PlotAsk *ask, const char *list)
+static AxisWish wish_of_part(const PlotAsk *ask, guint index)
 {
-    g_auto(GStrv) all = parse_list(ask->y), own = parse_list(list);
-    guint index = 0;
-    while (strcmp(all[index], own[0]) != 0)
-        index++;
-
+    g_auto(GStrv) all = parse_list(ask->y);
     AxisWish wish = view_y_wish(ask, index, g_strv_length(all));
     wish.of_misses = ask->y_axis.of_misses;
     return wish;
 }
 
-static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrArray *lists)
+static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrArray *lists, const GArray *firsts)
 {
     enum { USUAL = 3 }; /* more parts of the usual height would not fit on a page */
     g_autoptr(PlotSheet) sheet = NULL;
@@ -128,7 +134,7 @@ static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrAr
         part.stacked = true;
         part.parts = lists;
         part.height = height * (i + 1) / lists->len;
-        part.y_axis = wish_of_part(ask, part.y);
+        part.y_axis = wish_of_part(ask, g_array_index(firsts, guint, i));
         if (i)
             part.width = sheet->width;
 
@@ -143,9 +149,11 @@ static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrAr
 
 PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 {
-    g_autoptr(GPtrArray) lists = lists_of(ask);
+    g_autoptr(GArray) firsts = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GPtrArray) lists = lists_of(ask, firsts);
     bool has_panels = ask->make == plot_summary;
-    PlotSheet *sheet = lists->len < 2 || has_panels ? ask->make(samples, ask) : stack_parts(samples, ask, lists);
+    PlotSheet *sheet =
+        lists->len < 2 || has_panels ? ask->make(samples, ask) : stack_parts(samples, ask, lists, firsts);
     if (!sheet)
         return NULL;
 
@@ -181,7 +189,11 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
     if (deadline && !parse_duration(deadline, &time, NULL))
         return;
 
-    g_autofree char *noun = g_strconcat(axis->noun, words, deadline ? " within " : " in time", deadline, NULL);
+    const char *relation = deadline ? " within " : " in time";
+    if (axis->missed)
+        relation = deadline ? " or later than " : " or too late";
+
+    g_autofree char *noun = g_strconcat(axis->noun, words, relation, deadline, NULL);
     axis_rename(axis, noun);
 }
 
@@ -190,7 +202,7 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
     PlotAxis axis = axis_of_metric(metric, most, wish);
     if (samples_find(samples->metrics, metric) >= 0 && !*axis.scale.unit)
         axis.scale.whole = cell_scale(samples, metric).whole;
-    if (work_heading(samples, metric) && !strchr(metric, '['))
+    if (work_heading(samples, metric) && !strchr(metric, '[') && !axis.missed)
         axis_rename(&axis, work_heading(samples, metric));
 
     g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);
@@ -223,6 +235,9 @@ void view_name_denominator(PlotAxis *axis, const char *whole)
 
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares)
 {
+    if (axis->missed)
+        return true;
+
     for (guint i = 0; i < roles->cells->len; i++)
         if (plot_cell_mean(roles->samples, roles, plot_cell(roles, i)).cut)
             return false; /* it would become an upper bound */
@@ -235,6 +250,17 @@ char *view_number(const Estimate *estimate, Scale scale)
 {
     g_auto(CellText) cell = value_cell(estimate, scale, "");
     return g_steal_pointer(&cell.value);
+}
+
+char *view_number_on(const PlotAxis *axis, const Estimate *shown)
+{
+    if (!axis->missed)
+        return view_number(shown, axis->scale);
+
+    Estimate alone = { .value = shown->value, .low = NAN, .high = NAN };
+    Scale digits = { .factor = axis->scale.factor, .unit = "" };
+    g_autofree char *number = view_number(&alone, shown->value < 0.1 ? digits : axis->scale);
+    return g_strconcat(shown->cut ? "<" : "", number, NULL);
 }
 
 const char *view_quantity(const char *metric, const Estimate *estimate)

@@ -5,6 +5,7 @@
 
 #include "core/facts.h"
 #include "registry/plugins.h"
+#include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -227,7 +228,8 @@ static const char *series_metrics_of(const Plan *plan)
         if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0)
             continue;
 
-        g_auto(GStrv) names = parse_list(text_of(section, "y"));
+        bool bars;
+        g_auto(GStrv) names = look_metrics(text_of(section, "y"), &bars);
         for (char **name = names; *name; name++)
             g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
     }

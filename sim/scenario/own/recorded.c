@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/warning.h"
+#include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
@@ -56,6 +57,11 @@ static const char *key_missing(const Measured *measured, const char *name)
         return measured->guarantees || (is_repeats && measured->repeats) ? NULL : "guarantees";
 
     g_autofree char *inner = NULL, *function = parse_call(name, &inner);
+    bool misses;
+    g_autofree char *of_runs = function ? look_metric_of_runs(inner, &misses) : NULL;
+    if (of_runs || g_strcmp0(function, "misses") == 0)
+        return key_missing(measured, of_runs ? of_runs : inner);
+
     bool of_in_degree = function && strcmp(inner, "in_degree") == 0 && !measures_find("in_degree_mean");
     return !measured->shape && (of_in_degree || find_of(&metric_shape, name)) ? "shape" : NULL;
 }

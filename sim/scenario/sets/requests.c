@@ -2,6 +2,7 @@
 /* Checks that the runs will have the sets and the results per node that answers, expectations and figures name. */
 #include <string.h>
 
+#include "scenario/metrics.h"
 #include "scenario/quantity.h"
 #include "scenario/sets/sets_private.h"
 
@@ -37,8 +38,10 @@ static void check_distribution(const Plan *plan, const Section *section, const E
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->record.nodes)
             return;
+
+    g_autofree char *of_runs = g_strdup_printf(", or write %s(runs(%s)) for one value per run", function, inner);
     faults_add(faults, entry->line, section->title, entry->key,
-               "'%s' is a result per node; add nodes = yes to [record]", inner);
+               "'%s' is a result per node; add nodes = yes to [record]%s", inner, metric_find(inner) ? of_runs : "");
 }
 
 /* Checks `sets` as the role of a figure.  Along a sweep, only `plot` says that there are none, as in 0.4.0. */

@@ -128,7 +128,7 @@ static const PlotAsk *figure_to_follow(const Page *page, const GPtrArray *asked)
     const char *metric = samples_metric(page->samples, g_array_index(page->chosen, guint, 0));
     for (guint k = 0; k < asked->len; k++) {
         const PlotAsk *ask = asked->pdata[k];
-        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0)
+        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0 && !ask->misses)
             return ask;
     }
     return &none;

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/plot_functions.h"
+
+#include <string.h>
+
+#include "scenario/look.h"
+#include "scenario/metrics.h"
+#include "scenario/quantity.h"
+
+void plot_check_metric(const Keys *keys, const char *key, const char *name, bool misses)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(name, &inner);
+    if (function) {
+        keys_fault(keys, key,
+                   "%s() is not supported here; write y = misses(METRIC), y = bars(misses(METRIC)) or "
+                   "x = cdf(runs(METRIC))",
+                   function);
+        return;
+    }
+
+    const MetricName *metric = metric_check(keys, key, name);
+    if (metric && misses && (!g_str_equal(metric->unit, "%") || metric->better == BETTER_LOWER))
+        keys_fault(keys, key,
+                   "'%s' is not a share that should be 100 %%; remove misses(), or write for example "
+                   "misses(delivery_ratio)",
+                   name);
+}
+
+static void check_metric_of_runs(const Keys *keys, const char *function, const char *metric, bool misses)
+{
+    if (!*metric || strchr(metric, ','))
+        keys_fault(keys, "x", "runs() needs one metric; write for example %s(runs(delivery_ratio))", function);
+    else
+        plot_check_metric(keys, "x", metric, misses);
+}
+
+bool plot_check_runs(const Keys *keys, const char *function, const char *inner)
+{
+    if (g_str_equal(function, "runs")) {
+        keys_fault(keys, "x", "runs() needs a kind of figure; write cdf(runs(%s)), or use ccdf, histogram or box",
+                   inner);
+        return true;
+    }
+    if (g_str_equal(function, "misses")) {
+        keys_fault(keys, "x", "misses() is not supported as the x axis; write y = misses(%s)", inner);
+        return true;
+    }
+
+    bool misses;
+    g_autofree char *metric = look_metric_of_runs(inner, &misses);
+    if (metric && g_strv_contains(look_forms, function)) {
+        check_metric_of_runs(keys, function, metric, misses);
+        return true;
+    }
+    if (metric) {
+        keys_fault(keys, "x", "unknown function '%s'; use cdf, ccdf, histogram, box or rank", function);
+        return true;
+    }
+
+    g_auto(GStrv) quantities = quantity_names();
+    g_autofree char *share = look_argument(inner, "misses");
+    bool is_metric = share || (metric_find(inner) && !g_strv_contains((const char *const *)quantities, inner));
+    if (!is_metric || !g_strv_contains(look_forms, function))
+        return false;
+
+    keys_fault(keys, "x", "'%s' has one value per run; write %s(runs(%s)), or use a quantity such as latency", inner,
+               function, inner);
+    return true;
+}
