@@ -118,7 +118,7 @@ Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const Plot
 
 const char *plot_curve_label(const PlotRoles *roles, const PlotCell *cell)
 {
-    const char *name = roles->names->pdata[cell->curve];
+    const char *name = cell->label;
     bool is_reference = *name;
     for (guint i = 0; is_reference && i < roles->cells->len; i++)
         is_reference = plot_cell(roles, i)->curve != cell->curve || plot_cell(roles, i)->is_reference;
@@ -147,11 +147,6 @@ guint plot_points_shown(const PlotRoles *roles)
         count += is_shown;
     }
     return count;
-}
-
-char *plot_roles_heading(const PlotRoles *roles)
-{
-    return g_strconcat(*roles->by ? "by " : "", roles->by, *roles->by && *roles->where ? "; " : "", roles->where, NULL);
 }
 
 static void record_cells(const PlotRoles *roles, PlotSheet *sheet)

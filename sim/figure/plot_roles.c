@@ -3,12 +3,13 @@
 #include "failure/targets.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
+#include "scenario/sets/sets.h"
 
 #include <string.h>
 
 enum { MOST_WIDTHS = 3 }; /* a reader tells so many widths of lines apart */
 
-/* ROLE_FOLLOWS: the key changes together with keys that have a role, as with `zip`. */
+/* ROLE_FOLLOWS: the key changes together with keys that have a role, as with `zip`; or the metric with the variant. */
 typedef enum { ROLE_FREE, ROLE_X, ROLE_CURVES, ROLE_PANELS, ROLE_FIXED, ROLE_FOLLOWS } Role;
 
 typedef struct {
@@ -61,6 +62,23 @@ static void fix_key(RoleAssignment *assignment, guint key, guint place)
     assignment->of_keys[key] = ROLE_FIXED;
 }
 
+/* False if other sets have the figure's metrics, and this one has none, as a set without receivers. */
+static bool set_has_values(const RoleAssignment *assignment, const char *set)
+{
+    const Quantity *quantity = quantity_find(assignment->ask->x);
+    const char *shown = assignment->ask->y;
+    if (assignment->rules->metric && assignment->ask->make != plot_summary)
+        shown = quantity ? quantity_metric(quantity) : assignment->rules->metric;
+
+    g_auto(GStrv) names = parse_list(shown);
+    for (char **name = names; *name; name++) {
+        const char *of_set = plot_cell_name(&(PlotCell){ .set = set }, *name);
+        if (!plot_has_sets(assignment->samples, *name) || samples_has_value(assignment->samples, of_set))
+            return true;
+    }
+    return !*names;
+}
+
 static bool assign_sets(RoleAssignment *assignment, Role role)
 {
     g_autoptr(GPtrArray) sets = plot_sets_of(assignment->samples);
@@ -72,6 +90,11 @@ static bool assign_sets(RoleAssignment *assignment, Role role)
                               "the results do not have '%s' for each set of nodes; "
                               "use another metric, or remove 'sets'",
                               *metric);
+
+    /* The scenario has not named this set, and it often has only the source. */
+    const char *others = g_intern_string("[nodes." SET_OTHERS "]");
+    if (sets->len > 1 && !set_has_values(assignment, others))
+        g_ptr_array_remove(sets, (gpointer)others);
 
     g_ptr_array_set_size(assignment->sets, assignment->rules->all_nodes);
     g_ptr_array_extend(assignment->sets, sets, NULL, NULL);
@@ -251,10 +274,53 @@ static void assign_axes(RoleAssignment *assignment)
     }
 }
 
+/* Returns the index of the only metric of the figure that a variant has; -1 if it has none or several. */
+static int only_metric_of(const RoleAssignment *assignment, guint variant)
+{
+    int found = -1;
+    for (int m = 0; assignment->roles->metrics[m]; m++) {
+        bool has_value = false;
+        for (guint p = 0; !has_value && p < assignment->samples->points->len; p++)
+            has_value = samples_named(assignment->samples, variant, p, assignment->roles->metrics[m]).count > 0;
+
+        if (has_value && found >= 0)
+            return -1;
+        if (has_value)
+            found = m;
+    }
+    return found;
+}
+
+/* If each variant has only one of the metrics, as with calls and messages, its name stands for that metric. */
+static void let_metrics_follow_variants(RoleAssignment *assignment)
+{
+    PlotRoles *roles = assignment->roles;
+    g_autoptr(GHashTable) used = g_hash_table_new(NULL, NULL);
+    g_autoptr(GString) listed = g_string_new("");
+    for (guint v = 0; v < assignment->variants->len; v++) {
+        guint variant = index_at(assignment->variants, v);
+        int metric = only_metric_of(assignment, variant);
+        if (metric < 0)
+            return;
+
+        g_hash_table_add(used, roles->metrics[metric]);
+        g_string_append_printf(listed, "%s%s: %s", v ? "; " : "", samples_label(assignment->samples, variant),
+                               assignment->metric_names[metric]);
+    }
+    if (g_hash_table_size(used) < g_strv_length(roles->metrics))
+        return;
+
+    assignment->of_metrics = ROLE_FOLLOWS;
+    g_free(roles->listed);
+    roles->listed = g_strdup(listed->str);
+}
+
 static void assign_defaults(RoleAssignment *assignment)
 {
     const RoleRules *rules = assignment->rules;
     if (assignment->metric_names)
+        let_metrics_follow_variants(assignment);
+    if (assignment->metric_names && assignment->of_metrics == ROLE_FREE)
         assignment->of_metrics = rules->no_curves || has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
     if (assignment->of_variants == ROLE_FREE && assignment->variants->len > 1)
         assignment->of_variants = rules->no_curves || has_curves(assignment) ? ROLE_PANELS : ROLE_CURVES;
@@ -342,8 +408,8 @@ static bool ignores_key(const RoleAssignment *assignment, const PlotCell *cell, 
            !sweep_concerns_row(assignment->samples, cell->variant, cell->point, key);
 }
 
-/* Describes all that has this role in a cell, such as "tree, nodes: 100".  Free the text. */
-static char *words_of(const RoleAssignment *assignment, Role role, const PlotCell *cell)
+/* Describes all that has this role in a cell, such as "tree, nodes: 100"; without `with_keys`, "tree, 100".  Free it. */
+static char *words_of(const RoleAssignment *assignment, Role role, const PlotCell *cell, bool with_keys)
 {
     const Samples *samples = assignment->samples;
     GString *text = g_string_new("");
@@ -361,9 +427,9 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
 
         const char *value =
             is_ignored ? SWEEP_ANY_VALUE : plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
-        if (role != ROLE_CURVES)
+        if (with_keys)
             add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
-        g_string_append_printf(text, "%s%s", role == ROLE_CURVES && text->len ? ", " : "", value);
+        g_string_append_printf(text, "%s%s", !with_keys && text->len ? ", " : "", value);
     }
 
     if (assignment->of_sets == role) {
@@ -376,19 +442,29 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
     return g_string_free(text, FALSE);
 }
 
-/* Adds the values of a key that changes together with others, such as "neighbors: 4, 6, 8". */
+/* Adds the values of a key that changes together with others, such as "neighbors (4, 6, 8)". */
 static void add_follower(const RoleAssignment *assignment, guint key, GString *text)
 {
     enum { MOST = 6 };
     guint count = assignment->points->len;
     const char *separator = count <= MOST ? ", " : " to ";
 
-    g_string_append_printf(text, "%s%s ", text->len ? "; " : "", heading_of(sweep_key(assignment->samples, key)));
+    g_string_append_printf(text, "%s%s (", text->len ? " and " : "", heading_of(sweep_key(assignment->samples, key)));
     for (guint i = 0; i < count; i++) {
         const char *value = sweep_value(assignment->samples, index_at(assignment->points, i), key)->mark;
         if (count <= MOST || !i || i + 1 == count)
             g_string_append_printf(text, "%s%s", i ? separator : "", value);
     }
+    g_string_append_c(text, ')');
+}
+
+/* The heading of the key that others follow. */
+static const char *leading_key(const RoleAssignment *assignment)
+{
+    guint k = 0;
+    while (k + 1 < assignment->samples->keys->len && assignment->of_keys[k] >= ROLE_FIXED)
+        k++;
+    return heading_of(sweep_key(assignment->samples, k));
 }
 
 /* True if the figure shows another key that has the same share at each point. */
@@ -435,7 +511,7 @@ static void describe(RoleAssignment *assignment)
     PlotCell first = { .variant = index_at(assignment->variants, 0),
                        .point = index_at(assignment->points, 0),
                        .set = "" };
-    g_autofree char *fixed = words_of(assignment, ROLE_FIXED, &first);
+    g_autofree char *fixed = words_of(assignment, ROLE_FIXED, &first, true);
     g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
@@ -445,7 +521,8 @@ static void describe(RoleAssignment *assignment)
             add_follower(assignment, k, followers);
     }
     if (followers->len)
-        add_part(where, "; ", "also varied: ", followers->str);
+        g_string_append_printf(where, "%s%s and %s vary together", where->len ? "; " : "", leading_key(assignment),
+                               followers->str);
 
     roles->names_variant = assignment->of_variants == ROLE_FIXED;
     roles->where = g_string_free(where, FALSE);
@@ -468,7 +545,7 @@ static guint number_of(const RoleAssignment *assignment, Role role, GHashTable *
         return *found;
 
     g_hash_table_insert(known, g_strdup(identity->str), g_memdup2(&names->len, sizeof names->len));
-    g_ptr_array_add(names, words_of(assignment, role, cell));
+    g_ptr_array_add(names, words_of(assignment, role, cell, role != ROLE_CURVES));
     return names->len - 1;
 }
 
@@ -505,12 +582,18 @@ static void make_cells(const RoleAssignment *assignment)
 
     for (guint v = 0; v < assignment->variants->len; v++) {
         int own_axis = x_of_variant(assignment, index_at(assignment->variants, v));
+        int own_metric = only_metric_of(assignment, index_at(assignment->variants, v));
         for (guint p = 0; p < assignment->points->len; p++)
             for (guint i = 0; i < assignment->sets->len * metrics; i++) {
                 PlotCell cell = { .variant = index_at(assignment->variants, v),
                                   .point = index_at(assignment->points, p),
                                   .y = i % metrics,
                                   .set = assignment->sets->pdata[i / metrics] };
+                if (assignment->of_metrics == ROLE_FOLLOWS && cell.y != (guint)own_metric)
+                    continue;
+
+                g_autofree char *label = words_of(assignment, ROLE_CURVES, &cell, true);
+                cell.label = g_intern_string(label);
                 cell.curve = number_of(assignment, ROLE_CURVES, curves, &cell);
                 cell.panel = number_of(assignment, ROLE_PANELS, panels, &cell);
                 add_cell(assignment, cells, cell, own_axis);

@@ -33,6 +33,7 @@ typedef struct {
     const char *set; /* the suffix of a set of nodes, such as "[nodes.home]"; "": all nodes */
     guint x;         /* index in PlotRoles.x_keys */
     bool is_reference;
+    const char *label; /* interned: the name of its curve with the keys of its values, such as "fanout: 3" */
 } PlotCell;
 
 typedef struct {
@@ -86,9 +87,6 @@ const char *plot_curve_label(const PlotRoles *roles, const PlotCell *cell);
 
 /* The number of sweep points whose results the figure has for all its variants. */
 guint plot_points_shown(const PlotRoles *roles);
-
-/* The text next to the heading of a figure, such as "by neighbors; nodes: 100".  Free it. */
-char *plot_roles_heading(const PlotRoles *roles);
 
 /* Adds to the sheet which sweep points the figure shows, and what it leaves out. */
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet);

@@ -68,7 +68,8 @@ void axis_rename(PlotAxis *axis, const char *noun)
 void axis_name_scale(PlotAxis *axis)
 {
     g_autofree char *title = g_strconcat(axis->title, ", log\u00a0scale", NULL);
-    if (axis->log && !axis->wish.label && !axis->key)
+    bool is_chosen = axis->wish.label && (axis->wish.scale == AXIS_LOG || axis->wish.of_misses);
+    if (axis->log && !is_chosen)
         axis->title = g_intern_string(title);
 }
 
@@ -247,6 +248,12 @@ double axis_share(const PlotAxis *axis, double value)
     return axis->zero ? 0 : -1;
 }
 
+int axis_side(const PlotAxis *axis, double value)
+{
+    double share = axis_share(axis, value);
+    return (share > 1 + EDGE_TOLERANCE) - (share < -EDGE_TOLERANCE);
+}
+
 /* ---- ticks ---- */
 
 static AxisTick *tick_at(const GArray *ticks, guint i)
@@ -360,7 +367,8 @@ static void add_unlabelled_decades(GArray *ticks, const PlotAxis *axis, double l
         return;
 
     guint i = 0;
-    for (int power = (int)ceil(log10(axis->low) - 1e-9) + axis->zero; power <= log10(axis->high) + 1e-9; power++) {
+    for (int power = (int)ceil(log10(axis->low) + (axis->zero ? 1e-9 : -1e-9)); power <= log10(axis->high) + 1e-9;
+         power++) {
         AxisTick decade = { .at = pow(10, power) };
         while (i < ticks->len && tick_at(ticks, i)->at < decade.at)
             i++;
@@ -369,14 +377,30 @@ static void add_unlabelled_decades(GArray *ticks, const PlotAxis *axis, double l
     }
 }
 
-/* Adds a tick at every `stride` decades; with stride 0, at 1, 2 and 5 in each decade. */
-static void add_decades(GArray *ticks, const PlotAxis *axis, int stride)
+/* Returns the lowest power of ten to label.  On a long or low axis, the first ones would touch the label of 0. */
+static int first_decade(const PlotAxis *axis, double length, bool horizontal)
+{
+    int power = (int)floor(log10(axis->low));
+    if (!axis->zero)
+        return power;
+
+    g_autoptr(GArray) tried = g_array_new(FALSE, FALSE, sizeof(AxisTick));
+    while (++power + 1 <= log10(axis->high)) {
+        add_tick(tried, axis, pow(10, power));
+        if (are_apart(&(AxisTick){ axis->low, "0" }, tick_at(tried, tried->len - 1), axis, length, horizontal))
+            break;
+    }
+    return power;
+}
+
+/* Adds a tick at every `stride` decades from `first` on; with stride 0, at 1, 2 and 5 in each decade. */
+static void add_decades(GArray *ticks, const PlotAxis *axis, int first, int stride)
 {
     if (axis->zero)
         g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
 
-    int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
-    for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
+    int last = (int)ceil(log10(axis->high));
+    for (int power = first; power <= last; power += MAX(stride, 1)) {
         add_tick(ticks, axis, pow(10, power));
         if (!stride) {
             add_tick(ticks, axis, 2 * pow(10, power));
@@ -395,7 +419,7 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     int decades = (int)(ceil(log10(axis->high)) - floor(log10(axis->low)));
     for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= decades; stride++)
         for (int brief = 0; brief <= (stride && horizontal && !axis->zero); brief++) {
-            add_decades(ticks, axis, stride);
+            add_decades(ticks, axis, first_decade(axis, length, horizontal), stride);
             add_top_tick(ticks, axis, length, horizontal);
             add_bottom_tick(ticks, axis, length, horizontal);
             if (brief)

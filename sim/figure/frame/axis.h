@@ -44,7 +44,7 @@ PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish);
 /* Gives the axis another noun, and the title that follows from it unless the scenario has a label. */
 void axis_rename(PlotAxis *axis, const char *noun);
 
-/* Adds "log scale" to the title of a logarithmic axis, unless the scenario has a label or the ticks are a swept key's. */
+/* Adds "log scale" to the title of a logarithmic axis, unless the scenario has chosen both its label and its scale. */
 void axis_name_scale(PlotAxis *axis);
 
 /* Converts a value in the base unit of `unit` to that of the axis; NaN if the units do not suit each other.  A number
@@ -94,6 +94,9 @@ void axis_fit_bars(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Sampl
 
 /* The position of a value: 0 at the low end, 1 at the high end. */
 double axis_share(const PlotAxis *axis, double value);
+
+/* 1 if a value lies beyond the high end, -1 if beyond the low end, and otherwise 0. */
+int axis_side(const PlotAxis *axis, double value);
 
 typedef struct {
     double at;

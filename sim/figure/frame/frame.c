@@ -54,6 +54,15 @@ static char **lines_of(const char *text, double room)
     return font_wrap(clean, room + 1e-6, PLOT_FONT, false);
 }
 
+double frame_wrapped_width(const char *text, double room)
+{
+    g_auto(GStrv) lines = lines_of(text, room);
+    double widest = 0;
+    for (char **line = lines; *line; line++)
+        widest = fmax(widest, frame_width(*line));
+    return widest;
+}
+
 double frame_height(const char *text, double room)
 {
     g_auto(GStrv) lines = lines_of(text, room);

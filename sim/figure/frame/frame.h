@@ -31,6 +31,9 @@ typedef enum { FRAME_LEFT, FRAME_CENTER, FRAME_RIGHT } FrameAnchor;
 
 double frame_width(const char *text);
 
+/* The width of the longest line of a text in lines that are at most `room` wide. */
+double frame_wrapped_width(const char *text, double room);
+
 /* The height of a text in lines that are at most `room` wide; 0 for "". */
 double frame_height(const char *text, double room);
 

@@ -99,6 +99,15 @@ static bool ends_fit(const GridLayout *layout)
            frame_ends_height(sheet, grid->names) <= highest;
 }
 
+/* An arrow says that the curve ends above or below the panel. */
+static FrameName with_arrow(const Grid *grid, FrameName name)
+{
+    static const char *const arrows[] = { "\u00a0↓", "", "\u00a0↑" };
+    g_autofree char *text = g_strconcat(name.text, arrows[axis_side(grid->y, name.end) + 1], NULL);
+    name.text = g_intern_string(text);
+    return name;
+}
+
 /* Chooses what stands to the right of the panels. */
 static void choose_ends(GridLayout *layout)
 {
@@ -110,11 +119,13 @@ static void choose_ends(GridLayout *layout)
         layout->at_ends = !grid->aligned && ends_fit(layout) && (grid->ends_differ || !ends_meet(grid));
     layout->guides_at_ends = !grid->named_points && !grid->aligned && (layout->at_ends || last == 0);
 
-    if (layout->at_ends)
-        g_array_append_vals(layout->ends, grid->names->data, grid->names->len);
+    for (guint i = 0; layout->at_ends && i < grid->names->len; i++) {
+        FrameName name = with_arrow(grid, g_array_index(grid->names, FrameName, i));
+        g_array_append_val(layout->ends, name);
+    }
     for (guint i = 0; layout->guides_at_ends && i < guide_count(grid); i++)
         for (guint panel = grid->column ? 0 : last; panel <= last && !guide_at(grid, i)->vertical; panel++) {
-            FrameName name = { guide_at(grid, i)->word, FRAME_INK, guide_at(grid, i)->at, panel };
+            FrameName name = { guide_at(grid, i)->text, FRAME_INK, guide_at(grid, i)->at, panel };
             g_array_append_val(layout->ends, name);
         }
 }
@@ -185,7 +196,7 @@ static GArray *annotations_of(const Grid *grid)
 
     for (guint i = 0; i < guide_count(grid); i++)
         if (guide_at(grid, i)->vertical)
-            g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->word, FRAME_INK },
+            g_array_append_vals(annotations, &(Annotation){ guide_at(grid, i)->at, guide_at(grid, i)->text, FRAME_INK },
                                 1);
 
     g_array_sort(annotations, by_place);
@@ -271,9 +282,8 @@ static double write_head(const GridLayout *layout)
     return top + frame_text(sheet, FRAME_EDGE, top, sheet->width - 2 * FRAME_EDGE, FRAME_LEFT, FRAME_DOWN, list->str);
 }
 
-static void write_ends(const GridLayout *layout, guint panel, const FrameBox *box)
+static void write_ends(const GridLayout *layout, GArray *names, const FrameBox *box)
 {
-    g_autoptr(GArray) names = ends_of(layout, panel);
     for (guint i = 0; i < names->len; i++) {
         FrameName *name = &g_array_index(names, FrameName, i);
         name->end = box->top + box->height * (1 - CLAMP(axis_share(layout->grid->y, name->end), 0, 1));
@@ -306,14 +316,16 @@ static bool write_panels(const GridLayout *layout, double top)
 
         for (guint g = 0; g < guide_count(grid); g++)
             frame_guide(sheet, &box, guide_at(grid, g)->vertical ? grid->x : grid->y, guide_at(grid, g));
-        if (grid->points && !grid_fill_panel(sheet, grid, panel, &box))
+
+        g_autoptr(GArray) ends = ends_of(layout, i);
+        if (grid->points && !grid_fill_panel(sheet, grid, panel, &box, ends))
             complete = false;
 
         if (!grid->column || i + 1 == grid->panels->len)
             frame_x_ticks(sheet, &box, grid->x, layout->x_ticks);
         if (!column)
             frame_y_ticks(sheet, &box, grid->y, layout->y_ticks);
-        write_ends(layout, i, &box);
+        write_ends(layout, ends, &box);
     }
     return complete;
 }

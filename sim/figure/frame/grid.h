@@ -20,6 +20,8 @@ typedef struct {
     double x, y;      /* in the units of the axes */
     const char *text; /* its name; NULL: it has neither a name nor a mark */
     guint block;
+    int look;             /* of its curve */
+    bool is_value;        /* `text` is a value of Grid.point_key */
     bool joined;          /* a line leads to it from the point before */
     bool ring;            /* draw a ring around it */
     int mark;             /* draw a mark with this look; 0: none */
@@ -37,26 +39,28 @@ typedef struct {
 
 typedef struct {
     const PlotAxis *x, *y;
-    const char *where; /* the fixed parameters, such as "nodes crashed: 20 %" */
-    GArray *panels;    /* array of GridPanel */
-    GArray *names;     /* array of FrameName; `end` is the last value in the last panel, or NaN */
-    GArray *failures;  /* array of GridFailure, or NULL */
-    GArray *guides;    /* array of FrameGuide, or NULL */
-    GArray *points;    /* array of GridPoint, or NULL */
-    GArray *table;     /* array of GridRow for a corner, the headings first; or NULL */
-    bool lines, marks; /* the curves have lines; they have marks */
-    bool named_points; /* points have names; those of horizontal guides then also stand inside the panel */
-    bool column;       /* the panels stand below each other, and `names` has the curves of each of them */
-    bool ends_differ;  /* curves that end at the same value can still be told apart there */
-    bool aligned;      /* it is one of several parts, whose panels have the same left and right ends */
-    double height;     /* of a single panel, mm; 0: the usual one */
+    const char *where;     /* the fixed parameters, such as "nodes crashed: 20 %" */
+    const char *point_key; /* the heading of the key whose values name the points; NULL: none */
+    GArray *panels;        /* array of GridPanel */
+    GArray *names;         /* array of FrameName; `end` is the last value in the last panel, or NaN */
+    GArray *failures;      /* array of GridFailure, or NULL */
+    GArray *guides;        /* array of FrameGuide, or NULL */
+    GArray *points;        /* array of GridPoint, or NULL */
+    GArray *table;         /* array of GridRow for a corner, the headings first; or NULL */
+    bool lines, marks;     /* the curves have lines; they have marks */
+    bool named_points;     /* points have names; those of horizontal guides then also stand inside the panel */
+    bool column;           /* the panels stand below each other, and `names` has the curves of each of them */
+    bool ends_differ;      /* curves that end at the same value can still be told apart there */
+    bool aligned;          /* it is one of several parts, whose panels have the same left and right ends */
+    double height;         /* of a single panel, mm; 0: the usual one */
 } Grid;
 
 /* Returns false if the table, or the names of some points, have no room. */
 bool grid_place(PlotSheet *sheet, const Grid *grid);
 
-/* Writes the table or the names of the points into a panel (points.c).  Returns false if there is no room for all. */
-bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel, const FrameBox *box);
+/* Writes the table or the names of the points into a panel (points.c).  Returns false if there is no room for all.
+ * A name in `ends` (FrameName) whose curve leaves the panel is written at that place, and removed from the array. */
+bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel, const FrameBox *box, GArray *ends);
 
 /* Returns the smallest number of columns, at most `most`, that puts `count` panels into the fewest rows. */
 guint grid_across(guint count, double most);

@@ -89,7 +89,10 @@ double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count
 
 static double ends_room(const PlotSheet *sheet, const GArray *names)
 {
-    return fmin(widest_of(names), ENDS_SHARE_MAX * sheet->width);
+    double room = 0;
+    for (guint i = 0; i < names->len; i++)
+        room = fmax(room, frame_wrapped_width(name_at(names, i)->text, ENDS_SHARE_MAX * sheet->width));
+    return room;
 }
 
 double frame_ends_width(const PlotSheet *sheet, const GArray *names)

@@ -56,8 +56,9 @@ static void join_names(GArray *spots)
                 hypot(placed_at(spots, end)->x - start->x, placed_at(spots, end)->y - start->y) >= SHARED)
                 break;
 
+        bool differ = !g_str_equal(start->text, placed_at(spots, end - 1)->text);
         g_autofree char *text = g_strconcat(start->text, " to ", placed_at(spots, end - 1)->text, NULL);
-        for (guint i = first; i < end && end > first + 1; i++)
+        for (guint i = first; i < end && differ; i++)
             placed_at(spots, i)->text = g_intern_string(text);
     }
 }
@@ -130,6 +131,54 @@ static void name_guides(LabelPlacer *placer, const Grid *grid, const FrameBox *b
     }
 }
 
+/* One point also names the key, as in "fanout: 3", which explains the values at the others.  The outer points have most
+ * room for that. */
+static void name_key(LabelPlacer *placer, const Grid *grid, GArray *spots)
+{
+    for (int with_leader = 0; with_leader <= 1; with_leader++)
+        for (guint i = 0; i < spots->len; i++) {
+            PlacedPoint *spot = placed_at(spots, i % 2 ? spots->len - 1 - i / 2 : i / 2);
+            if (!spot->point->is_value)
+                continue;
+
+            g_autofree char *text = g_strconcat(grid->point_key, ": ", spot->text, NULL);
+            spot->named = placer_label_point(placer, spot->x, spot->y, text, spot->point->colour, with_leader);
+            if (spot->named)
+                return;
+        }
+}
+
+/* Returns where the curve with this look last crosses the height `edge` within the panel; NaN if it never does. */
+static double last_crossing(const Grid *grid, const FrameBox *box, int look, double edge)
+{
+    double found = NAN;
+    for (guint i = 1; i < grid->points->len; i++) {
+        const GridPoint *to = &g_array_index(grid->points, GridPoint, i);
+        double from_y = y_of(grid, box, to[-1].y);
+        double rise = y_of(grid, box, to->y) - from_y;
+        if (to->look != look || !to->joined || rise == 0)
+            continue;
+
+        double part = (edge - from_y) / rise;
+        double x = (1 - part) * x_of(grid, box, to[-1].x) + part * x_of(grid, box, to->x);
+        if (part >= 0 && part <= 1 && x >= box->left && x <= box->left + box->width)
+            found = x;
+    }
+    return found;
+}
+
+static void name_exits(LabelPlacer *placer, const Grid *grid, const FrameBox *box, GArray *ends)
+{
+    for (guint i = ends->len; i-- > 0;) {
+        const FrameName *name = &g_array_index(ends, FrameName, i);
+        int side = axis_side(grid->y, name->end);
+        double edge = side > 0 ? box->top : box->top + box->height;
+        double x = side ? last_crossing(grid, box, name->look, edge) : NAN;
+        if (!isnan(x) && placer_label_point(placer, x, edge + side * MARK, name->text, name->look, true))
+            g_array_remove_index(ends, i);
+    }
+}
+
 /* Labels the points.  Returns false if a label has no room. */
 static bool name_spots(LabelPlacer *placer, const Grid *grid, GArray *spots)
 {
@@ -183,7 +232,7 @@ static bool write_table(PlotSheet *sheet, const LabelPlacer *placer, const GArra
     return true;
 }
 
-bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel, const FrameBox *box)
+bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel, const FrameBox *box, GArray *ends)
 {
     enum { MOST = 200 }; /* more points leave no room for names */
     g_autoptr(LabelPlacer) placer = placer_new(sheet, box);
@@ -199,5 +248,7 @@ bool grid_fill_panel(PlotSheet *sheet, const Grid *grid, const GridPanel *panel,
     }
 
     name_guides(placer, grid, box);
+    name_exits(placer, grid, box, ends);
+    name_key(placer, grid, spots);
     return grid->table ? write_table(sheet, placer, grid->table, box) : name_spots(placer, grid, spots);
 }

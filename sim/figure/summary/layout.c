@@ -453,21 +453,16 @@ static double place_line(const SummaryChart *chart, const PanelLine *line, doubl
     return height;
 }
 
-/* The fixed parameters come first, so that the key of the curves stands next to their legend.  Free the text. */
-static char *heading_of(const SummaryChart *chart)
-{
-    const PlotRoles *roles = chart->roles;
-    if (!chart->has_curves || !*roles->by)
-        return plot_roles_heading(roles);
-    return g_strconcat(roles->where, *roles->where ? ", " : "", "by ", roles->by, *roles->where ? ":" : "", NULL);
-}
-
 /* Writes what stands above the panels, and returns where it ends. */
 static double write_head(const SummaryChart *chart)
 {
-    const char *label = chart->has_curves ? NULL : chart->ask->x_axis.label;
-    g_autofree char *heading = label ? g_strdup(label) : heading_of(chart);
-    double top = frame_head(chart->sheet, heading, label ? chart->roles->where : "") + (*heading ? GAP / 2 : 0);
+    const char *where = chart->roles->where;
+    const char *of_rows = chart->ask->x_axis.label ? chart->ask->x_axis.label : chart->roles->by;
+    bool names_rows = !chart->has_curves && *of_rows;
+
+    double top = names_rows ? frame_head(chart->sheet, of_rows, where) : frame_head(chart->sheet, where, "");
+    if (names_rows || *where)
+        top += GAP / 2;
     return top + write_legend(chart, top);
 }
 

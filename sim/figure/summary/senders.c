@@ -29,10 +29,15 @@ static GPtrArray *senders_of_curve(const PlotRoles *roles, guint first, guint en
     return all;
 }
 
+static char *name_with_sender(const char *curve, const char *sender)
+{
+    return g_strconcat(curve, *curve && sender ? ": " : "", sender, NULL);
+}
+
 /* Returns the index of the name in `names`, to which it is added if it is new.  `sender` may be NULL. */
 static guint curve_named(GPtrArray *names, const char *curve, const char *sender)
 {
-    g_autofree char *name = g_strconcat(curve, *curve && sender ? ": " : "", sender, NULL);
+    g_autofree char *name = name_with_sender(curve, sender);
     guint index;
     if (g_ptr_array_find_with_equal_func(names, name, g_str_equal, &index))
         return index;
@@ -52,6 +57,8 @@ void roles_split_by_sender(PlotRoles *roles, PlotSheet *sheet, guint max_curves,
             guint curve = curve_named(names, roles->names->pdata[plot_cell(roles, first)->curve], senders->pdata[s]);
             for (guint i = first; i < end; i++) {
                 PlotCell cell = *plot_cell(roles, i);
+                g_autofree char *label = name_with_sender(cell.label, senders->pdata[s]);
+                cell.label = g_intern_string(label);
                 cell.curve = curve;
                 cell.set = account_metric("", senders->pdata[s]);
                 g_array_append_val(cells, cell);

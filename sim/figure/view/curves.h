@@ -9,6 +9,7 @@
 typedef struct {
     double x, value, low, high;
     const char *name;      /* NULL: none */
+    bool is_value;         /* the name is a value of PlotCurves.point_key */
     const char *printed;   /* the formatted mean, for the data file; NULL: none */
     bool ring, mark;       /* it is the best point; it has a mark although the other points have none */
     bool x_bound, y_bound; /* the coordinate is a lower bound */
@@ -41,16 +42,17 @@ typedef struct {
     enum { CURVES_SWEEP, CURVES_TIME, CURVES_SPREAD, CURVES_HISTOGRAM, CURVES_TRADEOFF, CURVES_RANK } kind;
     GPtrArray *curves; /* array of PlotCurve * */
     PlotAxis x, y;
-    GArray *guides;      /* array of FrameGuide */
-    GArray *failures;    /* array of GridFailure, or NULL */
-    GArray *table;       /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
-    const char *numbers; /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
-    const char *heading; /* words next to the title, before those of the roles; NULL: none */
-    RunCount runs;       /* behind the curves; without any, those with a value of the metric count */
-    bool bands;          /* a distribution shows its confidence intervals */
-    bool bands_mix;      /* those of a time series could not be told apart */
-    bool noisy;          /* the curves of a time series are averaged, and go up and down by chance */
-    bool split;          /* each curve has a panel of its own; set by curves_sheet() */
+    GArray *guides;        /* array of FrameGuide */
+    GArray *failures;      /* array of GridFailure, or NULL */
+    GArray *table;         /* array of GridRow for a corner, or NULL; row i + 1 is about curve i */
+    const char *numbers;   /* the headings of PlotCurve.numbers, each after a tab; NULL: there are none */
+    const char *heading;   /* words next to the title, before those of the roles; NULL: none */
+    const char *point_key; /* the heading of the key whose values name the points; NULL: none */
+    RunCount runs;         /* behind the curves; without any, those with a value of the metric count */
+    bool bands;            /* a distribution shows its confidence intervals */
+    bool bands_mix;        /* those of a time series could not be told apart */
+    bool noisy;            /* the curves of a time series are averaged, and go up and down by chance */
+    bool split;            /* each curve has a panel of its own; set by curves_sheet() */
 } PlotCurves;
 
 /* Assigns the roles (plot_roles.h), and returns false if this fails.  Clear the chart in any case. */

@@ -5,9 +5,10 @@
 
 #include "figure/view/curves.h"
 
-#define SMALL_STEP 0.012 /* a share of the length of an axis that is about as wide as a line */
-#define PART_HEIGHT 27.0 /* of the panel in a figure with several parts, mm */
-#define NEAR_END 0.85    /* a curve that ends before this share of the x axis is too far from a name beside it */
+#define SMALL_STEP 0.012      /* a share of the length of an axis that is about as wide as a line */
+#define PART_HEIGHT 27.0      /* of the panel in a figure with several parts, mm */
+#define NEAR_END 0.85         /* a curve that ends before this share of the x axis is too far from a name beside it */
+#define KEYED_NAME_SHARE 0.25 /* of the paper's width; longer names such as "fanout: 3" go into a legend */
 
 enum { MOST_MARKED = 15 };  /* a curve shows symbols at its points only up to this number of points */
 enum { HOLLOW_COLUMN = 7 }; /* of the data; a sweep has its words before it */
@@ -82,7 +83,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
 {
     const PlotCurves *chart = writer->chart;
     PlotSheet *sheet = writer->sheet;
-    GridPoint drawn = { .block = sheet->blocks, .colour = FRAME_SOFT };
+    GridPoint drawn = { .block = sheet->blocks, .look = look, .colour = FRAME_SOFT };
     double last = NAN;
     for (guint i = 0; i < curve->points->len; i++) {
         const PlotCurvePoint *point = curve_at(curve, i);
@@ -108,6 +109,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         drawn.interval.least = point->low * chart->y.scale.factor;
         drawn.interval.most = point->high * chart->y.scale.factor;
         drawn.text = point->name;
+        drawn.is_value = point->is_value;
         drawn.ring = point->ring;
         drawn.colour = point->ring ? FRAME_INK : FRAME_SOFT;
         drawn.mark = point->mark ? look : 0;
@@ -167,6 +169,7 @@ static void write_curve(CurveWriter *writer, guint c)
         g_array_index(chart->table, GridRow, c + 1).look = look;
 
     bool ends = writer->grid.column || (cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF);
+    ends &= !*roles->by || frame_width(cell->label) <= KEYED_NAME_SHARE * writer->sheet->width;
     FrameName name = { plot_curve_label(roles, cell), look, ends ? last : NAN, cell->panel };
     if (roles->curves_are_metrics && roles->panels_are_variants && !writer->grid.column) {
         Paint grey = { .own = true, .line = "#59626d", .name = "#59626d" };
@@ -191,7 +194,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(GridPoint));
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
 
-    g_autofree char *of_roles = plot_roles_heading(chart->roles);
+    const char *of_roles = chart->roles->where;
     const char *separator = *of_roles ? "; " : "";
     g_autofree char *heading =
         chart->heading ? g_strconcat(chart->heading, separator, of_roles, NULL) : g_strdup(of_roles);
@@ -209,6 +212,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
                                      .table = chart->table,
                                      .column = curves_in_column(chart),
                                      .named_points = chart->kind == CURVES_TRADEOFF,
+                                     .point_key = chart->point_key,
                                      .ends_differ = chart->kind == CURVES_TIME,
                                      .aligned = chart->ask->stacked,
                                      .height = chart->ask->stacked ? PART_HEIGHT : 0 } };

@@ -6,7 +6,8 @@
 #include "figure/view/rows.h"
 #include "report/judge/winner.h"
 
-enum { FEW_ROWS = 12 }; /* up to this number of comparisons, all sweep points are shown */
+enum { FEW_ROWS = 12 };         /* up to this number of comparisons, all sweep points are shown */
+enum { FEW_ROWS_OF_PAIR = 30 }; /* the same for two variants, whose rows need fewer headings */
 
 #define AXIS_MARGIN 0.08 /* of the range, at each end */
 
@@ -34,6 +35,8 @@ static void name_difference(Rows *rows)
         rows->frame.sides[i] = rows_keep(rows, g_strconcat(two ? other : "", two ? " " : "", sides[i], NULL));
 
     PlotAxis *axis = &rows->frame.axis;
+    if (!axis->wish.label && axis->is_share)
+        axis->title = rows_keep(rows, g_strconcat(axis->noun, " (percentage\u00a0points)", NULL));
     if (!axis->wish.label)
         axis->title = rows_keep(rows, two ? g_strdup_printf("%s minus %s, %s", other, base, axis->title)
                                           : g_strdup_printf("difference to %s, %s", base, axis->title));
@@ -178,7 +181,8 @@ static void explain_significance(PlotSheet *sheet, guint tests, bool has_interva
 PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 {
     guint tests = samples->points->len * (samples->variants->len - 1);
-    RoleRules rules = { .without_first = true, .all = tests <= FEW_ROWS, .of_metrics = true, .all_nodes = true };
+    bool shows_all = tests <= (samples->variants->len == 2 ? FEW_ROWS_OF_PAIR : FEW_ROWS);
+    RoleRules rules = { .without_first = true, .all = shows_all, .of_metrics = true, .all_nodes = true };
     g_auto(Rows) rows = { 0 };
     if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules))
         return NULL;

@@ -150,12 +150,7 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     else
         axis_span(axis, log ? all.least_positive / below : fmin(LINEAR_MARGIN * all.least, 0), room * all.most, log,
                   &all, front->sheet, front->samples);
-    if (!axis->log || axis->wish.label)
-        return;
-
-    g_autofree char *title =
-        g_strdup_printf("%s (%s%slogarithmic)", axis->noun, axis->scale.unit, *axis->scale.unit ? ", " : "");
-    axis->title = g_intern_string(title);
+    axis_name_scale(axis);
 }
 
 static void add_line(Front *front, double x0, double y0, double x1, double y1)
@@ -383,7 +378,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
         const char *why_partial = view_why_partial(samples, cell, ask->y);
-        points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
+        points[i] = (FrontPoint){ cell->label,
                                   plot_cell_judge(samples, cell, ask->x).estimate,
                                   plot_cell_mean(samples, roles, cell),
                                   may_be_hollow && reached < DELIVERY_RATIO_MIN,
@@ -392,9 +387,8 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
                                   why_partial ? why_partial : view_why_partial(samples, cell, ask->x) };
     }
 
-    g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet =
-        front_of(samples, ask, points, roles->cells->len, heading, "delivery ratio below 99\u00a0%", named);
+        front_of(samples, ask, points, roles->cells->len, roles->where, "delivery ratio below 99\u00a0%", named);
     if (!sheet)
         return NULL;
 

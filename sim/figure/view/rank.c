@@ -63,7 +63,6 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
                                  const GPtrArray *spreads)
 {
     g_autoptr(GString) text = g_string_new("");
-    g_autofree char *heading = plot_roles_heading(chart->roles);
     guint told = 0;
     for (guint i = 0; i < spreads->len && quantity->limit > 0; i++) {
         Extent above = count_above(spreads->pdata[i], quantity->limit);
@@ -82,7 +81,7 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
         return NULL;
 
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
-    if (spreads->len == 1 && !*heading)
+    if (spreads->len == 1 && !*chart->roles->where)
         return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)
         plot_sheet_remark(sheet, "Nodes above the limit: %s.", text->str);

@@ -105,6 +105,7 @@ FrameRow rows_start(Rows *rows, guint i)
 PlotSheet *rows_end(Rows *rows)
 {
     marks_finish(rows->frame.guides, rows->ask, &rows->frame.axis, NULL, rows->sheet);
+    axis_name_scale(&rows->frame.axis);
     rows_place(rows->sheet, &rows->frame);
     return g_steal_pointer(&rows->sheet);
 }
@@ -224,6 +225,8 @@ static PlotSheet *draw_means(Rows *rows)
         const PlotCell *cell = plot_cell(rows->roles, i);
         row.words = plot_cell_judge(rows->samples, cell, rows->roles->metrics[cell->y]).missing;
         row.printed = row.words ? row.words : view_quantity(rows->roles->metrics[cell->y], mean);
+        if (isnan(mean->value))
+            row.words = cell_why_empty(rows->samples, cell->variant, cell->point, plot_cell_metric(rows->roles, cell));
         row.hollow = mark_partial(rows, cell, rows->roles->metrics[cell->y]);
         *mean = axis_estimate(&rows->frame.axis, *mean);
         add_mean(rows, row, mean);

@@ -6,6 +6,7 @@
 #include "figure/view/curves.h"
 #include "figure/view/front.h"
 #include "figure/view/rows.h"
+#include "report/stored/sweep_scope.h"
 
 static RoleRules rules_along(int key)
 {
@@ -105,7 +106,7 @@ static const char *short_name(const SweepKey *key)
     return strchr(key->key, '.') ? strrchr(key->key, '.') + 1 : key->key;
 }
 
-/* Puts the key in front of the names of the curves, as in "degree 6", so that the heading needs not explain them. */
+/* Puts the key in front of the names of the curves, as the answer of `tune` writes it: "degree 6". */
 static void name_curves(const Samples *samples, PlotRoles *roles)
 {
     const char *key = NULL;
@@ -119,24 +120,58 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
         g_autofree char *value = roles->names->pdata[i];
         roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
     }
+    for (guint i = 0; i < roles->cells->len; i++) {
+        PlotCell *cell = &g_array_index(roles->cells, PlotCell, i);
+        cell->label = g_intern_string(roles->names->pdata[cell->curve]);
+    }
     *roles->by = '\0';
 }
 
 #define LOG_MARGIN 1.05 /* a logarithmic axis extends beyond the marks of the variants by this factor */
 
+/* Names a point of a variant that ignores the key along the curves: by a key that changes with it, or by its curve. */
+static char *name_without_key(const PlotRoles *roles, const PlotCell *cell)
+{
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *other = plot_cell(roles, i);
+        for (guint k = 0; other->panel == cell->panel && other->curve == cell->curve && k < roles->samples->keys->len;
+             k++) {
+            const SweepKey *key = sweep_key(roles->samples, k);
+            const SweepValue *value = sweep_value(roles->samples, cell->point, k);
+            if (value != sweep_value(roles->samples, other->point, k) &&
+                sweep_concerns_row(roles->samples, cell->variant, cell->point, k))
+                return g_strconcat(key->heading, ": ", plot_value_name(key, value), NULL);
+        }
+    }
+    return g_strdup(cell->label);
+}
+
+static void name_point(PlotCurvePoint *point, const PlotRoles *roles, const PlotCell *cell, guint along, bool with_key)
+{
+    const SweepKey *key = sweep_key(roles->samples, along);
+    const char *value = plot_value_name(key, sweep_value(roles->samples, cell->point, along));
+
+    g_autofree char *name = NULL;
+    if (!sweep_concerns_row(roles->samples, cell->variant, cell->point, along))
+        name = name_without_key(roles, cell);
+    else if (with_key)
+        name = g_strconcat(short_name(key), " ", value, NULL);
+
+    point->is_value = !name;
+    point->name = name ? g_intern_string(name) : value;
+}
+
 static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool with_keys)
 {
     const Samples *samples = chart->samples;
-    const SweepKey *key = along >= 0 ? sweep_key(samples, (guint)along) : NULL;
     for (guint i = 0; i < chart->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart->roles, i);
         Estimate mean = plot_cell_mean(samples, chart->roles, cell);
         Estimate x = plot_cell_judge(samples, cell, chart->ask->x).estimate;
         PlotCurvePoint *point = curve_point(curves_of(chart, cell), x.value, &mean);
 
-        const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
-        g_autofree char *name = key && with_keys ? g_strconcat(short_name(key), " ", value, NULL) : g_strdup(value);
-        point->name = g_intern_string(name);
+        if (along >= 0)
+            name_point(point, chart->roles, cell, (guint)along, with_keys);
         point->x_bound = x.cut;
         point->ring = best && best->variant == cell->variant && best->point == cell->point;
     }
@@ -178,7 +213,6 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
 
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
-    g_autofree char *heading = key && !with_keys ? g_strconcat("labels: ", key, NULL) : NULL;
     view_describe(sheet, what, NULL, chart.roles, NULL);
     if (key)
         plot_sheet_explain(sheet, "Each mark stands for one value of \"%s\".", key);
@@ -189,7 +223,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     if (with_keys)
         name_curves(samples, chart.roles);
 
-    chart.heading = heading;
+    chart.point_key = key;
     curves_finish(&chart, sheet);
     return sheet;
 }
