@@ -32,7 +32,9 @@ void plot_choice_summary(GPtrArray *requests, const Samples *samples);
 void plot_choice_states(GPtrArray *requests, const Samples *samples);
 bool plot_summary_applies(const Samples *samples);
 bool plot_summary_shows(const Samples *samples, const char *metric);
-guint plot_summary_points(Samples *samples); /* the number of sweep points that the default summary shows */
+
+/* The number of sweep points that the default summary showed in release 1.4.0.  The list for programs depends on it. */
+guint plot_summary_points(Samples *samples);
 
 /* Sorts the default figures, and marks those that are not listed. */
 void plot_choice_list(GPtrArray *requests, Samples *samples);

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/summary/keys.h"
+
+enum { MAX_LINES = 4 };   /* of panels; more would not fit on a page */
+enum { MAX_NUMBERS = 4 }; /* more curves hide each other's bands */
+
+/* Returns the first swept key from `start` on that has several values, which are names or else numbers; -1 if there is
+ * none. */
+static int first_varying_key(const Samples *samples, guint start, bool of_names)
+{
+    for (guint k = start; k < samples->keys->len; k++)
+        if (sweep_key(samples, k)->count > 1 && plot_key_is_names(sweep_key(samples, k)) == of_names)
+            return (int)k;
+    return -1;
+}
+
+static guint combinations_of(const Samples *samples, const SweepKey *a, const SweepKey *b)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    for (guint p = 0; p < samples->points->len; p++)
+        g_hash_table_add(seen, GUINT_TO_POINTER(a->places[p] * b->count + b->places[p]));
+    return g_hash_table_size(seen);
+}
+
+SummaryKeys summary_first_keys(const Samples *samples)
+{
+    int names = first_varying_key(samples, 0, true), numbers = first_varying_key(samples, 0, false);
+    if (names < 0 && numbers < 0)
+        return (SummaryKeys){ -1, -1, -1 };
+
+    int second =
+        names < 0 && samples->variants->len == 1 ? first_varying_key(samples, (guint)numbers + 1, false) : names;
+    if (second >= 0 && numbers >= 0 && samples->variants->len <= MAX_LINES) {
+        const SweepKey *curves = sweep_key(samples, (guint)second);
+        guint points = combinations_of(samples, curves, sweep_key(samples, (guint)numbers));
+        if (points > curves->count && curves->count <= (names >= 0 ? PAINTS : MAX_NUMBERS))
+            return (SummaryKeys){ numbers, second, -1 };
+    }
+
+    int first = names >= 0 && (numbers < 0 || names < numbers) ? names : numbers;
+    return (SummaryKeys){ first, -1, -1 };
+}
+
+/* Returns the first key of which the figure shows only one of several values; -1 if there is none. */
+static int first_held_key(const PlotRoles *roles)
+{
+    if (plot_points_shown(roles) == roles->samples->points->len)
+        return -1;
+
+    for (guint k = 0; k < roles->samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(roles->samples, k);
+        bool is_held = key->count > 1;
+        for (guint i = 1; is_held && i < roles->cells->len; i++)
+            is_held = key->places[plot_cell(roles, i)->point] == key->places[plot_cell(roles, 0)->point];
+        if (is_held)
+            return (int)k;
+    }
+    return -1;
+}
+
+static bool is_better_axis(const SweepKey *key, const SweepKey *other)
+{
+    if (plot_key_is_names(key))
+        return false;
+    return plot_key_is_names(other) || (key->count > MAX_NUMBERS && key->count > other->count);
+}
+
+bool summary_add_held_key(SummaryKeys *keys, const PlotRoles *roles, bool is_narrow)
+{
+    const Samples *samples = roles->samples;
+    int second = keys->curves < 0 ? first_held_key(roles) : -1;
+    if (second < 0 || second == keys->x)
+        return false;
+
+    int first = keys->x;
+    if (roles->x_keys->len == 1 &&
+        is_better_axis(sweep_key(samples, (guint)second), sweep_key(samples, (guint)first))) {
+        keys->x = second;
+        second = first;
+    }
+
+    /* Variants are compared best within a panel, unless that needs too many lines of panels. */
+    guint variants = samples->variants->len;
+    guint max_lines = is_narrow || variants == 1 ? variants : MAX(variants, MAX_LINES);
+    if (plot_key_is_names(sweep_key(samples, (guint)keys->x)) || sweep_key(samples, (guint)second)->count <= max_lines)
+        keys->groups = second;
+    else
+        keys->curves = second;
+    return true;
+}
