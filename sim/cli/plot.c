@@ -70,23 +70,6 @@ static void describe_figures(Document *document, const GArray *entries, FigureGr
     }
 }
 
-/* Adds the files of the other default figures, the listed ones first. */
-static void name_further_figures(Document *document, const GArray *entries)
-{
-    g_autoptr(GString) files = g_string_new("");
-    for (FigureGroup group = GROUP_LISTED; group <= GROUP_UNLISTED; group++) {
-        for (guint i = 0; i < entries->len; i++) {
-            const PlotEntry *entry = &g_array_index(entries, PlotEntry, i);
-            g_autofree char *file = g_path_get_basename(entry->path);
-            if (group_of(entry) == group)
-                g_string_append_printf(files, "%s%s", files->len ? ", " : "", file);
-        }
-    }
-
-    if (files->len)
-        document_paragraph(document, "Further figures: %s", files->str);
-}
-
 static bool has_all_figures(GPtrArray *paths, const GArray *entries)
 {
     for (guint i = 0; i < entries->len; i++)
@@ -127,14 +110,8 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const char *a
     g_autoptr(Document) document = document_new();
     g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
     document_title(document, "Figures in %s", place);
-    describe_figures(document, entries, GROUP_MAIN);
-    describe_figures(document, entries, GROUP_OWN);
-    if (is_for_reader) {
-        name_further_figures(document, entries);
-    } else {
-        describe_figures(document, entries, GROUP_LISTED);
-        describe_figures(document, entries, GROUP_UNLISTED);
-    }
+    for (FigureGroup group = GROUP_MAIN; group <= GROUP_UNLISTED; group++)
+        describe_figures(document, entries, group);
     document_closing(document, "Each has its caption in NAME.caption.md.");
     if (has_table(entries))
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
@@ -195,7 +172,7 @@ const Command command_plot = {
     .details =
         "With a SCENARIO, the figures show its stored results with the file's current labels, colours and [plot] "
         "sections; no run is repeated. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
-        "On a terminal, the command names the main figure first, and then all others. If a failure begins in "
+        "On a terminal, the command says what each figure shows, the main figure first. If a failure begins in "
         "mid-stream and nothing is swept, the main figure shows its effect over time; otherwise it is 'summary'. "
         "A pipe gets only the paths of the most important figures. --metric NAME "
         "draws the same as a [plot] section with 'y = NAME'; 'banyan run --all' shows the names.\n\n"
@@ -208,9 +185,11 @@ const Command command_plot = {
         "  time                a metric over time, with the failures marked\n"
         "  METRIC              y versus another metric, such as benefit versus cost\n"
         "  cdf(latency)        a distribution; also ccdf, histogram, box or rank, and other quantities\n"
+        "  cdf(runs(METRIC))   the distribution of a metric over the runs; also ccdf, histogram, box or rank\n"
         "  overlay             nodes and links, and which nodes one publication reached\n"
         "  sequence            the messages between nodes or processes around the first failure\n"
-        "y is the metric that is drawn, a list of metrics, or bars(METRIC). `marks` adds lines, as in 'marks = auto, "
+        "y is the metric that is drawn, a list of metrics, or bars(METRIC). misses(METRIC) is 100 % minus a share. "
+        "`marks` adds lines, as in 'marks = auto, "
         "goal 400 ms'. `curves` and `panels` take 'variant', 'sets' or a key of the sweep, and `at` fixes the other "
         "keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. The figure "
         "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. The latency CDF and other "
