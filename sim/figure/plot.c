@@ -103,7 +103,8 @@ static const char *topic_of(const PlotAsk *ask, const PlotSheet *sheet)
     if (ask->make == plot_film)
         return "animation of how one publication spreads";
     if (ask->make == plot_overlay)
-        return sheet->is_map ? "map of the nodes and links" : "how one publication spreads, and which nodes it misses";
+        return sheet->is_map || g_str_equal(ask->y, "degree") ? "map of the nodes and links"
+                                                              : "how one publication spreads, and which nodes it misses";
     return sheet->topic ? sheet->topic : ask->name;
 }
 
@@ -131,7 +132,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return !*error;
     if (ask->remark) plot_sheet_advise(sheet, "%s", ask->remark);
-    ask->unlisted |= ask->listed_if_map && !sheet->is_map;
+    ask->unlisted |= ask->listed_if_map && (!sheet->is_map || sheet->has_new_links);
     if (ask->unlisted && order->captions) return true;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);
     g_autofree char *caption = g_strjoinv(" ", paragraphs);

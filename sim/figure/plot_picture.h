@@ -12,7 +12,11 @@ typedef enum {
     PICTURE_ASIDE,              /* not a member of the group, or not yet part of the overlay */
 } PictureState;
 
-typedef struct { NodeId a, b; int cut; } PictureLink;          /* a < b; cut: number of failures that cut the link */
+typedef struct {
+    NodeId a, b;                /* a < b */
+    int cut;                    /* number of failures that cut the link */
+    bool is_new;                /* the overlay lacks it, but it carried a first copy, as after a repair */
+} PictureLink;
 
 typedef struct {
     NodeId id;                  /* number of the node in the run */
@@ -75,6 +79,9 @@ Picture *plot_picture_typical(Samples *samples, const gint64 *runs, guint count)
  * Shows the publication of the picture `like` if the run has recorded it, and else a typical one.  `like` may be
  * NULL. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
+
+/* Adds the links that carried a first copy, but that a static overlay lacks.  Returns true if there are any. */
+bool plot_picture_add_new_links(Picture *picture);
 
 /* Gives the nodes coordinates if they have none: those of graph_layout(). */
 void plot_picture_place(Picture *picture);

@@ -71,7 +71,7 @@ static void a_large_overlay_is_drawn_in_part(Made *made, gconstpointer unused)
     (void)unused;
     g_autoptr(Picture) picture = plot_picture_new(6000);
     for (NodeId i = 1; i < 6000; i++) {
-        PictureLink link = { (i - 1) / 2, i, 0 };
+        PictureLink link = { .a = (i - 1) / 2, .b = i };
         g_array_append_val(picture->links, link);
     }
     plot_picture_sample(picture, 2000);
@@ -87,7 +87,7 @@ static void names_neither_touch_nor_leave_the_picture(Made *made, gconstpointer 
     g_autoptr(Picture) picture = plot_picture_new(60);
     for (NodeId i = 0; i < 60; i++) {
         picture->node[i].name = g_strdup_printf("City %u", i * i);
-        PictureLink link = { i ? (i - 1) / 3 : 0, i, 0 };
+        PictureLink link = { .a = i ? (i - 1) / 3 : 0, .b = i };
         if (i) g_array_append_val(picture->links, link);
     }
     plot_picture_place(picture);

@@ -168,7 +168,7 @@ static Picture *picture_of(const WorstAnswer *answer, const Scenario *scenario, 
         const LinkRow *row = &g_array_index(result->links, LinkRow, i);
         GraphElement spot = { row->a, row->b };
         bool cut = bsearch(&spot, worst->spots, answer->size, sizeof spot, graph_element_compare) != NULL;
-        PictureLink link = { row->a, row->b, cut };
+        PictureLink link = { .a = row->a, .b = row->b, .cut = cut };
         g_array_append_val(picture->links, link);
     }
     g_array_sort(picture->links, picture_links_compare);

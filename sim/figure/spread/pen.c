@@ -15,8 +15,9 @@ static const struct {
     double width;
 } strokes[] = {
     /* width in px */
-    [STROKE_GRID] = { 0, 0.7 },   [STROKE_GAP] = { 2, 0.4 },  [STROKE_THIN] = { 3, 0.6 },  [STROKE_AXIS] = { 4, 0.8 },
-    [STROKE_DASHED] = { 5, 1.1 }, [STROKE_PATH] = { 6, 1.3 }, [STROKE_CROSS] = { 8, 1.3 },
+    [STROKE_GRID] = { 0, 0.7 },  [STROKE_GAP] = { 2, 0.4 },       [STROKE_THIN] = { 3, 0.6 },
+    [STROKE_AXIS] = { 4, 0.8 },  [STROKE_DASHED] = { 5, 1.1 },    [STROKE_PATH] = { 6, 1.3 },
+    [STROKE_CROSS] = { 8, 1.3 }, [STROKE_HIGHLIGHT] = { 2, 4.5 },
 };
 enum { LAYER_BOXES = 1, LAYER_DISCS = 7, LAYER_TEXTS = 9 };
 

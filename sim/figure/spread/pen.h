@@ -12,6 +12,7 @@
 #define PEN_ORANGE "#e8890c"
 #define PEN_ORANGE_INK "#9a5200"
 #define PEN_ORANGE_PALE "#fbdfb8"
+#define PEN_HIGHLIGHT "#e6dc5a"
 
 #define PEN_MM_PER_PT (25.4 / 72)
 #define PEN_LINE 3.2 /* distance between lines of small text */
@@ -19,7 +20,16 @@
 typedef struct Pen Pen;
 
 /* The kinds of line, from the lowest to the highest.  Boxes lie above STROKE_GRID, and discs above STROKE_PATH. */
-typedef enum { STROKE_GRID, STROKE_GAP, STROKE_THIN, STROKE_AXIS, STROKE_DASHED, STROKE_PATH, STROKE_CROSS } Stroke;
+typedef enum {
+    STROKE_GRID,
+    STROKE_GAP,
+    STROKE_HIGHLIGHT,
+    STROKE_THIN,
+    STROKE_AXIS,
+    STROKE_DASHED,
+    STROKE_PATH,
+    STROKE_CROSS
+} Stroke;
 
 typedef enum { TEXT_TINY = 6, TEXT_SMALL = 7, TEXT_BIG = 8 } TextSize; /* pt */
 
