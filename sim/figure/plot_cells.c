@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The metrics, node sets, colours and labels of the cells (PlotCell) of a figure.
+/* The metrics, colours and labels of the cells (PlotCell) of a figure.
  *
  * A cell is one metric of a variant at a sweep point, for all nodes or one node set. */
 #include <string.h>
@@ -7,31 +7,6 @@
 #include "figure/plot_roles.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
-
-#define SET "[nodes."
-
-GPtrArray *plot_sets_of(const Samples *samples)
-{
-    GPtrArray *sets = g_ptr_array_new();
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        const char *suffix = strstr(samples_metric(samples, m), SET);
-        if (!suffix || !g_str_has_suffix(suffix, "]"))
-            continue;
-        suffix = g_intern_string(suffix);
-        if (!g_ptr_array_find(sets, suffix, NULL))
-            g_ptr_array_add(sets, (gpointer)suffix);
-    }
-    return sets;
-}
-
-bool plot_has_sets(const Samples *samples, const char *metric)
-{
-    g_autofree char *start = g_strconcat(metric, SET, NULL);
-    for (guint m = 0; m < samples->metrics->len; m++)
-        if (g_str_has_prefix(samples_metric(samples, m), start))
-            return true;
-    return false;
-}
 
 /* Returns the words of a label that all `labels` have, or else the others. */
 static char *words_shared(char **labels, const char *label, bool shared)
@@ -55,6 +30,27 @@ static char *noun_of(const char *metric)
     return quantity_is_only_series(metric) ? g_strdup(quantity_series(metric).label) : measure_noun(metric);
 }
 
+/* Removes the words with which all labels begin, and returns them; `fallback` if there are none.  Free the text. */
+static char *take_common_start(char **labels, const char *fallback)
+{
+    size_t length = 0;
+    for (const char *blank = strchr(*labels, ' '); blank; blank = strchr(blank + 1, ' ')) {
+        size_t longer = (size_t)(blank - *labels) + 1;
+        bool is_common = true;
+        for (char **label = labels; *label; label++)
+            is_common &= strncmp(*label, *labels, longer) == 0;
+        if (is_common)
+            length = longer;
+    }
+    if (!length || !memchr(*labels, ' ', length - 1)) /* one word alone, such as "deliveries", is no subject */
+        return g_strdup(fallback);
+
+    char *start = g_strndup(*labels, length - 1);
+    for (char **label = labels; *label; label++)
+        memmove(*label, *label + length, strlen(*label + length) + 1);
+    return start;
+}
+
 char **plot_metric_names(char **metrics, bool of_misses, char **subject)
 {
     guint count = g_strv_length(metrics);
@@ -74,7 +70,7 @@ char **plot_metric_names(char **metrics, bool of_misses, char **subject)
         return has_rests ? g_steal_pointer(&rests) : g_steal_pointer(&labels);
 
     g_free(*subject);
-    *subject = of_misses ? g_strdup("misses") : g_strjoinv(count > 2 ? ", " : " and ", labels);
+    *subject = of_misses ? take_common_start(labels, "misses") : g_strjoinv(count > 2 ? ", " : " and ", labels);
     return g_steal_pointer(&labels);
 }
 

@@ -3,7 +3,6 @@
 #include "failure/targets.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
-#include "scenario/sets/sets.h"
 
 #include <string.h>
 
@@ -62,23 +61,6 @@ static void fix_key(RoleAssignment *assignment, guint key, guint place)
     assignment->of_keys[key] = ROLE_FIXED;
 }
 
-/* False if other sets have the figure's metrics, and this one has none, as a set without receivers. */
-static bool set_has_values(const RoleAssignment *assignment, const char *set)
-{
-    const Quantity *quantity = quantity_find(assignment->ask->x);
-    const char *shown = assignment->ask->y;
-    if (assignment->rules->metric && assignment->ask->make != plot_summary)
-        shown = quantity ? quantity_metric(quantity) : assignment->rules->metric;
-
-    g_auto(GStrv) names = parse_list(shown);
-    for (char **name = names; *name; name++) {
-        const char *of_set = plot_cell_name(&(PlotCell){ .set = set }, *name);
-        if (!plot_has_sets(assignment->samples, *name) || samples_has_value(assignment->samples, of_set))
-            return true;
-    }
-    return !*names;
-}
-
 static bool assign_sets(RoleAssignment *assignment, Role role)
 {
     g_autoptr(GPtrArray) sets = plot_sets_of(assignment->samples);
@@ -91,11 +73,7 @@ static bool assign_sets(RoleAssignment *assignment, Role role)
                               "use another metric, or remove 'sets'",
                               *metric);
 
-    /* The scenario has not named this set, and it often has only the source. */
-    const char *others = g_intern_string("[nodes." SET_OTHERS "]");
-    if (sets->len > 1 && !set_has_values(assignment, others))
-        g_ptr_array_remove(sets, (gpointer)others);
-
+    plot_omit_empty_set(assignment->samples, assignment->ask, assignment->rules->metric, sets);
     g_ptr_array_set_size(assignment->sets, assignment->rules->all_nodes);
     g_ptr_array_extend(assignment->sets, sets, NULL, NULL);
     assignment->of_sets = role;
@@ -488,7 +466,7 @@ static const char *curves_heading(const RoleAssignment *assignment, guint index)
 {
     const RoleRules *rules = assignment->rules;
     const SweepKey *key = sweep_key(assignment->samples, index);
-    bool is_axis = rules->x_names_rows && rules->x[0] == index;
+    bool is_axis = (rules->x_names_rows && rules->x[0] == index) || rules->without_first;
     return is_axis && !plot_key_lists_targets(key) ? key->title : heading_of(key);
 }
 

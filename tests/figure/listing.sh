@@ -33,10 +33,13 @@ draw few "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 40 4 60 3 100 4 150" "few values of a second key are curves"
 
 draw grid "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 10 ms, 20 ms, 40 ms, 50 ms, 30 ms'
-equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 60 4 90" "the first swept key, at the last value of the second"
-says summary 'Latency: 30 ms\. Only 2 of the 10 ' "which the caption names"
+equals "$(cells summary '$9 ~ /latency/' 'int($3 + 0.5)')" "20 40 60 80 100 30 60 90 120 150" "many values are the x axis"
+grep -q latency-p99.svg list; outcome $? "programs still get the figure of the latency"
+
+draw cube "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'workload.w.size = 1 kB, 2 kB' 'network.latency = 50 ms, 30 ms'
+equals "$(cells summary '$9 ~ /latency/' 'int($3 + 0.5)')" "60 90 60 90" "a third key has its last value"
+says summary 'Latency: 30 ms\. Only 4 of the 8 ' "which the caption names"
 equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has no caveat"
-grep -q latency-p99.svg list; outcome $? "another figure has all sweep points"
 
 # Three variants lose copies at random, at similar rates.  About 24 steps divide their 90 s.
 draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 9' '[protocol]' \

@@ -83,6 +83,8 @@ def sweep():
     screen = on_terminal("plot", "out")
     equal(sorted(word.rstrip(",") for word in screen.split() if ".svg" in word), images(),
           "a terminal gets all figures")
+    check(any(line.startswith("spread.svg") and "distribution of the latency" in line for line in screen.splitlines()),
+          "each with what it shows", screen)
     own = next(line for line in screen.splitlines() if line.startswith("own.svg"))
     check("per byte delivered versus" in own, "and the axes of the user's own", screen)
 

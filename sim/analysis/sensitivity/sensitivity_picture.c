@@ -115,6 +115,7 @@ static PlotAxis axis_for(const Chart *chart, const char *metric)
         axis_span(&axis, 10 * ceil(extent.least / 10 - 1), 100, false, &extent, unused, chart->samples);
     else
         axis_fit(&axis, &extent, extent.most > LOG_SCALE_RATIO * extent.least, unused, chart->samples);
+    axis_name_scale(&axis);
     return axis;
 }
 

@@ -2,6 +2,7 @@
 /* Decides whether overlays can be read as maps, and where their nodes stand. */
 #include <math.h>
 
+#include "core/compare.h"
 #include "figure/frame/axis.h"
 #include "figure/spread/spread_private.h"
 
@@ -107,14 +108,36 @@ bool map_is_readable(const Drawing *spread)
     return readable;
 }
 
+/* Siblings stand in the order of their numbers, but an adopted node follows its old neighbor that is down. */
+static double sibling_rank(const DeliveryTree *tree, NodeId node)
+{
+    const PictureLink *uplink = delivery_tree_link(tree, node, tree->above[node]);
+    for (NodeId v = 0; uplink && uplink->is_new && v < tree->picture->nodes; v++)
+        if (tree->picture->node[v].state == PICTURE_DOWN && delivery_tree_link(tree, node, v))
+            return v + 0.5;
+    return node;
+}
+
+static int by_sibling_rank(gconstpointer a, gconstpointer b, gpointer tree)
+{
+    double x = sibling_rank(tree, *(const NodeId *)a);
+    double y = sibling_rank(tree, *(const NodeId *)b);
+    return compare_doubles(&x, &y);
+}
+
 /* Puts the leaves below `node` side by side, from place *leaves on, and each other node above the middle of its
  * children.  The depth is at most ROWS_MOST. */
 static void tree_layout(const DeliveryTree *tree, NodeId node, Place *at, guint *leaves)
 {
+    g_autoptr(GArray) children = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (NodeId v = 0; v < tree->picture->nodes; v++)
+        if (tree->above[v] == node)
+            g_array_append_val(children, v);
+    g_array_sort_with_data(children, by_sibling_rank, (gpointer)tree);
+
     double first = NAN, last = NAN;
-    for (NodeId child = 0; child < tree->picture->nodes; child++) {
-        if (tree->above[child] != node)
-            continue;
+    for (guint i = 0; i < children->len; i++) {
+        NodeId child = g_array_index(children, NodeId, i);
         tree_layout(tree, child, at, leaves);
         last = at[child].x;
         if (isnan(first))

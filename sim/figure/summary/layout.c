@@ -4,6 +4,7 @@
 
 #define CURVES_HEIGHT 35.0 /* of a panel with curves */
 #define STACKED_HEIGHT 28.0
+#define GROUPS_HEIGHT 90.0 /* of the panels of all groups together, so that the caption fits on the page too */
 #define MIN_CURVES_HEIGHT 14.0
 #define MIN_PANEL_WIDTH 30.0 /* with its tick labels */
 #define ROW_HEIGHT 5.5       /* of a row, if the page has room for it */
@@ -109,13 +110,14 @@ static double write_explanation(PlotSheet *sheet, const FrameBox *area, double t
     return FRAME_LINE;
 }
 
-/* Explains hollow marks and arrows below the panel that has them.  Returns the height of these lines. */
+/* Explains hollow marks and arrows below the last panel of their metric.  Returns the height of these lines. */
 static double write_symbols(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
                             const FrameBox *area, double top)
 {
     const double radius = 0.7;
     bool has_hollow = false, has_bound = false;
-    for (guint i = line->first_cell; i < line->end_cell; i++) {
+    bool is_last = line->end_cell == chart->roles->cells->len;
+    for (guint i = 0; is_last && i < line->end_cell; i++) {
         has_hollow |= panel->values[i].hollow;
         has_bound |= panel->values[i].bound;
     }
@@ -484,7 +486,8 @@ static double place_all(const SummaryChart *chart, double panel_height, guint *l
 
         for (line.first = 0; line.first < chart->panel_count; line.first = line.end) {
             line.end = MIN(line.first + across, chart->panel_count);
-            line.has_x_title = across > 1 || line.end == chart->panel_count;
+            bool is_repeated_below = line.end_cell < roles->cells->len && roles->x_keys->len == 1;
+            line.has_x_title = !is_repeated_below && (across > 1 || line.end == chart->panel_count);
             top += place_line(chart, &line, top) + GAP / 2;
             ++*lines;
         }
@@ -495,9 +498,10 @@ static double place_all(const SummaryChart *chart, double panel_height, guint *l
 static double usual_height(const SummaryChart *chart)
 {
     enum { SPACIOUS = 6 }; /* more rows stand closer, so that three stacked panels fit on a page */
+    if (chart->has_curves && chart->roles->titles->len > 1)
+        return CLAMP(GROUPS_HEIGHT / chart->roles->titles->len, MIN_CURVES_HEIGHT, STACKED_HEIGHT);
     if (chart->has_curves)
-        return panels_across(chart) < chart->panel_count || chart->roles->titles->len > 1 ? STACKED_HEIGHT
-                                                                                          : CURVES_HEIGHT;
+        return panels_across(chart) < chart->panel_count ? STACKED_HEIGHT : CURVES_HEIGHT;
     return measure_rows(chart, chart->roles->cells->len <= SPACIOUS ? ROW_HEIGHT - FRAME_LINE : MIN_ROW_PADDING, NULL);
 }
 

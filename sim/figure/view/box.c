@@ -97,11 +97,14 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
         rows_add(&rows, row);
     }
 
+    if (quantity.per == PER_RUN && !*rows.frame.heading)
+        rows.frame.heading = run_count_text(view_runs(rows.roles, NULL));
     rows.frame.form = ROWS_BOXES;
     rows.frame.heads[0] = "median";
     rows.frame.heads[1] = all ? "largest" : "p99";
 
-    g_autofree char *what = g_strconcat("quartiles of the ", quantity.label, NULL);
+    g_autofree char *what =
+        g_strconcat("quartiles of the ", quantity.label, quantity.per == PER_RUN ? " over the runs" : "", NULL);
     view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     plot_sheet_explain(
         rows.sheet,

@@ -13,9 +13,8 @@ Quantity over_runs_quantity(const char *text)
         return (Quantity){ 0 };
 
     g_autofree char *noun = misses ? axis_misses_noun(metric) : measure_noun(metric);
-    g_autofree char *label = g_strconcat(noun, " in a run", NULL);
     return (Quantity){ .name = g_intern_string(metric),
-                       .label = g_intern_string(label),
+                       .label = g_intern_string(noun),
                        .per = PER_RUN,
                        .table = IN_METRIC,
                        .like = g_intern_string(metric),

@@ -124,9 +124,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
 
-    g_autofree char *whose = g_strconcat(" of the ", quantity_population(&quantity), NULL);
-    g_autofree char *what = g_strdup_printf("%s%s, sorted from the highest to the lowest", quantity.label,
-                                            quantity.per == PER_RUN ? "" : whose);
+    g_autofree char *what = g_strdup_printf("%s of the %s, sorted from the highest to the lowest", quantity.label,
+                                            quantity_population(&quantity));
     view_describe(sheet, what, NULL, chart.roles, NULL);
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
     if (!(quantity.limit > 0) || values.most > quantity.limit * chart.y.scale.factor)

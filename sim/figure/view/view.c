@@ -257,9 +257,10 @@ char *view_number_on(const PlotAxis *axis, const Estimate *shown)
     if (!axis->missed)
         return view_number(shown, axis->scale);
 
+    /* On a logarithmic axis, 0.05 % and 0.14 % are far apart, so they need significant digits. */
     Estimate alone = { .value = shown->value, .low = NAN, .high = NAN };
     Scale digits = { .factor = axis->scale.factor, .unit = "" };
-    g_autofree char *number = view_number(&alone, shown->value < 0.1 ? digits : axis->scale);
+    g_autofree char *number = view_number(&alone, axis->log ? digits : axis->scale);
     return g_strconcat(shown->cut ? "<" : "", number, NULL);
 }
 

@@ -41,7 +41,7 @@ bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shar
 /* The text of a value in a table (report/format/value.h), without its interval.  Free it. */
 char *view_number(const Estimate *estimate, Scale scale);
 
-/* The same for a result of axis_estimate().  Misses get significant digits, and "<" if they are an upper bound. */
+/* The same for a result of axis_estimate().  Misses get "<" if they are an upper bound. */
 char *view_number_on(const PlotAxis *axis, const Estimate *shown);
 
 /* The same with its unit, and with the interval if it has one: "98.5 % (95.4 to 99.1)".  The text is interned. */
