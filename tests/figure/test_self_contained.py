@@ -75,6 +75,10 @@ def metric_of_each_variant() -> None:
     check(bool(re.search("rpc: .*call latency.*queue: .*message latency", caption("both"))), "the caption names both")
 
 
+def segments(image: str, colour: str) -> int:
+    return sum(element.count("M") for element in re.findall(f"<path[^>]*stroke=.{colour}[^>]*>", image))
+
+
 def repaired_tree() -> None:
     tree = ("[network]\nlatency = 50 ms\n[overlay]\nkind = kary-tree\narity = 2\nnodes = 7\n[protocol]\nkind = tree\n"
             "repair = grandparent\nmax-degree = 3\n[workload w]\nkind = publish\nstart = 10 s\n[failure f]\n"
@@ -82,6 +86,8 @@ def repaired_tree() -> None:
     draw(tree, map="x = overlay", shaded="x = overlay; y = degree")
     image = Path("out/plots/map.svg").read_text(encoding="utf-8")
     equal((image.count(">50<"), image.count(">100<")), (3, 2), "the root of a repaired tree has three children")
+    check(segments(image, "#2b5fae") == 5 and segments(image, "#e6dc5a") == 2 + 1,
+          "five first copies, of which two are highlighted, as in the legend")
     check("new link" in caption("map") and "new link" in caption("shaded"), "both maps have the new links")
 
     run(write("plain.ini", "[scenario]\ndefaults = 3\nreplications = 1\n" + tree), "-j", 1)

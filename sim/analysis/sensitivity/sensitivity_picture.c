@@ -298,10 +298,13 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
         draw_metric(&chart, second);
     draw_notes(&chart);
 
-    return plot_caption_sheet(canvas, samples, ask,
-                              "Effect of changing one parameter at a time. An arrow leads from the result of the "
-                              "scenario (dot) to that after the change. Means of 5 or 20 runs with new seeds.",
-                              width, chart.y + 2);
+    PlotSheet *sheet =
+        plot_caption_sheet(canvas, samples, ask,
+                           "Effect of changing one parameter at a time. An arrow leads from the result of the "
+                           "scenario (dot) to that after the change. Means of 5 or 20 runs with new seeds.",
+                           width, chart.y + 2);
+    sheet->topic = "effect of changing one parameter at a time";
+    return sheet;
 }
 
 void plot_choice_sensitivity(GPtrArray *requests, Samples *samples)
