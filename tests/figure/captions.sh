@@ -22,7 +22,8 @@ overlay=('[plot o]' 'x = overlay')
 
 draw split 'kind = ring' "${overlay[@]}" '[variant whole]' '[variant halves]' 'failure.f.kind = partition' \
     '[plot shades]' 'x = overlay' 'y = latency'
-has "$plots/o.svg" 'network is partitioned at this time \(halves\)' "the overlay tells which panel has a partition"
+has "$plots/o.svg" 'network is partitioned at this time \(only in .*halves.*\)' \
+    "the overlay tells which panel has a partition"
 has "$plots/shades.svg" 'up to [0-9]+ ms.*not reached' "shades and rings are explained"
 draw later 'kind = ring' "${overlay[@]}" '[failure f]' 'kind = partition' 'at = 9.5 s'
 lacks "$plots/o.caption.md" partitioned "a partition after the message is not told"
@@ -35,13 +36,14 @@ lacks "$plots/o.caption.md" representative "a typical publication has no warning
 
 # The only receiver gets a publication or not, so none is near the mean of about 50 %.
 draw coin 'kind = chain' "${overlay[@]}" '[variant sure]' '[variant coin]' 'overlay.nodes = 2' 'network.loss = 50 %'
-has "$plots/o.caption.md" 'not representative[^.]*\(coin\)' "an atypical publication has one"
+has "$plots/o.caption.md" 'not representative[^.]*\(only in "coin"\)' "an atypical publication has one"
 lacks "$plots/o.caption.md" 'covers only pub' "without a failure, the mean covers all publications"
 
 # Nine hops of 2 s take longer than the 10 s that follow the last publication.
-draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'workload.w.size = 1 kB, 2 kB, 3 kB, 4 kB, 5 kB'
-has "$plots/summary.caption.md" 'Size: 5 kB\. Only 2 of the 10 ' "the summary says that it omits sweep points"
-has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s\)' "a footnote names the parameter of a value"
+draw grid 'kind = chain' '[sweep]' 'network.latency = 1 s, 2 s' 'overlay.nodes = 3, 10' 'workload.w.size = 1 kB, 5 kB'
+has "$plots/summary.caption.md" 'Size: 5 kB\. Only 4 of the 8 ' "the summary says that it omits sweep points"
+has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s and nodes = 10\)' \
+    "a footnote names the parameter of a value"
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'

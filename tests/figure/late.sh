@@ -16,7 +16,8 @@ chain=("${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[plot t]' 'x = time'
        '[plot all]' 'y = latency_p99_ms' '[failure f]' 'kind = spike' 'at = 3.5 s')
 draw slow "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 100 ms' 'until = 6.5 s'
 readable
-has t "the latency over time says that it has no late copies" 'latency of deliveries within 60 ms (ms)' deadline
+has t "the latency over time says that it has no late copies" 'latency of deliveries within 60 ms (ms)' \
+    'deadline: 60 ms'
 has all "and so does that of the whole run" 'latency p99 of deliveries within 60 ms (ms)'
 equals "$(awk -F '\t' '$1 == "p99" { last = $2 } !NF && last { print last; exit }' "$data/t.tsv")" 4 \
     "its curve ends where all copies begin to be late"
@@ -46,7 +47,8 @@ equals "$? $(grep -c 'needs a limit of the upload' said)" "2 2" "without a limit
 draw swept "${base[@]}" "${star[@]}" '[sweep]' 'network.upload = 100 kbit/s, 160 kbit/s, 1 Mbit/s'
 readable
 has uplinks "the uplinks of a sweep" 'uplink utilization (offered load, %)' 'limit: 100 %'
-says uplinks 'Nodes above the limit: 1 \(100 kbit/s\), 1 \(160 kbit/s\)\.' "have their overloaded nodes in the caption"
+says uplinks 'Nodes above the limit: 1 \(upload: 100 kbit/s\), 1 \(upload: 160 kbit/s\)\.' \
+    "have their overloaded nodes in the caption"
 says uplinks 'levels off.* need not be an overload' "which tells a load above the limit from an overload"
 equals "$(sqlite3 results/swept/results.db "SELECT count(*) FROM series WHERE name LIKE 'upload%'")" 0 \
     "queues are sampled only for a [plot]"

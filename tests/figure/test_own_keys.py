@@ -99,11 +99,11 @@ rows = study(STAR + "[protocol]\nkind = tree\n[sweep]\noverlay.nodes = 10, 100, 
 check("7.21" in rows[0] and any(title.startswith("latency p99 (s)") for title in texts("summary")),
       "table and figure give long times in seconds", rows)
 equal({axis[2] for axis in layout("summary", "xaxis")}, {"1"}, "10, 100 and 1,000 get a logarithmic axis")
-check("nodes in the overlay" in texts("summary"), "the axis says whose nodes these are", texts("summary"))
+check("nodes in the overlay, log scale" in texts("summary"), "the axis says whose nodes these are", texts("summary"))
 
 RING = BASE.replace("nodes = 40", "kind = ring\nnodes = 40")
 study(RING + "[sweep]\nprotocol.kind = flood, unicast\n" + ONLY_SUMMARY)
-check("by protocol" in texts("summary"), "so does the heading of rows", texts("summary"))
+check("protocol" in texts("summary"), "so does the heading of rows", texts("summary"))
 
 STREAM = RING.replace("publications = 1", "publications = 40\ninterval = 100 ms\ngroup = g") + \
     "[protocol]\nkind = flood\n" + ONLY_SUMMARY + "[group g]\nmembers = 1..39\n"

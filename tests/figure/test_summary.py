@@ -77,18 +77,14 @@ def latency_of(text):
 
 
 def expected_rows(text, results):
-    """The rows of summary.csv that the figure shows, by metric and variant: all values of the first swept key, at the
-    last value of the second.  A single variant has a curve for each value of the second key."""
+    """The rows of summary.csv that the figure shows: all values of both swept keys, sorted by the second."""
     swept = re.search(r"\[sweep\]\n.*\n([\w.]+) =", text)
     with open(results / "summary.csv", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["mean"]]
     shown = headline_of(text), "delivery_ratio_after", latency_of(text), METRICS[2]
     rows = [row for row in rows if row["metric"] in shown]
-    if swept and text.count("[variant") == 1:
+    if swept:
         rows.sort(key=lambda row: json.loads(row["point"])[swept[1]])
-    elif swept:
-        last = json.loads(rows[-1]["point"])[swept[1]]
-        rows = [row for row in rows if json.loads(row["point"])[swept[1]] == last]
     return rows
 
 

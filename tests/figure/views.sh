@@ -38,7 +38,7 @@ holds "$(cells stretch '$1 == "chain" && $2 > 2.9 && $2 < 3.1' '$3') == 30" "3 o
 equals "$(cells list 1 '$1, $3')" "star 10 chain 50 all 10 star 10 chain 100 all 10 star 1 chain 5.5 all 1" "a list in y"
 equals "$(grep -c '^panel' "$data/list.layout.tsv") $(texts list | grep -c goal)" "3 0" "has a panel per metric"
 grep -q "marks: 'goal: 3 s' is not drawn" said; outcome $? "a mark without an axis has a note"
-says box '^Latency\. A box .* runs\. Set-up: 11 nodes.* 10 ms.*flooding.* 2 publications of 1 kB.* every 1 s' \
+says box '^Quartiles of the latency\. A box .* runs\. Set-up: 11 nodes.* 10 ms.*flooding.* 2 publications of 1 kB.* every 1 s' \
     "a caption has what is shown, the set-up and the statistics"
 
 # The figure of `choose`: close costs on a logarithmic axis, a low physical limit, and a goal below 99 %.
@@ -64,7 +64,7 @@ draw slow "${base[@]}" "${news[@]}" '[overlay]' 'kind = chain' 'nodes = 3' '[pro
 readable
 equals "$(cells both '$1 == "p99" && $2 < 4.9' '$3' | tr ' ' '\n' | uniq)" 20 "nothing rises before the failure"
 equals "$(cells both '$1 == "p99"' '$3' | tr ' ' '\n' | uniq | xargs)" "20 80 20" "the latency over time"
-has both "with the names of its curves and marks" p50 p99 restart
+has both "with the names of its curves and marks" p50 p99 'restart: 8 s'
 equals "$(cells hops 1 '$1, $3' | xargs -n 2 | uniq | xargs)" "far 2 others 1" "any metric over time, for each set"
 has rate "counts are rates" 'messages per second'
 area='{ for (i = 3; i < NF; i += 2) sum += ($i - $(i - 2)) * $(i + 1); printf "%.6f", sum }'
@@ -79,7 +79,7 @@ draw uplink "${base[@]}" 'upload = 160 kbit/s' "${news[@]}" 'interval = 100 ms' 
     'kind = star' 'nodes = 5' '[protocol]' 'kind = flood' '[plot p]' 'x = rank(upload_use)'
 read -r first second _ <<< "$(cells p 1 '$3')"
 holds "$first > 190 && $first < 210 && $second == 0" "the upload that is needed exceeds 100 %"
-has p "above the limit" limit 'nodes above the limit: 1'
+has p "above the limit" 'limit: 100 %' 'nodes above the limit: 1'
 
 draw map "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = complete' 'nodes = 30' '[protocol]' \
     'kind = gossip' '[sweep]' 'protocol.fanout = 1, 3, 20' 'network.loss = 0 %, 50 %' '[plot p]' \

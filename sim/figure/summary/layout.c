@@ -428,8 +428,23 @@ static double left_margin(const SummaryChart *chart)
     return FRAME_EDGE + fmax(names_width(chart) + GAP, overhang);
 }
 
+/* In one column, panels stand below each other, unless those of several groups would not fit on a page. */
+static guint across_in_column(const SummaryChart *chart)
+{
+    enum { MAX_LINES = 6 };
+    guint groups = chart->roles->titles->len;
+    if (!chart->has_curves || groups == 1 || chart->roles->x_keys->len > 1 || chart->sheet->width < PLOT_ONE_COLUMN)
+        return 1;
+
+    guint lines = MAX(MAX_LINES / groups, 1);
+    return MIN((chart->panel_count + lines - 1) / lines, MAX_ACROSS);
+}
+
 static guint panels_across(const SummaryChart *chart)
 {
+    if (is_narrow(chart))
+        return across_in_column(chart);
+
     /* The additional panel must not double the lines of a figure that is short of height. */
     bool has_groups = chart->has_curves && chart->roles->titles->len > 1;
     bool keeps_line = chart->adds_recovery && (chart->ask->height > 0 || has_groups);
@@ -437,7 +452,7 @@ static guint panels_across(const SummaryChart *chart)
 
     double narrowest = fmax(least, chart->has_curves ? MIN_AXIS_WIDTH * chart->roles->x_keys->len : 0);
     double fitting = fmax(floor((chart->sheet->width - left_margin(chart)) / narrowest), 1);
-    return is_narrow(chart) ? 1 : grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS + keeps_line));
+    return grid_across(chart->panel_count, fmin(fitting, MAX_ACROSS + keeps_line));
 }
 
 /* Draws a line of panels from `top` downwards, and returns its height. */
