@@ -79,7 +79,7 @@ draw keys '[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = st
 equals "$(cut -f 1 "$data/s.tsv" | tail -n +2 | uniq | xargs) $(texts s | grep -o 'lost: [0-9]*')" "20 30 40 lost: 60" \
     "of too many settings, one key varies"
 draw keys '[plot near]' 'x = hops_mean' 'y = hops_max' 'at = 0 %'
-equals "$(texts near | grep ' to ')" "20 to 40" "points that cover each other share a name"
+equals "$(texts near | grep ' to ')" "nodes: 20 to 40" "points that cover each other share a name"
 
 draw few '[scenario]' 'replications = 4' "${network[@]}" '[overlay]' 'kind = complete' 'nodes = 20' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 10' '[failure f]' 'kind = crash' 'at = 5 s' \

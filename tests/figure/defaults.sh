@@ -25,7 +25,7 @@ says sets 'Median of home: 80.0 ms;.* 90.0 ms' "without a free corner, the capti
 draw late "${base[@]}" 'deadline = 55 ms' "${news[@]}" "${flood[@]}" '[overlay]' 'kind = chain' '[sweep]' \
     'overlay.nodes = 4, 11'
 has nodes-reached "the deadline is named" 'delivery ratio within 55 ms (%)'
-has spread "and drawn" deadline
+has spread "and drawn" 'deadline: 55 ms'
 
 draw churn "${base[@]}" "${news[@]}" 'publications = 30' 'interval = 500 ms' '[protocol]' 'kind = tree' '[overlay]' \
     'kind = kary-tree' 'arity = 2' 'nodes = 40' '[failure f]' 'kind = churn' 'session = exponential(10 s)' \
@@ -74,7 +74,8 @@ has nodes-reached "with several ticks" 10 1000
 draw zipped "${base[@]}" "${news[@]}" '[overlay]' 'kind = random-regular' '[protocol]' 'kind = gossip' '[sweep]' \
     'overlay.nodes = 20, 40, 60' 'overlay.degree = 4, 6, 8' 'protocol.fanout = 1, 2, 3' 'zip = yes' '[plot cost]' \
     'y = messages'
-says cost 'Also varied: neighbors 4, 6, 8; fanout 1, 2, 3\.' "keys that change together have their values"
+says cost 'and neighbors \(4, 6, 8\) and fanout \(1, 2, 3\) vary together' \
+    "keys that change together have their values"
 
 draw tails "${base[@]}" "${news[@]}" "${flood[@]}" '[overlay]' 'nodes = 60' '[variant star]' 'overlay.kind = star' \
     '[variant ring]' 'overlay.kind = ring' '[plot tail]' 'x = ccdf(latency)' '[plot load]' 'x = cdf(load)'

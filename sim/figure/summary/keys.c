@@ -62,7 +62,11 @@ static bool is_better_axis(const SweepKey *key, const SweepKey *other)
 {
     if (plot_key_is_names(key))
         return false;
-    return plot_key_is_names(other) || (key->count > MAX_NUMBERS && key->count > other->count);
+    if (plot_key_is_names(other))
+        return true;
+    if (MAX(key->count, other->count) > MAX_NUMBERS && key->count != other->count)
+        return key->count > other->count;
+    return key->of_failure && !other->of_failure;
 }
 
 bool summary_add_held_key(SummaryKeys *keys, const PlotRoles *roles, bool is_narrow)

@@ -70,9 +70,8 @@ static const FigureCase front[] = {
     { "a missing value", FOUR "row e; messages: 5; row f; control_messages: 5", "says value: e, f" },
     { "a range", FOUR "x-range = 3 .. 7", "on the front: 1 1" },
     { "a range of y", FOUR "y-range = 3 .. 7", "on the front: 1 1" },
-    { "linear axes", FRONT AT(a, 2, 16) AT(b, 48, 2), "xlog:; ylog:; omits logarithmic" },
-    { "logarithmic axes", FRONT AT(a, 2, 20) AT(b, 50, 2),
-      "xlog: 1; ylog: 1; xmin: 2/1.3; xmax: 62.5; says logarithmic" },
+    { "linear axes", FRONT AT(a, 2, 16) AT(b, 48, 2), "xlog:; ylog:; omits scale" },
+    { "logarithmic axes", FRONT AT(a, 2, 20) AT(b, 50, 2), "xlog: 1; ylog: 1; xmin: 2/1.3; xmax: 62.5; says scale" },
     { "not with a 0", FRONT AT(a, 0, 20) AT(b, 50, 0), "xlog:; ylog:" },
     { "five times the next value", FOUR AT(e, 5, 40), "omits beyond" },
     { "more is an outlier", FOUR AT(e, 5, 41), "ymax: 11.6; says of e lies beyond" },
@@ -90,7 +89,7 @@ static const FigureCase sweep[] = {
     { "a latency of few deliveries is hollow", "x = network.loss; y = latency_p99_ms" LOSSES,
       "x: 10 20; mean: 10 30; hollow: 0 1" },
     { "also on the x axis", "x = latency_p99_ms; y = messages" LOSSES,
-      "x: 10 30; mean: 7 5; hollow: 0 1; says one value of; says labels:; omits Pareto" },
+      "x: 10 30; mean: 7 5; hollow: 0 1; says one value of; says messages lost:; omits Pareto" },
 };
 
 #define CELL(nodes, degree) "; row a {\"overlay.nodes\": " #nodes ", \"overlay.degree\": " #degree "}; delivery_ratio: "
