@@ -39,12 +39,14 @@ def many_decades() -> None:
     # A hop limit of 20,000 misses none, one or half of the receivers.
     draw("drain = 30 s\n" + CHAIN.replace("10 ms", "1 us").replace("flood", "flood\nhop-limit = 20000")
          + "publications = 1\n[sweep]\noverlay.nodes = 3, 20002, 40001\n",
-         low="y-scale = misses; size = 85 x 40 mm", rows="x = variant; y-scale = misses")
+         low="y-scale = misses; size = 85 x 40 mm", rows="x = variant; y-scale = misses",
+         odd="y = hops_max; y-scale = log; y-range = 1.5 .. 30000")
     left, top, _, height = panel("low")
     ticks = sorted(float(row[1]) for row in layout("low", "text") if float(row[0]) < left and row[6][0].isdigit())
     gaps = [b - a for a, b in zip([top, *ticks], [*ticks, top + height])]
     check(max(gaps) < 0.45 * height, "a logarithmic axis has labels over its whole length", str(texts("low")))
     has("rows", "and says that it is logarithmic", "deliveries missed (%), log scale")
+    has("odd", "also if it begins between two round numbers", "2", "10")
 
 
 def ignored_key() -> None:

@@ -335,6 +335,8 @@ static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, boo
 static void add_bottom_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
     double bottom = axis_round_down(axis->low);
+    if (axis_side(axis, bottom) < 0)
+        bottom = axis_round_down(2.5 * bottom); /* the next of 1, 2 and 5 */
     if (axis->zero || !ticks->len || tick_at(ticks, 0)->at < 2 * bottom * (1 - 1e-9))
         return;
 
