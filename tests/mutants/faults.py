@@ -126,7 +126,8 @@ class Source:
 
     def dropped_statement(self, start: int) -> Iterator[Fault]:
         found = STATEMENT.match(self.text, start)
-        if found and self.text[start - 1].isspace() and not RELEASES_MEMORY.search(found[0]):
+        line_start = self.text.rfind("\n", 0, start)
+        if found and self.text[start - 1].isspace() and not RELEASES_MEMORY.search(self.text, line_start, found.end()):
             yield Fault(self.path, self.lines(*found.span()), "statement", f"without `{found[0]}`", *found.span(),
                         "{ if (!MUTANT(@)) ", " }")
 
