@@ -9,7 +9,7 @@
  *     series messages: 5 0*3 | 7             a value for each second of 100; a bar begins the next run
  *     histogram hops: 1*30 2 | 3             all values of each run
  *     remark(topic) VALUES ('end')           rows of a table for each run so far; a SELECT can use `numbers`
- *     DELETE FROM remark WHERE run > 100     or UPDATE; a run has the id 100 * replication + its row, from 1 */
+ *     DELETE FROM remark WHERE run > 100     or UPDATE; a run has the id 100 * replication + a number for its row */
 #pragma once
 #include <math.h>
 #include <string.h>
@@ -69,8 +69,6 @@ static inline int invent_run(const Invention *made, guint replication)
                "INSERT INTO run(id, variant, point, replication, status) SELECT %d, %Q, %Q, %u, 'done' "
                "WHERE %d NOT IN (SELECT id FROM run)",
                id, made->variant, made->point, replication, id);
-    if (sqlite3_changes(made->db))
-        invent_sql(made, "INSERT INTO metric(run, name, value) VALUES (%d, 'events', 1)", id);
     return id;
 }
 
@@ -157,12 +155,23 @@ static inline Samples *invent(const char *text)
     g_auto(GStrv) statements = g_strsplit(text, ";", -1);
     for (char **statement = statements; *statement; statement++)
         invent_statement(&made, g_strstrip(*statement));
+    invent_sql(&made, "INSERT INTO metric(run, name, value) SELECT id, 'events', 1 FROM run");
 
     g_autoptr(GError) error = NULL;
     Samples *samples = samples_borrow(made.db, NULL, SAMPLES_ALL, &error);
     g_assert_no_error(error);
     samples->borrows = false;
     return samples;
+}
+
+/* The statements describe the last row of a sweep: variant 1 at point 1.  The other rows have no values. */
+static inline Samples *invent_last_row(const char *text)
+{
+    g_autofree char *all =
+        g_strconcat("row x {\"overlay.nodes\": 5}; events: -; row x {\"overlay.nodes\": 10}; events: -;"
+                    "row a {\"overlay.nodes\": 5}; events: -; row a {\"overlay.nodes\": 10};",
+                    text, NULL);
+    return invent(all);
 }
 
 #define EACH_ROW(row, rows) for (__typeof__(*(rows)) *(row) = (rows); (row) < (rows) + G_N_ELEMENTS(rows); (row)++)

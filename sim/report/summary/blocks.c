@@ -156,7 +156,8 @@ static void add_next_commands(Document *document, const Samples *samples, const 
     if (samples->variants->len > 1)
         document_command(document, "test the differences", "banyan compare %s%s", source, plugins);
     if (can_explain(samples))
-        document_command(document, headline_stream_has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
+        document_command(document,
+                         headline_stream_has_misses(samples) ? "explain the missed deliveries" : "explain the latency",
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);

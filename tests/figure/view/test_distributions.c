@@ -29,8 +29,19 @@ static const FigureCase cdf[] = {
     { "not in a range", "x = cdf(hops); x-range = 0 .. 30;" HOPS "10*499 21", "omits beyond" },
     { "not if all others are 0", "x = cdf(load);" LOAD "0*499 20", "xmax: 21" },
     { "an invisible step joins a near one", "x = cdf(load);" LOAD "100 200 201 202*497", "x: 0 100 201 202 ?" },
+    { "the whole stream",
+      "x = cdf(hops); delivery_ratio: 1/2; delivery_ratio_during: 0/1; delivery_ratio_failure: 0/1;" HOPS "1",
+      "says only the failure; says \twhole stream" },
+    { "a line at a share", "x = cdf(load); marks = most 90 %;" LOAD "1 2", "says 90 % (dashed; omits above this" },
+
+    /* The runs have 40, 50 and 60 %, so the interval is ± 10 t(0.975, 2) / sqrt(3). */
+    { "a node set has a band",
+      "x = cdf(latency); curves = sets; latency_mean_ms[nodes.x]: 10*3; delivery_ratio[nodes.x]: 4/10 5/10 6/10; "
+      "histogram latency[nodes.x]: 1e7*4 | 1e7*5 | 1e7*6; [nodes x]",
+      "mean: 0 50*2; low: ? 25.1586*2; high: ? 74.8414*2; says are the medians; says bands show" },
+
     { "the complement", "x = ccdf(hops);" HOPS "1*5 2*4 3",
-      "x: 0 1 2 3; mean: 100 50 10*2; ylog: 1; ymin: 10; says above it" },
+      "x: 0 1 2 3; mean: 100 50 10*2; ylog: 1; ymin: 10; says above it; says above this" },
     { "it keeps outliers", "x = ccdf(hops);" HOPS "10*499 30", "x: 0 10 30; mean: 100 0.2*2; ymin: 0.1; omits beyond" },
     { "it can be linear", "x = ccdf(hops); y-scale = linear;" HOPS "1 2", "ylog:; ymin: 0" },
 };

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Figures of means: reference lines, differences, Pareto fronts, sweeps and heat maps. */
+/* Figures of means: reference lines, differences, Pareto fronts, sweeps, heat maps, rows, and their caveats. */
+#include "figure/view/view.h"
 #include "shown.h"
+#include "world/features/note_topics.h"
 
 #define TWO "x = variant; y = latency_p99_ms; latency_p99_ms: 50; row b; latency_p99_ms: 100;"
 #define GOAL(name, value) "[expect " name "]; metric = latency_p99_ms; op = le; value = " value ";"
@@ -23,6 +25,8 @@ static const FigureCase lines[] = {
       "omits Goal" },
     { "a share", SHARES "value = 95 %", "says at least 95" },
     { "not 100 %", SHARES "value = 100 %", "omits Goal" },
+    { "none far below the shares", SHARES "value = 20 %", "omits Goal" },
+    { "a share on the axis of misses", "y-scale = misses;" SHARES "value = 95 %", "says 95 % (dashed" },
     { "a deadline", TWO "[scenario]; deadline = 120 ms", "says 120 ms (dashed; says do not count" },
     { "a far one", TWO "[scenario]; deadline = 400 ms; delivery_ratio: 0.5", "says 400 ms (outside" },
     { "one line for each place", TWO GOAL("e", "80") "[scenario]; deadline = 80 ms", "says Deadline; omits Goal" },
@@ -45,7 +49,8 @@ static const FigureCase differences[] = {
     { "latencies of different receivers",
       "x = difference; y = latency_p99_ms; latency_p99_ms: 5 6; delivery_ratio: 1/2*2; "
       "row b; latency_p99_ms: 8 9; delivery_ratio: 2/2*2",
-      "says leaves out some cases" },
+      "says means that one of the two; says Not comparable: one; says successful deliveries; xmax: 1" },
+    { "a written line", DIFFERENCE "19 30 41; marks = far 50", "xmax: 54; says Far" },
 };
 
 #define FRONT "x = messages; y = control_messages;"
@@ -60,7 +65,7 @@ static const FigureCase front[] = {
     { "a higher ratio is better",
       "x = messages; y = delivery_ratio; messages: 1; delivery_ratio: 0.5; row b; messages: 2; delivery_ratio: 0.9; "
       "row c; messages: 3; delivery_ratio: 0.7",
-      "on the front: 1 1 0; hollow: 0*3; y: 50 90 70 ? 50 50 90 90" },
+      "on the front: 1 1 0; hollow: 0*3; high: 50 90 70; y: 50 90 70 ? 50 50 90 90" },
     { "a hollow mark beats nothing", FRONT AT(a, 1, 1) "delivery_ratio: 0.98;" AT(b, 2, 2) "delivery_ratio: 0.99",
       "on the front: 0 1; hollow: 1 0; says front leaves out" },
     { "unless all are", FRONT AT(a, 1, 1) "delivery_ratio: 0.5;" AT(b, 2, 2) "delivery_ratio: 0.5",
@@ -109,6 +114,65 @@ static const FigureCase heat[] = {
     { "a wide one", GRID("0.47 0.5 0.53", "0.9*3"), "says question mark; says is wide" },
 };
 
+#define ROWS(metric) "x = variant; y = " #metric ";" #metric ": "
+#define TAKEN(sent) ROWS(consumer_taken) "8; producer_sent: " #sent "; row b; consumer_taken: 6; producer_sent: "
+#define BARS(metric) "x = variant; y = bars(" #metric ");"
+
+static const FigureCase rows[] = {
+    { "an interval has the unit of its axis", ROWS(latency_p99_ms) "19000 20000 21000",
+      "value: 20; low: 17.51586; high: 22.48414; in words: 20; says horizontal lines" },
+    { "it ends at 0", ROWS(messages) "0 1 2", "low: 0; high: 3.48414" },
+    { "unless a run is negative", ROWS(messages) "-1 0 1", "low: -2.48414" },
+    { "a utilization can exceed 100 %", ROWS(upload_use_max) "1.9 2 2.1", "high: 224.8414" },
+    { "equal runs have none", ROWS(messages) "5 5", "omits horizontal lines" },
+    { "nor has a lower bound", ROWS(delivery_gap_max_ms) "5 9; delivery_gap_open: 1 1",
+      "omits horizontal lines; says : this is a lower" },
+    { "a wide range", ROWS(messages) "2; row b; messages: 2000", "xlog: 1" },
+    { "a narrow one", ROWS(messages) "1000; row b; messages: 2000", "xlog:" },
+    { "bars are linear", BARS(messages) "messages: 2; row b; messages: 2000", "xlog:; xmin: 0" },
+    { "the sent messages", TAKEN(8) "8", "says sent: 8" },
+    { "not if they differ", TAKEN(8) "9", "omits sent:" },
+    { "not with several receivers", TAKEN(7) "7", "omits sent:" },
+    { "but with duplicates", "consumer_duplicates: 1;" TAKEN(7) "7", "says sent: 7" },
+    { "sections have the order of the file",
+      "x = section; y = consumer_taken; consumer_taken[p]: 1; consumer_taken[q]: 2; row b; consumer_taken[p]: 3; "
+      "consumer_taken[q]: 4; [consumer q]; [consumer p]",
+      "value: 2 1 4 3; omits Only the first" },
+    { "a bar has parts", BARS(messages) "messages: 9 10 11; payload_messages: 7*3; deliveries: 3 4 5",
+      "value: 10; share or parts: 4; says within 25 %; omits total of all runs" },
+    { "bytes are pooled",
+      BARS(bytes) "bytes: 100 500; payload_bytes: 50 250; useful_ratio: 20/50 60/250; deliveries: 1 3",
+      "value: 150; share or parts: 20; says total of all runs" },
+    { "a bar that looks cheap",
+      BARS(messages) "messages: 9; payload_messages: 7; deliveries: 3; delivery_ratio: 0.5; "
+                     "row b; messages: 9; payload_messages: 7; deliveries: 5; delivery_ratio: 0.9",
+      "says lowest for a; omits within" },
+};
+
+#define SECOND ROWS(latency_p99_ms) "5; delivery_ratio: 1/2; row b; latency_p99_ms: 6; delivery_ratio: 1/2;"
+#define REMARK(topic) "remark(topic) VALUES ('" REMARK_##topic "')"
+#define LEAVERS ROWS(delivery_ratio) "0.5; delivery_ratio_failure: 0.5; delivery_ratio_stayed: "
+
+static const FigureCase caveats[] = {
+    { "none", ROWS(latency_p99_ms) "5; delivery_ratio: 1/1",
+      "omits ollow; omits (null); omits early; omits Overloaded" },
+    { "missed deliveries", SECOND, "says Hollow: delivery ratio below 99; says hollow mark means; omits go down" },
+    { "departures", SECOND "missed_by_departure: 1", "says cause no hollow mark" },
+    { "a time that some runs lack", ROWS(latency_p99_ms) "5 -", "says some runs have no value" },
+    { "a count that they lack", ROWS(messages) "5 -", "omits ollow; says excludes the runs" },
+    { "an early end", SECOND REMARK(END), "says lower bounds (b).; omits still pending" },
+    { "an unchecked load", SECOND REMARK(UNCHECKED), "says concerns: b." },
+    { "in all rows", ROWS(messages) "5;" REMARK(UNCHECKED), "says not checked; omits concerns" },
+    { "overload", SECOND "overloaded_nodes: 1; row c; latency_p99_ms: 7; overloaded_nodes: 1", "says (b; says  c)." },
+    { "at a sweep point", "x = network.loss; y = messages" LOSSES "; overloaded_nodes: 1", "says (at ; says = 20 %)" },
+    { "skipped publications", ROWS(delivery_ratio) "1/1; publications: 7; publications_skipped: 3", "says 3 of 10" },
+    { "no publication is left",
+      ROWS(delivery_ratio) "1/1; row b; publications_skipped: 3; run_facts(first_due_s) VALUES (0)",
+      "says source down (b)" },
+    { "most misses are of leavers", LEAVERS "0.76", "says " VIEW_LEAVERS },
+    { "half are", LEAVERS "0.75", "omits " VIEW_LEAVERS },
+};
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -118,5 +182,7 @@ int main(int argc, char **argv)
     ADD_FIGURES(front);
     ADD_FIGURES(sweep);
     ADD_FIGURES(heat);
+    ADD_FIGURES(rows);
+    ADD_FIGURES(caveats);
     return g_test_run();
 }

@@ -67,9 +67,9 @@ static void a_cell_has_its_marks(void)
         { "messages: 2" REMARK(RESTART_CUTS_COST) REMARK(ROUNDS_LEFT), 0 },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
+        g_autoptr(Samples) samples = invent_last_row(row->results);
         g_autofree char *metric = g_strndup(row->results, strcspn(row->results, ":"));
-        JudgedCell cell = cell_judge(samples, 0, 0, metric);
+        JudgedCell cell = cell_judge(samples, 1, 1, metric);
         bool is_bound = row->marks & (MARK(CUT_OFF) | MARK(UNENDED) | MARK(ROUNDS_LEFT));
         g_assert_cmphex(cell.marks, ==, row->marks);
         g_assert_cmpint(cell.estimate.cut, ==, is_bound);
@@ -96,8 +96,8 @@ static void a_row_has_the_marks_of_most_runs(void)
         { "messages: 1" REMARK(LATE_REPAIR), MARK(LATE_REPAIR) },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
-        g_assert_cmphex(marks_of_row(samples, 0, 0), ==, row->marks);
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_assert_cmphex(marks_of_row(samples, 1, 1), ==, row->marks);
     }
 }
 
@@ -123,8 +123,8 @@ static void an_empty_cell_has_a_reason(void)
         { "delivery_drop_ms", "delivery_drop_ms: 5 -; delivery_recovered: 1 0", "to the end" },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
-        g_assert_cmpstr(cell_why_empty(samples, 0, 0, row->metric), ==, row->reason);
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_assert_cmpstr(cell_why_empty(samples, 1, 1, row->metric), ==, row->reason);
     }
 }
 
@@ -141,8 +141,8 @@ static void a_dip_without_an_end_is_the_longest(void)
           MARK(ENDLESS) },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
-        JudgedCell cell = cell_judge(samples, 0, 0, "delivery_drop_ms");
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        JudgedCell cell = cell_judge(samples, 1, 1, "delivery_drop_ms");
         g_assert_cmpfloat(cell.estimate.value, ==, row->value);
         g_assert_cmpuint(cell.estimate.count, ==, 3);
         g_assert_cmphex(cell.marks, ==, row->marks);
@@ -157,12 +157,15 @@ static void a_footnote_counts_the_absences(void)
         { "publications: 7 7; publications_skipped: 3 3", "for 3 of 10 publications" },
         { "publications: 7 7 6; publications_skipped: 3 3 4", "for about 3 of 10 publications" },
         { "publications: 7 10; publications_skipped: 3 0", "in 1 of 2 runs" },
-        { "publications: 7; publications_skipped: 3; row b; publications: 5; publications_skipped: 5", "3-5 of 10" },
-        { "publications: 7; publications_skipped: 3; row b; publications: 9; publications_skipped: 3", "for some" },
-        { "publications: 9" NO_RECEIVER(2) "; row b; publications: 5", "for 2 of 9 publications" },
+        { "publications: 7; publications_skipped: 3; row b {\"overlay.nodes\": 5}; publications: 5; publications_skipped: 5",
+          "3-5 of 10" },
+        { "publications: 7; publications_skipped: 3; row b {\"overlay.nodes\": 5}; publications: 9; publications_skipped: 3",
+          "for some" },
+        { "publications: 9" NO_RECEIVER(2) "; row b {\"overlay.nodes\": 5}; publications: 5",
+          "for 2 of 9 publications" },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
+        g_autoptr(Samples) samples = invent_last_row(row->results);
         g_autofree char *sentence = absence_sentence(samples);
         g_assert_true(sentence && strstr(sentence, row->count));
     }
@@ -176,7 +179,7 @@ static void a_caveat_names_the_lowest_share(void)
         { "latency_p99_ms: 5; delivery_ratio: 3/4; row b; latency_p99_ms: 5; delivery_ratio: 1/2", "for b" },
         { "latency_p99_ms: 5; delivery_ratio: 3/4; row b; delivery_ratio: 0/2", "for a" },
         { "latency_p99_ms: 5; delivery_ratio: 99/100", NULL },
-        { "latency_max_ms: 5; delivery_ratio: 995/1000", "99.5" },
+        { "latency_max_ms: 5; delivery_ratio: 995/1000", "only: 99.5" },
         { "latency_max_ms: 5; delivery_ratio: 1/2; missed_by_departure: 1", NULL },
         { "messages: 5 5 - -", "2 of 4 runs have" },
         { "bytes_per_byte: 5/1 5/0", NULL },
@@ -186,7 +189,7 @@ static void a_caveat_names_the_lowest_share(void)
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
         g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
-        g_array_append_vals(chosen, &(guint){ 1 }, 1); /* the first after `events` */
+        g_array_append_vals(chosen, &(guint){ 0 }, 1);
         g_auto(GStrv) caveats = caveat_list(samples, chosen);
         g_assert_true(*caveats ? row->words && strstr(*caveats, row->words) : !row->words);
     }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* When a goal is met, and when its verdict is in doubt. */
+/* When a goal is met or a difference is significant, and when such a verdict is in doubt. */
 #include "report/invented.h"
+#include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
+#include "world/features/note_topics.h"
 
 #define GOAL(metric, op, value) "metric = " #metric ";op = " #op ";value = " #value
 #define AGAINST ";against = a"
@@ -9,6 +11,9 @@
 #define GAP(first, second) \
     "delivery_gap_max_ms: 10 10; delivery_gap_open: 0 " #first "; row b; delivery_gap_max_ms: 20 20; " \
     "delivery_gap_open: 0 " #second
+#define ROUNDS_LEFT "; remark(topic) VALUES ('" REMARK_ROUNDS_LEFT "')"
+#define EXACT "; run_facts(deterministic) VALUES (1)"
+#define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; delivery_ratio_failure: "
 
 /* The goal is about variant b. */
 static const struct {
@@ -57,6 +62,14 @@ static const struct {
     { GOAL(delivery_drop_ms, le, 9) AGAINST,
       "delivery_drop_ms: 5 5 -; delivery_recovered: 1 1 0; row b; delivery_drop_ms: 5*3; delivery_recovered: 1*3",
       false, "1 of 3 runs of a" },
+    { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 3/1" ROUNDS_LEFT, false, "lower bound" },
+    { GOAL(bytes_per_byte, ge, 1) AGAINST, "bytes_per_byte: 1/1*2" ROUNDS_LEFT "; row b; bytes_per_byte: 3/1*2", true,
+      "lower bound" },
+
+    /* A note says if the table shows another ratio. */
+    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2", true, "whole stream" },
+    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "3/4", true, NULL },
+    { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2", true, NULL },
 
     /* A latency says little if it covers few deliveries. */
     { GOAL(latency_mean_ms, le, 9),
@@ -110,6 +123,34 @@ static void a_goal_has_its_verdict(void)
     }
 }
 
+/* n equal differences have the p-value 2 / 2^n of the sign test. */
+static void a_difference_has_its_significance(void)
+{
+    static const struct {
+        const char *results, *significance;
+        double p;
+        bool is_void;
+    } rows[] = {
+        { "messages: 1 2 3; row b; messages: 2 3 4", "no", 0.25, false },
+        { "messages: 1 2 3; row b; messages: 1 2 3", "equal", 1, false },
+        { "messages: 1 2 3; row b; messages: 3 2 1", "no", 1, false },
+        { "messages: 1; row b; messages: 2", "unknown", NAN, false },
+        { "delivery_ratio: 1/2" EXACT "; row b; delivery_ratio: 2/2" EXACT, "yes", 0, false },
+        { "delivery_ratio: 1/2" EXACT "; row b; delivery_ratio: 1/2" EXACT, "equal", 1, false },
+        { "delivery_ratio: 1/2*2" EXACT "; row b; delivery_ratio: 2/2*2", "no", 0.5, false },
+        { "delivery_ratio: 1/2*2; row b; delivery_ratio: 2/2*2" EXACT, "no", 0.5, false },
+        { GAP(0, 1), "unknown", NAN, true },
+        { GAP(1, 0), "unknown", NAN, true },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, 1, 0, 0, 0);
+        g_assert_cmpstr(finding_significance(&finding), ==, row->significance);
+        g_assert_true(isnan(row->p) ? isnan(finding.p) : fabs(finding.p - row->p) < 1e-9);
+        g_assert_cmpint(finding.is_void, ==, row->is_void);
+    }
+}
+
 #define CASE(name) g_test_add_func("/goals/" #name, name)
 
 int main(int argc, char **argv)
@@ -117,5 +158,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(a_goal_has_its_verdict);
+    CASE(a_difference_has_its_significance);
     return g_test_run();
 }

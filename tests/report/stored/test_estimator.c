@@ -103,7 +103,7 @@ static void shares_differ_by_at_most_one(void)
 #define MESH(p) "; risk(cut_off, tries) VALUES (" #p ", 1)"
 #define ALL "delivery_ratio: 1e6/1e6*5"
 #define GOAL "; [expect e]; metric = delivery_ratio; value = "
-#define SWEPT "row a {\"overlay.nodes\": 10};" ALL TREE(0.01, 0.4) GOAL "0.999; where = overlay.nodes = "
+#define SWEPT ALL TREE(0.01, 0.4) GOAL "0.999; where = overlay.nodes = "
 
 static void rare_failures_need_more_runs(void)
 {
@@ -139,9 +139,9 @@ static void rare_failures_need_more_runs(void)
         { "delivery_ratio: 99/100*5; control_messages: 1*5" TREE(0.01, 0.4), 0 },
     };
     EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent(row->results);
+        g_autoptr(Samples) samples = invent_last_row(row->results);
         g_assert_cmpfloat(validity_runs_needed(samples), ==, row->needed);
-        g_assert_cmpint(samples_named(samples, 0, 0, "delivery_ratio").few_runs, ==, row->needed > 0);
+        g_assert_cmpint(samples_named(samples, 1, 1, "delivery_ratio").few_runs, ==, row->needed > 0);
     }
 }
 
