@@ -35,13 +35,11 @@ array at_[blocks + 1]; full = 0
 do for [b = 1:blocks] { if (!hollow_[b]) { full = full + 1; at_[full] = b } }
 upto(last) = int(sum [k_ = 1:blocks] (k_ <= last && !hollow_[k_]))
 pen(b) = look_of[at_[b]]
-shifted(v, b) = lifted(factor_[at_[b]]*v + addend_[at_[b]])
-in_lane(v, b) = v >= ceiling_[at_[b]] ? v + lift_[at_[b]] : shifted(v, b)
 # Marks have a white edge, and later ones are smaller, so that marks at the same place remain visible.
 shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(at_[b] - first_[p])/(last_[p] - first_[p]) : 1)
 mark_at = "(placed($2)):(unmarked[pen(b)] ? NaN : lifted($3))"
 hollow = count("hollow") ? int(number("hollow", 1)) : 0
-hollow_at = "(placed($2)):(column(hollow) == 1 ? in_lane($3, b) : NaN)"
+hollow_at = "(placed($2)):(column(hollow) == 1 ? lifted($3) : NaN)"
 spans = count("from"); array span_block[spans + 1]
 do for [i = 1:spans] { span_block[i] = number("block", i) }
 set clip two
@@ -69,11 +67,11 @@ do for [p = 1:panels] {
         " linecolor rgb faint linewidth 0.6" }
     empty = command
     if (bands) { command = command.", for [b = lowest:highest] band_data index at_[b] using ".\
-        "(placed($2)):(shifted($4, b)):(shifted($5, b)) with filledcurves ".\
+        "(placed($2)):(lifted($4)):(lifted($5)) with filledcurves ".\
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."(placed($2)):(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
-    command = command.", for [b = lowest:highest] line_data index at_[b] using (placed($2)):(in_lane($3, b)) ".line_.\
+    command = command.", for [b = lowest:highest] line_data index at_[b] using (placed($2)):(lifted($3)) ".line_.\
         (steps == 1 ? " linewidth 1" : (others ? " linestyle 1" : " linestyle dash_[pen(b)]").\
         (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"
     if (marked) { command = command.", ".each.mark_at." with points pointtype 7 linecolor rgb '#ffffff' ".\

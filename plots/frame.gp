@@ -5,8 +5,6 @@
 #   look   number of a variant or curve, from 0; width of a solid line, or 0; 1 for a line without marks; text: its
 #          colours for line and name, or "-" for those of style.gp
 #   block  look, hollow: how the next block of the data is drawn; looks count from 1
-#   shift  factor, addend: the values of the last block are drawn at factor * value + addend
-#   lift   ceiling, amount: but from the ceiling on, at value + amount
 #   panel  left, top, width, height, first block, last block
 #   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
 #   line   x, y, x, y, colour
@@ -22,8 +20,7 @@
 #        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
 #        placed(x): the same for a swept key on the x axis, with the label `xzero`;
-#        first_[p], last_[p]; look_of[block], hollow_[block], factor_[block], addend_[block];
-#        ceiling_[block], lift_[block]; tint[look], dash_[look], bold_[look], dot[look],
+#        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
 #        dot_size[look], unmarked[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
 layout = data[1:strlen(data)-4].".layout.tsv"
 unset logscale                                 # stats would skip values of 0
@@ -33,7 +30,6 @@ array kind_[items]; array words_[items]
 array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[items]; array f__[items]
 array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
 array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
-array factor_[items]; array addend_[items]; array ceiling_[items]; array lift_[items]
 array unmarked[items]; array bold_[items]; array axes_[items]; array x_of[items]; array y_of[items]
 n = 0
 take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
@@ -79,10 +75,7 @@ do for [i = 1:items] {
     }
     if (kind_[i] eq "block") {
         blocks = blocks + 1; look_of[blocks] = int(a_[i]); hollow_[blocks] = int(b_[i])
-        factor_[blocks] = 1; addend_[blocks] = 0; ceiling_[blocks] = 1e300; lift_[blocks] = 0
     }
-    if (kind_[i] eq "shift") { factor_[blocks] = a_[i]; addend_[blocks] = b_[i] }
-    if (kind_[i] eq "lift") { ceiling_[blocks] = a_[i]; lift_[blocks] = b_[i] }
     if (kind_[i] eq "panel") {
         panels = panels + 1; box_[panels] = i; first_[panels] = int(e_[i]); last_[panels] = int(f__[i])
         axes_[panels] = axes

@@ -224,19 +224,6 @@ void frame_block(PlotSheet *sheet, int look, bool hollow)
     put(sheet, "block", (double[6]){ look, hollow }, "");
 }
 
-double frame_shifted(const FrameShift *shift, double value)
-{
-    return value >= shift->ceiling ? value + shift->lift : shift->factor * value + shift->addend;
-}
-
-void frame_shift(PlotSheet *sheet, const FrameShift *shift)
-{
-    if (shift->factor != 1 || shift->addend != 0)
-        put_axis_values(sheet, "shift", (double[6]){ shift->factor, shift->addend });
-    if (isfinite(shift->ceiling))
-        put_axis_values(sheet, "lift", (double[6]){ shift->ceiling, shift->lift });
-}
-
 void frame_panel(PlotSheet *sheet, const FrameBox *box, guint first, guint last)
 {
     put(sheet, "panel", (double[6]){ box->left, box->top, box->width, box->height, first, last }, "");

@@ -84,18 +84,6 @@ double frame_share_height(PlotSheet *sheet, double rest, guint count, double usu
 /* Starts the next block of the data, such as a curve, which is drawn with this look. */
 void frame_block(PlotSheet *sheet, int look, bool hollow);
 
-/* A value v is drawn at factor * v + addend; from `ceiling` on, at v + lift. */
-typedef struct {
-    double factor, addend;
-    double ceiling, lift;
-} FrameShift;
-#define FRAME_NO_SHIFT ((FrameShift){ .factor = 1, .ceiling = INFINITY })
-
-double frame_shifted(const FrameShift *shift, double value);
-
-/* Shifts the block that has just been started. */
-void frame_shift(PlotSheet *sheet, const FrameShift *shift);
-
 /* Adds a panel that shows the blocks `first` to `last` of the data, counted from 1. */
 void frame_panel(PlotSheet *sheet, const FrameBox *box, guint first, guint last);
 

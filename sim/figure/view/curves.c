@@ -54,9 +54,7 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
         return curve;
 
     curve = g_new(PlotCurve, 1);
-    *curve = (PlotCurve){ .cell = cell,
-                          .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)),
-                          .shift = FRAME_NO_SHIFT };
+    *curve = (PlotCurve){ .cell = cell, .points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)) };
     g_ptr_array_add(curves, curve);
     return curve;
 }
@@ -140,7 +138,7 @@ static bool needs_split(const PlotCurves *chart)
     if (chart->noisy && curves->len > 2 && curves->len <= MOST_NOISY && curves_are_tangled(chart))
         return true;
     if (chart->kind == CURVES_TIME)
-        return false; /* curves_separate() keeps equal curves visible */
+        return curves_hide_one(chart);
 
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)

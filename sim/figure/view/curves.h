@@ -32,7 +32,6 @@ typedef struct {
     GArray *failures;              /* array of FailureSpan; NULL unless x is the time */
     double numbers[CURVE_NUMBERS]; /* of the whole curve, for further columns of the data */
     const char *printed;           /* these numbers, formatted */
-    FrameShift shift;              /* keeps it from hiding another curve */
 } PlotCurve;
 
 typedef struct {
@@ -98,8 +97,11 @@ bool curves_bands_mix(const PlotCurves *chart);
 /* True if the band of each curve overlaps another one for much of the time. */
 bool curves_are_tangled(const PlotCurves *chart);
 
-/* Shifts the curves over time that would hide each other, and says so in the caption.  The y axis may grow. */
-void curves_separate(PlotCurves *chart, PlotSheet *sheet);
+/* True if a curve over time would be hidden nearly everywhere in a single panel. */
+bool curves_hide_one(const PlotCurves *chart);
+
+/* Extends the y axis downwards if the x axis would hide one of several curves. */
+void curves_clear_x_axis(PlotCurves *chart);
 
 /* Returns the FailureSpan values of a cell, in the order of time (failures.c). */
 GArray *curves_read_failures(Samples *samples, const PlotCell *cell);

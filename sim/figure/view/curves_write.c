@@ -161,8 +161,7 @@ static void write_curve(CurveWriter *writer, guint c)
     Paint paint = plot_cell_paint(chart->samples, roles, cell);
     int look = frame_look(writer->sheet, &paint, width_of(roles, cell));
     frame_block(writer->sheet, look, !has_points(chart, curve));
-    frame_shift(writer->sheet, &curve->shift);
-    double last = frame_shifted(&curve->shift, write_points(writer, curve, look));
+    double last = write_points(writer, curve, look);
     add_panel(writer, c, look);
 
     if (chart->table)

@@ -541,7 +541,7 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
 
     describe(&chart, sheet, &binning);
-    curves_separate(&chart, sheet);
+    curves_clear_x_axis(&chart);
     for (guint c = 0; by_sending && c < chart.curves->len; c++)
         mark_partial(&chart, sheet, chart.curves->pdata[c], binning);
     if (marks_are_automatic(ask))
