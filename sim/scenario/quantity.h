@@ -76,6 +76,16 @@ TimeSeries quantity_series(const char *name);
 /* True for a series that no metric has, such as `available`. */
 bool quantity_is_only_series(const char *name);
 
+/* The two series whose area is the interruption. */
+#define SERIES_MISSED "missed_share"
+#define SERIES_LATE "late_share"
+
+/* False if a user's metric has one of these names.  Runs then record neither series. */
+bool quantity_has_interruption_series(void);
+
+/* True for these series, and for the metric that draws both over time; false for a user's own of such a name. */
+bool quantity_is_of_interruption(const char *name);
+
 /* ---- metrics ---- */
 
 enum { METRIC_PARTS = 3 };

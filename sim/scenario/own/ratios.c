@@ -8,6 +8,7 @@
 #include "scenario/look.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/quantity.h"
 
 enum { RATIO_RANK = 3 };    /* the summary of a run shows each ratio */
 enum { MAX_RATIOS = 1000 }; /* names are found by linear search */
@@ -231,7 +232,8 @@ static const char *series_metrics_of(const Plan *plan)
         bool bars;
         g_auto(GStrv) names = look_metrics(text_of(section, "y"), &bars);
         for (char **name = names; *name; name++)
-            g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
+            if (!quantity_is_of_interruption(*name)) /* runs record these anyway */
+                g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
     }
     return list->len ? g_intern_string(list->str) : NULL;
 }

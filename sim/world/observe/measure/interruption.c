@@ -8,6 +8,7 @@
 
 #include "world/availability.h"
 #include "world/changes.h"
+#include "world/observe/measure/interruption_series.h"
 #include "world/observe/measure/stream_damage.h"
 #include "world/observe/measure/timeliness.h"
 
@@ -28,6 +29,7 @@ typedef struct {
     ShareList before; /* these publications were made at least one limit before the failure */
     ShareList later;
     bool has_receiver; /* in some publication from the failure on */
+    InterruptionSeries *series;
 } Shares;
 
 typedef struct {
@@ -130,12 +132,31 @@ static OnTime counts_of(const World *world, const PublicationState *publication,
     return (OnTime){ .receivers = all_are_down(world, sources, publication->public.published) };
 }
 
+static double mean_interval(const GPtrArray *stream)
+{
+    SimTime first = publication_at(stream, 0)->public.published;
+    SimTime last = publication_at(stream, stream->len - 1)->public.published;
+    return (double)(last - first) / MAX(stream->len - 1, 1);
+}
+
+static SimTime next_due(const GPtrArray *stream, guint i)
+{
+    if (i + 1 < stream->len)
+        return publication_at(stream, i + 1)->public.published;
+
+    SimTime last = publication_at(stream, i)->public.published;
+    return last + MIN((SimTime)mean_interval(stream), SIM_NEVER - last);
+}
+
 static void shares_read(const World *world, const GPtrArray *stream, SimTime failure, Limits limits, Shares *shares)
 {
     /* A source that starts late must not lower the level. */
     guint first = 0;
-    while (first < stream->len && publication_at(stream, first)->skipped)
+    while (first + 1 < stream->len && publication_at(stream, first)->skipped)
         first++;
+
+    SimTime start = publication_at(stream, first)->public.published;
+    *shares->series = (InterruptionSeries){ .from = start, .until = start };
 
     g_autoptr(GArray) sources = sources_of(world, stream);
     for (guint i = first; i < stream->len; i++) {
@@ -144,6 +165,7 @@ static void shares_read(const World *world, const GPtrArray *stream, SimTime fai
             break;
 
         OnTime counts = counts_of(world, publication, sources, limits.late);
+        interruption_series_add(world, shares->series, counts, next_due(stream, i));
         if (!counts.receivers)
             continue;
 
@@ -156,7 +178,7 @@ static void shares_read(const World *world, const GPtrArray *stream, SimTime fai
 
 /* ---- streams ---- */
 
-static Interruption stream_measure(const World *world, const GPtrArray *stream, Onset onset, SimTime length)
+static Interruption stream_measure(const World *world, const GPtrArray *stream, Onset onset, InterruptionSeries *series)
 {
     SimTime usual = usual_limit(stream, onset.time);
     if (usual < 0)
@@ -168,14 +190,13 @@ static Interruption stream_measure(const World *world, const GPtrArray *stream, 
 
     g_autofree double *before = g_new(double, stream->len);
     g_autofree double *later = g_new(double, stream->len);
-    Shares shares = { .before.values = before, .later.values = later };
+    Shares shares = { .before.values = before, .later.values = later, .series = series };
     shares_read(world, stream, onset.time, limits, &shares);
     if (!shares.has_receiver)
         return (Interruption){ .damage.measured = false };
 
     StreamDamage damage = stream_damage(shares.before, onset.strikes ? shares.later : (ShareList){ 0 });
-    double interval = (double)length / MAX(stream->len - 1, 1);
-    return (Interruption){ .damage = damage, .time = damage.publications * interval, .limit = limit };
+    return (Interruption){ .damage = damage, .time = damage.publications * mean_interval(stream), .limit = limit };
 }
 
 /* Returns a GPtrArray of publications for each stream, in the order in which the streams begin. */
@@ -209,15 +230,16 @@ static bool ends_worse(const StreamDamage *damage, const Observation *seen)
     return damage->final_loss > seen->interruption_final.loss;
 }
 
-/* The value and the final loss can come from different streams. */
-static void keep_largest(Observation *seen, Interruption found)
+/* The value and the final loss can come from different streams.  Returns true if this one gives the value. */
+static bool keep_largest(Observation *seen, Interruption found)
 {
     if (!found.damage.measured)
-        return;
+        return false;
 
     bool is_first = !seen->interruption.measured;
+    bool is_largest = is_first || found.time > seen->interruption.time;
     seen->interruption.measured = true;
-    if (is_first || found.time > seen->interruption.time) {
+    if (is_largest) {
         seen->interruption.time = found.time;
         seen->interruption.limit = found.limit;
     }
@@ -227,6 +249,7 @@ static void keep_largest(Observation *seen, Interruption found)
         seen->interruption_final.loss = found.damage.final_loss;
         seen->interruption_final.error = found.damage.final_error;
     }
+    return is_largest;
 }
 
 void interruption_measure(World *world)
@@ -238,6 +261,7 @@ void interruption_measure(World *world)
     for (guint i = 0; i < world->scenario->failures->len; i++)
         strikes[i] = first_strike(world, i);
 
+    InterruptionSeries of_largest = { 0 };
     g_autoptr(GPtrArray) streams = streams_read(world);
     for (guint i = 0; i < streams->len; i++) {
         const GPtrArray *stream = streams->pdata[i];
@@ -248,6 +272,9 @@ void interruption_measure(World *world)
             continue;
 
         world->seen.interruption.applies = true;
-        keep_largest(&world->seen, stream_measure(world, stream, onset, last - first));
+        InterruptionSeries series;
+        if (keep_largest(&world->seen, stream_measure(world, stream, onset, &series)))
+            of_largest = series;
     }
+    interruption_series_report(world, &of_largest);
 }

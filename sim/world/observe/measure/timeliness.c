@@ -249,7 +249,7 @@ OnTime timeliness_within(const World *world, const PublicationState *publication
     uint64_t exits = list_sum(&next, last_step);
     uint64_t delivered = number_read(&next);
     uint64_t on_time = publication->slowest <= limit ? delivered : list_sum(&next, last_step);
-    return (OnTime){ .receivers = publication->expected - exits, .on_time = on_time };
+    return (OnTime){ .receivers = publication->expected - exits, .on_time = on_time, .late = delivered - on_time };
 }
 
 /* ---- the module ---- */

@@ -9,6 +9,7 @@
 typedef struct {
     uint64_t receivers; /* the expected members, without those that went down within the limit and had no copy */
     uint64_t on_time;   /* those of them that had a copy within the limit */
+    uint64_t late;      /* those that had it later; 0 with a deadline, after which a copy counts as missed */
 } OnTime;
 
 /* Returns the end of the step that contains this latency. */
