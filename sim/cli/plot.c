@@ -183,6 +183,7 @@ const Command command_plot = {
         "  section             a row per section with this metric, such as a queue or a consumer\n"
         "  difference          a row per sweep point: the difference from the first variant\n"
         "  time                a metric over time, with the failures marked\n"
+        "                      y = interruption_ms: who misses the stream, and who gets it late\n"
         "  METRIC              y versus another metric, such as benefit versus cost\n"
         "  cdf(latency)        a distribution; also ccdf, histogram, box or rank, and other quantities\n"
         "  cdf(runs(METRIC))   the distribution of a metric over the runs; also ccdf, histogram, box or rank\n"

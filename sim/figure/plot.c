@@ -204,16 +204,18 @@ static void list_for_report(GPtrArray *requests, bool for_page)
     }
 }
 
-/* A page has narrow copies of the summary and of a main figure over time, for phones. */
+/* A page has narrow copies of the summary and of the wide figures of a failure over time, for phones. */
 static void add_narrow_copies(GPtrArray *requests)
 {
     for (guint i = 0; i < requests->len; i++) {
         const PlotAsk *ask = requests->pdata[i];
         bool is_summary = ask->make == plot_summary && strcmp(ask->name, "summary") == 0;
-        if (!is_summary && (ask->make != plot_time || ask->rank != PLOT_MAIN)) continue;
+        bool leads = ask->rank == PLOT_MAIN || (ask->rank == PLOT_AFTER_MAIN && ask->width > PLOT_ONE_COLUMN);
+        if (!is_summary && !(leads && (ask->make == plot_time || ask->make == plot_interruption))) continue;
 
+        g_autofree char *name = g_strconcat(ask->name, PLOT_NARROW, NULL);
         PlotAsk *narrow = g_memdup2(ask, sizeof *ask);
-        narrow->name = is_summary ? PLOT_NARROW_SUMMARY : PLOT_NARROW_MAIN;
+        narrow->name = g_intern_string(name);
         narrow->rank = PLOT_FURTHER;
         narrow->width = PLOT_ONE_COLUMN;
         narrow->height = 0;
@@ -256,6 +258,7 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
         if (!asked) plot_choice_subscribers(requests, samples);
     }
     plot_choice_source_outage(requests, samples);
+    if (!asked || order->all_defaults || order->captions) plot_choice_interruption(requests, samples, !asked);
     plot_choice_main(requests, samples);
     if (order->captions) list_for_report(requests, order->for_page);
     if (order->for_page) add_narrow_copies(requests);

@@ -12,8 +12,7 @@
 #include "report/stored/samples.h"
 
 #define PLOT_STATES "final-states"
-#define PLOT_NARROW_SUMMARY "summary+narrow"     /* with `for_page`; no [plot] section can have this name */
-#define PLOT_NARROW_MAIN "main+narrow"           /* likewise, of a main figure over time */
+#define PLOT_NARROW "+narrow"   /* ends the name of a copy for phones, with `for_page`; no [plot] has such a name */
 
 /* A figure that was written.  The texts are never freed. */
 typedef struct {

@@ -8,6 +8,7 @@
 #include "core/spelling.h"
 #include "core/suggest.h"
 #include "report/answer/answer.h"
+#include "report/judge/interruption.h"
 #include "report/stored/comment.h"
 #include "figure/view/empirical.h"
 #include "report/stored/settings.h"
@@ -42,6 +43,14 @@ PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make,
                       .x = g_intern_string(x), .from = -1, .until = -1 };
     g_ptr_array_add(requests, ask);
     return ask;
+}
+
+bool plot_is_requested(const GPtrArray *requests, const char *name)
+{
+    for (guint i = 0; i < requests->len; i++)
+        if (g_ascii_strcasecmp(((const PlotAsk *)requests->pdata[i])->name, name) == 0)
+            return true;
+    return false;
 }
 
 bool plot_has(char **names, const char *name)
@@ -115,6 +124,9 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
         return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
                           needs);
     if (!measured) return unknown(samples, section, "y", metric, known);
+    if (is_interruption(metric))
+        return query_fail(samples, SIM_ERROR_UNKNOWN,
+                          "[%s] y: '%s' over time is not supported in a list; give it a [plot] of its own", section, metric);
     SeriesKind kind = quantity_series(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
@@ -145,6 +157,10 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     const char *table = "metric";
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
         if (strcmp(kinds[i].x, ask->x) == 0) table = kinds[i].table, ask->make = kinds[i].make;
+    if (ask->make == plot_time && is_interruption(ask->y)) {
+        ask->make = plot_interruption;
+        return true;
+    }
     if (!ask->make && sweep_find(samples, ask->x) >= 0) ask->make = plot_sweep;
     if (!ask->make && is_grid(samples, ask->x)) ask->make = plot_heat;
     if (!ask->make && plot_has(measured, ask->x)) ask->make = plot_tradeoff;

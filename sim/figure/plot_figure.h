@@ -15,11 +15,11 @@ typedef PlotSheet *PlotMaker(Samples *samples, const PlotAsk *ask);
 /* A line across the axis of a metric.  `value` has the unit of the database.  A floor has a grey area below it. */
 typedef struct { const char *metric; double value; const char *name; bool floor; } PlotLine;
 
-/* The place of a figure in the list of `plot` and in a report.  At most one figure has each rank but the first. */
+/* The place of a figure in the list of `plot` and in a report.  At most one figure is the main one. */
 typedef enum {
     PLOT_FURTHER,
     PLOT_MAIN,                  /* it answers the question of the scenario, and comes first */
-    PLOT_AFTER_MAIN,            /* the latency over time, if the main figure is the delivery ratio over time */
+    PLOT_AFTER_MAIN,            /* the other figures of a failure over time, if one of them is the main figure */
 } PlotRank;
 
 /* What to draw.  The texts have the same form as in [plot]. */
@@ -79,6 +79,7 @@ PlotMaker plot_distribution;    /* draws the quantity x as CDF, CCDF or share of
 PlotMaker plot_box;             /* draws the median, the middle half and the ends of the quantity x, in rows */
 PlotMaker plot_rank;            /* draws the values of the quantity x, the greatest first */
 PlotMaker plot_time;            /* draws the series y over time, and marks the failures */
+PlotMaker plot_interruption;    /* draws a strip for each row: who misses a publication, and who gets it late */
 PlotMaker plot_overlay;         /* draws nodes and links, and which nodes one publication reached */
 PlotMaker plot_film;            /* makes a film of how one publication spreads */
 PlotMaker plot_sequence;        /* draws what the nodes of a run send each other, as a message-sequence chart */

@@ -52,12 +52,12 @@ static PlotAsk *named(const GPtrArray *requests, const char *name)
 static PlotAsk *over_time(const GPtrArray *requests, const char *name)
 {
     PlotAsk *usual = named(requests, name);
-    if (!usual || usual->make != plot_time)
+    if (!usual || (usual->make != plot_time && usual->make != plot_interruption))
         return NULL;
 
     for (guint i = 0; !usual->x_is_written && !usual->counts_skipped && i < requests->len; i++) {
         PlotAsk *own = requests->pdata[i];
-        if (own->x_is_written && own->make == plot_time && g_str_equal(own->y, usual->y) && !own->variants &&
+        if (own->x_is_written && own->make == usual->make && g_str_equal(own->y, usual->y) && !own->variants &&
             !own->curves && !own->misses && !own->x_axis.range_key)
             return own;
     }
@@ -195,6 +195,20 @@ static PlotAsk *first_listed(const GPtrArray *requests)
     return NULL;
 }
 
+/* Lets the strips take the place of the main figure `course`, unless that is the user's own. */
+static void lead_with_interruption(const GPtrArray *requests, PlotAsk *course)
+{
+    PlotAsk *strips = over_time(requests, "interruption");
+    if (!strips || strips->make != plot_interruption)
+        return;
+
+    PlotAsk *ratio = over_time(requests, "time");
+    if (ratio)
+        ratio->rank = PLOT_AFTER_MAIN;
+    course->rank = course->x_is_written ? PLOT_MAIN : PLOT_AFTER_MAIN;
+    strips->rank = course->x_is_written ? PLOT_AFTER_MAIN : PLOT_MAIN;
+}
+
 void plot_choice_main(GPtrArray *requests, Samples *samples)
 {
     bool may_show_course = samples->points->len == 1 && !answer_needs_summary(samples);
@@ -214,4 +228,6 @@ void plot_choice_main(GPtrArray *requests, Samples *samples)
     course->rank = PLOT_MAIN;
     if (course->width == 0)
         course->width = PLOT_TWO_COLUMNS;
+    if (!choice_of_models(samples))
+        lead_with_interruption(requests, course);
 }

@@ -9,15 +9,6 @@
 #define ACCOUNT_UNFINISHED "work_unfinished"
 #define CALLS_AT_SERVERS "rpc_line_mean"
 
-/* Some file systems ignore the case of names. */
-static bool is_requested(const GPtrArray *requests, const char *name)
-{
-    for (guint i = 0; i < requests->len; i++)
-        if (g_ascii_strcasecmp(((const PlotAsk *)requests->pdata[i])->name, name) == 0)
-            return true;
-    return false;
-}
-
 /* False if failures begin and end only at time 0, or when all work is completed. */
 static bool failure_meets_work(Samples *samples)
 {
@@ -34,7 +25,7 @@ void plot_choice_completed(GPtrArray *requests, Samples *samples)
 {
     g_auto(GStrv) series = plot_names(samples, "series");
     if (!plot_has(series, WORK_RATE) || !measure_is_built_in(WORK_RATE) || !account_occurs(samples, ACCOUNT_PLANNED) ||
-        is_requested(requests, PLOT_COMPLETED_OVER_TIME))
+        plot_is_requested(requests, PLOT_COMPLETED_OVER_TIME))
         return;
 
     PlotAsk *ask = plot_choice_add(requests, PLOT_COMPLETED_OVER_TIME, plot_time, WORK_RATE, "time");
@@ -113,7 +104,7 @@ void plot_choice_subscribers(GPtrArray *requests, Samples *samples)
 {
     static const char name[] = "subscribers";
     bool has_copies = headline_has(samples, ACCOUNT_UNWANTED);
-    if (!has_copies || is_requested(requests, name))
+    if (!has_copies || plot_is_requested(requests, name))
         return;
 
     g_autoptr(GPtrArray) metrics = metrics_of_consumers(samples);

@@ -46,6 +46,12 @@ void plot_choice_main(GPtrArray *requests, Samples *samples);
 /* Lets the default figure `time` show an outage of the source, and adds this figure, unlisted, if it is missing. */
 void plot_choice_source_outage(GPtrArray *requests, Samples *samples);
 
+/* Adds the figure `interruption` if there are few rows, and all have its series. */
+void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_listed);
+
+/* True if a figure has this name.  Some file systems ignore the case of names, so this does too. */
+bool plot_is_requested(const GPtrArray *requests, const char *name);
+
 /* The range of the means of a metric over all variants and sweep points; NaN if no run has a value. */
 Extent plot_metric_extent(const Samples *samples, const char *metric);
 bool plot_metric_varies(const Samples *samples, const char *metric);

@@ -23,6 +23,7 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->points = g_array_new(FALSE, FALSE, sizeof(guint));
     sheet->cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
     sheet->metrics = g_ptr_array_new();
+    sheet->extremes = g_array_new(FALSE, FALSE, sizeof(PlotExtreme));
     sheet->data = g_string_new(header);
     sheet->labels = g_string_new(NULL);
     sheet->key = g_string_new(NULL);
@@ -48,6 +49,7 @@ static void sheet_clear(gpointer data)
     g_array_unref(sheet->points);
     g_array_unref(sheet->cells);
     g_ptr_array_unref(sheet->metrics);
+    g_array_unref(sheet->extremes);
     g_free(sheet->svg);
 }
 

@@ -14,6 +14,13 @@
 #define PLOT_ONE_COLUMN 85.0    /* widths of one and of two text columns of a paper, mm */
 #define PLOT_TWO_COLUMNS 175.0
 
+/* The worst step of a curve over time, for the text of a report. */
+typedef struct {
+    const char *name;           /* interned; "" for the only curve */
+    double share;               /* from 0 to 1 */
+    double width;               /* s for which it is at least half as bad; infinite: to the end; NaN: not known */
+} PlotExtreme;
+
 typedef struct {
     const char *script;         /* name of the script in plots/, such as "sweep.gp" */
     GString *data;              /* content of the data file; the script describes its columns */
@@ -30,6 +37,7 @@ typedef struct {
     GArray *points;             /* the sweep points that it shows (guint); empty: not known */
     GArray *cells;              /* the PlotCell of all its parts, for the text of a report; may be empty */
     GPtrArray *metrics;         /* the metrics or series of these cells (interned) */
+    GArray *extremes;           /* a PlotExtreme for each curve over time that shows damage */
     bool has_swept_axis;        /* the cells of a curve differ in a swept number */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */

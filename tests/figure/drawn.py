@@ -2,6 +2,7 @@
 """Reads what `plot` and `report` have drawn for the results in out/."""
 import html
 import json
+import math
 import re
 from pathlib import Path
 
@@ -52,3 +53,28 @@ def page():
     """The text of the report without its scripts, and the data of its charts."""
     whole = Path("out/report.html").read_text(encoding="utf-8")
     return plain(whole.partition("<script")[0]), json.loads(re.search(r'id="data">(.*?)</script>', whole)[1])
+
+
+def layout(figure, kind):
+    return [[float(cell) for cell in row[1:7]] for row in table(figure + ".layout") if row[0] == kind]
+
+
+def shapes(figure: str, pattern: str) -> list:
+    """The corners of the lines or areas that gnuplot has plotted, in mm.  `pattern` captures their coordinates."""
+    svg = Path(f"out/plots/{figure}.svg").read_text(encoding="utf-8")
+    plots = "".join(re.findall(r'<g id="Figure_plot.*?\n\t</g>', svg, re.S))
+    return [[(float(x) * 25.4 / 96, float(y) * 25.4 / 96) for x, y in re.findall(r"([\d.]+),([\d.]+)", shape)]
+            for shape in re.findall(pattern, plots)]
+
+
+def on_paper(figure: str, panel: int, values: list) -> list:
+    """Where the (x, y) values belong on the linear axes of a panel, in mm."""
+    left, top, width, height, *_ = layout(figure, "panel")[panel]
+    first, last, *_ = layout(figure, "xaxis")[0]
+    low, high, *_ = layout(figure, "yaxis")[0]
+    return [(left + width * (x - first) / (last - first), top + height * (high - y) / (high - low)) for x, y in values]
+
+
+def passes_through(shape: list, places: list) -> bool:
+    """True if the shape has a corner at each place, to a fifth of the width of a line."""
+    return bool(places) and all(any(math.dist(corner, place) < 0.1 for corner in shape) for place in places)

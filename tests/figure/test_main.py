@@ -40,6 +40,7 @@ network.loss = 10 %
 workload.news.interval = 200 ms
 workload.news.publications = 100
 """
+NO_STRIPS = "[metric late_share]\nof = bytes\nper = bytes\n"  # it takes the name of their series
 RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
 
 
@@ -73,8 +74,8 @@ def tables():
 
 study(CRASH + RING)
 lines = on_terminal()
-equal(files(lines)[0], "time", "a crash in mid-stream is shown over time")
-check("delivery ratio" in lines[0], "the list says what the main figure shows", lines[0])
+equal(files(lines)[0], "interruption", "a crash in mid-stream is shown over time")
+check("receivers" in lines[0], "the list says what the main figure shows", lines[0])
 equal(sorted(files(lines)), sorted(path.stem for path in Path("out/plots").glob("*.svg")), "it names each figure once")
 check(len(lines) <= 4 < len(files(lines)), "and the others in a few lines", "\n".join(lines))
 equal(files([text("plot", "out")])[0], "summary", "a pipe keeps its order")
@@ -90,12 +91,15 @@ for sections, answer, main, what in [
         (CRASH + "[sweep]\nnetwork.latency = 10 ms, 20 ms\n", "", "summary", "a key is swept"),
         (CRASH, "delivery_ratio_stayed, hops_mean", "time", "answer begins with a delivery ratio")]:
     study(sections, answer)
-    equal(files(on_terminal())[0], main, f"the main figure if {what}")
+    equal(files(on_terminal())[0], "summary" if main == "summary" else "interruption", f"the main figure if {what}")
+    if main != "summary":
+        study(sections + NO_STRIPS, answer)
+        equal(files(on_terminal())[0], main, "and without the series of the interruption")
 
 SOURCE = CRASH.replace("nodes = 2", "nodes = 0")
 for recovery, expected in ("", [100, 0, 0]), ("recover-after = 4 s\n", [100, 0, 100]):
     study(SOURCE + recovery)
-    equal(files(on_terminal())[0], "time", "a crash of the source is shown over time")
+    equal(files(on_terminal())[0], "interruption", "a crash of the source is shown over time")
     stairs = list(itertools.pairwise(points("time")))
     equal([y for x in (5.1, 11.1, 17.1) for (start, y), (stop, _) in stairs if start < x < stop], expected,
           "the curve is at 0 while the source is down")
@@ -138,13 +142,19 @@ for start, main in ("0 s", "completed-over-time"), ("15 s", "summary"):
     equal(files(on_terminal())[0], main, f"the main figure if a consumer starts at {start}, and its queue fails at 5 s")
 
 study(CRASH + "[plot mine]\ny = hops_mean\n")
-equal(files(on_terminal())[:2], ["time", "mine"], "the user's figure follows the main one")
+equal(files(on_terminal())[:2], ["interruption", "mine"], "the user's figure follows the main one")
 text("report", "out", "--format", "md")
-check("plots/time.svg" in Path("out/report.md").read_text(encoding="utf-8"),
+check("plots/interruption.svg" in Path("out/report.md").read_text(encoding="utf-8"),
       "a report has the main figure also beside a [plot] section")
 
 study(CRASH + "[plot dip]\nx = time\ntitle = My dip\n")
 equal(files(on_terminal())[0], "dip", "the user's figure of the same curves stands in for the default one")
+
+study(CRASH + "[plot damage]\nx = time\ny = interruption_ms\n")
+equal(files(on_terminal())[0], "damage", "so do the user's strips")
+
+study(CRASH + "[plot interruption]\ny = interruption_ms\n")
+equal(files(on_terminal())[:2], ["time", "interruption"], "another figure of the user keeps the name of the strips")
 
 study(CRASH + RING, "hops_mean")
 equal(files(on_terminal())[0], "summary", "answer asks for another metric")

@@ -1,15 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Curves over time can be read: none hides another, each is named at its end, and the failure is named as written.
+"""Curves over time are drawn at their values.  Each is named at its end, and the failure is named as written.
 
 If node k of a chain is down, the k - 1 nodes before it are reached.  A ring and a star reach all nodes that are up."""
 import itertools
-import re
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
-from drawn import caption, data, points, table, texts
+from drawn import caption, data, layout, on_paper, passes_through, points, shapes, table, texts
 from lab import HERE, SLOW, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -35,7 +34,6 @@ at = 9750 ms
 """
 CRASH = "kind = crash\nnodes = 8\n"
 THREE = "[variant chain]\n[variant ring]\noverlay.kind = ring\n[variant star]\noverlay.kind = star\n"
-LINE_WIDTH = 1.5 * 25.4 / 72  # mm
 
 
 def draw(sections, runs=1):
@@ -43,60 +41,46 @@ def draw(sections, runs=1):
     text("plot", "out")
 
 
-def layout(figure, kind):
-    return [[float(cell) for cell in row[1:7]] for row in table(figure + ".layout") if row[0] == kind]
-
-
-def final_heights(figure):
-    """Where the longest lines of the SVG end, in mm from its top."""
-    svg = Path(f"out/plots/{figure}.svg").read_text(encoding="utf-8")
-    drawn = re.findall(r"<path stroke='rgb[^>]*? d='([^']*)'", "".join(re.findall(r'<g id="Figure_plot.*', svg, re.S)))
-    ends = [re.findall(r"([\d.]+),([\d.]+)", path)[-1] for path in drawn]
-    right = max(float(x) for x, _ in ends)
-    return sorted({float(y) * 25.4 / 96 for x, y in ends if right - float(x) < 1})
+def check_coordinates(figure, what):
+    lines = shapes(figure, r"<path stroke='rgb(?!\(163, 171, 181)[^>]*? d='([^']*)'")  # without the grey ones
+    curves = list(dict.fromkeys(row["curve"] for row in data(figure)))
+    is_split = len(layout(figure, "panel")) > 1
+    check(len(lines) == len(curves) and
+          all(passes_through(lines[i], on_paper(figure, i if is_split else 0, points(figure, name)))
+              for i, name in enumerate(curves)), f"the SVG has the values of the data file: {what}", str(lines))
 
 
 draw(CRASH + THREE + "[plot both]\nx = time\ny = delivery_ratio, latency_p99_ms\n"
-     "[plot fixed]\nx = time\ny-range = 50 % .. 100 %\nvariants = ring, star\n")
-equal([points("time", name)[-1][1] for name in ("chain", "ring", "star")], [70, 100, 100], "the data are not shifted")
-(left, top, width, height, *_), = layout("time", "panel")
-(low, high, *_), = layout("time", "yaxis")
-check(low <= 65 and high < 105, "the axis has room below the lowest curve", f"{low} to {high}")
+     "[plot fixed]\nx = time\ny-range = 50 % .. 100 %\nvariants = ring, star\n"
+     "[plot together]\nx = time\ncurves = variant\n[plot rate]\nx = time\ny = deliveries\nvariants = chain, ring\n")
+equal([points("time", name)[-1][1] for name in ("chain", "ring", "star")], [70, 100, 100], "the data, by hand")
+equal(len(layout("time", "panel")), 3, "the star would hide the ring, so each curve has a panel")
+check_coordinates("time", "in panels")
+check_coordinates("together", "curves at 100 %")
+check_coordinates("rate", "rates that coincide before the crash")
 
-ends = final_heights("time")
-drawn = [high - (y - top) / height * (high - low) for y in ends]
-check(len(ends) == 3 and all(b - a >= LINE_WIDTH for a, b in itertools.pairwise(ends)),
-      "no curve hides another", str(ends))
-check(100 <= drawn[1] < drawn[0] < 102 and abs(drawn[2] - 70) < 0.05 and "stacked" in caption("time"),
-      "only the curves at 100 % are raised, as the caption says", str(drawn))
-check(any("offset" in words for words in texts("time")), "so does the figure itself", str(texts("time")))
+(left, _, width, *_), = layout("together", "panel")
+(low, high, *_), = layout("together", "yaxis")
+check(low <= 65 and high == 100, "the axis has room below the lowest curve, and ends at 100 %", f"{low} to {high}")
 
-names = {row[7]: float(row[1]) for row in table("time.layout") if row[0] == "text"}
+names = {row[7]: float(row[1]) for row in table("together.layout") if row[0] == "text"}
 check(all(names[name] > left + width for name in ("chain", "ring", "star")), "the names stand at the ends", str(names))
 
 equal(layout("fixed", "yaxis")[0][:2], [50, 100], "a written range stays")
-equal(len(final_heights("fixed")), 2, "and both curves are inside it")
+check_coordinates("fixed", "in a written range")
 
 equal(texts("both").count("ring"), 1, "two metrics have one legend")
 equal([axis[:2] for axis in layout("both", "xaxis")], [layout("time", "xaxis")[0][:2]] * 2,
       "their axis ends with the data")
 
-draw(CRASH + "[variant one]\n[variant same]\n")
-(_, top, _, height, *_), = layout("time", "panel")
-(low, high, *_), = layout("time", "yaxis")
-drawn = [high - (y - top) / height * (high - low) for y in final_heights("time")]
-stated = float(re.search(r"shifted .*? ([\d.]+) percentage points", caption("time"))[1])
-check(len(drawn) == 2 and all(0.8 * stated < abs(y - 70) < stated + 0.02 for y in drawn),
-      "equal curves below 100 % are shifted by what the caption states", f"{drawn}, {stated}")
+draw(CRASH + "[variant one]\n[variant same]\n[plot reversed]\nx = time\nvariants = same, one\n")
+check_coordinates("time", "equal curves")
+equal([len(layout(figure, "panel")) for figure in ("time", "reversed")], [1, 2],
+      "two equal curves share a panel, unless the solid one would lie on top")
 
 draw("kind = crash\nnodes = 1\n" + THREE)
 check(points("time", "chain")[-1][1] == 0 > layout("time", "yaxis")[0][0], "the x axis does not hide a curve at 0")
-
-draw("kind = crash\nnodes = 1\n[variant one]\n[variant same]\n")
-(_, top, _, height, *_), = layout("time", "panel")
-(low, high, *_), = layout("time", "yaxis")
-drawn = [high - (y - top) / height * (high - low) for y in final_heights("time")]
-check(len(drawn) == 2 and low < drawn[1] < drawn[0] < 0.05, "equal curves at 0 are not drawn above it", str(drawn))
+check_coordinates("time", "a curve at 0")
 
 for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes crash"),
                        (CRASH, "node 8 crashes"),
@@ -105,11 +89,11 @@ for failure, label in [("kind = crash\nfraction = 25 %\n", "25 % of the nodes cr
                        ("kind = partition\nfraction = 50 %\n", "a partition cuts off 50 % of the nodes")]:
     draw(failure + "[plot t]\nx = time\n")
     check(label in texts("t"), f"the failure is named as written: {label}", str(texts("t")))
-check(not any("offset" in words for words in texts("t")), "a single curve needs no line on shifts", str(texts("t")))
 
 # The runs lose different nodes, so the bands of the three equal variants coincide.
 for count, has_bands in (2, True), (3, False):
-    draw("kind = crash\ncount = 1\n" + "".join(f"[variant v{i}]\n" for i in range(count)), runs=4)
+    draw("kind = crash\ncount = 1\n" + "".join(f"[variant v{i}]\n" for i in range(count)) +
+         "[plot time]\nx = time\ncurves = variant\n", runs=4)
     bands = next(row[3] for row in table("time.labels") if row[0] == "bands")
     equal((bands == "1", "omitted" in caption("time")), (has_bands, not has_bands), f"{count} bands that overlap")
 

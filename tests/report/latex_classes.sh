@@ -53,7 +53,7 @@ printf '[variant tree-of-arity-%s]\noverlay.arity = %s\n' 2 2 3 3 4 4 5 5 6 6 7 
 "$BANYAN" run eight.ini -j 1 -o eight --format none 2> said && "$BANYAN" report eight --format tex > said
 for columns in onecolumn twocolumn; do
     equals "$(faults_in "\\documentclass[$columns]{article}" '\input{eight/report}'; grep -ao -m1 'plots/[a-z]*.pdf' paper.log)" \
-        plots/time.pdf "a report that opens with eight curves over time fits: $columns"
+        plots/interruption.pdf "a report that opens with eight strips fits: $columns"
 done
 
 printf '%s\n' '\let\Umathcode\relax\AtEndDocument{\typeout{encoding \encodingdefault}}\input{compare}' > unicode.tex

@@ -8,6 +8,7 @@
 /* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
 typedef struct {
     double x, value, low, high;
+    double late;           /* in a strip, the part of `value` that is late and not missed */
     const char *name;      /* NULL: none */
     bool is_value;         /* the name is a value of PlotCurves.point_key */
     const char *printed;   /* the formatted mean, for the data file; NULL: none */
@@ -102,6 +103,16 @@ bool curves_hide_one(const PlotCurves *chart);
 
 /* Extends the y axis downwards if the x axis would hide one of several curves. */
 void curves_clear_x_axis(PlotCurves *chart);
+
+/* Selects the run, time and value of each reading of a series, the step of its run, and the longest step of all runs
+ * (time.c).  With drain = auto, the steps by publication time divide only the first try. */
+sqlite3_stmt *curves_query_series(Samples *samples, const PlotCell *cell, const char *name, bool by_sending);
+
+/* The start of the step of such a reading.  The last step of a run can be shorter or longer than the others. */
+double curves_step_start(double end, double length);
+
+/* Sets an x axis that covers the `times` with data, and adds its marks. */
+void curves_set_time_axis(PlotCurves *chart, PlotSheet *sheet, const char *noun, const Extent *times);
 
 /* Returns the FailureSpan values of a cell, in the order of time (failures.c). */
 GArray *curves_read_failures(Samples *samples, const PlotCell *cell);

@@ -184,7 +184,7 @@ static void add_band(PlotCurves *chart, PlotSheet *sheet, const Band *band)
     const FailureSpan *span = &band->span;
     g_autofree char *when = duration_text(span->from);
     double f = chart->x.scale.factor;
-    GridFailure failure = { span->from * f, span->until * f, band->text, band->is_shared };
+    GridFailure failure = { span->from * f, span->until * f, band->text, band->is_shared, band->first };
     bool goes_on = failure.until > chart->x.high;
 
     if (failure.until < chart->x.low)
@@ -198,9 +198,11 @@ static void add_band(PlotCurves *chart, PlotSheet *sheet, const Band *band)
         return;
     }
 
-    plot_sheet_explain(sheet, "Failures are marked in red.");
+    bool has_areas = chart->ask->make == plot_interruption; /* red would look like one of them */
+    plot_sheet_explain(sheet, "Failures are marked %s.", has_areas ? "by dotted lines" : "in red");
     if (span->is_scattered)
-        plot_sheet_explain(sheet, "Their times differ between the runs; a red band covers all of them.");
+        plot_sheet_explain(sheet, "Their times differ between the runs; a %s band covers all of them.",
+                           has_areas ? "grey" : "red");
     if (goes_on && isfinite(span->until)) {
         g_autofree char *end = duration_text(span->until);
         plot_sheet_explain(sheet, "The failure that begins at %s ends at %s, after the time shown.", when, end);

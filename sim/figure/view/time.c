@@ -69,15 +69,14 @@ static double first_change(const PlotCurve *curve, double from, double to)
     return first;
 }
 
-/* Selects the run, time and value of each reading, the step of its run, and the longest step of all runs.  With
- * drain = auto, the steps by publication time divide only the first try. */
-static sqlite3_stmt *readings_query(Samples *samples, const PlotCell *cell, const char *name, bool by_sending)
+sqlite3_stmt *curves_query_series(Samples *samples, const PlotCell *cell, const char *name, bool by_sending)
 {
     /* The steps of a run are found only once, because that can unpack all its series. */
     static const char *const before[] = {
         "CREATE TEMP TABLE IF NOT EXISTS run_step(run INTEGER PRIMARY KEY, usual REAL, stretched REAL)",
         "INSERT OR IGNORE INTO temp.run_step SELECT id, coalesce(first_length_s, (SELECT max(time_s) FROM series "
-        "WHERE run = r.id)) / 100.0, step_s FROM run r LEFT JOIN run_length l ON l.run = r.id "
+        "WHERE run = r.id AND name NOT IN ('" SERIES_MISSED "', '" SERIES_LATE "'))) / 100.0, "
+        "step_s FROM run r LEFT JOIN run_length l ON l.run = r.id "
         "WHERE variant = ?1 AND point = ?2 AND id NOT IN (SELECT run FROM temp.run_step)",
     };
     for (guint i = 0; i < G_N_ELEMENTS(before); i++) {
@@ -93,11 +92,16 @@ static sqlite3_stmt *readings_query(Samples *samples, const PlotCell *cell, cons
     return plot_cell_query(samples, cell->variant, cell->point, sql, name);
 }
 
+double curves_step_start(double end, double length)
+{
+    return length * fmin(floor(end / length - TOLERANCE), STEPS - 1);
+}
+
 /* Returns the Reading values of a series, sorted by step, and sets binning->length. */
 static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char *name, Binning *binning)
 {
     SeriesKind kind = binning->series.kind;
-    g_autoptr(sqlite3_stmt) rows = readings_query(samples, curve->cell, name, kind == SERIES_BY_SENDING);
+    g_autoptr(sqlite3_stmt) rows = curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING);
     GArray *readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     gint64 run = -1;
     double work_end = INFINITY;
@@ -112,9 +116,10 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
             continue;
         }
 
-        double start = own * floor(end / own - TOLERANCE); /* the last step of a run can be cut short */
+        double start = curves_step_start(end, own);
         double value = query_number(rows, 2) / (kind == SERIES_COUNTED ? end - start : 1);
         binning->length = query_number(rows, 4);
+        end = fmin(end, start + own);
 
         /* A value that a failure may have changed never counts before this failure. */
         double time = fmax((start + end) / 2, first_change(curve, start, end));
@@ -414,13 +419,16 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
     }
 }
 
-/* Sets the ends of an axis that covers the `times` that have data. */
-static void axis_ends(const Extent *times, double *first, double *last)
+void curves_set_time_axis(PlotCurves *chart, PlotSheet *sheet, const char *noun, const Extent *times)
 {
     double range = times->most > times->least ? times->most - times->least : times->most / 10, step = axis_step(range);
     double before = floor(times->least / step) * step, after = ceil(times->most / step) * step;
-    *first = times->least - before <= ROUNDING * range ? before : times->least - START_MARGIN * range;
-    *last = after - times->most <= ROUNDING * range ? after : times->most;
+    double first = times->least - before <= ROUNDING * range ? before : times->least - START_MARGIN * range;
+    double last = after - times->most <= ROUNDING * range ? after : times->most;
+
+    chart->x = axis_new(noun, (Scale){ .factor = 1, .unit = "s" }, &chart->ask->x_axis);
+    axis_span(&chart->x, first, last, false, times, sheet, chart->samples);
+    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->x, true);
 }
 
 static void set_y(PlotCurves *chart, const TimeSeries *series)
@@ -480,6 +488,24 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_append(sheet->statistics, steps->str);
 }
 
+/* Keeps the lowest step of each curve of the delivery ratio, because the mean in a table hides a short dip. */
+static void record_minima(const PlotCurves *chart, PlotSheet *sheet)
+{
+    const PlotRoles *roles = chart->roles;
+    if (roles->subject || roles->curves_are_keys || roles->titles->len > 1 ||
+        !metric_is_reach(measure_find(*roles->metrics)))
+        return;
+
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        PlotExtreme lowest = { g_intern_string(roles->names->pdata[curve->cell->curve]), .share = 1, .width = NAN };
+        for (guint i = 0; i < curve->points->len; i++)
+            lowest.share = fmin(lowest.share, curve_at(curve, i)->value);
+        if (lowest.share < 1)
+            g_array_append_val(sheet->extremes, lowest);
+    }
+}
+
 /* Returns false, and sets samples->error, if the figure names something that the results lack. */
 static bool read_curves(PlotCurves *chart, Binning *binning, Samples *samples, const PlotAsk *ask)
 {
@@ -533,14 +559,11 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     set_y(&chart, &binning.series);
     PlotSheet *sheet = curves_of_metrics(&chart);
 
-    chart.x = axis_new(by_sending ? "publication time" : "time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = ask->parts ? times_of_all_parts(samples, ask) : curves_extent(&chart, EXTENT_X, 1);
-    double first, end;
-    axis_ends(&times, &first, &end);
-    axis_span(&chart.x, first, end, false, &times, sheet, samples);
-    marks_add(chart.guides, samples, ask, "", &chart.x, true);
+    curves_set_time_axis(&chart, sheet, by_sending ? "publication time" : "time", &times);
 
     describe(&chart, sheet, &binning);
+    record_minima(&chart, sheet);
     curves_clear_x_axis(&chart);
     for (guint c = 0; by_sending && c < chart.curves->len; c++)
         mark_partial(&chart, sheet, chart.curves->pdata[c], binning);

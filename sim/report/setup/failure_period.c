@@ -3,31 +3,59 @@
 #include "report/setup/setup_private.h"
 #include "report/stored/row_facts.h"
 
-const char *failure_table_title(const Samples *samples)
+/* When the first and the last publication during the failure were due, in all rows. */
+typedef struct {
+    Range first, last;
+    bool reaches_end; /* of the stream */
+    bool is_common;   /* all rows have the same period, with several publications */
+    bool are_several; /* the failures of a run have different periods */
+} FailurePeriod;
+
+static FailurePeriod period_of(const Samples *samples)
 {
-    static const char title[] = "Results for the publications sent during the failure";
-    Range first = RANGE_EMPTY, last = RANGE_EMPTY;
-    bool reaches_end = true;
+    FailurePeriod period = { .first = RANGE_EMPTY, .last = RANGE_EMPTY, .reaches_end = true };
     for (guint i = 0; i < row_count(samples); i++) {
         const RowFacts *facts = row_facts(samples, i % samples->variants->len, i / samples->variants->len);
         if (facts->periods_differ)
-            return "Results for the publications sent during the failures";
+            return (FailurePeriod){ .are_several = true };
 
-        range_add(&first, facts->during.first);
-        range_add(&last, facts->during.last);
-        reaches_end &= !(facts->during.last < facts->stream.last);
+        range_add(&period.first, facts->during.first);
+        range_add(&period.last, facts->during.last);
+        period.reaches_end &= !(facts->during.last < facts->stream.last);
     }
-    if (first.min != first.max || last.min != last.max || first.min == last.min)
-        return title;
+
+    period.is_common = period.first.min == period.first.max && period.last.min == period.last.max &&
+                       period.first.min != period.last.min;
+    return period;
+}
+
+const char *failure_period_words(const Samples *samples)
+{
+    FailurePeriod period = period_of(samples);
+    if (!period.is_common || !period.reaches_end)
+        return "during the failure";
 
     g_auto(Description) words = description_new(samples, NULL, NULL);
-    if (reaches_end) {
-        phrase_instant(&words, "Results for the publications sent after the failure began (from ", first);
-        g_string_append(words.text, " on)");
+    phrase_instant(&words, "from ", period.first);
+    g_string_append(words.text, " on");
+    return g_intern_string(words.text->str);
+}
+
+const char *failure_table_title(const Samples *samples)
+{
+    static const char title[] = "Results for the publications sent during the failure";
+    FailurePeriod period = period_of(samples);
+    if (!period.is_common)
+        return period.are_several ? "Results for the publications sent during the failures" : title;
+
+    g_auto(Description) words = description_new(samples, NULL, NULL);
+    if (period.reaches_end) {
+        g_string_append_printf(words.text, "Results for the publications sent after the failure began (%s)",
+                               failure_period_words(samples));
     } else {
         g_string_append(words.text, title);
-        phrase_instant(&words, " (the first at ", first);
-        phrase_instant(&words, ", the last at ", last);
+        phrase_instant(&words, " (the first at ", period.first);
+        phrase_instant(&words, ", the last at ", period.last);
         g_string_append_c(words.text, ')');
     }
     return g_intern_string(words.text->str);

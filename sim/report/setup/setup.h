@@ -34,3 +34,6 @@ void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
 
 /* The title of the table on the publications sent during the failure.  The text is interned. */
 const char *failure_table_title(const Samples *samples);
+
+/* "from 10 s on" if that title says so, and otherwise "during the failure".  The text is never freed. */
+const char *failure_period_words(const Samples *samples);

@@ -99,6 +99,8 @@ static void add_metrics_of_figure(Topic *topic, const Page *page, const ReportFi
     if (entry->make == plot_distribution || entry->make == plot_box) {
         if (g_strcmp0(entry->x, "latency") == 0)
             add_metric(topic, page, "latency_p50_ms");
+    } else if (entry->make == plot_interruption) {
+        add_metric(topic, page, HEADLINE_INTERRUPTION);
     } else if (entry->make == plot_time) {
         for (guint i = 0; i < shown->len; i++)
             add_metrics_of_series(topic, page, shown->pdata[i]);
@@ -287,6 +289,8 @@ void page_describe_figure(const Page *page, Passage *passage, const ReportFigure
     if (entry->rank == PLOT_MAIN && entry->make == plot_time && g_str_equal(entry->y, WORK_RATE))
         page_state_recovery(page, passage, topic.first);
     state_topic(page, passage, &topic);
+    if (entry->rank != PLOT_FURTHER)
+        page_state_extremes(passage, figure);
 }
 
 static void add_main_metrics(Topic *topic, const Page *page)

@@ -91,6 +91,9 @@ bool page_figures_are_embedded(const PageFigures *figures);
 /* Says why a figure is missing; NULL if none is. */
 const char *page_figures_fault(const PageFigures *figures);
 
+/* Adds a sentence on the worst steps of a figure over time, if it has any. */
+void page_state_extremes(Passage *passage, const ReportFigure *figure);
+
 /* ---- their places in the report (page_subjects.c) ---- */
 
 typedef enum {

@@ -29,7 +29,7 @@ static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
     if (!figure->is_default)
         return SUBJECT_RESULTS;
 
-    if (figure->make == page_why_figure)
+    if (figure->make == page_why_figure || figure->make == plot_interruption)
         return SUBJECT_MISSES;
     if (figure->make == plot_time)
         return subject_of_series(samples, figure->y);
@@ -117,10 +117,8 @@ static void add_figure(const Page *page, const ReportFigure *figure)
 {
     const double widest_in_column = 1.15 * PLOT_ONE_COLUMN; /* its labels of 8 pt then shrink to about 7 pt */
     const PlotEntry *entry = figure->entry;
-    const ReportFigure *narrow = g_str_equal(entry->name, "summary") ? figure_named(page, PLOT_NARROW_SUMMARY) : NULL;
-    if (!narrow && entry->rank == PLOT_MAIN)
-        narrow = figure_named(page, PLOT_NARROW_MAIN);
-
+    g_autofree char *narrow_name = g_strconcat(entry->name, PLOT_NARROW, NULL);
+    const ReportFigure *narrow = figure_named(page, narrow_name);
     guint number = document_count(page->document, FLOAT_FIGURE) + 1;
 
     bool is_embedded = page_figures_are_embedded(page->figures);
@@ -153,8 +151,7 @@ void page_add_figures(const Page *page, FigureSubject subject, Passage *introduc
     g_autoptr(GPtrArray) group = g_ptr_array_new();
     for (guint i = 0; i < figures->len; i++) {
         ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
-        if (g_str_equal(figure->entry->name, PLOT_NARROW_SUMMARY) ||
-            g_str_equal(figure->entry->name, PLOT_NARROW_MAIN) || subject_of(page->samples, figure->entry) != subject)
+        if (g_str_has_suffix(figure->entry->name, PLOT_NARROW) || subject_of(page->samples, figure->entry) != subject)
             continue;
         if (adds_nothing(page, figure)) {
             document_keep_label(page->document, FLOAT_FIGURE, figure->entry->name);

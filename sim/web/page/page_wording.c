@@ -1,31 +1,35 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The words with which the sentences of a report name a metric. */
+#include "report/setup/setup.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/work.h"
 #include "web/page/page_values.h"
 
-/* `in_failure` replaces the subject where a failure begins in mid-stream. */
+/* The period that follows the subject where a failure begins in mid-stream. */
+typedef enum { PERIOD_NONE, PERIOD_STREAM, PERIOD_FAILURE } NamedPeriod;
+
 static const struct {
-    const char *metric, *subject, *in_failure, *unit;
+    const char *metric, *subject;
+    NamedPeriod period;
+    const char *unit;
 } terms[] = {
-    { "delivery_ratio", "delivery ratio", "delivery ratio over the whole stream", NULL },
-    { HEADLINE_OF_FAILURE, "delivery ratio", "delivery ratio during the failure", NULL },
-    { HEADLINE_BEFORE, "delivery ratio of the publications sent before the failure", NULL, NULL },
-    { HEADLINE_DURING, "delivery ratio during the failure", NULL, NULL },
-    { HEADLINE_AFTER, "delivery ratio after the failure", NULL, NULL },
-    { HEADLINE_END, "delivery ratio at the end of the stream", NULL, NULL },
-    { HEADLINE_INTERRUPTION, "interruption per receiver, a measure of the recovery,", NULL, NULL },
-    { "latency_p50_ms", "median latency", "median latency over the whole stream", NULL },
-    { "latency_p99_ms", "99th percentile of the latency", "99th percentile of the latency over the whole stream",
-      NULL },
-    { HEADLINE_LATENCY, "99th percentile of the latency", "99th percentile of the latency during the failure", NULL },
-    { "latency_max_ms", "mean of the runs' maximum latencies", NULL, NULL },
-    { "bytes_per_byte", "cost", "cost over the whole stream", "bytes sent per byte delivered" },
-    { "all_messages_per_delivery", "cost", "cost over the whole stream", "messages per delivery" },
-    { WORK_RECEIVED, "share of received messages", NULL, NULL },
-    { "consumer_duplicates", "number of duplicates received", NULL, NULL },
+    { "delivery_ratio", "delivery ratio", PERIOD_STREAM, NULL },
+    { HEADLINE_OF_FAILURE, "delivery ratio", PERIOD_FAILURE, NULL },
+    { HEADLINE_BEFORE, "delivery ratio of the publications sent before the failure", PERIOD_NONE, NULL },
+    { HEADLINE_DURING, "delivery ratio during the failure", PERIOD_NONE, NULL },
+    { HEADLINE_AFTER, "delivery ratio after the failure", PERIOD_NONE, NULL },
+    { HEADLINE_END, "delivery ratio at the end of the stream", PERIOD_NONE, NULL },
+    { HEADLINE_INTERRUPTION, "interruption per receiver, a measure of the recovery,", PERIOD_NONE, NULL },
+    { "latency_p50_ms", "median latency", PERIOD_STREAM, NULL },
+    { "latency_p99_ms", "99th percentile of the latency", PERIOD_STREAM, NULL },
+    { HEADLINE_LATENCY, "99th percentile of the latency", PERIOD_FAILURE, NULL },
+    { "latency_max_ms", "mean of the runs' maximum latencies", PERIOD_NONE, NULL },
+    { "bytes_per_byte", "cost", PERIOD_STREAM, "bytes sent per byte delivered" },
+    { "all_messages_per_delivery", "cost", PERIOD_STREAM, "messages per delivery" },
+    { WORK_RECEIVED, "share of received messages", PERIOD_NONE, NULL },
+    { "consumer_duplicates", "number of duplicates received", PERIOD_NONE, NULL },
 };
 
 /* Where nothing fails, the values "during the failure" cover the whole stream. */
@@ -70,8 +74,12 @@ Wording wording_of(const ValueText *text, const char *metric)
         if (!g_str_equal(terms[i].metric, metric))
             continue;
 
-        bool names_period = terms[i].in_failure && has_failure_period(text);
-        return (Wording){ metric, names_period ? terms[i].in_failure : terms[i].subject, terms[i].unit };
+        if (terms[i].period == PERIOD_NONE || !has_failure_period(text))
+            return (Wording){ metric, terms[i].subject, terms[i].unit };
+
+        const char *period =
+            terms[i].period == PERIOD_FAILURE ? failure_period_words(samples) : "over the whole stream";
+        return (Wording){ metric, interned(g_strconcat(terms[i].subject, " ", period, NULL)), terms[i].unit };
     }
 
     Wording of_work = wording_of_work(samples, metric);

@@ -156,6 +156,20 @@ async function opening() {
     result(names.some((words) => words?.startsWith("Figure 1:")) && names.every(Boolean), "variants: each image has a name", names);
 }
 
+/* All variants have an interruption. */
+async function strips() {
+    const name = await browser.run(`return document.querySelector("#section-results figure").dataset.name`);
+    result(name === "interruption", "strips: the results open with them", name);
+
+    for (const width of [390, 1280]) {
+        await browser.size(width);
+        const images = await browser.run(`return [...document.querySelectorAll('figure[data-name="interruption"] .image svg')]
+            .filter((svg) => svg.checkVisibility()).map((svg) => svg.getBoundingClientRect().right <= innerWidth &&
+                [...svg.querySelectorAll("polygon")].some((area) => area.points.length > 20 && area.getBBox().height > 10))`);
+        result(String(images) === "true", `strips: they show their areas within ${width} px`, images);
+    }
+}
+
 /* Three variants, of which two differ only in a key of the protocol, publish to a group. */
 async function group() {
     await browser.size(1300, 950);
@@ -287,7 +301,7 @@ async function nothingToReplay() {
     await browser.start(path.join(directory, "profile"));
     try {
         for (const [name, checks] of Object.entries({ variants: [opening, variants, prints], single: [], bare: [], talk: [talk], group: [group],
-            sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts, nothingToReplay] })) {
+            strips: [strips], sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts, nothingToReplay] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);

@@ -29,6 +29,7 @@ sql() { sqlite3 -batch -noheader "$work/$1/results.db" "$2"; }
 
 page sweep tree-vs-mesh --replications 3
 page variants crash-and-recovery --set overlay.nodes=100 --replications 2
+page strips families --set overlay.nodes=40 --replications 2
 page single million --set overlay.nodes=200 --replications 1 --set record.deliveries=first
 page bare million --set overlay.nodes=20 --replications 1
 sql bare "DELETE FROM node"       # nothing to replay
@@ -90,7 +91,7 @@ sql sweep "
                                                       'variants', json(variants))) FROM settings),
         'packets', $(sql talk 'SELECT count(*) FROM packet WHERE run = (SELECT min(run) FROM packet)'))" >"$work/expected.json" || exit 1
 
-for name in sweep variants single bare talk group; do write $name; done
+for name in sweep variants strips single bare talk group; do write $name; done
 "$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
 set -m                                      # a process group of its own

@@ -79,11 +79,12 @@ def sweep():
 
 def failure():
     made = Report(BASE + TREE + MID_STREAM)
-    equal((made.figures[0], len(set(made.figures))), ("time", len(made.figures)), "a crash opens with the time, once")
+    equal((made.figures[0], len(set(made.figures))), ("interruption", len(made.figures)),
+          "a crash opens with the strips, once")
 
-    for words in ("ratio",), ("at the end",), ("interruption",):
-        cells = [(cell, name) for (name, _), cell in made.column(*words).items()]
-        check(len(cells) == 2 and set(cells) <= set(stated(made.above("time"))), f"its text has {words[0]}", cells)
+    for word, figure in ("ratio", "time"), ("at the end", "time"), ("interruption", "interruption"):
+        cells = [(cell, name) for (name, _), cell in made.column(word).items()]
+        check(len(cells) == 2 and set(cells) <= set(stated(made.above(figure))), f"the text has {word}", cells)
 
     first = re.search(r"\\subsection\{Results.*?\\begin\{(figure\*?|table\*?)\}", made.read("tex"), re.S)[1]
     equal(first, "figure*", "it spans both columns of a paper")
@@ -94,13 +95,23 @@ def failure():
           "the text has the misses of a publication that the crash met on its way", before)
 
     slow = MID_STREAM + "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s"
-    equal(Report(BASE + TREE + slow).figures[:2], ["time", "latency-over-time"], "the latency over time follows")
+    equal(Report(BASE + TREE + slow).figures[:3], ["interruption", "time", "latency-over-time"],
+          "the delivery ratio and the latency over time follow")
+
+    # Of the other 29 receivers, 14 are below node 1.  They notice its crash after 3 to 4 s.
+    dip = Report("[scenario] defaults = 3; replications = 1; [network] latency = 50 ms; [overlay] kind = kary-tree; "
+                 "arity = 2; nodes = 31; [protocol] kind = tree; repair = grandparent; [workload w] "
+                 "publications = 240; interval = 250 ms; [failure f] kind = crash; nodes = 1; at = 10 s")
+    check(re.search(r"48\.3 %.* 3\.\d+ s", dip.above("interruption")), "a dip has its depth and its length",
+          dip.above("interruption"))
+    check(re.search(r"from 10 s on is 96.*minimum of 51\.7 %", dip.above("time"), re.S),
+          "and the mean beside it names its period", dip.above("time"))
 
 
 def one_row():
     made = Report(BASE + MID_STREAM)
     latex = made.read("tex")
-    first = latex[latex.index("plots/time.pdf"):].partition(r"\end{figure")[0]
+    first = latex[latex.index("plots/interruption.pdf"):].partition(r"\end{figure")[0]
     check("summary" not in made.figures and r"\label{fig:s-summary}" in first,
           "a summary of one row is left out, and the first figure has its label", made.figures)
 

@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Draws the figure `interruption`: a strip for each row, whose area is the row's interruption per receiver. */
+#include "core/duration.h"
+#include "figure/frame/strips.h"
+#include "figure/view/affected.h"
+#include "report/stored/headline.h"
+#include "report/stored/latencies.h"
+#include "report/summary/cell_text.h"
+#include "report/summary/summary.h"
+
+#define LIMIT "interruption_limit_ms"
+#define FINAL_LOSS "interruption_final_loss"
+
+#define NEAR_END 0.98 /* of the x axis */
+
+enum { MOST_BY_DEFAULT = 8 };                        /* strips */
+enum { MISSED_RGB = 0x8a2b2b, LATE_RGB = 0xf0b85a }; /* dark and light, for print in greyscale */
+
+typedef struct {
+    PlotCurves *chart;
+    PlotSheet *sheet;
+    Extent steps;        /* their lengths, s */
+    bool uneven;         /* some lack a value of some runs */
+    guint with_deadline; /* strips */
+} Figure;
+
+/* ---- which results have the figure ---- */
+
+static bool has_value(const Samples *samples, guint variant, guint point)
+{
+    return samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count > 0;
+}
+
+void plot_choice_interruption(GPtrArray *requests, Samples *samples, bool is_listed)
+{
+    if (!headline_has(samples, HEADLINE_INTERRUPTION) || !quantity_has_interruption_series() ||
+        summary_distinct_rows(samples) > MOST_BY_DEFAULT || plot_is_requested(requests, "interruption"))
+        return;
+
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (!has_value(samples, v, p) || !affected_is_recorded(samples, v, p))
+                return;
+
+    PlotAsk *ask = plot_choice_add(requests, "interruption", plot_interruption, HEADLINE_INTERRUPTION, "time");
+    ask->width = PLOT_TWO_COLUMNS;
+    ask->by_name = true;
+    ask->optional = true;
+    ask->unlisted = !is_listed || plot_metric_extent(samples, HEADLINE_INTERRUPTION).most == 0;
+}
+
+/* Sets samples->error if it returns false. */
+static bool can_draw(const PlotCurves *chart)
+{
+    Samples *samples = chart->samples;
+    if (!quantity_has_interruption_series())
+        return query_fail(samples, SIM_ERROR_RESULT,
+                          "your own metric replaces the series " SERIES_MISSED " or " SERIES_LATE
+                          "; rename it, and run the scenario again");
+
+    bool has_any = false;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        has_any |= has_value(samples, cell->variant, cell->point);
+        if (!affected_is_recorded(samples, cell->variant, cell->point))
+            return query_fail(samples, SIM_ERROR_RESULT,
+                              "the runs have not recorded the interruption over time; run the scenario again with "
+                              "--update, and with series = yes in [record]");
+    }
+    return has_any || query_fail(samples, SIM_ERROR_RESULT,
+                                 "no run has a value of '" HEADLINE_INTERRUPTION "'; let a failure begin in a working "
+                                 "stream, or use y = delivery_ratio");
+}
+
+/* ---- the texts of a strip; all are interned ---- */
+
+static const char *name_of(const PlotCurves *chart, const PlotCell *cell)
+{
+    return g_intern_string(chart->roles->cells->len > 1 ? chart->roles->titles->pdata[cell->panel] : "");
+}
+
+/* The cell of the table. */
+static const char *value_of(const Figure *figure, const PlotCell *cell)
+{
+    const Samples *samples = figure->chart->samples;
+    Scale scale = cell_scale(samples, HEADLINE_INTERRUPTION);
+    g_auto(CellText) text = cell_text(samples, cell->variant, cell->point, HEADLINE_INTERRUPTION, scale);
+    if (text.is_empty)
+        return g_intern_string(text.value);
+
+    view_mark_partial(figure->sheet, PARTIAL_STAR, samples, cell, HEADLINE_INTERRUPTION);
+    g_autofree char *quantity = value_with_unit(text.value, scale);
+    g_autofree char *marked = g_strconcat(quantity, text.mark, NULL);
+    return g_intern_string(marked);
+}
+
+/* NaN if a user's metric has replaced the built-in one. */
+static double mean_of(const Samples *samples, const PlotCell *cell, const char *metric)
+{
+    return measure_is_built_in(metric) ? samples_named(samples, cell->variant, cell->point, metric).value : NAN;
+}
+
+static const char *final_loss_of(const Samples *samples, const PlotCell *cell)
+{
+    double loss = mean_of(samples, cell, FINAL_LOSS);
+    if (!view_is_bound(samples, cell, HEADLINE_INTERRUPTION) || !(loss > 0))
+        return "";
+
+    g_autofree char *number = value_brief(loss, measure_scale(FINAL_LOSS, loss));
+    g_autofree char *text = g_strdup_printf("%s\u00a0%% still affected", number);
+    return g_intern_string(text);
+}
+
+static bool has_deadline(const Samples *samples, const PlotCell *cell)
+{
+    return row_deadline(samples, (RowId){ cell->variant, cell->point }) != SIM_NEVER;
+}
+
+static bool has_late(const PlotCurve *curve)
+{
+    for (guint i = 0; i < curve->points->len; i++)
+        if (curve_at(curve, i)->late > 0)
+            return true;
+    return false;
+}
+
+static const char *limit_of(const Samples *samples, const PlotCurve *curve)
+{
+    double limit = mean_of(samples, curve->cell, LIMIT);
+    if (isnan(limit) || !(has_late(curve) || has_deadline(samples, curve->cell)))
+        return "";
+
+    g_autofree char *time = duration_text(limit / 1e3);
+    g_autofree char *text = g_strconcat(has_late(curve) ? "late: after " : "deadline: ", time, NULL);
+    return g_intern_string(text);
+}
+
+/* The end of a shorter stream would look like a recovery. */
+static const char *early_end_of(const PlotCurves *chart, const PlotCurve *curve)
+{
+    const PlotCurvePoint *last = curve->points->len ? curve_at(curve, curve->points->len - 1) : NULL;
+    if (!last || last->value == 0 || axis_share(&chart->x, last->x) > NEAR_END)
+        return "";
+
+    g_autofree char *time = duration_text(last->x);
+    g_autofree char *text = g_strconcat("stream ends at ", time, NULL);
+    return g_intern_string(text);
+}
+
+/* ---- the figure ---- */
+
+static void read_curves(Figure *figure)
+{
+    PlotCurves *chart = figure->chart;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        PlotCurve *curve = curves_of(chart, plot_cell(chart->roles, i));
+        curve->failures = curves_read_failures(chart->samples, curve->cell);
+        figure->with_deadline += has_deadline(chart->samples, curve->cell);
+
+        AffectedSteps steps = affected_read(chart->samples, curve);
+        extent_add(&figure->steps, steps.step);
+        run_count_include(&chart->runs, steps.runs);
+        figure->uneven |= steps.uneven;
+
+        PlotExtreme peak = affected_peak(curve, steps.step);
+        peak.name = name_of(chart, curve->cell);
+        if (mean_of(chart->samples, curve->cell, HEADLINE_INTERRUPTION) > 0)
+            g_array_append_val(figure->sheet->extremes, peak);
+    }
+}
+
+/* A round end with a round half, because a low strip has room for only three ticks. */
+static double axis_end(double most)
+{
+    if (!(most > 0))
+        return 100;
+
+    double step = 2 * pow(10, floor(log10(most) - 1e-9));
+    return step * ceil(most / step - 1e-9);
+}
+
+static void set_axes(PlotCurves *chart, PlotSheet *sheet)
+{
+    chart->y = axis_new("receivers that miss a publication or get it late", measure_scale("delivery_ratio", 1),
+                        &chart->ask->y_axis);
+    marks_add(chart->guides, chart->samples, chart->ask, "", &chart->y, false);
+
+    Extent shares = curves_extent(chart, EXTENT_MEANS, chart->y.scale.factor);
+    if (!chart->y.wish.range_key)
+        marks_extend(chart->guides, &chart->y, false, &shares);
+    axis_span(&chart->y, 0, axis_end(shares.most), false, &shares, sheet, chart->samples);
+    if (!chart->y.wish.range_key && !chart->y.log)
+        chart->y.step = chart->y.high / 2;
+
+    Extent times = curves_extent(chart, EXTENT_X, 1);
+    curves_set_time_axis(chart, sheet, "publication time", &times);
+    if (!chart->x.wish.range_key && times.most > chart->x.low)
+        chart->x.high = times.most; /* a round end would look like a recovery */
+    axis_name_scale(&chart->x);
+    axis_name_scale(&chart->y);
+}
+
+static void describe(const Figure *figure)
+{
+    const PlotCurves *chart = figure->chart;
+    PlotSheet *sheet = figure->sheet;
+    view_describe(sheet, "share of the receivers that miss a publication or get it late", NULL, chart->roles, NULL);
+    plot_sheet_explain(sheet, "The interruption per receiver is the coloured area, less what is missed or late without "
+                              "the failure.");
+    plot_sheet_explain(sheet, "A failure can hit a publication that is still on its way, so the damage can begin just "
+                              "before it.");
+    view_caveat(sheet, chart->roles, HEADLINE_INTERRUPTION);
+    view_remark_overload(sheet, chart->roles);
+
+    g_autofree char *shortest = duration_text(figure->steps.least);
+    g_autofree char *longest = duration_text(figure->steps.most);
+    view_statistics(sheet, chart->runs, NULL);
+    g_string_append_printf(sheet->statistics,
+                           " Each step is a mean over %s%s, so a shorter peak looks lower and wider.",
+                           g_str_equal(shortest, longest) ? "" : "up to ", longest);
+    if (figure->uneven)
+        g_string_append(sheet->statistics, " A step averages the runs that have a value in it.");
+}
+
+static Strip write_strip(const Figure *figure, const PlotCurve *curve)
+{
+    const PlotCurves *chart = figure->chart;
+    PlotSheet *sheet = figure->sheet;
+    Paint paint = plot_cell_paint(chart->samples, chart->roles, curve->cell);
+    Strip strip = { .name = name_of(chart, curve->cell), .look = frame_look(sheet, &paint, 0) };
+    strip.value = value_of(figure, curve->cell);
+    strip.notes[0] = final_loss_of(chart->samples, curve->cell);
+    strip.notes[1] = limit_of(chart->samples, curve);
+    strip.notes[2] = early_end_of(chart, curve);
+    if (*strip.notes[0])
+        plot_sheet_explain(
+            sheet, "\"Still affected\" is the share of the usual on-time deliveries that is missing at the end.");
+    if (marks_of_row(chart->samples, curve->cell->variant, curve->cell->point) & 1U << MARK_OVERLOADED)
+        plot_sheet_caveat(sheet, "A copy that is still queued when the run ends counts as missed.");
+
+    frame_block(sheet, strip.look, !curve->points->len);
+    plot_sheet_number(sheet, "has_late", has_late(curve));
+    for (guint i = 0; i < curve->points->len; i++) {
+        const PlotCurvePoint *point = curve_at(curve, i);
+        double factor = chart->y.scale.factor;
+        plot_sheet_row(sheet, "snnn", *strip.name ? strip.name : "-", point->x, factor * (point->value - point->late),
+                       factor * point->late);
+    }
+    return strip;
+}
+
+static void write_strips(const Figure *figure)
+{
+    const PlotCurves *chart = figure->chart;
+    g_autofree Strip *strips = g_new(Strip, chart->curves->len);
+    for (guint c = 0; c < chart->curves->len; c++)
+        strips[c] = write_strip(figure, chart->curves->pdata[c]);
+
+    const FrameSwatch legend[] = { { figure->with_deadline ? "missed or too late" : "missed", MISSED_RGB },
+                                   { figure->with_deadline ? "delivered late, without a deadline" : "delivered late",
+                                     LATE_RGB } };
+    plot_sheet_number(figure->sheet, "missed", MISSED_RGB);
+    plot_sheet_number(figure->sheet, "late", LATE_RGB);
+
+    strips_place(figure->sheet,
+                 &(Strips){ .x = &chart->x,
+                            .y = &chart->y,
+                            .where = summary_distinct_rows(chart->samples) > 1 ? chart->roles->where : "",
+                            .heading = "interruption per receiver",
+                            .strips = strips,
+                            .count = chart->curves->len,
+                            .failures = chart->failures,
+                            .guides = chart->guides,
+                            .legend = legend,
+                            .colours = figure->with_deadline == chart->curves->len ? 1 : 2 });
+}
+
+PlotSheet *plot_interruption(Samples *samples, const PlotAsk *ask)
+{
+    g_auto(PlotCurves) chart = { .kind = CURVES_TIME, .split = true };
+    RoleRules rules = { .of_metrics = true, .all = true, .no_curves = true, .x_names_rows = true };
+    if (!curves_begin(&chart, samples, ask, rules) || !can_draw(&chart))
+        return NULL;
+
+    PlotSheet *sheet = plot_sheet_new("strips.gp", view_width(ask, true), ask->height, "curve\tx\tmissed\tlate");
+    if (ask->curves)
+        plot_sheet_advise(sheet, "curves has no effect, because each row has its own strip; remove it");
+
+    Figure figure = { &chart, sheet, .steps = EXTENT_EMPTY };
+    read_curves(&figure);
+    set_axes(&chart, sheet);
+    describe(&figure);
+    if (marks_are_automatic(ask))
+        curves_add_failures(&chart, sheet, chart.x.high);
+    marks_finish(chart.guides, ask, &chart.x, &chart.y, sheet);
+    write_strips(&figure);
+    return sheet;
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sentence on the depth and the length of the damage in a figure over time.  The tables have only means. */
+#include <math.h>
+
+#include "core/duration.h"
+#include "web/page/page_private.h"
+
+enum {
+    MAX_VALUES = 8, /* more make a sentence hard to read */
+    MAX_WIDTHS = 3, /* likewise, if each comes with a time */
+};
+
+static void write_width(Passage *passage, double width)
+{
+    if (isinf(width)) {
+        passage_text(passage, " (at least half of that until the end)");
+    } else if (width > 0) {
+        double digit = pow(10, floor(log10(width)) - 1); /* the steps allow no more than two */
+        g_autofree char *time = duration_text(digit * round(width / digit));
+        passage_text(passage, " (at least half of that for about %s)", time);
+    }
+}
+
+void page_state_extremes(Passage *passage, const ReportFigure *figure)
+{
+    const GArray *extremes = figure->sheet->extremes;
+    if (!extremes->len || extremes->len > MAX_VALUES)
+        return;
+
+    bool are_peaks = figure->entry->make == plot_interruption;
+    passage_next_sentence(passage);
+    passage_text(passage, "As a mean over one step of the figure, the %s of ",
+                 are_peaks ? "affected share has a maximum" : "delivery ratio has a minimum");
+
+    for (guint i = 0; i < extremes->len; i++) {
+        const PlotExtreme *extreme = &g_array_index(extremes, PlotExtreme, i);
+        if (i > 0)
+            passage_text(passage, i + 1 < extremes->len ? ", " : " and ");
+
+        g_autofree char *share = value_text(extreme->share, measure_scale("delivery_ratio", 1));
+        passage_text(passage, "%s\u00a0%%", share);
+        if (*extreme->name) {
+            passage_text(passage, " for ");
+            passage_emphasis(passage, extreme->name);
+        }
+        if (extremes->len <= MAX_WIDTHS)
+            write_width(passage, extreme->width);
+    }
+    passage_text(passage, ".");
+    passage_next_paragraph(passage);
+}
