@@ -171,7 +171,8 @@ class Results:
         """Returns the run, step and value of each reading, and the length of a step."""
         rows = self.rows(f"""
             WITH own AS MATERIALIZED (SELECT id, coalesce((SELECT first_length_s FROM run_length WHERE run = id),
-                                      (SELECT max(time_s) FROM series WHERE run = id)) / 100 AS step FROM ({RUNS}))
+                                      (SELECT max(time_s) FROM series WHERE run = id AND name = 'available')) / 100
+                                      AS step FROM ({RUNS}))
             SELECT id, max(time_s - step / 2, CASE WHEN ?5 BETWEEN time_s - step AND time_s THEN ?5
                                                    WHEN ?6 BETWEEN time_s - step AND time_s THEN ?6 ELSE 0 END),
                    value, (SELECT max(step) FROM own) FROM own CROSS JOIN series ON run = id WHERE name = ?4""",

@@ -276,6 +276,22 @@ class Figure:
         self.check_height("y", [float(row[2]) for row in self.rows])
         self.check_failure()
 
+    def check_strips(self):
+        """The texts beside a strip follow its panel in the layout."""
+        forms = {r"(>?[\d.,]+) (m?s)\*?": "interruption_ms", r"late: after ([\d.]+) (m?s)": "interruption_limit_ms",
+                 r"([\d.]+) (%) still affected": "interruption_final_loss"}
+        rows = ((variant, point) for variant in self.variants for point in self.points)
+        for kind, *_, text in self.layout:
+            if kind == "panel":
+                row = next(rows)
+            for form, metric in forms.items():
+                if found := re.fullmatch(form, text):
+                    true = UNITS[found[2]] * statistics.fmean(self.runs(*row, metric))
+                    self.explain(text, agrees(found[1].lstrip(">"), true), "strip")
+            if found := re.fullmatch(r"(\w), messages lost: (\d+) %", text):
+                self.explain(text, (found[1], self.point_at(found[2])) == row, "strip")
+        self.check_failure()
+
     def series(self, variant, name):
         return [row[0] for row in self.db.execute(
             "SELECT value FROM series JOIN run ON id = run WHERE variant = ? AND point = ? AND name = ?",
@@ -384,7 +400,7 @@ class Figure:
             self.check_ticks()
             checks = {"time": self.check_time, "spread": self.check_spread, "bytes": self.check_bytes,
                       "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes,
-                      "summary": self.check_summary}
+                      "summary": self.check_summary, "interruption": self.check_strips}
             (self.check_phases if self.phases() else checks.get(self.name, self.check_means))()
         if "below 99 %" in " ".join(self.texts):     # the legend of partial values, in any line break
             self.open = [text for text in self.open if re.search(r"\d", re.sub(r"(^|below )99 %[.:]", "", text))]

@@ -6,6 +6,7 @@
  * program writes the lines of results.txt, for tests/pinned/record. */
 #include "core/plain.h"
 #include "run_text.h"
+#include "scenario/quantity.h"
 
 #define SCENARIOS "tests/pinned/scenarios.txt"
 #define RESULTS "tests/pinned/results.txt"
@@ -57,14 +58,18 @@ static void digests_append(GString *line, const RunResult *result)
     }
 
     uint64_t series = 0;
+    uint64_t of_interruption = 0; /* apart, so that the other hash can be compared with earlier releases */
     for (guint i = 0; i < result->series->len; i++) {
         const SeriesRow *row = &g_array_index(result->series, SeriesRow, i);
+        uint64_t *sum = quantity_is_of_interruption(row->name) ? &of_interruption : &series;
         if (!isnan(row->value))
-            series += row_hash("%s %a %a", row->name, row->time_s, row->value);
+            *sum += row_hash("%s %a %a", row->name, row->time_s, row->value);
     }
 
     g_string_append_printf(line, "table delivery=%08x\ttable event=%08x\ttable series=%08x", (uint32_t)deliveries,
                            (uint32_t)events, (uint32_t)series);
+    if (of_interruption)
+        g_string_append_printf(line, "\tseries of the interruption=%08x", (uint32_t)of_interruption);
 }
 
 /* Runs the first replication.  Free the text. */

@@ -164,7 +164,8 @@ def late_failure():
     check("tree" in title and "mesh" in title, "a study without a title is named after its variants", title)
 
     paragraphs = re.findall("<p>(?:Figure.*?\\. )?(.*?)</p>", made.sections["results"])
-    equal(["failure" in words for words in paragraphs[:2]], [False, True], "no period is named where nothing fails")
+    equal([bool(re.search("failure|from 2", words)) for words in paragraphs[:2]], [False, True],
+          "no period is named where nothing fails")
 
     notes = re.findall(r'<p class="note">(\w.*?)</p>', made.sections["comparison"])
     check(notes and len(notes) == len(set(notes)), "a section has each unmarked note once", notes)
@@ -172,7 +173,7 @@ def late_failure():
 
 def source_down():
     run(write("s.ini", (MULTICAST + "[failure f];kind = crash;nodes = 0;at = 2 s;").replace(";", "\n")), "-j", 1)
-    opening = re.search(r"## Results\s+(.*)", report("md"))[1]
+    opening = re.search(r"\n(Figure 2 .*)", report("md"))[1]
     check("source down" in one_line(opening), "the text says why there is no delivery ratio", opening)
 
 
