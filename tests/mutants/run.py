@@ -169,6 +169,9 @@ def stop(number: int, _: object) -> None:
 
 
 def main() -> None:
+    for interruption in INTERRUPTIONS:
+        signal.signal(interruption, stop)
+
     options = parse_arguments()
     possible = list(possible_faults(options.files, options.since))
     faults = draw(possible, options.faults, options.seed)
@@ -179,9 +182,6 @@ def main() -> None:
     print(f"Planting {len(faults)} of {len(possible)} possible faults, with SEED={options.seed}.")
     if not faults:
         return
-
-    for interruption in INTERRUPTIONS:
-        signal.signal(interruption, stop)
 
     with scratch_directory() as scratch:
         copy = Path(scratch, "tree")
