@@ -220,7 +220,8 @@ for metric in "delivery_ratio", "delivery_ratio_all":
 
 # Only the end of the stream is lost, on 3.45 hops on average.
 RECOVERY = "replications = 5; [protocol]; kind = tree; recover = yes; "
-use(f"{RECOVERY}[network]; latency = 50 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 100; {STREAM}80")
+use(f"{RECOVERY}[network]; latency = 50 ms; loss = 1 %; [overlay]; kind = kary-tree; arity = 3; nodes = 100; "
+    f"{STREAM}80")
 found = estimate(1, "delivery_ratio")
 check(covers(found, 1 - 3.45 / 99 / 80) and width(found) < 0.01, "a recovered loss costs no whole run", found)
 
