@@ -16,16 +16,16 @@ set clip two
 each = ", for [b = first_[p]:last_[p]] data index b using "
 own = " linecolor rgb tint[look_of[b]]"
 low(v) = v < axis_start ? axis_start : v
-bars = each."(low($4)):2:($5 - low($4)):(0) with vectors nohead linewidth 1.2".own
-bands = ", for [b = first_[p]:last_[p]] band_data index b using (placed($2)):(low($4)):5 ".\
+bars = each."(low($4)):2:(lifted($5) - low($4)):(0) with vectors nohead linewidth 1.2".own
+bands = ", for [b = first_[p]:last_[p]] band_data index b using (placed($2)):(low($4)):(lifted($5)) ".\
     "with filledcurves fillstyle transparent solid band*pale noborder".own
-lines = each."(placed($2)):3 with lines linestyle dash_[look_of[b]]".own
+lines = each."(placed($2)):(lifted($3)) with lines linestyle dash_[look_of[b]]".own
 
 # Later marks of curves are smaller, so that marks at the same place remain visible.  A hollow mark has a smaller
 # white one on top.  A reference line has only its hollow marks.
 size(b) = dot_size[look_of[b]]*(rows ? 1.15 : 1.15 - 0.25*(b - first_[p])/(last_[p] - first_[p] + 0.01))
 layer(b) = inner ? "#ffffff" : tint[look_of[b]]
-mean = "($6 == 0 && (inner || unmarked[look_of[b]]) ? NaN : $3)"
+mean = "($6 == 0 && (inner || unmarked[look_of[b]]) ? NaN : lifted($3))"
 marks = ", for [b = first_[p]:last_[p]] for [inner = 0:1] data index b using ".(rows ? mean.":2" : "(placed($2)):".mean).\
     " with points pointtype dot[look_of[b]] pointsize size(b)*(inner ? 0.5 : 1) linecolor rgb layer(b)"
 

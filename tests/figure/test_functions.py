@@ -3,6 +3,7 @@
 import csv
 import math
 from collections import Counter
+from pathlib import Path
 
 from drawn import caption, points, table, texts
 from lab import check, end, equal, query, says, write
@@ -18,6 +19,7 @@ def misses_by_hand() -> None:
          curve=MISSES + "; marks = auto, budget 5 %",
          bars="y = bars(misses(delivery_ratio)); variants = a",
          mixed="y = hops_max, misses(delivery_ratio), delivery_ratio; variants = a",
+         log="y = hops_max, misses(delivery_ratio), delivery_ratio; variants = a; y-scale = log",
          stacked="y = bars(delivery_ratio, misses(delivery_ratio)); variants = a",
          heat=MISSES + "; x = protocol.hop-limit, workload.w.size",
          gain=MISSES + "; x = difference")
@@ -30,6 +32,8 @@ def misses_by_hand() -> None:
     equal(column("bars", "value"), [10, 0], "bars")
     check("100" not in texts("bars"), "whose axis suits small shares")
     equal(column("mixed", "mean"), [9, 10, 10, 0, 90, 100], "in a list, only that metric is converted")
+    marks = [Path(f"out/plots/{name}.svg").read_text(encoding="utf-8").count("<use") for name in ("mixed", "log")]
+    check(marks[0] == marks[1] >= 6, "0 keeps its mark on a logarithmic axis", str(marks))
     equal(column("stacked", "value"), [90, 100, 10, 0], "also with bars")
     equal(column("heat", "value"), [10, 0, 55, 50], "a heat map")
     equal(column("gain", "value"), [45, 50], "differences")

@@ -209,7 +209,9 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     PlotSheet *sheet = chart->sheet;
     const PlotAxis *axis = &chart->x[x];
     g_autoptr(GArray) x_ticks = axis_ticks(axis, box->width, true);
-    frame_axis(sheet, 'x', axis, x_ticks);
+    PlotAxis drawn = *axis;
+    drawn.zero = false; /* the label `xzero` has the place of 0 on this axis */
+    frame_axis(sheet, 'x', &drawn, x_ticks);
     frame_axis(sheet, 'y', &panel->axis, y_ticks);
     frame_x_ticks(sheet, box, axis, x_ticks);
     write_guides(sheet, box, &panel->axis, panel->guides);
@@ -433,7 +435,7 @@ static guint across_in_column(const SummaryChart *chart)
 {
     enum { MAX_LINES = 6 };
     guint groups = chart->roles->titles->len;
-    if (!chart->has_curves || groups == 1 || chart->roles->x_keys->len > 1 || chart->sheet->width < PLOT_ONE_COLUMN)
+    if (!chart->has_curves || groups <= 1 || chart->roles->x_keys->len > 1 || chart->sheet->width < PLOT_ONE_COLUMN)
         return 1;
 
     guint lines = MAX(MAX_LINES / groups, 1);
