@@ -48,6 +48,24 @@ def failover():
           [1, 1], "a caller can crash after a failover")
 
 
+def returning_server() -> None:
+    """All servers are down, and one returns at 3.1 s."""
+    waiting = STREAM, "rpc-client c: failover = yes; wait-for-ready = yes; arrivals = 100 ms; deadline = 15 s"
+    for back in range(3):
+        down = [f"failure f{i}: kind = process-crash; target = replica[{i}]; at = 10 ms" for i in range(3)]
+        down[back] += "; until = 3.1 s"
+        equal(measure("completed_ratio rpc_retransmissions", *waiting, *down, "sweep: rpc-client.c.calls = 1, 30",
+                      "sweep: rpc-client.c.loop = open, closed; rpc-client.c.max-attempts = 1, 3"), [(1, 0)] * 8,
+              f"waiting calls go to server {back} when it returns")
+    equal(measure("rpc_ok", *waiting, *down, "rpc-client c: failover = no; calls = 30; loop = open"), [10],
+          "without failover, they wait for their own")
+
+    # A refusal takes 4 s, so the first server's backoff has ended before the call has tried the last.
+    equal(measure("rpc_latency_mean_ms", *waiting, *down, "network: latency = 2 s", "rpc-client c: deadline = off",
+                  "failure f0: until = 9 s", "failure f2: until = 59 s"), [5 * 4000],
+          "a server that has returned meanwhile is tried at once")
+
+
 def closed_ports():
     calls = STREAM, REFUSING, "rpc-client c: calls = 30; loop = open; deadline = 2 s; failover = yes"
     for keys in "max-attempts = 1", "max-attempts = 2", "wait-for-ready = yes":
@@ -145,6 +163,7 @@ def unrepeated_calls():
 
 
 failover()
+returning_server()
 closed_ports()
 timeouts()
 restarts()

@@ -95,6 +95,7 @@ void call_send(RpcFuture *future)
     RpcPdu *pdu = call_pdu(future, PDU_CALL);
     if (future->request.request) pdu->message = ipc_message_hold(future->request.request);
     future->sent = true;
+    future->awaits_any = false;
     channel->totals->calls.transmissions++;
     channel_post(channel, pdu);
 }
@@ -161,6 +162,30 @@ bool call_skip_server(RpcFuture *future)
     return true;
 }
 
+void call_send_over(RpcFuture *future, const RpcChannel *channel)
+{
+    while (future->channel != channel)
+        move_to_next_server(future);
+    future->first = channel;
+    call_send(future);
+}
+
+void call_await_any_server(RpcFuture *future)
+{
+    const RpcChannel *own = future->channel;
+    if (!own->failover || future->awaits_any)
+        return;
+
+    /* While the call went round, a channel may have connected, or ended its backoff. */
+    future->awaits_any = true;
+    for (RpcChannel *other = own->failover; other != own && !future->sent; other = other->failover) {
+        if (other->state == CHANNEL_READY)
+            call_send_over(future, other);
+        else if (other->state == CHANNEL_IDLE)
+            channel_connect(other);
+    }
+}
+
 static void retry(void *subject)
 {
     RpcFuture *future = subject;
@@ -177,6 +202,7 @@ static void back_off(RpcFuture *future)
     ipc_cancel(channel->rpc->ipc, &future->timeout);
     ipc_cancel(channel->rpc->ipc, &future->again);
     future->sent = false;
+    future->awaits_any = false;
     future->backoff = ipc_after(channel->rpc->ipc, channel->host, backoff_of(channel, future->attempt), retry, future);
 }
 
@@ -209,8 +235,12 @@ static void send_when_connected(RpcFuture *future)
     bool waits = channel->policy.wait_for_ready && !call_can_fail_over(future);
     if (channel->state == CHANNEL_READY) call_send(future);
     else if (channel->state == CHANNEL_IDLE) channel_connect(channel);
-    else if (channel->state == CHANNEL_FAILED && !call_skip_server(future) && !waits)
-        call_attempt_failed(future, RPC_UNAVAILABLE);
+    else if (channel->state == CHANNEL_FAILED && !call_skip_server(future)) {
+        if (waits)
+            call_await_any_server(future);
+        else
+            call_attempt_failed(future, RPC_UNAVAILABLE);
+    }
 }
 
 /* Starts the next attempt. */

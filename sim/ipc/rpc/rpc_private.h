@@ -84,6 +84,7 @@ typedef struct {
     unsigned attempt;           /* number of the current attempt, from 1 */
     unsigned abandoned;         /* answers to this many attempts, from the first on, are ignored */
     bool sent;                  /* true if the call was sent in the current attempt */
+    bool awaits_any;            /* all servers have refused this attempt, so it goes to the first that connects */
     RpcStatus status;
     IpcMessage *reply;
     WaitList waiting;
@@ -184,3 +185,9 @@ void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *
 void server_tell(const RpcServer *server, const char *event, uint64_t call, uint64_t number);
 void execution_free(RpcExecution *execution);
 void orphans_message(RpcServer *server, NodeId from, const RpcPdu *pdu);   /* handles PDU_EPOCH, PDU_KILL, PDU_RENEW */
+
+/* With failover, lets a call that all servers have refused wait for any of them.  Without, it does nothing. */
+void call_await_any_server(RpcFuture *future);
+
+/* Sends such a call over a connected channel of its ring. */
+void call_send_over(RpcFuture *future, const RpcChannel *channel);

@@ -115,6 +115,24 @@ def restart_between_calls():
         return before + completed(put, CALLS - CALLS_BEFORE)
 
 
+def return_during_calls() -> int:
+    """All servers are down while the calls begin.  Then one returns."""
+    with ExitStack() as stack:
+        servers = [Server(stack).listen() for _ in range(3)]
+        successor = Server(stack)
+        states: queue.SimpleQueue[object] = queue.SimpleQueue()
+        put = connect(stack, servers, {"loadBalancingConfig": FAILOVER["loadBalancingConfig"]}, states.put)
+        for server in servers:
+            server.crash()
+        while states.get(timeout=60) != grpc.ChannelConnectivity.TRANSIENT_FAILURE:
+            pass  # until all servers have refused the client
+
+        calls = [put.future(b"0", timeout=40, wait_for_ready=True) for _ in range(CALLS)]
+        time.sleep(1)
+        successor.listen(servers[0].port)
+        return sum(call.code() == grpc.StatusCode.OK for call in calls)
+
+
 def shares_after_crash():
     """Returns the number of calls that each of the three live servers answers."""
     with ExitStack() as stack:
@@ -166,6 +184,9 @@ rows += [(f"2 of 4 servers are dead; no retries, wait-for-ready = {waits}", cras
 rows.append(("a server crashes during a call", crash_during_call(), simulated(3, FAILOVER_KEYS, 1, "at = 7.05 s")))
 rows.append(("the only server restarts; no retries", restart_between_calls(),
              simulated(1, "", 1, "at = 6.6 s\nuntil = 6.7 s")))
+rows.append(("1 of 3 dead servers returns; wait-for-ready = yes", return_during_calls(),
+             simulated(3, "failover = yes\nwait-for-ready = yes\narrivals = 10 ms\ndeadline = 40 s\n"
+                       "[failure others]\nkind = process-crash\ntarget = replica[1..2]", 1, "until = 1.3 s")))
 
 for what, real, model in rows:
     print(f"{what}: gRPC completes {real} of {CALLS} calls, Banyan {model:g}")
