@@ -26,8 +26,8 @@ static const Param broker_params[] = {
     { "store-latency", PARAM_DURATION, offsetof(BrokerConfig, settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk, before it is confirmed", NULL },
     { "heartbeat", PARAM_DURATION, offsetof(BrokerConfig, settings.heartbeat), "60 s", 0, 0x1p62,
-      "heartbeat timeout; the broker closes a connection that is silent for two to three times this long, as RabbitMQ "
-      "does (amqp-1.0: for this long); 0 s: never", NULL },
+      "heartbeat timeout; broker and client close a connection that is silent for two to three times this long, as "
+      "RabbitMQ does (amqp-1.0: for this long); 0 s: never", NULL },
     { "ack-timeout", PARAM_DURATION, offsetof(BrokerConfig, settings.ack_timeout), "off", 1, 0x1p62,
       "close the channel of a consumer that does not acknowledge a message within this time; off: no limit", NULL },
     { "recover-flag", PARAM_CHOICE, offsetof(BrokerConfig, settings.flag_all_after_crash), "exact", 0, 0,
@@ -294,6 +294,7 @@ static void *build_broker(const ModelSection *section, ModelScope *scope)
     AmqpSettings client = amqp_defaults;
     settings.ack_timeout = MAX(0, settings.ack_timeout);
     client.overlay = settings.overlay;
+    client.idle_timeout = settings.idle_timeout;
     client.heartbeat = 0;                               /* the client accepts the heartbeat interval of the broker */
     client.timeout = 10 * SIM_S;                        /* RabbitMQ's handshake_timeout */
     BuiltBroker *built = model_new0(scope, BuiltBroker);
@@ -408,7 +409,8 @@ static void report_queue(void *built, ModelScope *scope)
 
 static const ModelKind broker = {
     .variant = { .name = "broker", .summary = "an AMQP message broker",
-                 .omits = "RabbitMQ's limit of 16 MiB per message; clusters; quorum queues",
+                 .omits = "RabbitMQ's limit of 16 MiB per message; clusters; quorum queues.  Also, RabbitMQ 4.2 closes "
+                          "a connection that has taken no data for 30 s, even without heartbeats",
                  .note = "a handshake fails after 10 s of silence, whereas RabbitMQ limits the whole handshake to 10 s",
                  .params = broker_params, .config_size = sizeof(BrokerConfig) },
     .check = check_broker, .build = build_broker, .report = report_exchange,

@@ -428,7 +428,8 @@ static void report(void *built, ModelScope *scope)
 
 static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
-                 .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor",
+                 .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor.  After a pause, "
+                          "libzmq lets an expired heartbeat-ttl close the connection before it reads the waiting pings",
                  .note = "unlike in libzmq, inproc also connects two processes of one node, and checks the types of "
                          "the sockets.  As in libzmq, each PUSH, DEALER or REQ socket begins at its first peer, so "
                          "senders with equal timing all load the same peer at a time",

@@ -93,9 +93,10 @@ typedef struct AmqpConnection AmqpConnection;
 typedef struct AmqpChannel AmqpChannel;
 
 typedef struct {
-    /* The connection fails if no data arrives during this time.  Client and broker use the smaller of their two
+    /* The connection fails after a silence of two to three times this.  Client and broker use the smaller of their two
      * values; 0: use the value of the broker.  An idle side sends a heartbeat after half of the time. */
     SimTime heartbeat;
+    bool idle_timeout;          /* as in AMQP 1.0: it fails after a silence of exactly `heartbeat` */
     SimTime timeout;            /* maximum silence during amqp_connect(); -1: no limit */
     int overlay;                /* 1: send packets over overlay links */
 } AmqpSettings;

@@ -134,7 +134,7 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
                                     .broker = broker, .set = settings ? *settings : amqp_defaults,
                                     .channels = g_ptr_array_new() };
     connection->heartbeat = (AmqpHeartbeat){ .ipc = ipc, .host = host, .owner = connection, .send = send_heartbeat,
-                                             .silent = time_out };
+                                             .silent = time_out, .polls = !connection->set.idle_timeout };
     (void)amqp_channel_new(connection);
     LIST_INSERT_HEAD(&connection->amqp->connections, connection, entry);
     process_owns(self, &connection->resource);

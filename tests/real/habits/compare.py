@@ -3,6 +3,8 @@
 import csv
 import ctypes
 import io
+import os
+import signal
 import socket
 import struct
 import subprocess
@@ -120,6 +122,29 @@ def is_redelivered(heartbeat, work):
     return bool(again and again.redelivered)
 
 
+def survives_stall(heartbeat: int, stall: int) -> bool:
+    """A consumer holds a job while SIGSTOP stops the broker.  Returns whether it can acknowledge the job afterwards."""
+    with open(f"{OUT}/broker/server.pid", encoding="ascii") as file:
+        broker = int(file.read())
+    queue = f"stall{stall}"
+    worker = channel(heartbeat)
+    worker.confirm_delivery()
+    worker.queue_declare(queue)
+    worker.basic_publish("", queue, b"job")
+    job = worker.basic_get(queue)[0]
+
+    os.kill(broker, signal.SIGSTOP)
+    try:
+        worker.connection.sleep(stall)
+    except pika.exceptions.AMQPHeartbeatTimeout:
+        return False
+    finally:
+        os.kill(broker, signal.SIGCONT)
+
+    worker.basic_ack(job.delivery_tag)
+    return worker.basic_get(queue)[0] is None
+
+
 def stored_when_publish_returns(count):
     """Returns after how many publications with a confirm the message was already in the queue."""
     producer, watcher = channel(60), channel(60)
@@ -173,6 +198,14 @@ for seconds in 1, 60:
     compare(f"redelivery to a busy consumer, heartbeat = {seconds} s", is_redelivered(seconds, 5),
             simulated(JOBS.format(seconds, "count = 1", "service-time = 5 s\nheartbeats = when-idle"),
                       "consumer_redelivered") > 0, 0)
+
+# pika gives up after one to two times (heartbeat + 5 s), and Banyan after two to three heartbeats.
+for stall in 4, 18:
+    compare(f"a client with heartbeat = 3 s keeps its job if the broker stalls for {stall} s", survives_stall(3, stall),
+            simulated(JOBS.format(3, "count = 1", "service-time = 19 s")
+                      + f"[failure f]\nkind = pause\nnodes = 0\nat = 100 ms\nrecover-after = {stall} s\n",
+                      "consumer_redelivered") == 0, 0)
+
 WAITING = JOBS.format(60, "count = 20\narrivals = 0 s\nwait-for-confirm = yes", "")
 compare("share of the publications that return after the broker has them", stored_when_publish_returns(20) / 20,
         min(simulated(WAITING, "producer_blocked_ms") / 0.1, 1), 1e-6)
