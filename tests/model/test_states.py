@@ -160,8 +160,11 @@ def dead_letters() -> None:
 def sockets() -> None:
     three = SOCKETS, "socket-client k: send = 3 * 100 B; think-time = 1 s"
     row = expect("the server reads three messages", *three, planned=3, completed=3)
-    has(row, "each is late by the handshake", completed_ratio=1, due_to_done_mean_ms=30, completed_per_s=1)
-    has(simulate(*three, ECHO), "with an echo, only the first is", due_to_done_mean_ms=(40 + 20 + 20) / 3)
+    has(row, "only the first waits for the handshake", completed_ratio=1, due_to_done_mean_ms=(30 + 10 + 10) / 3,
+        completed_per_s=1)
+    has(simulate(*three, "socket-client k: start = 1 s", failure("process-crash", "a", 0.5, 5)),
+        "a restart delays all three", completion_mean_ms=5000 + (30 + 10 + 10) / 3)
+    has(simulate(*three, ECHO), "with an echo, also only the first waits", due_to_done_mean_ms=(40 + 20 + 20) / 3)
     has(simulate(*three, DATAGRAMS), "datagrams need none", completed_ratio=1, due_to_done_mean_ms=10)
     expect("a message needs its last byte", *three, "socket-server s: read-size = 90 B; read-delay = 25 s",
            planned=3, completed=1, not_received=2)
