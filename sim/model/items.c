@@ -10,40 +10,36 @@ typedef struct {
     uint8_t holder;           /* the lowest bits of the number of the reader that has received it last */
 } Item;
 
+/* A message.  It is forgotten when all its items have completed, because no later event can change them. */
 typedef struct {
     SimTime planned;
     const Receivers *receivers;
-    uint64_t first_item;
+    uint32_t incomplete;  /* number of its items that have not completed */
     uint32_t awaited;     /* a bit for each requester that has no reply yet */
     bool producer_awaits; /* the producer is one of them */
     uint8_t requester;    /* Item.holder of the relay that has sent the last request */
     uint8_t at_producer;  /* ItemState: the outcome of the send */
     uint8_t at_requester; /* ItemState: the outcome of that request */
+    Item items[];         /* in the order of the receivers */
 } Work;
 
 typedef struct {
     Completion *completion;
-    GArray *messages; /* Work; NULL: this process is no producer */
+    GHashTable *messages; /* Work *, by the lower bits of its id; NULL: this process is no producer */
+    uint32_t sent;
 } Producer;
 
 struct Items {
     Ipc *ipc;
     GArray *producers; /* Producer, by number */
-    GArray *items;     /* Item; those of a message are adjacent, in the order of its receivers */
     unsigned requesters;
 };
-
-static GArray *array_new(Ipc *ipc, guint element_size)
-{
-    return ipc_adopt(ipc, g_array_new(FALSE, TRUE, element_size), (GDestroyNotify)g_array_unref);
-}
 
 static void start(Ipc *ipc, void *state)
 {
     Items *all = state;
     all->ipc = ipc;
-    all->producers = array_new(ipc, sizeof(Producer));
-    all->items = array_new(ipc, sizeof(Item));
+    all->producers = ipc_adopt(ipc, g_array_new(FALSE, TRUE, sizeof(Producer)), (GDestroyNotify)g_array_unref);
 }
 
 Items *items_of(Ipc *ipc)
@@ -57,23 +53,17 @@ static Producer *producer_at(const Items *all, uint64_t number)
     return &g_array_index(all->producers, Producer, number);
 }
 
-static Item *item_at(const Items *all, const Work *work, uint32_t receiver)
-{
-    return &g_array_index(all->items, Item, work->first_item + receiver);
-}
-
-/* Returns NULL if the id is unknown. */
+/* Returns NULL if the id is unknown, or its message has completed. */
 static Work *work_of(const Items *all, uint64_t id)
 {
     uint64_t number = (id >> INDEX_BITS) - 1;
-    uint32_t index = (uint32_t)id - 1;
-    const GArray *messages = number < all->producers->len ? producer_at(all, number)->messages : NULL;
-    return messages && index < messages->len ? &g_array_index(messages, Work, index) : NULL;
+    GHashTable *messages = number < all->producers->len ? producer_at(all, number)->messages : NULL;
+    return messages ? g_hash_table_lookup(messages, GUINT_TO_POINTER((uint32_t)id)) : NULL;
 }
 
-static Completion *completion_of(const Items *all, uint64_t id)
+static Producer *producer_of(const Items *all, uint64_t id)
 {
-    return producer_at(all, (id >> INDEX_BITS) - 1)->completion;
+    return producer_at(all, (id >> INDEX_BITS) - 1);
 }
 
 static void item_set(Item *item, ItemState state)
@@ -82,13 +72,18 @@ static void item_set(Item *item, ItemState state)
         item->state = state & 0xfU;
 }
 
-static void complete_if_done(const Items *all, uint64_t id, const Work *work, Item *item)
+/* May free `work`. */
+static void complete_if_done(const Items *all, uint64_t id, Work *work, Item *item)
 {
     if (!item->is_processed || work->awaited || item->state == ITEM_COMPLETED)
         return;
 
     item->state = ITEM_COMPLETED;
-    completion_add(completion_of(all, id), work->planned, ipc_now(all->ipc));
+    completion_add(producer_of(all, id)->completion, work->planned, ipc_now(all->ipc));
+
+    work->incomplete--;
+    if (!work->incomplete)
+        g_hash_table_remove(producer_of(all, id)->messages, GUINT_TO_POINTER((uint32_t)id));
 }
 
 /* ---- producers ---- */
@@ -96,24 +91,34 @@ static void complete_if_done(const Items *all, uint64_t id, const Work *work, It
 void items_add_producer(Items *all, uint32_t producer, Completion *completion)
 {
     g_array_set_size(all->producers, MAX(all->producers->len, producer + 1));
-    *producer_at(all, producer) = (Producer){ completion, array_new(all->ipc, sizeof(Work)) };
+    GHashTable *messages = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    ipc_adopt(all->ipc, messages, (GDestroyNotify)g_hash_table_unref);
+    *producer_at(all, producer) = (Producer){ .completion = completion, .messages = messages };
 }
 
 uint64_t items_send(Items *all, uint32_t producer, SimTime planned, const Receivers *receivers)
 {
-    GArray *messages = producer_at(all, producer)->messages;
-    Work work = {
-        .planned = planned, .receivers = receivers, .first_item = all->items->len, .at_producer = ITEM_UNFINISHED
-    };
-    g_array_append_val(messages, work);
-    g_array_set_size(all->items, all->items->len + receivers_items(receivers));
-    return (uint64_t)(producer + 1) << INDEX_BITS | messages->len;
+    Producer *own = producer_at(all, producer);
+    own->sent++;
+
+    uint32_t count = receivers_items(receivers);
+    if (count) {
+        Work *work = g_malloc0(sizeof(Work) + count * sizeof(Item));
+        work->planned = planned;
+        work->receivers = receivers;
+        work->incomplete = count;
+        work->at_producer = ITEM_UNFINISHED;
+        g_hash_table_insert(own->messages, GUINT_TO_POINTER(own->sent), work);
+    }
+    return (uint64_t)(producer + 1) << INDEX_BITS | own->sent;
 }
 
 void items_end_send(Items *all, uint32_t producer, ItemState state)
 {
-    GArray *messages = producer_at(all, producer)->messages;
-    g_array_index(messages, Work, messages->len - 1).at_producer = (uint8_t)state;
+    const Producer *own = producer_at(all, producer);
+    Work *work = g_hash_table_lookup(own->messages, GUINT_TO_POINTER(own->sent));
+    if (work)
+        work->at_producer = (uint8_t)state;
 }
 
 static ItemState final_state(const Work *work, const Item *item)
@@ -126,11 +131,14 @@ static ItemState final_state(const Work *work, const Item *item)
 void items_count(const Items *all, uint32_t producer)
 {
     const Producer *own = producer_at(all, producer);
-    for (guint i = 0; i < own->messages->len; i++) {
-        const Work *work = &g_array_index(own->messages, Work, i);
+    GHashTableIter messages;
+    g_hash_table_iter_init(&messages, own->messages);
+
+    for (gpointer value; g_hash_table_iter_next(&messages, NULL, &value);) {
+        const Work *work = value;
         uint32_t count = receivers_items(work->receivers);
         for (uint32_t receiver = 0; receiver < count; receiver++) {
-            const Item *item = item_at(all, work, receiver);
+            const Item *item = &work->items[receiver];
             if (item->state != ITEM_COMPLETED)
                 own->completion->states[final_state(work, item)]++;
         }
@@ -146,15 +154,15 @@ static void item_hold(Item *item, const ItemReader *reader)
 }
 
 /* Returns NULL if the message was not meant for this consumer, as a dead letter is not. */
-static Item *item_for(const Items *all, const Work *work, const ItemReader *consumer)
+static Item *item_for(Work *work, const ItemReader *consumer)
 {
     int receiver = receivers_index(work->receivers, consumer->source);
-    return receiver < 0 ? NULL : item_at(all, work, (uint32_t)receiver);
+    return receiver < 0 ? NULL : &work->items[receiver];
 }
 
-static void consumer_receive(const Items *all, uint64_t id, const Work *work, const ItemReader *consumer)
+static void consumer_receive(const Items *all, uint64_t id, Work *work, const ItemReader *consumer)
 {
-    Item *item = item_for(all, work, consumer);
+    Item *item = item_for(work, consumer);
     if (!item)
         return;
 
@@ -164,15 +172,15 @@ static void consumer_receive(const Items *all, uint64_t id, const Work *work, co
 
     item->is_received = true;
     if (receivers_count(work->receivers))
-        completion_of(all, id)->received++;
+        producer_of(all, id)->completion->received++;
     else
         consumer->counts->planned++;
 }
 
-static void consumer_release(const Items *all, uint64_t id, const Work *work, const ItemReader *consumer,
+static void consumer_release(const Items *all, uint64_t id, Work *work, const ItemReader *consumer,
                              ItemState state)
 {
-    Item *item = item_for(all, work, consumer);
+    Item *item = item_for(work, consumer);
     if (!item || item->is_processed)
         return;
     if (state != ITEM_COMPLETED) {
@@ -185,22 +193,22 @@ static void consumer_release(const Items *all, uint64_t id, const Work *work, co
     complete_if_done(all, id, work, item);
 }
 
-static void relay_receive(const Items *all, const Work *work, const ItemReader *relay)
+static void relay_receive(Work *work, const ItemReader *relay)
 {
     ReceiverList behind = receivers_behind(work->receivers, relay->source);
     for (uint32_t i = 0; i < behind.count; i++)
-        item_hold(item_at(all, work, behind.numbers[i]), relay);
+        item_hold(&work->items[behind.numbers[i]], relay);
 }
 
 /* The next reader may have the message before the relay's send returns. */
-static void relay_release(const Items *all, Work *work, const ItemReader *relay, ItemState state)
+static void relay_release(Work *work, const ItemReader *relay, ItemState state)
 {
     if (work->requester == (uint8_t)relay->number)
         work->at_requester = (uint8_t)state;
 
     ReceiverList behind = receivers_behind(work->receivers, relay->source);
     for (uint32_t i = 0; i < behind.count; i++) {
-        Item *item = item_at(all, work, behind.numbers[i]);
+        Item *item = &work->items[behind.numbers[i]];
         if (item->holder == (uint8_t)relay->number)
             item_set(item, state);
     }
@@ -208,14 +216,14 @@ static void relay_release(const Items *all, Work *work, const ItemReader *relay,
 
 void items_receive(Items *all, uint64_t id, const ItemReader *reader)
 {
-    const Work *work = work_of(all, id);
+    Work *work = work_of(all, id);
     if (!work)
         return;
 
     if (reader->counts)
         consumer_receive(all, id, work, reader);
     else
-        relay_receive(all, work, reader);
+        relay_receive(work, reader);
 }
 
 void items_release(Items *all, uint64_t id, const ItemReader *reader, ItemState state)
@@ -227,7 +235,7 @@ void items_release(Items *all, uint64_t id, const ItemReader *reader, ItemState 
     if (reader->counts)
         consumer_release(all, id, work, reader, state);
     else
-        relay_release(all, work, reader, state);
+        relay_release(work, reader, state);
 }
 
 /* ---- requests ---- */
@@ -248,7 +256,7 @@ void items_request(Items *all, uint64_t id, uint32_t requester, SenderRole role)
     if (role == SENDER_PRODUCER) {
         work->producer_awaits = true;
     } else {
-        work->requester = item_at(all, work, 0)->holder;
+        work->requester = work->items[0].holder;
         work->at_requester = ITEM_UNFINISHED;
     }
 }
@@ -262,5 +270,5 @@ void items_reply(Items *all, uint64_t id, uint32_t requester, SenderRole role)
     work->awaited &= ~requester;
     if (role == SENDER_PRODUCER)
         work->producer_awaits = false;
-    complete_if_done(all, id, work, item_at(all, work, 0));
+    complete_if_done(all, id, work, &work->items[0]);
 }

@@ -57,7 +57,7 @@ static void rpc_open(Ipc *ipc, void *state)
     rpc->channels = ipc_list(ipc, NULL);
     rpc->futures = slots_new(ipc);
     rpc->log = g_array_new(FALSE, FALSE, sizeof(Logged));
-    rpc->executed = ipc_adopt(ipc, g_hash_table_new(id_hash, NULL), (GDestroyNotify)g_hash_table_unref);
+    rpc->executed = ipc_adopt(ipc, number_set_new(), number_set_free);
     rpc->next_port = 1u << 16;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for rpc*.c. */
 #pragma once
+#include "core/container/number_set.h"
 #include "ipc/host/pause.h"
 #include "ipc/host/slots.h"
 #include "ipc/rpc/rpc.h"
@@ -41,7 +42,7 @@ struct Rpc {
     GPtrArray *channels;        /* open channels; elements: RpcChannel * */
     Slots futures;               /* all calls of all clients; elements: RpcFuture */
     GArray *log;                /* for ORPHANS_EXTERMINATED: calls that were pending when their clients crashed */
-    GHashTable *executed;       /* ids of all calls that were executed */
+    NumberSet *executed;        /* the calls that were executed; the halves of each id are swapped */
     GQueue unread;              /* datagrams that wait at paused hosts; see rpc_unread.c */
     uint32_t next_port;
 };

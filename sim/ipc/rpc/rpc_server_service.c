@@ -123,7 +123,8 @@ static void complete(void *subject)
     execution->status = status;
     RpcServerCounts *counts = &server->totals->counts;
     counts->finished++;
-    counts->repeated += !g_hash_table_add(server->rpc->executed, (gpointer)(uintptr_t)execution->call);
+    uint64_t number = execution->call << 32 | execution->call >> 32;     /* the calls of one slot are consecutive */
+    counts->repeated += !number_set_add(server->rpc->executed, number);
     server_tell(server, "rpc.exec.end", execution->call, 0);
     if (!step(execution, settings->reply_first ? 2 : 1)) return;
     if (!settings->reply_first) {
