@@ -22,6 +22,7 @@ typedef enum {
     METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
     METRIC_TAIL,            /* it is TAIL_P99 or TAIL_MAXIMUM of its cases, so omitted cases make it look too good */
+    METRIC_GROWING_SHARE,   /* it is a time per call or message; this metric is 1 if that time kept growing */
     METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
     METRIC_NEEDS,           /* a run has a value only with this, such as "shape = yes in [record]" */
 

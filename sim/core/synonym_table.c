@@ -183,6 +183,8 @@ const KeySynonyms key_synonyms[] = {
     { "failure", "flap", "until", "duration for length" },
     { "failure", "correlated", "downtime", "recover-after" },
     { "failure", "flap", "down", "recover-after" },
+    { "producer", NULL, "arrivals", "rate load" },
+    { "rpc-client", NULL, "arrivals", "rate load" },
     { "rpc-client", NULL, "max-attempts", "attempts retries max-retries tries" },
     { "rpc-client", NULL, "attempt-timeout", "per-try-timeout try-timeout" },
     { "failure", "churn", "session", "uptime up online on lifetime stay mtbf mttf" },

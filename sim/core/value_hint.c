@@ -4,15 +4,38 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/arrivals.h"
+#include "core/declared.h"
 #include "core/fault.h"
 #include "core/spelling.h"
 #include "core/synonym.h"
 
+/* Returns "10 /s" for "10 msg/s".  Free the text. */
+static char *without_noun(const char *text)
+{
+    g_autoptr(GRegex) noun =
+        g_regex_new("(msg|message|publication|packet|event|frame|call|request|req)s? *", G_REGEX_CASELESS, 0, NULL);
+    return g_regex_replace_literal(noun, text, -1, 0, "", 0, NULL);
+}
+
+/* Returns the error message for a rate such as poisson(20 /s) or 20 calls/s; else NULL. */
+static char *rate_hint(const Param *param, const char *text)
+{
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    g_autofree char *rate = without_noun(function ? inner : text);
+    if (!rate || !arrivals_text_is_rate(rate) || g_str_equal(rate, text))
+        return NULL;
+
+    return g_strdup_printf("'%s' is not supported; write '%s = %s' for random times (a Poisson process), or a duration "
+                           "for a constant interval",
+                           text, param->name, rate);
+}
+
 /* Returns the period of a frequency such as "10/s" or "10 msg/s"; NULL for other texts. */
 static char *period_of(const char *text)
 {
-    g_autoptr(GRegex) noun = g_regex_new("(msg|message|publication|packet|event|frame)s? *", G_REGEX_CASELESS, 0, NULL);
-    g_autofree char *bare = g_regex_replace_literal(noun, text, -1, 0, "", 0, NULL);
+    g_autofree char *bare = without_noun(text);
     double per_second;
     if (!bare || !parse_quantity(bare, UNIT_RATE, &per_second, NULL))
         return NULL;
@@ -116,6 +139,12 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
         return g_strdup_printf("'%s' is a list; to compare several values, write '%s.%s = %s' in a section [sweep]",
                                text, section, param->name, text);
     }
+
+    if (key_is(param, KEY_TAKES_RATE))
+        return rate_hint(param, text);
+    if (key_is(param, KEY_REFUSES_RATE) && arrivals_text_is_rate(text))
+        return g_strdup_printf("a rate is not supported, because %s; write the pause as a duration",
+                               key_fact_value(param, KEY_REFUSES_RATE));
 
     g_autofree char *period = param->type == PARAM_RATE ? NULL : period_of(text);
     const char *value = period ? period : text;

@@ -45,7 +45,10 @@ static int find_value(const SweepKey *key, const char *text)
 static bool is_called(const SweepKey *key, const char *name)
 {
     g_autofree char *end = g_strconcat(".", name, NULL);
-    return strcmp(key->key, name) == 0 || g_str_has_suffix(key->key, end);
+    for (guint i = 0; i < key->paths->len; i++)
+        if (g_str_equal(key->paths->pdata[i], name) || g_str_has_suffix(key->paths->pdata[i], end))
+            return true;
+    return false;
 }
 
 /* Reads one item of `at`, "VALUE" or "KEY = VALUE", into `place`; see plot_at_read(). */
@@ -59,9 +62,15 @@ static bool read_one(Samples *samples, const char *item, const bool *busy, int *
     /* The first round tries only the keys that have no other role. */
     for (int round = 0; round < 2; round++)
         for (guint k = 0; k < samples->keys->len; k++) {
-            if (place[k] >= 0 || (busy[k] && !round) || (name && !is_called(sweep_key(samples, k), name)))
+            const SweepKey *key = sweep_key(samples, k);
+            if ((busy[k] && !round) || (name && !is_called(key, name)))
                 continue;
-            place[k] = find_value(sweep_key(samples, k), text);
+            if (round && place[k] >= 0 && key->paths->len > 1 && place[k] == find_value(key, text))
+                return true; /* each of its paths may have an item */
+            if (place[k] >= 0)
+                continue;
+
+            place[k] = find_value(key, text);
             if (place[k] >= 0)
                 return true;
         }
@@ -99,8 +108,8 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
     g_autofree bool *busy = g_new0(bool, keys + 1);
     g_autofree int *place = g_new0(int, keys + 1);
     for (guint k = 0; k < keys; k++)
-        busy[k] = g_strcmp0(sweep_key(samples, k)->key, ask->curves) == 0 ||
-                  g_strcmp0(sweep_key(samples, k)->key, ask->panels) == 0;
+        busy[k] = (ask->curves && sweep_find(samples, ask->curves) == (int)k) ||
+                  (ask->panels && sweep_find(samples, ask->panels) == (int)k);
     if (!plot_at_read(samples, ask->at, busy, place))
         return -1;
 

@@ -22,3 +22,10 @@ void model_store(ModelScope *scope, ModelLevel level, const char *metric, double
 
 /* Says that 1.1.0 had this metric, but not for such a run.  Its column then follows the released ones. */
 void model_mark_extended(ModelScope *scope, ModelLevel level, const char *metric);
+
+/* Stores the values of the whole run in the table `histogram`.  `name` is static. */
+void model_store_histogram(ModelScope *scope, const char *name, const Histogram *values);
+
+/* For build(): returns a random stream that depends on the name of the process, and not on the section.  So a caller and
+ * a producer in two variants get the same one.  Each further call for a process returns another stream. */
+Random model_arrivals_random(ModelScope *scope, const Program *program);

@@ -166,7 +166,7 @@ static GArray *columns_of(const Samples *samples)
 }
 
 /* Writes one line for each replication of a variant at a sweep point.  Skips replications without results. */
-static void write_runs(const Samples *samples, guint variant, guint point, GArray *columns, GString *out)
+static void write_runs(const Samples *samples, guint variant, guint point, char **paths, GArray *columns, GString *out)
 {
     MetricColumn *all = (MetricColumn *)(void *)columns->data;
     for (guint i = 0; i < columns->len; i++)
@@ -177,7 +177,8 @@ static void write_runs(const Samples *samples, guint variant, guint point, GArra
             if (all[i].count) replication = MIN(replication, all[i].next->replication);
         if (replication == UINT64_MAX) return;
         add_text(out, samples_variant(samples, variant));
-        for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_value(samples, point, i)->raw);
+        for (char **path = paths; *path; path++)
+            add_text(out, sweep_value(samples, point, (guint)sweep_find(samples, *path))->raw);
         g_string_append_printf(out, ",%u", (uint32_t)replication);
         for (MetricColumn *c = all; c < all + columns->len; c++) {
             double value = NAN;
@@ -192,12 +193,13 @@ char *export_runs(const Samples *samples)
 {
     g_autoptr(GArray) columns = columns_of(samples);
     GString *out = g_string_new("variant");
-    for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_key(samples, i)->key);
+    g_auto(GStrv) paths = sweep_paths(samples);
+    for (char **path = paths; *path; path++) add_text(out, *path);
     g_string_append(out, ",replication");
     for (guint i = 0; i < columns->len; i++)
         add_text(out, samples_metric(samples, g_array_index(columns, MetricColumn, i).metric));
     g_string_append_c(out, '\n');
     for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, columns, out);
+        for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, paths, columns, out);
     return g_string_free(out, FALSE);
 }

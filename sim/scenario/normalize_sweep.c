@@ -2,6 +2,7 @@
 /* The usual spelling of the list or range of a key of [sweep], and warnings about those that have two readings. */
 #include <string.h>
 
+#include "core/arrivals.h"
 #include "core/declared.h"
 #include "core/key_note.h"
 #include "core/spelling.h"
@@ -30,6 +31,15 @@ static bool needs_unit(const ValueContext *context, const char *item)
     if (context->param->type == PARAM_MEMBERS && !item[strspn(item, "0123456789")])
         return false;
     return context_unit(context) != UNIT_SHARE || value > 1;
+}
+
+/* Returns the kind of unit that the bare numbers among the items have, as in "10, 20 /s". */
+static Unit unit_of_items(const ValueContext *context, char *const *items)
+{
+    for (char *const *item = items; *item && key_is(context->param, KEY_TAKES_RATE); item++)
+        if (arrivals_text_is_rate(*item))
+            return UNIT_RATE;
+    return context_unit(context);
 }
 
 /* Warns about a bare number next to percentages, such as the 1 in "0, 1, 5 %". */
@@ -101,7 +111,7 @@ static char *normalize_range(const ValueContext *context, const char *text)
     bool refused = needs_unit(context, parts[0]) || needs_unit(context, parts[1]) ||
                    (step && context_unit(context) != UNIT_SHARE && needs_unit(context, parts[2]));
     if (refused)
-        list_fill_units(parts, context_unit(context));
+        list_fill_units(parts, unit_of_items(context, parts));
     bool changed = rewrite_items(context, parts);
     warn_of_shares(context, parts);
 
@@ -131,13 +141,14 @@ static char *normalize_count_range(const ValueContext *context, const char *text
  * digits are rather those of a list, as in 2,4,8 and 100,200. */
 static const char *comma_number(const ValueContext *context, char *const *loose)
 {
+    Unit unit = unit_of_items(context, loose);
     const char *found = NULL;
     for (char *const *item = loose; *item; item++) {
         Numeral numeral;
         const char *comma = strchr(*item, ',');
         if (!comma)
             continue;
-        if (!numeral_read(*item, &numeral) || (*numeral.rest && !unit_spelled(numeral.rest, context_unit(context))))
+        if (!numeral_read(*item, &numeral) || (*numeral.rest && !unit_spelled(numeral.rest, unit)))
             return NULL;
 
         bool whole = context->param->type == PARAM_COUNT || context->param->type == PARAM_WHOLE;
@@ -193,7 +204,7 @@ static char *normalize_numbers(const ValueContext *context, const char *text, bo
     for (char **item = chosen; *item; item++)
         lacks_units = lacks_units || needs_unit(context, *item);
     if (lacks_units)
-        list_fill_units(chosen, context_unit(context));
+        list_fill_units(chosen, unit_of_items(context, chosen));
 
     bool changed = rewrite_items(context, chosen);
     if (!comma || split_loosely)

@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/arrivals.h"
+#include "core/declared.h"
 #include "core/spelling.h"
 #include "core/warning.h"
 #include "scenario/normalize.h"
@@ -415,6 +417,9 @@ char *normalize_value(const ValueContext *context, const char *text)
         g_str_has_prefix(text, "empirical") || g_str_has_prefix(text, "column") || g_str_has_prefix(text, "link");
     if (names_data && g_str_has_suffix(text, ")"))
         return g_strdup(text);
+
+    if (key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(plain))
+        return normalize_quantity(context, plain, UNIT_RATE);
 
     g_autofree char *name = split_call(plain, &inner);
     return name ? normalize_distribution(context, plain, name, inner)

@@ -9,7 +9,7 @@
 
 /* ---- quantities with many values in a run, which cdf(), ccdf(), histogram(), box() and rank() show ---- */
 
-typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE, PER_RUN } QuantityPer;
+typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE, PER_RUN, PER_ITEM } QuantityPer;
 typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION, IN_METRIC } QuantityTable; /* tables of results.db */
 
 typedef struct {
@@ -50,7 +50,18 @@ Quantity quantity_of_measure(const char *name);
 /* Returns the names of the built-in quantities and of all known measures.  Free with g_strfreev(). */
 char **quantity_names(void);
 
-/* "deliveries", "nodes", "links", "values" or "runs". */
+/* Where the cdf of a quantity with `of_expected` ends, and the words for that. */
+typedef struct {
+    const char *metric;  /* a ratio whose denominator counts all expected values */
+    const char *label;   /* of the axis */
+    const char *heading; /* in a table */
+    const char *all;     /* precedes quantity_population() */
+    const char *lack;    /* why a curve ends below 100 % */
+} QuantityShare;
+
+const QuantityShare *quantity_share(const Quantity *quantity);
+
+/* "deliveries", "nodes", "links", "values", "runs" or "calls or messages". */
 const char *quantity_population(const Quantity *quantity);
 
 /* ---- quantities over time ---- */

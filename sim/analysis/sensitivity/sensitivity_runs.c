@@ -231,7 +231,7 @@ static bool ended_early(const RunResult *result)
 static bool is_lower_bound(const RunResult *result, const char *metric)
 {
     return (ended_early(result) && time_omits_receivers(metric, metric_in_result, result)) ||
-           time_is_unended(metric, metric_in_result, result);
+           time_is_unended(metric, metric_in_result, result) || time_is_growing(metric, metric_in_result, result);
 }
 
 /* True if a run has no case for the metric to count, such as no crash for the time to detect one. */

@@ -111,7 +111,7 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
         "A box holds the middle half of the %s, and its black line is the median. Whiskers reach from the %s.",
         quantity_population(&quantity), all ? "minimum to the maximum" : "1st to the 99th percentile");
     empirical_explain(rows.sheet, samples, &quantity);
-    if (quantity.per == PER_DELIVERY) {
+    if (quantity.per == PER_DELIVERY || quantity.per == PER_ITEM) {
         view_caveat(rows.sheet, rows.roles, quantity_metric(&quantity));
         view_remark_departures(rows.sheet, PARTIAL_STAR, rows.roles, quantity_metric(&quantity));
     }

@@ -46,7 +46,7 @@ static bool prefers_lower(const char *metric)
 bool cell_can_only_rise(JudgedCell cell, const char *metric)
 {
     guint stars = cell.marks & MARKS_STARRED;
-    guint one_sided = is_tail(metric) ? MARKS_PARTIAL : 0;
+    guint one_sided = is_tail(metric) || cell.marks & 1U << MARK_BACKLOG ? MARKS_PARTIAL : 0;
     return (cell.estimate.cut || stars) && !(stars & ~one_sided) && !(cell.marks & 1U << MARK_ENDLESS);
 }
 

@@ -2,6 +2,7 @@
 /* Explains the swept keys, from their help and from the phrases of their values. */
 #include <string.h>
 
+#include "core/arrivals.h"
 #include "core/declared.h"
 #include "core/phrase.h"
 #include "report/stored/sweep.h"
@@ -99,7 +100,9 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     if (g_str_equal(section->kind, "failure") && (has_own_heading || is_built_in_share))
         return;
 
-    if (!is_kind && !has_own_phrase(param, value))
+    if (key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(value))
+        add_line(lines, heading, g_strdup("mean rate of random arrivals (a Poisson process)"));
+    else if (!is_kind && !has_own_phrase(param, value))
         add_meaning(lines, heading, param);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);

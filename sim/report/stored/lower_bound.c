@@ -24,6 +24,16 @@ double metric_in_stored_run(const void *runs, const char *metric)
     return samples_at(run->samples, run->row.variant, run->row.point, (guint)index, run->replication);
 }
 
+bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs)
+{
+    const char *growing = metric_text(measure_find(metric), METRIC_GROWING_SHARE);
+    if (!growing || !measure_is_built_in(growing))
+        return false;
+
+    g_autofree char *share = g_strconcat(growing, strchr(metric, '['), NULL);
+    return value_of(runs, share) > 0.5;
+}
+
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs)
 {
     const MetricCases *cases = metric_cases(measure_find(metric));

@@ -15,6 +15,9 @@ typedef struct {
 MetricLookup metric_in_result;     /* for one RunResult */
 MetricLookup metric_in_stored_run; /* for one RunOfRow */
 
+/* True for a time per call or message that kept growing in most runs. */
+bool time_is_growing(const char *metric, MetricLookup *value_of, const void *runs);
+
 /* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
 bool time_omits_receivers(const char *metric, MetricLookup *value_of, const void *runs);
 

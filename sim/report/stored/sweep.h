@@ -17,9 +17,11 @@ typedef struct {
     guint first;                /* the first sweep point with this value */
 } SweepValue;
 
-/* A swept key, which can be the axis of a figure. */
+/* A swept key, which can be the axis of a figure.  It also stands for the later keys of communication models that have the
+ * same heading and values, such as the zipped rates of a caller and a producer. */
 typedef struct {
     char *key;                  /* such as "failure.crashes.fraction" */
+    GPtrArray *paths;           /* `key`, and the keys for which it stands */
     char *heading;              /* the key in words, such as "nodes crashed" */
     char *title;                /* of an axis, without its unit (report/stored/sweep_title.h) */
     const char *unit;           /* unit of the axis, such as "%"; "" if it has none */
@@ -48,7 +50,10 @@ static inline const SweepValue *sweep_value(const Samples *samples, guint point,
 /* The name of a key within its section; its full name if another swept key would have the same. */
 const char *sweep_unique_name(const Samples *samples, guint key);
 
-/* Returns the index of a key, or -1. */
+/* Returns the paths of all swept keys, in the order of the stored points.  Free them with g_strfreev(). */
+char **sweep_paths(const Samples *samples);
+
+/* Returns the index of a key, or of the one that stands for it; -1 if it is not swept. */
 int sweep_find(const Samples *samples, const char *key);
 
 /* Returns the text of a value without its unit, because the label of an axis shows the unit.  Free it. */

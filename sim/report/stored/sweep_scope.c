@@ -84,6 +84,16 @@ static Presence presence_in(const Ini *settings, const char *path)
     return is_conditional ? KEY_IS_CONDITIONAL : KEY_ALWAYS_APPLIES;
 }
 
+static Presence presence_of_any(const Ini *settings, const SweepKey *key)
+{
+    Presence strongest = KEY_IS_ABSENT;
+    for (guint i = 0; i < key->paths->len; i++) {
+        Presence presence = presence_in(settings, key->paths->pdata[i]);
+        strongest = MAX(strongest, presence);
+    }
+    return strongest;
+}
+
 /* Sets the bit of a key in the rows of a variant that ignore it.  Returns the number of these rows. */
 static guint mark_ignoring_rows(RowScope *rows, const Samples *samples, guint variant, guint key)
 {
@@ -100,7 +110,7 @@ static guint mark_ignoring_rows(RowScope *rows, const Samples *samples, guint va
 
     guint count = 0;
     for (guint p = 0; p < points; p++) {
-        Presence presence = presence_in(settings_of(samples, variant, p), sweep_key(samples, key)->key);
+        Presence presence = presence_of_any(settings_of(samples, variant, p), sweep_key(samples, key));
         bool has_no_effect = presence == KEY_IS_CONDITIONAL && alike[first[p]] > 1;
         if (!differs[first[p]] && (presence == KEY_IS_ABSENT || has_no_effect)) {
             rows[p].ignored |= bit_of(key);

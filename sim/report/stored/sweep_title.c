@@ -115,7 +115,7 @@ static char *title_of(const KeyPath *path, bool names_section)
     return g_strconcat(words, " of ", owner, NULL);
 }
 
-const char *sweep_model_heading(const char *path)
+const char *sweep_model_heading(const char *path, KeyFactKind fact)
 {
     const char *first = strchr(path, '.'), *last = strrchr(path, '.');
     g_autofree char *keyword = g_strndup(path, strcspn(path, "."));
@@ -123,7 +123,7 @@ const char *sweep_model_heading(const char *path)
     if (!section || !section->model)
         return NULL;
 
-    const char *declared = key_fact_value(params_find(section->params, last + 1), KEY_HEADING);
+    const char *declared = key_fact_value(params_find(section->params, last + 1), fact);
     if (!declared)
         return NULL;
 

@@ -47,3 +47,6 @@ bool validity_cuts_cost(const Samples *samples, guint variant, guint point, cons
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
+
+/* True for a time per call or message that a longer stream would raise. */
+bool validity_has_backlog(const Samples *samples, guint variant, guint point, const char *metric);

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/arrivals.h"
 #include "core/condition.h"
 #include "core/duration.h"
 #include "registry/plugins.h"
@@ -54,6 +55,11 @@ bool subject_unnamed(const Scenario *scenario, const char *section, Subject *sub
 static bool is_random(Setting setting)
 {
     return setting.param->type >= PARAM_DURATION_LAW && ((const Distribution *)setting.field)->kind > LAW_CONSTANT;
+}
+
+static bool is_rate(Setting setting)
+{
+    return setting.param->type == PARAM_DURATION_LAW && arrivals_rate(setting.field) > 0;
 }
 
 /* Returns the value of a key that is a number, in its smallest unit.  NaN if it has no value or is not a number. */
@@ -149,6 +155,13 @@ static char *size_of(double bytes)
     return g_strdup_printf("%.0f B", bytes);
 }
 
+static char *rate_of(double per_second)
+{
+    char number[G_ASCII_DTOSTR_BUF_SIZE];
+    return g_strconcat(g_ascii_formatd(number, sizeof number, per_second < 1000 ? "%.4g" : "%.0f", per_second),
+                       " per second", NULL);
+}
+
 char *setting_text(Setting setting)
 {
     if (!setting.param)
@@ -157,6 +170,8 @@ char *setting_text(Setting setting)
     ParamType type = setting.param->type;
     if (type == PARAM_FILE)
         return is_set(setting) ? g_path_get_basename(*(char *const *)setting.field) : NULL;
+    if (is_rate(setting))
+        return rate_of(arrivals_rate(setting.field));
     if (type == PARAM_DURATION_LAW && is_random(setting)) {
         g_autofree char *mean = time_of(distribution_mean(setting.field));
         return g_strconcat(mean, " on average", NULL);
@@ -186,6 +201,8 @@ static bool setting_meets(const Subject *subject, Setting setting, const char *k
         return !setting.param || !is_set(setting);
     if (strcmp(test, "is random") == 0)
         return setting.param && is_random(setting);
+    if (strcmp(test, "is a rate") == 0)
+        return setting.param && is_rate(setting);
 
     bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
     g_autofree char *word = NULL;

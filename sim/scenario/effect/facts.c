@@ -309,6 +309,26 @@ static bool uses_broker(const Subject *subject)
     return strcmp(partner_of(subject), "broker") == 0;
 }
 
+static bool reads_amqp_0_9_1(const Subject *subject)
+{
+    if (!uses_broker(subject))
+        return false;
+
+    const char *queue = *(char *const *)subject_setting(subject, "from").field;
+    g_autofree char *broker = queue ? name_owner(queue) : NULL;
+    for (guint i = 0; i < subject->scenario->models->len; i++) {
+        const Part *part = subject->scenario->models->pdata[i];
+        if (g_str_equal(part->variant->name, "broker") && g_strcmp0(part->name, broker) == 0)
+            return condition_holds(&(Subject){ .scenario = subject->scenario, .part = part }, "protocol = amqp-0-9-1");
+    }
+    return false;
+}
+
+static bool uses_queue(const Subject *subject)
+{
+    return strcmp(partner_of(subject), "queue") == 0;
+}
+
 static bool never(const Subject *subject)
 {
     return false;
@@ -365,6 +385,8 @@ static const struct {
     { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */
     { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq, { "to", "from" } },
     { "the socket is closed, which the processes of a scenario never do", NULL, never, { NULL } },
+    { "it uses a queue without a broker", NULL, uses_queue, { "to", "from" } },
+    { "it reads with AMQP 0-9-1", NULL, reads_amqp_0_9_1, { "from" } },
     { "it uses an AMQP broker", NULL, uses_broker, { "to", "from" } },
 };
 

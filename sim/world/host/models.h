@@ -22,6 +22,7 @@ typedef struct Models {
     GHashTable *free_names;     /* cache: the set of metrics whose names no plug-in or scenario has taken */
     GHashTable *extended;       /* the set of names for models_extend() */
     struct FailureFreeRun *failure_free;        /* NULL unless a section has asked for it in its report() */
+    GHashTable *arrival_streams; /* the number of calls of model_arrivals_random(), by Program * */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
     struct ModelSeries *series;
 } Models;
