@@ -57,7 +57,7 @@ def percentiles() -> None:
     equal([has_mark("*", time) for time in TIMES], [True] * 4, "and have a star")
     equal(query("out")("SELECT sum(count) FROM histogram WHERE name = 'completion'"), [(40,)], "as does the histogram")
 
-    text("plot", "out", "--only", "shares")
+    text("plot", "out")
     curve = list(csv.DictReader(Path("out/plots/data/shares.tsv").read_text("utf-8").splitlines(), delimiter="\t"))
     near(float(curve[-1]["mean"]), 40, 1e-9, "the CDF ends at the completed share")
 
