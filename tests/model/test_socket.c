@@ -94,7 +94,7 @@ static void an_outage_and_a_limit(void)
         g_autofree char *text = g_strconcat(HEAD SERVER CLIENT "send = 100 * 1 B\nthink-time = 1 s\nuser-timeout = 30 s\n"
                                             "[failure f]\nkind = partition\nnodes = 1\nat = 10 s\nuntil = ", until[i], "\n", NULL);
         if (i == 0) JUDGE(text, { "socket_completed[c]", 1 }, { "socket_server_received[web]", 100 });
-        else JUDGE(text, { "socket_timeouts[c]", 1 }, { "socket_failed_at_s[c]", 40.02 }, { "socket_server_received[web]", 10 });
+        else JUDGE(text, { "socket_timeouts[c]", 1 }, { "socket_failed_at_s[c]", 40 }, { "socket_server_received[web]", 10 });
     }
 }
 

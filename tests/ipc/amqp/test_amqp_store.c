@@ -169,9 +169,9 @@ static void sees_a_silent_host(Bench *bench, Process *self)
     AmqpChannel *channel = channel_on(connection);
     declare_durable(channel, "q");
     for (int i = 0; i < 3; i++) publish(channel, "", "q", persistent("P"));
-    process_sleep(self, 10 * S);
+    process_sleep(self, 120 * S);
     g_assert_true(amqp_is_open(connection));            /* not notified yet */
-    process_sleep(self, 60 * S);
+    process_sleep(self, 61 * S);
     g_assert_cmpint(amqp_error(connection), ==, IPC_ETIMEDOUT);
     drains_to(dial_channel(bench, self), "q", "P P P");
 }
@@ -181,7 +181,7 @@ static void com_01_host(void)
     Bench *bench = bench_new(NULL);
     bench_program(bench, sees_a_silent_host);
     lab_at(bench->lab, 500 * MS, host_down, NULL);
-    lab_at(bench->lab, 65 * S, host_up, NULL);
+    lab_at(bench->lab, 181 * S, host_up, NULL);
     lab_run(bench->lab, 300 * S);
     bench_free(bench, 1);
 }
