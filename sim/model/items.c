@@ -177,8 +177,7 @@ static void consumer_receive(const Items *all, uint64_t id, Work *work, const It
         consumer->counts->planned++;
 }
 
-static void consumer_release(const Items *all, uint64_t id, Work *work, const ItemReader *consumer,
-                             ItemState state)
+static void consumer_release(const Items *all, uint64_t id, Work *work, const ItemReader *consumer, ItemState state)
 {
     Item *item = item_for(work, consumer);
     if (!item || item->is_processed)
