@@ -66,8 +66,8 @@ def compare(model: str, per_second: int, service: str, servers: int, wanted: tup
 
 def peak_kilobytes(model: str, items: int) -> int:
     sender = "rpc-client k: loop = open; calls" if model == "RPC" else "producer p: count"
-    file = write("s.ini", scenario(HOSTS, MODELS[model], f"{sender} = 1e9; arrivals = 10 /s",
-                                   f"scenario: duration = {items // 10} s; replications = 1"))
+    file = write("s.ini", scenario(HOSTS, MODELS[model], f"{sender} = {items}; arrivals = 100 ms",
+                                   "scenario: duration = 15 h; replications = 1"))
     command = [BANYAN, "run", file, "-o", "out", "--fresh", "-j", "1", "--format", "none"]
     _, status, usage = os.wait4(os.posix_spawn(BANYAN, command, os.environ), 0)
     assert status == 0
@@ -76,7 +76,7 @@ def peak_kilobytes(model: str, items: int) -> int:
 
 def memory() -> None:
     for model in MODELS if SLOW else ("RPC", "ZeroMQ"):
-        few, many = (peak_kilobytes(model, items) for items in (3000, 300000))
+        few, many = (peak_kilobytes(model, items) for items in (5000, 500000))
         check(many - few < 1500, f"{model}: 100 times as many items need {many} kB instead of {few} kB")
 
 
