@@ -6,10 +6,9 @@ skipped.  `at` of a failure must be a time or uniform(a, b).  A fixed `drain` mu
 Verdicts are not corrected for the number of tests.  All times are whole nanoseconds."""
 import json
 import re
-import sqlite3
 import sys
 from collections import defaultdict, namedtuple
-from itertools import accumulate, combinations
+from itertools import accumulate
 from math import atan, ceil, cos, inf, pi, sqrt
 from statistics import fmean, median_low, pstdev, pvariance, stdev
 
@@ -82,7 +81,8 @@ def row_mark(runs):
 
 def meets_goal(runs, most):
     runs = [run for run in runs if run]
-    return bool(runs) and not row_mark(runs) and not any(run.open for run in runs) and fmean(run.time for run in runs) <= most
+    has_ended = not row_mark(runs) and not any(run.open for run in runs)
+    return bool(runs) and has_ended and fmean(run.time for run in runs) <= most
 
 
 def is_positive(differences):
@@ -238,7 +238,8 @@ def measure_stream(db, run, deadline, first, last, workload):
     if not before or not receiver_remains or round(fmean(before), 9) < LEAST_LEVEL:
         return None
 
-    begin, end = db.execute("SELECT first_due_during_s, last_due_during_s FROM run_facts WHERE run = ?", (run,)).fetchone()
+    query = "SELECT first_due_during_s, last_due_during_s FROM run_facts WHERE run = ?"
+    begin, end = db.execute(query, (run,)).fetchone()
     during = [publication for publication in publications if begin is None or ns(begin) <= publication[0] <= ns(end)]
     time, final, error = interruption(before, later, interval) if strikes else (0, 0, 0)
     return Run(time, is_open(final, error), limit, final, error, during)
@@ -252,12 +253,3 @@ def measure(db, run, deadline=None):
         spans = db.execute("SELECT first_due_s, last_due_s, NULL FROM run_facts WHERE run = ?", (run,)).fetchall()
     streams = [measure_stream(db, run, deadline, ns(first), ns(last), workload) for first, last, workload in spans]
     return combine([stream for stream in streams if stream]) if any(streams) else None
-
-
-def read_rows(path, deadline=None):
-    db = sqlite3.connect(f"file:{path}?mode=ro", uri=True)
-    rows = defaultdict(list)
-    for run, variant, point in db.execute("SELECT id, variant, point FROM run ORDER BY replication, id").fetchall():
-        rows[" ".join([*map(str, json.loads(point).values()), variant])].append(measure(db, run, deadline))
-    db.close()
-    return rows
