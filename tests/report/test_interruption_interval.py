@@ -51,6 +51,11 @@ def a_recovered_stream_may_go_on() -> None:
         check(0 < long["ci_high"] <= min(short["ci_high"], 2 * long["max"]) * (1 + 1e-9),
               f"{keys}: a longer stream does not widen it", (short, long))
 
+    interruption, ratio = summary("; recover-after = 2 s [scenario] replications = 5; seed = 2")
+    unseen = 2000 * (ratio["mean"] - ratio["ci_low"])
+    check(0 < interruption["ci_high"] == 2 * interruption["max"] < interruption["mean"] + unseen,
+          "twice the worst run limits it", (interruption, ratio))
+
 
 def nothing_to_allow_for() -> None:
     interruption, _ = summary("; count = 0 [network] loss = 1 %")
