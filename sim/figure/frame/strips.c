@@ -4,10 +4,10 @@
 #include "figure/frame/strips.h"
 
 #define WIDE_PAPER 130.0
-#define NAME_SHARE_MAX 0.2 /* of wide paper; longer names are wrapped */
-#define TEXT_GAP 2.5       /* between two texts in a line */
-#define STRIP_GAP 1.8      /* above and below a strip, for its outer tick labels */
-#define ALL_HEIGHTS 60.0   /* the strips share this height, within the next two limits */
+#define NAME_SHARE_MAX 0.25 /* of wide paper; longer names are wrapped */
+#define TEXT_GAP 2.5        /* between two texts in a line */
+#define STRIP_GAP 1.8       /* above and below a strip, for its outer tick labels */
+#define ALL_HEIGHTS 60.0    /* the strips share this height, within the next two limits */
 #define HEIGHT_MAX 34.0
 #define HEIGHT_USUAL 11.0
 #define HEIGHT_MIN 6.0

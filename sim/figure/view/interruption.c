@@ -135,11 +135,14 @@ static const char *limit_of(const Samples *samples, const PlotCurve *curve)
     return g_intern_string(text);
 }
 
-/* The end of a shorter stream would look like a recovery. */
-static const char *early_end_of(const PlotCurves *chart, const PlotCurve *curve)
+/* The end of a shorter stream would look like a recovery, and an empty strip like no damage. */
+static const char *missing_time_of(const PlotCurves *chart, const PlotCurve *curve)
 {
-    const PlotCurvePoint *last = curve->points->len ? curve_at(curve, curve->points->len - 1) : NULL;
-    if (!last || last->value == 0 || axis_share(&chart->x, last->x) > NEAR_END)
+    if (!curve->points->len)
+        return "not drawn";
+
+    const PlotCurvePoint *last = curve_at(curve, curve->points->len - 1);
+    if (last->value == 0 || axis_share(&chart->x, last->x) > NEAR_END)
         return "";
 
     g_autofree char *time = duration_text(last->x);
@@ -231,7 +234,7 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
     strip.value = value_of(figure, curve->cell);
     strip.notes[0] = final_loss_of(chart->samples, curve->cell);
     strip.notes[1] = limit_of(chart->samples, curve);
-    strip.notes[2] = early_end_of(chart, curve);
+    strip.notes[2] = missing_time_of(chart, curve);
     if (*strip.notes[0])
         plot_sheet_explain(
             sheet, "\"Still affected\" is the share of the usual on-time deliveries that is missing at the end.");

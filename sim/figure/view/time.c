@@ -492,8 +492,8 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
 static void record_minima(const PlotCurves *chart, PlotSheet *sheet)
 {
     const PlotRoles *roles = chart->roles;
-    if (roles->subject || roles->curves_are_keys || roles->titles->len > 1 ||
-        !metric_is_reach(measure_find(*roles->metrics)))
+    bool shows_ratio = !roles->subject && !chart->ask->misses && metric_is_reach(measure_find(*roles->metrics));
+    if (!shows_ratio || roles->curves_are_keys || roles->titles->len > 1)
         return;
 
     for (guint c = 0; c < chart->curves->len; c++) {
