@@ -179,6 +179,19 @@ class Results:
                          *cell, series, *self.failure_times(cell))
         return [(number, int(time / length), value) for number, time, value, length in rows], rows[0][3]
 
+    def check_strips(self):
+        """A step is the mean of the readings of all runs, each weighted by its time within the step."""
+        steps = data("interruption")
+        for name in {row["curve"] for row in steps}:
+            cell, own = self.cell(name), [row for row in steps if row["curve"] == name]
+            readings = self.rows("SELECT lag(time_s, 1, 0) OVER (PARTITION BY run ORDER BY time_s), time_s, value "
+                                 f"FROM series WHERE run IN ({RUNS}) AND name = 'missed_share'", *cell)
+            for start, stop in zip(own[::2], own[1::2]):
+                times = [max(min(last, float(stop["x"])) - max(first, float(start["x"])), 0)
+                         for first, last, _ in readings]
+                area = sum(time * value for time, (_, _, value) in zip(times, readings))
+                same(start["missed"], 100 * area / sum(times), "strip", (cell, start["x"]))
+
     def check_time(self, figure):
         factor = self.factor(texts(figure)[0])
         curves = list(self.curves(figure))
@@ -251,6 +264,8 @@ class Results:
         for figure in {path.stem for path in Path("out/plots").glob("*.svg")} - {"summary", "spread", "overlay"}:
             if figure in ("time", "latency-over-time"):
                 self.check_time(figure)
+            elif figure == "interruption":
+                self.check_strips()
             elif figure.endswith("-difference"):
                 self.check_differences(figure)
             else:

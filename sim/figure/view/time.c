@@ -493,7 +493,7 @@ static void record_minima(const PlotCurves *chart, PlotSheet *sheet)
 {
     const PlotRoles *roles = chart->roles;
     bool shows_ratio = !roles->subject && !chart->ask->misses && metric_is_reach(measure_find(*roles->metrics));
-    if (!shows_ratio || roles->curves_are_keys || roles->titles->len > 1)
+    if (!shows_ratio || roles->counts_skipped || roles->curves_are_keys || roles->titles->len > 1)
         return;
 
     for (guint c = 0; c < chart->curves->len; c++) {

@@ -173,7 +173,7 @@ def late_failure():
 
 def source_down():
     run(write("s.ini", (MULTICAST + "[failure f];kind = crash;nodes = 0;at = 2 s;").replace(";", "\n")), "-j", 1)
-    opening = re.search(r"\n(Figure 2 .*)", report("md"))[1]
+    opening = re.search(r"\n(Figure\s2 .*)", report("md"))[1]
     check("source down" in one_line(opening), "the text says why there is no delivery ratio", opening)
 
 
