@@ -83,7 +83,8 @@ for link in sim/docs/details/corrections.md#{100,0{2..9}0,supplied-defaults} \
     outcome $? "a saved link to $link leads to the archive"
 done
 
-awk '/^### / && !/^### Repeat (the runs|only the command)$/ || /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
+awk '/^### / && !/^### Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
+     /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
      END { exit found }' sim/docs/details/corrections.md
 outcome $? "each correction says what to repeat, and begins with a key or a command"
 
