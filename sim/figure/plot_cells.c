@@ -54,6 +54,8 @@ static char *take_common_start(char **labels, const char *fallback)
 char **plot_metric_names(char **metrics, bool of_misses, char **subject)
 {
     guint count = g_strv_length(metrics);
+    g_assert(count > 1);
+
     g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
     for (guint i = 0; i < count; i++)
         labels[i] = of_misses ? axis_misses_noun(metrics[i]) : noun_of(metrics[i]);

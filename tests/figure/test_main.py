@@ -77,7 +77,8 @@ lines = on_terminal()
 equal(files(lines)[0], "interruption", "a crash in mid-stream is shown over time")
 check("receivers" in lines[0], "the list says what the main figure shows", lines[0])
 equal(sorted(files(lines)), sorted(path.stem for path in Path("out/plots").glob("*.svg")), "it names each figure once")
-check(len(lines) <= 4 < len(files(lines)), "and the others in a few lines", "\n".join(lines))
+check(len(lines) == len(files(lines)) and all(len(line.split()) > 1 for line in lines), "and what the others show",
+      "\n".join(lines))
 equal(files([text("plot", "out")])[0], "summary", "a pipe keeps its order")
 
 for sections, answer, main, what in [
