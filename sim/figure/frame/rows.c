@@ -65,6 +65,17 @@ PlotSheet *rows_sheet_new(double width, double height)
                           "row\ty\tvalue\tlow\thigh\tinner low\tinner high\tin words\tshare or parts");
 }
 
+/* Words in place of a value can extend into their empty row, so that stacked panels keep the same width. */
+static bool words_use_row(const FrameRows *rows, const FrameRow *row)
+{
+    return isnan(row->value) && !row->more && !rows->sides[0];
+}
+
+static double words_room(const FrameRows *rows, const FrameRow *row, const Columns *room)
+{
+    return words_use_row(rows, row) ? frame_width(row->words) : room->words;
+}
+
 /* Sets the left side and the width of the panel. */
 static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, FrameBox *box)
 {
@@ -78,7 +89,7 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
 
         room.names = fmax(room.names, frame_width(row->name));
         room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
-        room.words = fmax(room.words, frame_width(row->words));
+        room.words = fmax(room.words, frame_width(words_use_row(rows, row) ? "00.0" : row->words));
     }
 
     room.words = fmin(room.words, WORDS_SHARE_MAX * sheet->width);
@@ -144,8 +155,9 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
 
     frame_text(sheet, box->left - PANEL_GAP, top + (step - frame_height(row->name, room->names)) / 2, room->names,
                FRAME_RIGHT, look, row->name);
-    frame_text(sheet, right, top + (step - frame_height(row->words, room->words)) / 2, room->words, FRAME_RIGHT,
-               FRAME_INK, row->words);
+    double width = words_room(rows, row, room);
+    frame_text(sheet, right, top + (step - frame_height(row->words, width)) / 2, width, FRAME_RIGHT, FRAME_INK,
+               row->words);
     if (row->more)
         frame_word(sheet, right - room->words - COLUMN_GAP, top + step / 2, FRAME_RIGHT, FRAME_INK, row->more);
 
@@ -200,7 +212,7 @@ static double least_height(const PlotSheet *sheet, const FrameRows *rows, const 
         const FrameRow *row = row_at(rows, i);
         least = fmax(least, frame_height(row->name, row->words ? room->names : paper) + TEXT_PADDING);
         if (row->words)
-            least = fmax(least, frame_height(row->words, room->words) + TEXT_PADDING);
+            least = fmax(least, frame_height(row->words, words_room(rows, row, room)) + TEXT_PADDING);
     }
     return least;
 }
