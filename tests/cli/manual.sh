@@ -52,8 +52,8 @@ for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
     PATH=$path
 done
 
-if [ -d "$scratch/how-do-i" ]; then
-    [ "$(head -c 4 "$scratch/how-do-i/results/first/plots/survivors.pdf")" = %PDF ]
+if [ -d "$scratch/figures" ]; then
+    [ "$(head -c 4 "$scratch/figures/results/first/plots/slowest.pdf")" = %PDF ]
     outcome $? "the reader's own figure is a PDF"
 fi
 
