@@ -37,8 +37,21 @@ for what, rows, wanted in [
     ("the points of a grid", '"[0, 0]","[0, 1]"\n"[0, 1]","[1, 1]"\n', (3, 2)),
     ("a name with a comma", 'Paris,"Paris, Texas"\nRome,Paris\n', (3, 2)),
     ("a name with a blank", "York,New York\nLeeds,York\n", (3, 2)),
+    ("a name of two other names", "Anna,Maria\nMaria,Anna Maria\n", (3, 2)),
+    ("networks that are named after their routers", "a,a|b\nb,a|b\nb,b|c\nc,b|c\n", (5, 4)),
+    ("a name in brackets", "ann,bob\nbob,[unknown user]\n", (3, 2)),
+    ("another node's name in brackets", "ann,bob\nbob,[ann]\n", (3, 2)),
+    ("points around a hub", 'hub,"[0, 1]"\nhub,"[1, 0]"\nhub,"[1, 1]"\n', (4, 3)),
+    ("leaves around a hub", 'hub,"[a, b, c]"\n', (4, 3)),
+    ("a list beside a single peer", 'a,"[b, c]"\nb,c\n', TRIANGLE),
+    ("listed names with a hyphen", "n-1,[n-2 n-3]\nn-2,[n-3]\n", TRIANGLE),
+    ("a missing list is no node", 'a,"[b, c]"\nb,null\nc,null\n', (3, 2)),
 ]:
     equal(size(write("net.csv", "source,target\n" + rows)), wanted, what)
+
+equal(size(write("net.csv", "node,peers\na,b;c\nb,a;c\nc,a;b\n")), TRIANGLE, "the title peers is no node")
+says(0, "'b;c' is read as one node", "a doubt gets a note", "topology",
+     write("net.csv", "source,target\na,b;c\nb,d;e\n"))
 
 grid = [{"source": [0, 0], "target": [0, 1]}, {"source": [0, 1], "target": [1, 1]}]
 equal(size(write("net.json", json.dumps(grid))), (3, 2), "the points of a grid in JSON")

@@ -64,6 +64,11 @@ static bool is_header(Sheet *table)
     if (table->width > 2) return table->rows < 2 || !occurs(table, 1, 2, 2, sheet_cell(table, 0, 2));
     g_autofree char *key = title_key(a, false);
     if (strcmp(key, "source") == 0 || strcmp(key, "from") == 0 || strcmp(key, "src") == 0) return true;
+
+    const char *lists = "peers|neighbors|neighbours";
+    if (title_match(a, lists) > TITLE_PART || title_match(b, lists) > TITLE_PART)
+        return true;
+
     size_t stem = strlen(a) - 1;            /* such as "Knoten 1" and "Knoten 2" */
     if (table->rows > 2 && *a && stem > 2 && strlen(b) == stem + 1 && strncmp(a, b, stem) == 0 &&
         strchr("1Aa", a[stem]) && b[stem] == a[stem] + 1 && strncmp(a, sheet_cell(table, 1, 0), stem) != 0)

@@ -210,6 +210,9 @@ static bool read_links(Draft *draft, JsonArray *links, Naming naming)
     bool lists_are_names = has_lists_at_both_ends(draft, links);
     for (guint i = 0; i < json_array_get_length(links); i++)
         if (!read_link(draft, links, i, naming, lists_are_names)) return false;
+
+    if (draft->links.count > json_array_get_length(links))
+        draft_note(draft, "a list at the end of a link is read as several nodes, with a link for each");
     return true;
 }
 

@@ -60,60 +60,96 @@ static void add_items(GPtrArray *peers, const char *cell, const char *separators
     }
 }
 
-/* Names can have brackets too: the points [0, 1] of a grid, which both columns then have, or the address [::1]. */
-static bool has_bracketed_lists(const Sheet *table, guint owners, guint column)
-{
-    bool found = false;
-    for (guint row = 0; row < table->rows; row++) {
-        if (has_brackets(sheet_cell(table, row, owners)))
-            return false;
+/* ---- lists or names? ---- */
 
-        const char *cell = sheet_cell(table, row, column);
-        found |= has_brackets(cell) && (strpbrk(cell, ",;'\"") || !strpbrk(cell, ":-"));
-    }
-    return found;
-}
+typedef struct {
+    Sheet *table;
+    guint owners, column;
+    GHashTable *names; /* of the owners */
+} PeerColumn;
 
-/* Names can have a separator too, as "Paris, Texas" has.  So no owner may have it, and most items must be owners. */
-static bool has_plain_lists(const Sheet *table, guint owners, guint column, const char *separator)
+/* What the cells of a column would give as lists of one form. */
+typedef struct {
+    guint plain;         /* cells with a name that does not have this form */
+    guint lists;         /* cells that have it, with no item or several */
+    guint items, known;  /* of all cells that have it; a known item is an owner */
+    const char *example; /* the first list */
+} Survey;
+
+/* An empty separator stands for brackets. */
+static bool has_form(const char *cell, const char *separator)
 {
-    if (column_has_any(table, owners, separator))
+    if (!*separator)
+        return has_brackets(cell);
+    if (!strpbrk(cell, separator))
         return false;
-
-    g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
-    for (guint row = 0; row < table->rows; row++) {
-        const char *cell = sheet_cell(table, row, column);
-        bool is_number = g_ascii_isdigit(*cell) && strpbrk(cell, separator) &&
-                         g_regex_match_simple("^[0-9]+([, ][0-9]{3}|,0+)$", cell, G_REGEX_RAW, 0);
-        if (strpbrk(cell, separator) && !is_number)
-            add_split_items(items, cell, separator);
-    }
-
-    g_autoptr(GHashTable) names = sheet_column_set(table, 0, owners);
-    guint known = 0;
-    for (guint i = 0; i < items->len; i++)
-        known += g_hash_table_contains(names, items->pdata[i]);
-    return 2 * known > items->len;
+    return !g_ascii_isdigit(*cell) || !g_regex_match_simple("^[0-9]+([, ][0-9]{3}|,0+)$", cell, G_REGEX_RAW, 0);
 }
 
-/* Returns "" for lists in brackets, and NULL if the column has no lists. */
-static const char *find_separator(const Sheet *table, guint owners, guint column)
+/* Finds nothing if an owner has this form too, as the points [0, 1] of a grid or "Paris, Texas" have. */
+static Survey survey_cells(const PeerColumn *peers, const char *separator)
 {
-    static const char *const separators[] = { ";", "|", ",", " " };
-    if (!column_has_any(table, column, "[{;|, "))
-        return NULL;
-    if (has_bracketed_lists(table, owners, column))
-        return "";
+    Survey survey = { 0 };
+    for (guint row = 0; row < peers->table->rows; row++) {
+        if (has_form(sheet_cell(peers->table, row, peers->owners), separator))
+            return (Survey){ 0 };
 
-    for (size_t i = 0; i < G_N_ELEMENTS(separators); i++)
-        if (column_has_any(table, column, separators[i]) && has_plain_lists(table, owners, column, separators[i]))
+        const char *cell = sheet_cell(peers->table, row, peers->column);
+        if (!has_form(cell, separator)) {
+            survey.plain += !cell_is_missing(cell);
+            continue;
+        }
+
+        g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
+        add_items(items, cell, separator);
+        survey.items += items->len;
+        for (guint i = 0; i < items->len; i++)
+            survey.known += g_hash_table_contains(peers->names, items->pdata[i]);
+
+        survey.lists += items->len != 1;
+        if (survey.lists && !survey.example)
+            survey.example = cell;
+    }
+    return survey;
+}
+
+/* Names such as [deleted], "Anna Maria" or r1|r2 look like lists, so one sign is not enough. */
+static bool shows_lists(const PeerColumn *peers, const Survey *survey, const char *separator)
+{
+    bool has_row_per_owner = g_hash_table_size(peers->names) == peers->table->rows;
+    if (*separator)
+        return 2 * survey->known > survey->items && (*separator == ';' || (has_row_per_owner && survey->lists > 1));
+    if (survey->plain)
+        return survey->known && survey->lists;
+    return survey->known || (survey->lists && has_row_per_owner);
+}
+
+/* Returns "" for lists in brackets.  Returns NULL if the column has names, with a note if that is in doubt. */
+static const char *find_separator(const PeerColumn *peers)
+{
+    static const char *const separators[] = { "", ";", "|", ",", " " };
+    const char *doubtful = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(separators); i++) {
+        Survey survey = survey_cells(peers, separators[i]);
+        if (shows_lists(peers, &survey, separators[i]))
             return separators[i];
+
+        if (!doubtful && (*separators[i] != ' ' || 2 * survey.known > survey.items))
+            doubtful = survey.example;
+    }
+
+    if (doubtful)
+        sheet_note(peers->table, "'%s' is read as one node; if it means several, write a row for each", doubtful);
     return NULL;
 }
 
 GPtrArray *peer_lists_expand(Sheet *table, guint owners, guint column, GPtrArray *nodes)
 {
-    const char *separator = find_separator(table, owners, column);
+    if (!column_has_any(table, column, "[{;|, "))
+        return NULL;
+
+    g_autoptr(GHashTable) names = sheet_column_set(table, 0, owners);
+    const char *separator = find_separator(&(PeerColumn){ table, owners, column, names });
     if (!separator)
         return NULL;
 
@@ -121,7 +157,9 @@ GPtrArray *peer_lists_expand(Sheet *table, guint owners, guint column, GPtrArray
     g_autofree guint *copies = g_new(guint, table->rows);
     for (guint row = 0; row < table->rows; row++) {
         guint before = peers->len;
-        add_items(peers, sheet_cell(table, row, column), separator);
+        const char *cell = sheet_cell(table, row, column);
+        if (!cell_is_missing(cell) || g_hash_table_contains(names, cell))
+            add_items(peers, cell, separator);
         copies[row] = peers->len - before;
 
         if (*sheet_cell(table, row, owners))
