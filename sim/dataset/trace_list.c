@@ -364,7 +364,7 @@ static bool lists_incidents(const Sheet *table)
 }
 
 /* Returns a column such as `severity` that says "outage" in all rows; SHEET_NONE if there is none.  A column such as
- * `end_reason` tells how an uptime has ended. */
+ * `end_reason` or `scenario` can say so beside uptimes. */
 static guint find_outage_column(const Sheet *table)
 {
     static const char *const words[] = { "outage", "downtime", NULL };
@@ -372,7 +372,10 @@ static guint find_outage_column(const Sheet *table)
         guint row = 0;
         while (row < table->rows && is_among(sheet_cell(table, row, c), words))
             row++;
-        if (row == table->rows && !title_match(table->titles[c], ENDING_TITLES "|ended|reason|cause"))
+
+        bool grades_row = title_match(table->titles[c], "severity|impact|level|category|class|classification") &&
+                          !title_match(table->titles[c], ENDING_TITLES "|ended|reason|cause");
+        if (row == table->rows && grades_row)
             return c;
     }
     return SHEET_NONE;
@@ -391,7 +394,7 @@ static void pass_over_row_ids(List *list)
     for (guint c = 0; c < table->width; c++) {
         int rank = title_match(table->titles[c], "node|host|machine|device|server|resource|resourcename|service|"
                                                  "servicename|component|componentname");
-        if (rank > best) {
+        if (rank > best && !title_match(table->titles[c], "type|kind|class|group|count")) {
             best = rank;
             list->at[NODE] = c;
         }
@@ -402,13 +405,26 @@ static void pass_over_row_ids(List *list)
         sheet_role(table, of_sessions[i].what, list->at[i]);
 }
 
+/* True if the times have titles such as `started`, and table(…) does not declare them as uptimes. */
+static bool has_undeclared_periods(const List *list)
+{
+    const TableSource *source = &list->table.source;
+    return list->of_sessions == of_periods && !table_source_value(source, "start") &&
+           !table_source_value(source, "end");
+}
+
+static bool are_resolved(const List *list)
+{
+    return has_undeclared_periods(list) && title_match(list->table.titles[list->at[END]], "resolved");
+}
+
 /* Both sessions and incidents have the titles `started` and `ended`, so the name of the file tells them apart. */
 static bool file_says_outage(const List *list)
 {
     const Sheet *table = &list->table;
     g_autofree char *name = g_path_get_basename(table->text->file);
-    return list->of_sessions == of_periods && !table_source_value(&table->source, "start") &&
-           !table_source_value(&table->source, "end") && title_match(name, "outages|downtimes|incidents");
+    return has_undeclared_periods(list) && title_match(name, "outages|downtimes|incidents") &&
+           !title_match(name, "uptime|uptimes|sessions");
 }
 
 static bool title_says_outage(const List *list)
@@ -451,7 +467,7 @@ static RowStates find_states(List *list)
 
     list->at[STATE] = find_outage_column(table);
     if (list->at[STATE] == SHEET_NONE)
-        return file_says_outage(list) ? ROWS_DOWN : ROWS_UP;
+        return are_resolved(list) || file_says_outage(list) ? ROWS_DOWN : ROWS_UP;
 
     pass_over_row_ids(list);
     sheet_role(table, "event", list->at[STATE]);

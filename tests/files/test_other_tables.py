@@ -32,6 +32,10 @@ DATES = "{},source\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00
 for what, name, table, shown in [
     ("a column that always says outage", "log.csv", SEVERITIES.format("Severity"), "up 80 %"),
     ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), "read as uptimes"),
+    ("the name of an experiment", "log.csv", SEVERITIES.format("Scenario"), "read as uptimes"),
+    ("a type names no node", "log.csv", SEVERITIES.format("Severity").replace("Name", "Type"), "up 90 %"),
+    ("periods that are resolved", "log.csv", DATES.format("started,resolved"), "up 80 %"),
+    ("periods between outages", "uptime_between_outages.csv", DATES.format("started,ended"), "up 20 %"),
     ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), "up 80 %"),
     ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
     ("a start and an end are uptimes in any file", "outages.csv", DATES.format("start,end"), "up 20 %"),
