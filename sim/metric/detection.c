@@ -38,15 +38,15 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names,
     { "detection_ms detection_min_ms detection_max_ms detection_first_ms detected_share", METRIC_NEEDS,
-      "a crash, and nodes that detect it, as with repair = grandparent in [protocol], or detector = heartbeat in "
-      "[overlay]" },
+      "a crash, and nodes that detect it, as with detector = heartbeat in [overlay], or a tree with repair = "
+      "grandparent in [protocol]" },
     { "detections false_suspicions false_victims", METRIC_NEEDS,
-      "nodes that detect failures, as with repair = grandparent in [protocol], or detector = heartbeat in "
-      "[overlay]" },
+      "nodes that detect failures, as with detector = heartbeat in [overlay], or a tree with repair = grandparent in "
+      "[protocol]" },
     { "repairs", METRIC_NEEDS,
-      "a protocol that replaces failed neighbors, as with repair = grandparent in [protocol]" },
+      "a protocol that replaces failed neighbors, as with kind = tree and repair = grandparent in [protocol]" },
     { "repair_ms repair_max_ms", METRIC_NEEDS,
-      "a crashed neighbor that is replaced, as with repair = grandparent in [protocol]" },
+      "a crashed neighbor that is replaced, as with kind = tree and repair = grandparent in [protocol]" },
     { "detector_messages detector_messages_per_node_s detector_bytes_per_node_s", METRIC_NEEDS,
       "detector = heartbeat or detector = swim in [overlay]" })
 

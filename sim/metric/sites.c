@@ -19,9 +19,12 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names, { "site_bytes", METRIC_NEEDS, "sites, such as sites = 4 in [network]" },
-             { "site_upload_use_max", METRIC_NEEDS, "sites with a limit, such as site-upload = 1 Gbit/s in [network]" },
+             { "site_upload_use_max", METRIC_NEEDS,
+               "a stream of at least 2 s and five publications, and sites with a limit, such as sites = 4 and "
+               "site-upload = 1 Gbit/s in [network]" },
              { "site_download_use_max", METRIC_NEEDS,
-               "sites with a limit, such as site-download = 1 Gbit/s in [network]" })
+               "a stream of at least 2 s and five publications, and sites with a limit, such as sites = 4 and "
+               "site-download = 1 Gbit/s in [network]" })
 
 METRIC_TEXTS(names, { "site_bytes site_upload_use_max site_download_use_max", METRIC_SUMMARY, SUMMARY_IF_MEASURED },
              { "site_upload_use_max site_download_use_max", METRIC_PEAK_LOAD_OF, "site link" })

@@ -12,6 +12,8 @@
     " from the first to the last publication, in whole burst periods, divided by its capacity; " which \
     " over the nodes that have this limit; it can exceed 100 %"
 
+#define STREAM_AND "a stream of at least 2 s and five publications, and "
+
 static const MetricName names[] = {
     { "overloaded_nodes", "nodes", "overloaded nodes", BETTER_LOWER, 0,
       "nodes with a saturated link or processor that drops less than 1 %; counted only if a backlog keeps growing, or "
@@ -29,13 +31,13 @@ static const MetricName names[] = {
 
 METRIC_TEXTS(names,
              { "overloaded_nodes overflowing_nodes", METRIC_NEEDS,
-               "a stream, and a limit in [network], such as upload = 10 Mbit/s" },
+               STREAM_AND "a limit in [network], such as upload = 10 Mbit/s" },
              { "upload_use_max upload_use_mean", METRIC_NEEDS,
-               "a limit of the uplink in [network], such as upload = 10 Mbit/s" },
+               STREAM_AND "a limit of the uplink in [network], such as upload = 10 Mbit/s" },
              { "download_use_max download_use_mean", METRIC_NEEDS,
-               "a limit of the downlink in [network], such as download = 10 Mbit/s" },
+               STREAM_AND "a limit of the downlink in [network], such as download = 10 Mbit/s" },
              { "processor_use_max processor_use_mean", METRIC_NEEDS,
-               "a limit of the processor in [network], such as processing = 1 ms" })
+               STREAM_AND "a limit of the processor in [network], such as processing = 1 ms" })
 
 METRIC_TEXTS(names, { "upload_use_max download_use_max", METRIC_PEAK_LOAD_OF, "access link" },
              { "processor_use_max", METRIC_PEAK_LOAD_OF, "processor" },

@@ -82,6 +82,20 @@ static void check_choice(const Keys *keys, const char *key, const char *text, co
     keys_fault(keys, key, "unknown value '%s'%s", text, hint);
 }
 
+static void check_quantity(const Keys *keys, const char *name)
+{
+    g_auto(GStrv) quantities = quantity_names();
+    if (g_strv_contains((const char *const *)quantities, name))
+        return;
+
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (char **quantity = quantities; *quantity; quantity++)
+        g_ptr_array_add(names, *quantity);
+
+    g_autofree char *hint = metric_hint(name, names);
+    keys_fault(keys, "x", "unknown value '%s'%s", name, hint);
+}
+
 /* True if `x` is a distribution such as cdf(latency). */
 static bool is_distribution(const Config *plot)
 {
@@ -133,9 +147,8 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     if (function && plot_check_runs(keys, function, inner))
         return;
     if (function) {                     /* a distribution such as cdf(latency) */
-        g_auto(GStrv) quantities = quantity_names();
         check_choice(keys, "x", function, look_forms);
-        check_choice(keys, "x", inner, (const char *const *)quantities);
+        check_quantity(keys, inner);
         return;
     }
     g_autoptr(GPtrArray) names = g_ptr_array_new();

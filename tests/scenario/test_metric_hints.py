@@ -17,8 +17,9 @@ def offered(file, name):
     return re.findall(r"\w+_\w+", errors.partition(";")[2])
 
 
-for typed, meant in [("worst_stall", "delivery_gap_max_ms"), ("max_upload", "upload_use_max"), ("hop_count", "hops_mean"),
-                     ("loss_ratio", "delivery_ratio"), ("p95", "latency_p99_ms"), ("latncy_max_ms", "latency_max_ms")]:
+for typed, meant in [("worst_stall", "delivery_gap_max_ms"), ("max_upload", "upload_use_max"),
+                     ("hop_count", "hops_mean"), ("loss_ratio", "delivery_ratio"), ("p95", "latency_p99_ms"),
+                     ("latncy_max_ms", "latency_max_ms")]:
     names = offered(scenario(""), typed)
     check(meant in names and len(names) <= 5 and "rpc_" not in str(names), f"{typed} leads to {meant}", names)
 
@@ -33,8 +34,10 @@ def screen(metric):
     return " ".join(banyan("run", scenario(""), "-o", "plain", "--metric", metric).stdout.split())
 
 
-for metric, section, line in [("path_length", "record", "shape = yes"), ("fifo_violations", "record", "guarantees = yes"),
-                              ("upload_use_max", "network", "upload = 10 Mbit/s"), ("site_bytes", "network", "sites = 4"),
+for metric, section, line in [("path_length", "record", "shape = yes"),
+                              ("fifo_violations", "record", "guarantees = yes"),
+                              ("upload_use_max", "network", "upload = 10 Mbit/s"),
+                              ("site_bytes", "network", "sites = 4"),
                               ("retransmissions", "protocol", "over = connection"),
                               ("detector_messages", "overlay", "detector = heartbeat")]:
     shown = screen(metric)
@@ -42,6 +45,15 @@ for metric, section, line in [("path_length", "record", "shape = yes"), ("fifo_v
     check(line in shown and f"[{section}]" in shown and value is not None, f"{metric} needs {line}", (shown, value))
 
 check("mesh-pull" in screen("request_timeouts"), "a metric of other protocols names them")
+
+says(2, "upload_use", "a wrong quantity is searched like a metric", "check", scenario("[plot p] x = rank(upload)"))
+says(0, "five publications", "a limit is not all that a utilization needs", "run", "-o", "single", "--metric",
+     "upload_use_max", scenario("[network] upload = 10 Mbit/s; [workload w] publications = 1"))
+
+CHURN = "[overlay] nodes = 8; [failure f] kind = churn; session = exponential(20 s); downtime = 1 s"
+shown = " ".join(banyan("run", scenario(CHURN), "-o", "churn", "--metric", "interruption_ms").stdout.split())
+check("not mid-stream" in shown and "at = 5 s" in shown and "interruption_ms" in metrics(CHURN + "; at = 5 s"),
+      "churn from the start gets the line that gives it an interruption", shown)
 
 run(scenario(""))
 with closing(sqlite3.connect("out/results.db")) as db, db:

@@ -34,7 +34,7 @@ static bool is_of_other_protocols(const Ini *settings, const char *metric)
     return !kind || !g_strv_contains((const char *const *)owners, kind);
 }
 
-static bool is_newer_than_results(const Samples *samples, const char *metric)
+bool results_predate(const Samples *samples, const char *metric)
 {
     g_autofree char *version = database_meta(samples->db, "version");
     const char *release = column_release(metric);
@@ -54,7 +54,7 @@ static Lack lack_of(const Samples *samples, guint variant, guint point, const ch
     bool is_of_publications = !declares_needs && measure_is_built_in(base) && !model_owns_metric(metric);
     if (is_of_publications && !has_workload(settings))
         return LACKS_WORKLOAD;
-    return is_newer_than_results(samples, base) ? LACKS_RELEASE : LACKS_SETTING;
+    return results_predate(samples, base) ? LACKS_RELEASE : LACKS_SETTING;
 }
 
 static char *lack_text(Lack lack, const char *metric)

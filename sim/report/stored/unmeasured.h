@@ -5,6 +5,9 @@
 
 #define NOT_MEASURED "not measured"
 
+/* True if the results come from a release that did not have the metric. */
+bool results_predate(const Samples *samples, const char *metric);
+
 /* Returns the reason for one row with its remedy, as a clause about the metric, such as "it needs shape = yes in
  * [record]".  Free it. */
 char *unmeasured_reason(const Samples *samples, guint variant, guint point, const char *metric);

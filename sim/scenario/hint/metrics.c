@@ -13,6 +13,7 @@
 #include "scenario/hint/hint.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/quantity.h"
 
 enum { MAX_OFFERED = 5, MAX_WORDS = 8, MAX_SEARCHES = 20 };
 
@@ -88,10 +89,17 @@ static bool has_phrase(const char *text, const char *phrase, bool at_start)
     return at_start ? g_str_has_prefix(whole, part) : strstr(whole, part) != NULL;
 }
 
+/* A quantity of a figure, such as upload_use, shares the synonyms of its maximum. */
+static bool has_synonym(const char *name, const char *typed)
+{
+    const Quantity *quantity = quantity_find(name);
+    return metric_has_synonym(quantity && quantity->most ? quantity->most : name, typed);
+}
+
 static int phrase_fit(const char *name, const char *typed)
 {
     enum { NONE, IN_NAME, STARTS_LABEL, STARTS_NAME, SAME };
-    if (synonyms_contain(name, typed) || metric_has_synonym(name, typed))
+    if (synonyms_contain(name, typed) || has_synonym(name, typed))
         return SAME;
     if (has_phrase(name, typed, true))
         return STARTS_NAME;

@@ -284,7 +284,8 @@ static char *same_nodes_text(const Vocabulary *words, const char *word, const En
     g_autofree char *value = error_text(swept && *swept ? *swept : entry->value);
     bool is_number = *value && !value[strspn(value, "0123456789")];
 
-    if (members && members->type == PARAM_MEMBERS && synonyms_contain("nodes node ids id range", word)) {
+    bool means_nodes = synonyms_contain("nodes node ids range", word) || (g_str_equal(word, "id") && is_number);
+    if (members && members->type == PARAM_MEMBERS && means_nodes) {
         if (!is_number)
             return g_strdup_printf("unknown key; write members = %s", value);
         return g_strdup_printf("unknown key; write members = %s..%s for node %s, or members = %s for so many "
