@@ -126,6 +126,7 @@ const KeySynonyms key_synonyms[] = {
     { "overlay", "k-out", "degree", "peers picks outbound out-degree" },
     { "overlay", "k-out", "nearest", "near close closest nearby local proximity" },
     { "overlay", "kademlia", "k", "bucket bucket-size" },
+    { "overlay", "kary-tree", "parents", "feeds upstreams num-parents backup-parents standby redundancy" },
     { "overlay", "multi-tree", "trees", "stripes" },
     { "overlay", "watts-strogatz", "rewiring", "p beta probability rewire" },
 
@@ -149,6 +150,7 @@ const KeySynonyms key_synonyms[] = {
     { "protocol", "mesh-pull", "requests", "pipeline parallel outstanding" },
     { "protocol", "tree", "recover",
       "retransmit retransmission retransmissions resend nack arq reliable recovery retries" },
+    { "protocol", "tree", "failback", "switchback revert revertive preempt rebalance return restore" },
     { "protocol", "tree", "prune", "pruning pruned graft" },
     { "protocol", "tree", "relay", "leaf receive-only" },
     { "protocol", "tree", "buffer", "history cache" },
@@ -250,6 +252,8 @@ const WordAdvice word_advice[] = {
 
     { "overlay", "erdos-renyi", "set 'degree' to the link probability times (nodes - 1)", "p probability density" },
     { "overlay", "file", "the file decides the number of nodes, so remove this key", "nodes" },
+    { "overlay", "k-out", "for nodes that accept no connections, see scenarios/plug-ins/nat.ini",
+      "nat reachable outbound-only" },
     { "overlay", "kary-tree", "the depth follows from 'nodes' and 'arity'", "depth height levels" },
 
     { "protocol", "flood", "use kind = managed-flood, where a node waits for 'hold' before it forwards",

@@ -48,6 +48,15 @@ def like_with_like():
     says(0, "to compare with", "a plan without a pair gets a note", *VERIFY, "--set=scenario.run-on=sockets")
 
 
+def failback() -> None:
+    """Node 2 moves to the root while node 1 is down, and is back below node 1 before the publication."""
+    scenario("drain = 500 ms", "tree\nrepair = grandparent\nmax-degree = 0\nheartbeat = 100 ms\ntimeout = 700 ms",
+             "publications = 1\n[failure f]\nkind = crash\nnodes = 1\nat = 100 ms\nrecover-after = 1.5 s")
+    for interval, hops in ("off", 1), ("100 ms", 2):
+        banyan(*VERIFY, "--set=overlay.nodes=3", "--set=workload.w.start=3 s", f"--set=protocol.failback={interval}")
+        equal(values("hops_max"), {"simulated": hops, "measured": hops}, f"failback = {interval} on sockets")
+
+
 def burst_over_tcp():
     scenario("drain = 2 s", workload="publications = 200\ninterval = 0 s\nsize = 60 kB")
     banyan(*VERIFY, "--set=scenario.transport=tcp")
@@ -110,6 +119,7 @@ def separate_compilations():
 
 
 like_with_like()
+failback()
 burst_over_tcp()
 agents()
 separate_compilations()

@@ -19,6 +19,9 @@ static const char *const hints[][2] = {
     { "gossipsub/opportunistic-peers", "protocol.scores=yes;protocol.opportunistic-threshold=1000;"
                                        "protocol.opportunistic-heartbeats=1" },
     { "tree/prune", "protocol.recover=no;group.g.members=0..3;workload.w.group=g" },
+    { "/failback", "protocol.repair=grandparent;protocol.join=given;failure.r.kind=crash;failure.r.nodes=1..3;"
+                   "failure.r.recover-after=5 s" },
+    { "kary-tree/parents", "workload.w.source=0" },
     { "group/downtime", "group.g.session=1 s" },
     { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
     { "publish/burst", WORKLOAD_BURSTS },

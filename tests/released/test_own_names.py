@@ -76,6 +76,29 @@ def beside_built_in_kinds() -> None:
     check("recover-after applies only to the plug-in" in said, "which a link cut does not take", said)
 
 
+def beside_trees() -> None:
+    """The built-in keys of these names would refuse both values."""
+    plugin = "--plugin", write("mine.py", """import banyan
+class Fan(banyan.Graph):
+    parents: int = 1
+    def links(self):
+        return [(max(node - self.parents, 0), node) for node in range(1, self.nodes)]
+class Direct(banyan.Protocol):
+    failback: int = 0
+    def publish(self, publication):
+        for node in range(1, self.failback + 1):
+            self.send(node, publication)
+    def receive(self, sender, publication):
+        self.deliver(publication)
+""")
+    run(f"{BASE}{FLOOD}[overlay]\nnodes = 10\nparents = 5\n[variant own]\noverlay.kind = fan\n"
+        "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 2\n", *plugin)
+    equal((values("hops_max", "own"), values("messages", "tree")), ([2], [9]), "parents is not for a kary-tree")
+
+    run(f"{BASE}{RING}[protocol]\nfailback = 3\n[sweep]\nprotocol.kind = direct, tree, tree-mesh\n", *plugin)
+    equal(values("deliveries"), [3, 9, 9], "failback is not for the built-in trees")
+
+
 def built_in_kinds_keep_their_keys() -> None:
     own = f"{BASE}{FLOOD}[overlay]\nkind = own\nnodes = 10\n"
     run(f"{own}directed = 2\n[variant own]\n[variant file]\noverlay.kind = file\noverlay.path = back.dot\n"
@@ -131,6 +154,7 @@ for source, library in ("own_names.c", "own.so"), ("own_recovery.c", "recovery.s
     subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/contract-13/include", *GLIB,
                     f"{HERE}/cases/{source}", "-o", library], check=True)
 write("back.dot", "digraph { 0 -> 1; 2 -> 1 }")
-for test in own_keys, beside_built_in_kinds, built_in_kinds_keep_their_keys, own_metrics, own_nodes, stored_results:
+for test in (own_keys, beside_built_in_kinds, beside_trees, built_in_kinds_keep_their_keys, own_metrics, own_nodes,
+             stored_results):
     test()
 end()

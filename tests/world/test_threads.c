@@ -19,6 +19,12 @@
     "\n[workload w]\nkind = publish\nsource = random-up\nstart = 2 s\ninterval = 20 ms\npublications = 12\n" \
     "size = 10 kB\n[failure churn]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(1 s)\n"
 
+#define RESTARTED_TREE \
+    "[scenario]\nduration = 5 s\n[network]\nlatency = uniform(20 ms, 60 ms)\nloss = 1 %\n" CHURN "spare = source\n" \
+    "[workload w]\nkind = publish\ninterval = 50 ms\npublications = 80\n" \
+    "[overlay]\nkind = kary-tree\narity = 4\nnodes = 300\n"
+#define FAILBACK "heartbeat = 100 ms\nretry = 200 ms\nmax-degree = 5\nfailback = 300 ms\n"
+
 typedef struct { const char *name, *text; } Case;
 
 static const Case cases[] = {
@@ -46,6 +52,9 @@ static const Case cases[] = {
     { "instant", "[scenario]\nduration = 20 s\n[network]\nlatency = 1 s\n[overlay]\nkind = random-regular\n"
       "degree = 6\nnodes = 300\n[protocol]\nkind = gossip\nmode = pull\nclock = synchronous\ninterval = 1 s\n"
       "[workload w]\nkind = publish\npublications = 10\n[failure away]\nkind = crash\nat = 5 s\nfraction = 30 %\nrecover-after = 1 s\n" },
+    { "failback", RESTARTED_TREE "[protocol]\nkind = tree\nrepair = grandparent\nrecover = yes\n" FAILBACK },
+    { "standby", RESTARTED_TREE "parents = 2\n[protocol]\nkind = tree\nrepair = neighbor\n" FAILBACK },
+    { "two_feeds", RESTARTED_TREE "parents = 2\n[protocol]\nkind = flood\n" },
     /* The threads share the cache of shortest paths between routers. */
     { "routers", "[network]\nlatency = barabasi-albert(500, 2, uniform(1 ms, 4 ms))\naccess = 10 ms\n" FLOOD PUBLICATIONS },
     { "links", "[network]\nlatency = uniform(10 ms, 50 ms)\n" FLOOD PUBLICATIONS

@@ -26,9 +26,9 @@ static void note_no_spare_links(Node *self)
         return;
 
     state->noted_spare = true;
-    const char *remedy = "Use a mesh such as random-regular, or repair = grandparent, which adds links";
+    const char *remedy = "Use a mesh such as random-regular, a kary-tree with parents = 2, or repair = grandparent, which adds links";
     if (node_against(self)) /* no other repair follows arrows */
-        remedy = "Add links to the file";
+        remedy = shared->by_source ? "Add links to the file" : "Use more relays";
     node_note(self, "spare-links",
               "the overlay is a tree, so repair = neighbor has no spare links, and an orphan can only return to its "
               "parent.  %s.",

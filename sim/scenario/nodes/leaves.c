@@ -100,13 +100,46 @@ static bool *fixed_leaves(const Scenario *scenario)
     return scenario_leaves(scenario, sets_of, scenario->nodes);
 }
 
+/* True if a node in exactly these sets is a leaf. */
+static bool is_leaf_in(const Scenario *scenario, uint64_t sets)
+{
+    return part_has_trait(scenario, scenario_protocol_part(scenario, profile_index(scenario->sets, sets)), TRAIT_LEAF);
+}
+
 bool scenario_may_be_leaf(const Scenario *scenario, NodeId node)
 {
     if (!scenario_has_leaves(scenario))
         return false;
 
-    g_autofree bool *is_leaf = fixed_leaves(scenario);
-    return !is_leaf || node >= scenario->nodes || is_leaf[node];
+    const NodeSets *sets = scenario->sets;
+    if (!sets || node >= scenario->nodes)
+        return true;
+
+    uint64_t certain = 0;
+    uint64_t possible = 0;
+    for (uint32_t s = 0; s < sets->count; s++) {
+        const NodeSet *set = &sets->list[s];
+        if (!set->size)
+            continue;
+
+        uint32_t count = 0;
+        g_autofree NodeId *members = fixed_members(scenario, set, &count);
+        bool is_member = set->size == scenario->nodes;
+        for (uint32_t i = 0; members && i < count; i++)
+            is_member |= members[i] == node;
+
+        if (is_member)
+            certain |= UINT64_C(1) << s;
+        else if (!members)
+            possible |= UINT64_C(1) << s;
+    }
+
+    /* The last set with a key decides, so it suffices to try the drawn sets one by one. */
+    bool may_be_leaf = is_leaf_in(scenario, certain);
+    for (uint32_t s = 0; s < sets->count; s++)
+        if (possible >> s & 1)
+            may_be_leaf |= is_leaf_in(scenario, certain | UINT64_C(1) << s);
+    return may_be_leaf;
 }
 
 /* True if overlay_new() gives the overlay of every run; for one that is built by upload, at least its root. */

@@ -161,8 +161,9 @@ static void note_unreachable(World *world)
         g_autofree char *to = remark_node_text(world, example);
         node_note(&world->self, "arrows",
                   "no path along the arrows leads from the source %s to %u of the %u nodes, such as %s.  No protocol "
-                  "can reach them; add links to the file, or use another source.",
-                  from, missing, world->participants.count, to);
+                  "can reach them; %s.",
+                  from, missing, world->participants.count, to,
+                  world->topology->trees ? "publish at the root" : "add links to the file, or use another source");
         return;
     }
 }

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/parents.h"
+
+#include "scenario/effect/effects.h"
+#include "scenario/effect/root.h"
+
+static uint32_t count_of(const Part *overlay, const Param *key)
+{
+    return G_STRUCT_MEMBER(uint32_t, overlay->config, key->offset);
+}
+
+const Param *several_parents_key(const Part *overlay)
+{
+    if (!overlay->config)
+        return NULL;
+
+    for (const Param *key = overlay->variant->params; key && key->type; key++)
+        if (key_is(key, KEY_PARENTS) && count_of(overlay, key) > 1)
+            return key;
+    return NULL;
+}
+
+uint32_t scenario_parents(const Scenario *scenario)
+{
+    const Param *key = several_parents_key(&scenario->overlay);
+    if (!key)
+        return 1;
+
+    Subject overlay;
+    (void)subject_unnamed(scenario, "overlay", &overlay);
+    return setting_applies(&overlay, key) ? count_of(&scenario->overlay, key) : 1;
+}
+
+void parents_check(const Scenario *scenario, const Keys *keys)
+{
+    const Param *key = several_parents_key(&scenario->mesh);
+    if (key)
+        keys_fault(keys, key->name,
+                   "not supported with '%s', which uses the links of its mesh in both directions; use kind = %s, or "
+                   "remove this key",
+                   scenario->overlay.variant->name, scenario->mesh.variant->name);
+
+    key = several_parents_key(&scenario->overlay);
+    g_autofree char *obstacle = key ? root_source_obstacle(scenario) : NULL;
+    if (obstacle)
+        keys_fault(keys, key->name, "with several parents, only the root can publish, but %s", obstacle);
+}
