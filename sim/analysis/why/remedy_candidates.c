@@ -6,6 +6,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
+#include "world/why/failure_handling.h"
 
 enum { LIMITS_MOST = 8 };
 
@@ -31,6 +32,8 @@ static const char *effect_of(KeyFactKind fact, const char *section)
         return "a node requests what it missed";
     case KEY_DETECTS:
         return "a failure is noticed sooner";
+    case KEY_PARENTS:
+        return "a node has one more parent";
     default:
         return g_str_equal(section, "overlay") ? "a node has more neighbors" : "the nodes send more copies";
     }
@@ -65,6 +68,8 @@ static void add_fact(GArray *candidates, const char *section, const Subject *sub
     g_autofree char *value = NULL;
     if (fact->fact == KEY_DETECTS)
         value = format_duration(*(const SimTime *)field / 2);
+    else if (fact->fact == KEY_PARENTS)
+        value = format_number(*(const uint32_t *)field + 1.0);
     else if (param->type == PARAM_SHARE)
         value = *(const double *)field < 1 ? g_strdup("100 %") : NULL;
     else if (param->type != PARAM_COUNT)
@@ -88,7 +93,7 @@ static void add_section(GArray *candidates, const Scenario *scenario, const char
         for (unsigned i = 0; setting_applies(&subject, param) && (fact = key_fact(param, i)); i++) {
             bool answers_failures = fact->fact == KEY_REPAIRS || fact->fact == KEY_DETECTS;
             if (answers_failures ? scenario->failures->len > 0
-                                 : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY)
+                                 : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY || fact->fact == KEY_PARENTS)
                 add_fact(candidates, section, &subject, param, fact);
         }
 }
@@ -233,6 +238,10 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
     add_section(candidates, scenario, "protocol");
     add_section(candidates, scenario, "overlay");
     add_connections(candidates, scenario, column);
+
+    Edit restoring;
+    if (failure_handling_restores(scenario, &restoring))
+        candidate_add(candidates, NULL, KEY_RESTORES, restoring, "a node returns to its initial route");
 
     /* Against other misses, a timer would help only by chance. */
     if (waits_for_timers(column))

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds the parameters of a dynamic overlay that decide how much harm a failure does (KEY_REMEDY).
+/* Finds the parameters that decide how much harm a failure does (KEY_REMEDY, KEY_RESTORES).
  *
  * The failure is still the cause: without it, nothing is missed or late.  So the search for causes ends before it
  * reaches these parameters, and they are tried afterwards. */
@@ -8,3 +8,7 @@
 
 /* Adds them to Why.miss_causes and to the causes of Why.late.  Fails only if the runner does. */
 bool failure_handling_explain(Ablation *ablation, Why *why, GError **error);
+
+/* Finds the change with which the protocol returns to its initial routes.  Returns false if it has none, if it does so
+ * already, or if no failure ends. */
+bool failure_handling_restores(const Scenario *scenario, Edit *remedy);
