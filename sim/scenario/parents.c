@@ -3,6 +3,7 @@
 
 #include "scenario/effect/effects.h"
 #include "scenario/effect/root.h"
+#include "scenario/node_names.h"
 
 static uint32_t count_of(const Part *overlay, const Param *key)
 {
@@ -29,6 +30,12 @@ uint32_t scenario_parents(const Scenario *scenario)
     Subject overlay;
     (void)subject_unnamed(scenario, "overlay", &overlay);
     return setting_applies(&overlay, key) ? count_of(&scenario->overlay, key) : 1;
+}
+
+bool scenario_is_directed(const Scenario *scenario)
+{
+    const OverlayFile *file = scenario_file(scenario);
+    return (file && file->directed) || several_parents_key(&scenario->overlay);
 }
 
 void parents_check(const Scenario *scenario, const Keys *keys)

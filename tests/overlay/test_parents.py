@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Several parents in a kary-tree: against a closed form, and against the same graph from a file."""
 from math import comb, perm, sqrt
+from pathlib import Path
 from statistics import mean, stdev
 
 from by_hand import expect, scenario
@@ -99,6 +100,15 @@ def messages() -> None:
          "why", scenario(TREE + "parents = 1; [failure f] kind = crash; nodes = 1"), "-j1")
 
 
+def choice() -> None:
+    question = write("q.ini", "[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n"
+                     "[overlay]\nkind = kary-tree\narity = 2\nnodes = 7\nparents = 2\n"
+                     "[workload w]\nkind = publish\nsize = 10 kB\n[failure f]\nkind = crash\nnodes = 1\n"
+                     "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n")
+    text("choose", question, "-j1", "-o", "choice")
+    check("repair = neighbor" in Path("choice/chosen.ini").read_text(encoding="utf-8"), "choose finds the standby")
+
+
 def nodes_behind_nat() -> None:
     example = f"{HERE}/../../scenarios/plug-ins/nat"
     text("check", f"{example}.ini", "--plugin", f"{example}.py", "--strict")
@@ -115,5 +125,6 @@ for number in 1, 2, 3:
 costs()
 groups_and_leaves()
 messages()
+choice()
 nodes_behind_nat()
 end()

@@ -59,14 +59,14 @@ static void a_full_parent_hands_over_an_adopted_child(void)
     g_assert_cmpfloat(metric_value(result, "hops_mean"), ==, (3 * 1 + 3 * 2) / 6.0);
 }
 
-/* The link from 1 to 3 loses their messages from 7.525 s on, just when node 1 accepts. */
+/* The link between 1 and 3 is cut at 7.53 s, just when node 1 accepts. */
 static void a_lost_acceptance_is_repeated(void)
 {
     const char *keys = "failback = 4 s;[failure cut];kind = link-cut;links = 1-3;at = 7.525 s;until = 7.535 s";
     g_assert_cmpint(total_hops("9 s", keys), ==, 2 * 1 + 4 * 2);
 }
 
-/* In the chain 0-1-2-3, the strong node 3 takes the only place at the root.  Node 4 is a leaf, so nodes compare limits. */
+/* In the chain 0-1-2-3-4, the strong node 3 takes the only place at the root.  Node 4 is a leaf, so nodes compare limits. */
 static void a_much_stronger_child_stays(void)
 {
     g_autoptr(RunResult) result = run_lines(
@@ -93,7 +93,7 @@ typedef struct {
 } Shape;
 
 #define KARY "kary-tree;arity = 3"
-#define LEAVES "[nodes leaves];members = 15..19;protocol.relay = no"
+#define LEAVES "[nodes leaves];members = 30 %;protocol.relay = no;[nodes root];members = 0..0;protocol.relay = yes"
 #define UPLOADS \
     "[nodes slow];members = all;network.upload = 13 Mbit/s;[nodes fast];members = 0..5;network.upload = 51 Mbit/s"
 
@@ -202,6 +202,21 @@ static void a_return_with_recovery_loses_nothing(void)
     }
 }
 
+/* A node may have `max-degree` children in all, and one more if that is its only child in a tree. */
+static void several_trees_keep_their_common_limit(void)
+{
+    for (uint32_t run = 0; run < 8; run++) {
+        g_autoptr(RunResult) result = run_lines(
+            "[scenario];drain = 1 s;[network];latency = 10 ms;[overlay];kind = multi-tree;trees = 2;arity = 4;nodes = 60;"
+            "[protocol];kind = tree;use = all;repair = root;max-degree = 4;failback = 20 s;"
+            "[workload w];kind = publish;publications = 1;start = 40 s;"
+            "[failure restarts];kind = crash;nodes = 1..59;fraction = 40 %;at = 1 s;recover-after = 6 s;"
+            "[failure crashes];kind = crash;nodes = 1..59;fraction = 20 %;at = 10 s;",
+            run);
+        g_assert_cmpfloat(metric_value(result, "out_degree_max"), <=, 4 + 1);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -212,5 +227,6 @@ int main(int argc, char **argv)
     ADD(a_much_stronger_child_stays);
     ADD(delivery_hops_and_load_return);
     ADD(a_return_with_recovery_loses_nothing);
+    ADD(several_trees_keep_their_common_limit);
     return g_test_run();
 }

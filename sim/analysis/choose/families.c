@@ -36,7 +36,8 @@
     ROW("overlay.keep-alive", "4 protocol.heartbeat")
 
 #define TREE_REPAIR \
-    OPTION("protocol.repair", "none, *backup, grandparent"), \
+    { .key = "protocol.repair", .values = "none, *backup, grandparent", .directed = "none, *neighbor", \
+      .optional = true }, \
     HEARTBEATS, \
     ROW("protocol.retry", "2 H"), \
     ROW_IF("protocol.max-degree", "k + 2", "overlay.kind != upload-tree"), \

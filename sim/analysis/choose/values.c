@@ -9,6 +9,7 @@
 
 #include "analysis/choose/contender.h"
 #include "report/format/measure.h"
+#include "scenario/parents.h"
 #include "scenario/sites.h"
 
 enum {
@@ -239,6 +240,8 @@ void values_add_dimensions(Contender *contender)
         FamilyKey row = contender->family->keys[i];
         if (question->overlay_stays && strcmp(row.key, "overlay.kind") == 0)
             row.values = scenario->overlay.variant->name;
+        if (row.directed && scenario_is_directed(scenario))
+            row.values = row.directed;
         dimension_add(contender, &row);
     }
 

@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from fixture import EXAMPLES, HAS_PYTHON, metrics, settings, small, subclass
-from lab import banyan, check, end, equal, query, says, text
+from lab import banyan, check, end, equal, query, says, text, write
 
 if not HAS_PYTHON:
     print("1..0 # SKIP libpython3-dev is not installed")
@@ -39,6 +39,15 @@ for wait, requests in ("0 s", 4), ("1 s", 3):
     equal(metrics(small("ring", 4, kind="push-first"), EXAMPLES / "push-first.py", "requests payload_messages",
                   "protocol.pushes=0", "protocol.preset=spec", f"protocol.iwant-wait={wait}"),
           [requests, requests], f"announcements with iwant-wait = {wait}")
+
+# Node 3 asks the mute node 1, and ignores the announcement of node 2 while it waits.
+write("diamond.csv", "from,to,ms\n0,1,10\n0,2,10\n1,3,10\n2,3,20\n")
+write("diamond.ini", "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = link(ms, ms)\n"
+      "[overlay]\nkind = file\npath = diamond.csv\n[protocol]\nkind = push-first\npushes = 0\n"
+      "[workload w]\nkind = publish\npublications = 1\n[failure f]\nkind = mute\nnodes = 1\n")
+for wait, deliveries in ("0 s", 3), ("400 ms", 2):
+    equal(metrics("diamond.ini", EXAMPLES / "push-first.py", "deliveries", f"protocol.iwant-wait={wait}"),
+          [deliveries], f"an unanswered request with iwant-wait = {wait}")
 
 # Twenty announcements arrive within 1 ms.
 for limit, requests in (10, 10), ("unlimited", 20):
