@@ -20,7 +20,8 @@
     "size = 10 kB\n[failure churn]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(1 s)\n"
 
 #define RESTARTED_TREE \
-    "[scenario]\nduration = 5 s\n[network]\nlatency = uniform(20 ms, 60 ms)\nloss = 1 %\n" CHURN "spare = source\n" \
+    "[scenario]\nduration = 5 s\n[network]\nlatency = uniform(20 ms, 60 ms)\nloss = 1 %\n" \
+    "[failure away]\nkind = crash\nfraction = 20 %\nat = 1 s\nrecover-after = 1 s\nspare = source\n" \
     "[workload w]\nkind = publish\ninterval = 50 ms\npublications = 80\n" \
     "[overlay]\nkind = kary-tree\narity = 4\nnodes = 300\n"
 #define FAILBACK "heartbeat = 100 ms\nretry = 200 ms\nmax-degree = 5\nfailback = 300 ms\n"

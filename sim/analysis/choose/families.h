@@ -17,11 +17,11 @@
 
 typedef struct {
     const char *key;
-    const char *values; /* separated by commas, numbers ascending; the search begins at the one with * */
-    const char *start;  /* (optional) the search begins at the largest number that is not above this value */
-    const char *when;   /* (optional) "KEY = VALUE" or "KEY != VALUE", for an earlier key */
+    const char *values;   /* separated by commas, numbers ascending; the search begins at the one with * */
+    const char *start;    /* (optional) the search begins at the largest number that is not above this value */
+    const char *when;     /* (optional) "KEY = VALUE" or "KEY != VALUE", for an earlier key */
     const char *directed; /* (optional) replaces `values` on a directed overlay */
-    bool optional;      /* the first value turns a mechanism off, and is preferred at equal cost */
+    bool optional;        /* the first value turns a mechanism off, and is preferred at equal cost */
 } FamilyKey;
 
 typedef enum {

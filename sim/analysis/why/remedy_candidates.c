@@ -6,7 +6,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
-#include "world/why/failure_handling.h"
+#include "world/why/restoring.h"
 
 enum { LIMITS_MOST = 8 };
 
@@ -92,8 +92,9 @@ static void add_section(GArray *candidates, const Scenario *scenario, const char
     for (const Param *param = subject.part->variant->params; param && param->type; param++)
         for (unsigned i = 0; setting_applies(&subject, param) && (fact = key_fact(param, i)); i++) {
             bool answers_failures = fact->fact == KEY_REPAIRS || fact->fact == KEY_DETECTS;
-            if (answers_failures ? scenario->failures->len > 0
-                                 : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY || fact->fact == KEY_PARENTS)
+            if (answers_failures
+                    ? scenario->failures->len > 0
+                    : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY || fact->fact == KEY_PARENTS)
                 add_fact(candidates, section, &subject, param, fact);
         }
 }
@@ -240,7 +241,7 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
     add_connections(candidates, scenario, column);
 
     Edit restoring;
-    if (failure_handling_restores(scenario, &restoring))
+    if (restoring_remedy(scenario, &restoring))
         candidate_add(candidates, NULL, KEY_RESTORES, restoring, "a node returns to its initial route");
 
     /* Against other misses, a timer would help only by chance. */

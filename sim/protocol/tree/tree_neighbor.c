@@ -26,7 +26,8 @@ static void note_no_spare_links(Node *self)
         return;
 
     state->noted_spare = true;
-    const char *remedy = "Use a mesh such as random-regular, a kary-tree with parents = 2, or repair = grandparent, which adds links";
+    const char *remedy =
+        "Use a mesh such as random-regular, a kary-tree with parents = 2, or repair = grandparent, which adds links";
     if (node_against(self)) /* no other repair follows arrows */
         remedy = shared->by_source ? "Add links to the file" : "Use more relays";
     node_note(self, "spare-links",

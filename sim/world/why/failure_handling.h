@@ -8,7 +8,3 @@
 
 /* Adds them to Why.miss_causes and to the causes of Why.late.  Fails only if the runner does. */
 bool failure_handling_explain(Ablation *ablation, Why *why, GError **error);
-
-/* Finds the change with which the protocol returns to its initial routes.  Returns false if it has none, if it does so
- * already, or if no failure ends. */
-bool failure_handling_restores(const Scenario *scenario, Edit *remedy);
