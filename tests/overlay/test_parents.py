@@ -48,7 +48,8 @@ def crashes(parents: int) -> None:
           f"parents = {parents} reaches {mean(ratios):.2%}; the closed form gives {wanted:.2%}")
 
     write("g.csv", "from,to\n" + "".join(f"{p},{v}\n" for v in range(1, 341) for p in parents_of(v, parents)))
-    equal(by_key, runs(rest + "[overlay] kind = file; path = g.csv; directed = yes", count), "each run equals the file's")
+    equal(by_key, runs(rest + "[overlay] kind = file; path = g.csv; directed = yes", count),
+          "each run equals the file's")
     equal(runs(tree + STANDBY, count // 20)["delivery_ratio"], ratios[:count // 20], "a standby reaches as many")
 
 
