@@ -16,8 +16,8 @@ bool arrivals_text_is_rate(const char *text)
 
 static bool read_rate(const char *text, Distribution *out, GError **error)
 {
-    double rate;
-    if (!parse_quantity(text, UNIT_RATE, &rate, error))
+    double rate = 0;
+    if (*text != '-' && !parse_quantity(text, UNIT_RATE, &rate, error))
         return false;
     if (rate == 0)
         return error_set(error, SIM_ERROR_RANGE, "'%s' would send nothing; use a rate above 0", text);

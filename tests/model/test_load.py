@@ -42,7 +42,8 @@ def has_mark(mark: str, metric: str) -> bool:
 
 
 def percentiles() -> None:
-    for name, lines in (("calls", (OPEN, "rpc-client k: calls = 100; arrivals = 500 ms", "rpc s: service-time = 0.2 s")),
+    for name, lines in (("calls", (OPEN, "rpc-client k: calls = 100; arrivals = 500 ms",
+                                   "rpc s: service-time = 0.2 s")),
                         ("messages", (QUEUE, "producer p: count = 100; arrivals = 500 ms",
                                       "consumer c: service-time = 0.2 s; ack = manual"))):
         equal(simulate(*lines)["completion_p99_ms"], 10 + 200 + 10, f"the percentile of {name} includes the work")
@@ -106,6 +107,7 @@ def rates() -> None:
 def wrong_rates() -> None:
     for remedy, lines in (("above 0", (QUEUE, "producer p: arrivals = 0 /s")),
                           ("above 0", (OPEN, "rpc-client k: arrivals = 0 /min")),
+                          ("above 0", (QUEUE, "producer p: arrivals = -1 /s")),
                           ("out of range", (QUEUE, "producer p: arrivals = 1e12 /s")),
                           ("loop = open", (RPC, "rpc-client k: arrivals = 20 /s")),
                           ("closed loop", (SOCKETS, "socket-client k: arrivals = 20 /s")),
@@ -125,7 +127,8 @@ def growing_times() -> None:
     equal([has_mark(">", time) for time in TIMES], [True] * 4, "all times are lower bounds")
     equal([has_mark(">", f"completion_p99_ms[{name}]") for name in "pk"], [True, False], "only for that sender")
 
-    calls = OPEN, "scenario: duration = 10 s", "rpc s: service-time = 10 ms", "rpc-client k: calls = 1e6; arrivals = 8 ms"
+    calls = (OPEN, "scenario: duration = 10 s", "rpc s: service-time = 10 ms",
+             "rpc-client k: calls = 1e6; arrivals = 8 ms")
     for what, wanted, lines in (
             ("a batch", 0, (*OVERLOAD, "producer p: count = 500")),
             ("as many at a rate", 1, (*OVERLOAD, "producer p: count = 500; arrivals = 200 /s")),
@@ -171,7 +174,8 @@ def round_trips() -> None:
 
 def stalled_broker() -> None:
     held = (AMQP, "broker r: heartbeat = 10 s", "producer p: count = 20; arrivals = 10 ms",
-            "consumer c: mode = push; ack = manual; service-time = 2 s", "failure f: kind = pause; nodes = 2; at = 0.5 s",
+            "consumer c: mode = push; ack = manual; service-time = 2 s",
+            "failure f: kind = pause; nodes = 2; at = 0.5 s",
             "sweep: broker.r.protocol = amqp-0-9-1, amqp-1.0; failure.f.recover-after = 9 s, 19 s, 31 s")
     rows = run(file(*held), "--format", "none")[1]
     equal([row["consumer_redelivered"] > 0 for row in rows], [False, False, True, False, True, True],

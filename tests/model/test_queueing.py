@@ -57,7 +57,8 @@ def compare(model: str, per_second: int, service: str, servers: int, wanted: tup
     file = write("s.ini", scenario(HOSTS, MODELS[model], keys, "network: latency = 0 ms", "scenario: duration = 800 s"))
     rows = run(file, "--format", "none", replications=RUNS)[1]
 
-    mean, tail, growing = (fmean(row[f"completion_{name}"] for row in rows) for name in ("mean_ms", "p99_ms", "growing"))
+    mean, tail, growing = (fmean(row[f"completion_{name}"] for row in rows)
+                           for name in ("mean_ms", "p99_ms", "growing"))
     errors = mean / wanted[0] - 1, tail / wanted[1] - 1
     is_overloaded = per_second > 100
     check(abs(errors[0]) <= (0.1 if is_overloaded else 0.05) and abs(errors[1]) <= 0.1 and growing == is_overloaded,
@@ -75,9 +76,10 @@ def peak_kilobytes(model: str, items: int) -> int:
 
 
 def memory() -> None:
+    """The peak of equal runs varies by up to 2 MB.  The limit is 6 bytes per item."""
     for model in MODELS if SLOW else ("RPC", "ZeroMQ"):
         few, many = (peak_kilobytes(model, items) for items in (5000, 500000))
-        check(many - few < 1500, f"{model}: 100 times as many items need {many} kB instead of {few} kB")
+        check(many - few < 3000, f"{model}: 100 times as many items need {many} kB instead of {few} kB")
 
 
 def closed_forms() -> None:
