@@ -8,6 +8,7 @@
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
+#include "report/stored/sweep_scope.h"
 
 /* ---- the runs behind a mark ---- */
 
@@ -31,6 +32,9 @@ static char *growing_runs(const Samples *samples, guint variant)
     size_t growing = 0;
     size_t all = 0;
     for (guint point = 0; point < samples->points->len; point++) {
+        if (sweep_original(samples, variant, point) != point)
+            continue;
+
         FinalLosses losses = final_losses_of_row(samples, (RowId){ variant, point });
         all += losses.runs;
         if (!final_losses_persist(losses))
@@ -51,7 +55,7 @@ static char *undefined_runs(const Samples *samples, guint variant)
     for (guint point = 0; point < samples->points->len; point++) {
         size_t runs = row_facts(samples, variant, point)->runs;
         size_t measured = samples_named(samples, variant, point, HEADLINE_INTERRUPTION).count;
-        if (measured) {
+        if (measured && sweep_original(samples, variant, point) == point) {
             undefined += runs - measured;
             all += runs;
         }

@@ -70,6 +70,12 @@ def rare_damage_counts():
     equal(verdicts()[0], ["back"], "a lower bound loses to a smaller value")
 
 
+def a_repeated_row_adds_no_runs():
+    shown = document(RELAY + "[scenario] replications = 3 [variant chain] label = chain "
+                     "[variant tree] overlay.kind = kary-tree [sweep] overlay.arity = 2, 3")
+    check('3 of 3 runs of "chain"' in shown, "a variant that ignores the swept key has its runs counted once", shown)
+
+
 def a_growing_value_can_win():
     document(FEW_OR_ALL)
     equal(verdicts()[0], ["few"], "of two growing values, the smaller one wins")
@@ -248,6 +254,7 @@ def searches_need_a_recovery():
 a_stall_loses_to_a_short_outage()
 a_longer_stream_changes_nothing()
 rare_damage_counts()
+a_repeated_row_adds_no_runs()
 a_growing_value_can_win()
 a_shorter_stream_gains_nothing()
 without_final_losses_an_open_run_decides()
