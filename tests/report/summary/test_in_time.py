@@ -73,6 +73,17 @@ def earlier_release() -> None:
           "if one run lacks the histogram of the failure, all publications count")
     check("all publications" in text("compare", "out"), "and the title says so")
 
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("DELETE FROM histogram WHERE run = 2")
+    check("in_time" not in ask("compare", "out"), "a run without histograms does not count as one without deliveries")
+
+
+def spared_rows() -> None:
+    study("[overlay] kind = star; [failure f] kind = crash; at = 4.5 s; [sweep] failure.f.count = 0, 1")
+    found = exported()
+    equal((found["metric"], found["rows"][0]["shares"]), ("delivery_ratio_failure", [1]),
+          "a row without a failure needs no histogram of the failure")
+
 
 def deadlines() -> None:
     study(CRASH + "[variant tight] scenario.deadline = 10 ms; [variant none]; [variant slow] network.latency = 12 ms")
@@ -171,6 +182,7 @@ def unfinished_runs() -> None:
 
 constant_latencies()
 earlier_release()
+spared_rows()
 deadlines()
 groups()
 erasure_codes()

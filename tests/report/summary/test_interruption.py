@@ -91,6 +91,8 @@ def a_shorter_stream_gains_nothing():
     for keys, wanted, what in (
             ("workload.w.publications = 9", "not comparable", "a growing value does not win against a longer stream"),
             ("failure.f.at = 5.5 s", "not comparable", "nor against an earlier failure"),
+            ("failure.f.at = 5.5 s; workload.w.publications = 12; failure.f.nodes = 3", "b",
+             "unless the stream is longer by as much"),
             ("workload.w.publications = 9; failure.f.recover-after = 2 s", "b", "a value that has ended does"),
             ("workload.w.publications = 12; failure.f.nodes = 3", "b", "so does a growing one with the longer stream"),
             ("workload.w.publications = 5; workload.w.interval = 2 s; failure.f.nodes = 3", "b",
