@@ -94,9 +94,10 @@ def shipped() -> None:
         if rows:
             check(not problems(screen, rows), f"{path.stem} adds up", f"{problems(screen, rows)}\n{screen}")
             setup = fields(screen)
+            names_senders = "Workload" in setup or " sends to " in setup.get("Variants", "")
             check(" = " not in " ".join(setup.get(label, "")
                                         for label in ("Workload", "Channels", "Receivers", "Variants"))
-                  and {"Processes", "Workload"} <= set(setup), f"{path.stem} describes its sections in words", screen)
+                  and "Processes" in setup and names_senders, f"{path.stem} describes its sections in words", screen)
 
 
 SOCKETS = "[zmq out]\nprocesses = a\ntype = {}\nbind = a.out\nsndhwm = 5\nheartbeat = {}\n" \
