@@ -18,9 +18,14 @@ static char *without_noun(const char *text)
     return g_regex_replace_literal(noun, text, -1, 0, "", 0, NULL);
 }
 
-/* Returns the error message for a rate such as poisson(20 /s) or 20 calls/s; else NULL. */
+/* Returns the error message for a rate such as poisson(20 /s) or 20 calls/s, or for a bare number; else NULL. */
 static char *rate_hint(const Param *param, const char *text)
 {
+    Numeral numeral;
+    if (*text != '-' && numeral_read(text, &numeral) && !*numeral.rest)
+        return g_strdup_printf("unit missing in '%s'; write a rate such as '%s /s', or an interval such as '%s ms'",
+                               text, text, text);
+
     g_autofree char *inner = NULL;
     g_autofree char *function = parse_call(text, &inner);
     g_autofree char *rate = without_noun(function ? inner : text);
