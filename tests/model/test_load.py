@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Calls and messages under load: rates, percentiles, and times that keep growing.  A hop takes 10 ms."""
 import csv
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 from lab import check, end, equal, query, says, text, write
@@ -109,6 +111,7 @@ def wrong_rates() -> None:
                           ("above 0", (OPEN, "rpc-client k: arrivals = 0 /min")),
                           ("above 0", (QUEUE, "producer p: arrivals = -1 /s")),
                           ("out of range", (QUEUE, "producer p: arrivals = 1e12 /s")),
+                          ("20 /s", (QUEUE, "producer p: rate = 20")),
                           ("loop = open", (RPC, "rpc-client k: arrivals = 20 /s")),
                           ("closed loop", (SOCKETS, "socket-client k: arrivals = 20 /s")),
                           ("arrivals = 20 /s", (QUEUE, "producer p: arrivals = exponential(20 /s)")),
@@ -150,6 +153,26 @@ def growing_times() -> None:
     check("fast" in cells_of("compare", "out", "--metric", "completion_mean_ms")[0][-1][-1], "a growing time loses")
 
 
+def notes_on_growth() -> None:
+    simulate(*OVERLOAD, "scenario: duration = 2 s; replications = 1", "plot sorted: x = rank(completion)")
+    text("plot", "out")
+    caption = Path("out/plots/sorted.caption.md").read_text("utf-8")
+    check("still growing" in caption, "sorted times are lower bounds too", caption)
+
+    screen = " ".join(text("sensitivity", "s.ini", "-j", 1, "--metric", "completion_p99_ms").split())
+    check("still growing" in screen and "deliveries" not in screen, "sensitivity gives the reason for its mark", screen)
+
+
+def missing_metrics() -> None:
+    for typed, meant in ("completion_p99", "completion_p99_ms"), ("work_timedout", "work_timed_out"):
+        says(2, f"mean '{meant}'", f"calls alone lead to {meant}", "check", file(RPC, f"scenario: answer = {typed}"))
+
+    simulate(*OVERLOAD, "scenario: duration = 1 s")
+    with closing(sqlite3.connect("out/results.db")) as database, database:
+        database.execute("UPDATE layout SET name = 'other_' || name WHERE name LIKE 'completion_p%'")
+    check(has_mark("not measured", "completion_p99_ms"), "results without percentiles do not say that nothing was done")
+
+
 def round_trips() -> None:
     busy = "producer p: count = 1e6; arrivals = 20 ms", "consumer c: service-time = 25 ms"
     for name, model, keys, trips in (("queue", QUEUE, "mode = get", 1), ("queue", QUEUE, "mode = push", 1),
@@ -186,6 +209,8 @@ percentiles()
 rates()
 wrong_rates()
 growing_times()
+notes_on_growth()
+missing_metrics()
 round_trips()
 stalled_broker()
 end()

@@ -5,6 +5,7 @@
 
 #include "analysis/sensitivity/sensitivity_runs.h"
 #include "core/declared.h"
+#include "core/metric_text.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/sensitivity/sensitivity.h"
@@ -293,7 +294,12 @@ Document *sensitivity_screen(const Sensitivity *sensitivity)
     for (const Sensitivity *answer = sensitivity; answer; answer = answer->latency) {
         add_answer(document, answer);
         explain_places(document, answer);
-        has_bounds |= answer->has_bounds;
+        if (answer->has_bounds && metric_text(measure_find(answer->metrics[0]), METRIC_GROWING_SHARE))
+            document_note(document, "",
+                          "Some times were still growing when the stream ended, so they are lower "
+                          "bounds (>), which can hide effects.");
+        else
+            has_bounds |= answer->has_bounds;
 
         /* Without a share of the cases, no single value has a mark. */
         if (caveat_sentence(answer->metrics[0]) && !metric_cases(measure_find(answer->metrics[0])))

@@ -130,6 +130,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
     if (!(quantity.limit > 0) || values.most > quantity.limit * chart.y.scale.factor)
         empirical_explain(sheet, samples, &quantity);
+    if (quantity.per == PER_ITEM)
+        view_caveat(sheet, chart.roles, quantity.p99);
     plot_sheet_explain(sheet, "A mark shows the highest value.");
     g_autofree char *above = explain_above_limit(&chart, sheet, &quantity, spreads);
     chart.heading = above;
