@@ -40,7 +40,8 @@
       .optional = true }, \
     HEARTBEATS, \
     ROW("protocol.retry", "2 H"), \
-    ROW_IF("protocol.max-degree", "k + 2", "overlay.kind != upload-tree"), \
+    { .key = "protocol.max-degree", .values = "k + 2", .directed = "*-, k + 2", \
+      .when = "overlay.kind != upload-tree" }, \
     ROW_IF("protocol.max-degree", "upload", "overlay.kind = upload-tree")
 
 const Family families[] = {
