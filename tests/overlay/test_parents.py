@@ -5,7 +5,7 @@ from pathlib import Path
 from statistics import mean, stdev
 
 from by_hand import expect, scenario
-from lab import HERE, SLOW, check, end, equal, run, says, text, write
+from lab import HERE, SLOW, banyan, check, end, equal, run, says, text, write
 
 TREE = "[overlay] kind = kary-tree; arity = 4; nodes = 85; parents = 2; "
 STANDBY = "[protocol] kind = tree; repair = neighbor; "
@@ -113,6 +113,10 @@ def choice() -> None:
 
 def nodes_behind_nat() -> None:
     example = f"{HERE}/../../scenarios/plug-ins/nat"
+    if "built without Python" in banyan("list", "protocols", "--plugin", f"{example}.py").stderr:
+        check(True, "the example with NAT # SKIP libpython3-dev is not installed")
+        return
+
     text("check", f"{example}.ini", "--plugin", f"{example}.py", "--strict")
     rows = run(f"{example}.ini", "--plugin", f"{example}.py", "-j1")
     ratios = [value for value, in rows("SELECT value FROM outcome WHERE variant = 'nat' AND metric = ?",

@@ -91,6 +91,10 @@ class Direct(banyan.Protocol):
     def receive(self, sender, publication):
         self.deliver(publication)
 """)
+    if "built without Python" in banyan("list", "protocols", *plugin).stderr:
+        check(True, "keys of plug-ins in Python # SKIP libpython3-dev is not installed")
+        return
+
     run(f"{BASE}{FLOOD}[overlay]\nnodes = 10\nparents = 5\n[variant own]\noverlay.kind = fan\n"
         "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 2\n", *plugin)
     equal((values("hops_max", "own"), values("messages", "tree")), ([2], [9]), "parents is not for a kary-tree")
