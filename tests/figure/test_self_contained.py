@@ -33,6 +33,7 @@ def two_keys() -> None:
     left, top, width, _ = panel("cut")
     x, y = next(map(float, row[:2]) for row in layout("cut", "text") if row[6] == "latency: 50 ms ↑")
     check(abs(x - left - width / 2) < 8 and abs(y - top) < 6, "a name stands where its curve leaves", f"{x}, {y}")
+    check(any("uparrow" in row[7] for row in layout("cut", "text")), "LaTeX can set its arrow")
 
 
 def many_decades() -> None:

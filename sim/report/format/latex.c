@@ -52,12 +52,12 @@ static const Spelling in_text[] = {
 static const Spelling in_math[] = {
     { U'±', "\\pm" },         { U'−', "-" },           { U'×', "\\times" },
     { U'→', "\\rightarrow" }, { U'←', "\\leftarrow" }, { U'↔', "\\leftrightarrow" },
-    { U'≥', "\\geq" },        { U'≤', "\\leq" },       { U'≠', "\\neq" },
-    { U'≈', "\\approx" },     { U'µ', "\\mu" },        { U'·', "\\cdot" },
-    { U'•', "\\bullet" },     { U'∞', "\\infty" },     { U'✓', "\\surd" },
-    { U'✗', "\\times" },      { U'«', "\\ll" },        { U'»', "\\gg" },
-    { U'÷', "\\div" },        { U'√', "\\surd" },      { U'†', "\\dagger" },
-    { U'↑', "\\uparrow" },
+    { U'↑', "\\uparrow" },    { U'↓', "\\downarrow" }, { U'≥', "\\geq" },
+    { U'≤', "\\leq" },        { U'≠', "\\neq" },       { U'≈', "\\approx" },
+    { U'µ', "\\mu" },         { U'·', "\\cdot" },      { U'•', "\\bullet" },
+    { U'∞', "\\infty" },      { U'✓', "\\surd" },      { U'✗', "\\times" },
+    { U'«', "\\ll" },         { U'»', "\\gg" },        { U'÷', "\\div" },
+    { U'√', "\\surd" },       { U'†', "\\dagger" },    { U'↑', "\\uparrow" },
 };
 
 /* From α and from Α, in the order of Unicode. */
