@@ -1,7 +1,7 @@
 # A strip for each row: the share of the receivers that miss a publication, and above it those that get it late.
 #
 # usage:  gnuplot -c strips.gp DATA.tsv IMAGE.svg|pdf|png|tex
-# data:   a header, then a block per strip, two blank lines between: name, publication time (s), missed (%), late (%).
+# data:   a header, then a block per strip, two blank lines between: name, publication time, missed (%), late (%).
 #         A step has two rows, at its start and at its end.
 # labels: missed, late: the two colours; has_late (repeated): 1 if a strip has both; the failures, as in curves.gp
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1

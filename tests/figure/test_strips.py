@@ -61,15 +61,30 @@ def values() -> None:
     check(FIGURE not in done.stdout, "a pipe keeps its paths", done.stdout)
 
     draw(CHAIN + "[scenario] deadline = 1 s; [workload w] publications = 15; [variant alone]; "
-         "[plot curve] x = time; y = missed_share")
+         "[plot curve] x = time; y = missed_share; [plot ms] x = time; x-label = time (ms); "
+         "[plot strips] x-label = time (ms); " + STRIPS)
     equal([words for words in texts(FIGURE) if re.search("missed|delivered|alone", words)], ["missed or too late"],
           "a deadline leaves one colour, and a single row has no name")
     equal(layout(FIGURE, "xaxis")[0][:2], [0, 15], "the axis ends with the stream")
     equal(points("curve")[-1], (15, 75), "a series can be a curve")
+    for name in "ms", "strips":
+        last = float(data(name)[-1]["x"])
+        check(14000 <= last <= layout(name, "xaxis")[0][1] <= 16000 and failures(name) == [[(9500, 9500)]],
+              f"{name}: the axis, the values and the failure have the unit of the label")
 
     draw(CHAIN.replace("duration = 30 s", "replications = 4") + "nodes = 0; recover-after = 3 s; "
          "at = uniform(5 s, 15 s); [network] latency = uniform(1 ms, 200 ms)")
     equal(area("-", "missed"), 3, "the mean of runs that lose their source at different times keeps the area")
+
+
+def own_words() -> None:
+    draw(CHAIN.replace("nodes = 2", "fraction = 20 %") + "[variant repaired]; [variant recovered]; "
+         "[sweep] failure.f.fraction = 0 %, 20 %, 40 %; [plot cut] x-range = 12 s .. 15 s; " + STRIPS)
+    equal([words for words in texts(FIGURE) if words.endswith("crash")],
+          2 * ["20 % of the nodes crash", "40 % of the nodes crash"], "the label of one strip names its own failure")
+    check("%" not in texts(FIGURE), "a wrapped name keeps a number with its unit")
+    equal(["coloured area" in caption(name) for name in (FIGURE, "cut")], [True, False],
+          "only a whole area is called the interruption")
 
 
 def choice() -> None:
@@ -129,6 +144,7 @@ def legibility() -> None:
 
 
 values()
+own_words()
 choice()
 legibility()
 end()

@@ -142,9 +142,20 @@ static void add_once(GArray *indices, guint index)
     g_array_append_val(indices, index);
 }
 
+static bool is_in_other_panels(const PlotCurves *chart, const Band *band)
+{
+    for (guint c = 0; c < chart->curves->len; c++)
+        if ((c < band->first || c >= band->end) && !matching(curve_of(chart, c), &band->span))
+            return false;
+    return true;
+}
+
 /* Widens the band to the matching spans of its panel, adds these to `used`, and names it. */
 static void gather_band(const PlotCurves *chart, Band *band, GHashTable *used)
 {
+    band->is_shared = is_in_other_panels(chart, band);
+    bool names_one_strip = !band->is_shared && chart->ask->make == plot_interruption;
+
     const FailureSpan like = band->span;
     g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -154,8 +165,7 @@ static void gather_band(const PlotCurves *chart, Band *band, GHashTable *used)
         const PlotCell *cell = curve_of(chart, c)->cell;
         const FailureSpan *own = matching(curve_of(chart, c), &like);
         bool is_inside = c >= band->first && c < band->end;
-        band->is_shared &= own || is_inside;
-        if (!own)
+        if (!own || (names_one_strip && !is_inside))
             continue;
 
         add_once(variants, cell->variant);
@@ -235,7 +245,7 @@ void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
             if (span->from > last || g_hash_table_contains(used, span))
                 continue;
 
-            Band band = { *span, first, end, .is_shared = true };
+            Band band = { .span = *span, .first = first, .end = end };
             gather_band(chart, &band, used);
             add_band(chart, sheet, &band);
         }

@@ -79,6 +79,15 @@ static const char *name_of(const PlotCurves *chart, const PlotCell *cell)
     return g_intern_string(chart->roles->cells->len > 1 ? chart->roles->titles->pdata[cell->panel] : "");
 }
 
+/* A wrapped name keeps each number in one line with its unit. */
+static const char *with_bound_units(const char *name)
+{
+    g_autoptr(GRegex) blank = g_regex_new("(?<=[0-9]) ", 0, 0, NULL);
+    g_autofree char *valid = g_utf8_make_valid(name, -1);
+    g_autofree char *bound = g_regex_replace_literal(blank, valid, -1, 0, "\u00a0", 0, NULL);
+    return g_intern_string(bound);
+}
+
 /* The cell of the table. */
 static const char *value_of(const Figure *figure, const PlotCell *cell)
 {
@@ -142,7 +151,7 @@ static const char *missing_time_of(const PlotCurves *chart, const PlotCurve *cur
         return "not drawn";
 
     const PlotCurvePoint *last = curve_at(curve, curve->points->len - 1);
-    if (last->value == 0 || axis_share(&chart->x, last->x) > NEAR_END)
+    if (last->value == 0 || axis_share(&chart->x, last->x * chart->x.scale.factor) > NEAR_END)
         return "";
 
     g_autofree char *time = duration_text(last->x);
@@ -197,10 +206,26 @@ static void set_axes(PlotCurves *chart, PlotSheet *sheet)
 
     Extent times = curves_extent(chart, EXTENT_X, 1);
     curves_set_time_axis(chart, sheet, "publication time", &times);
-    if (!chart->x.wish.range_key && times.most > chart->x.low)
-        chart->x.high = times.most; /* a round end would look like a recovery */
+    double end = times.most * chart->x.scale.factor;
+    if (!chart->x.wish.range_key && end > chart->x.low)
+        chart->x.high = end; /* a round end would look like a recovery */
     axis_name_scale(&chart->x);
     axis_name_scale(&chart->y);
+}
+
+/* False if the user's ranges cut the areas, or a logarithmic axis distorts them. */
+static bool shows_true_areas(const PlotCurves *chart)
+{
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++) {
+            const PlotCurvePoint *point = curve_at(curve, i);
+            double share = point->value * chart->y.scale.factor;
+            if (share > 0 && (axis_side(&chart->x, point->x * chart->x.scale.factor) || axis_side(&chart->y, share)))
+                return false;
+        }
+    }
+    return !chart->x.log && !chart->y.log && chart->y.low == 0;
 }
 
 static void describe(const Figure *figure)
@@ -208,8 +233,10 @@ static void describe(const Figure *figure)
     const PlotCurves *chart = figure->chart;
     PlotSheet *sheet = figure->sheet;
     view_describe(sheet, "share of the receivers that miss a publication or get it late", NULL, chart->roles, NULL);
-    plot_sheet_explain(sheet, "The interruption per receiver is the coloured area, less what is missed or late without "
-                              "the failure.");
+    if (shows_true_areas(chart))
+        plot_sheet_explain(sheet,
+                           "The interruption per receiver is the coloured area, less what is missed or late without "
+                           "the failure.");
     plot_sheet_explain(sheet, "A failure can hit a publication that is still on its way, so the damage can begin just "
                               "before it.");
     view_caveat(sheet, chart->roles, HEADLINE_INTERRUPTION);
@@ -230,7 +257,8 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
     const PlotCurves *chart = figure->chart;
     PlotSheet *sheet = figure->sheet;
     Paint paint = plot_cell_paint(chart->samples, chart->roles, curve->cell);
-    Strip strip = { .name = name_of(chart, curve->cell), .look = frame_look(sheet, &paint, 0) };
+    const char *name = name_of(chart, curve->cell);
+    Strip strip = { .name = with_bound_units(name), .look = frame_look(sheet, &paint, 0) };
     strip.value = value_of(figure, curve->cell);
     strip.notes[0] = final_loss_of(chart->samples, curve->cell);
     strip.notes[1] = limit_of(chart->samples, curve);
@@ -246,8 +274,8 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
     for (guint i = 0; i < curve->points->len; i++) {
         const PlotCurvePoint *point = curve_at(curve, i);
         double factor = chart->y.scale.factor;
-        plot_sheet_row(sheet, "snnn", *strip.name ? strip.name : "-", point->x, factor * (point->value - point->late),
-                       factor * point->late);
+        plot_sheet_row(sheet, "snnn", *name ? name : "-", point->x * chart->x.scale.factor,
+                       factor * (point->value - point->late), factor * point->late);
     }
     return strip;
 }
@@ -294,7 +322,7 @@ PlotSheet *plot_interruption(Samples *samples, const PlotAsk *ask)
     set_axes(&chart, sheet);
     describe(&figure);
     if (marks_are_automatic(ask))
-        curves_add_failures(&chart, sheet, chart.x.high);
+        curves_add_failures(&chart, sheet, chart.x.high / chart.x.scale.factor);
     marks_finish(chart.guides, ask, &chart.x, &chart.y, sheet);
     write_strips(&figure);
     return sheet;

@@ -421,13 +421,16 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
 
 void curves_set_time_axis(PlotCurves *chart, PlotSheet *sheet, const char *noun, const Extent *times)
 {
-    double range = times->most > times->least ? times->most - times->least : times->most / 10, step = axis_step(range);
-    double before = floor(times->least / step) * step, after = ceil(times->most / step) * step;
-    double first = times->least - before <= ROUNDING * range ? before : times->least - START_MARGIN * range;
-    double last = after - times->most <= ROUNDING * range ? after : times->most;
-
     chart->x = axis_new(noun, (Scale){ .factor = 1, .unit = "s" }, &chart->ask->x_axis);
-    axis_span(&chart->x, first, last, false, times, sheet, chart->samples);
+    double factor = chart->x.scale.factor; /* the user's label can name another unit */
+    Extent shown = { factor * times->least, factor * times->most, factor * times->least_positive };
+
+    double range = shown.most > shown.least ? shown.most - shown.least : shown.most / 10, step = axis_step(range);
+    double before = floor(shown.least / step) * step, after = ceil(shown.most / step) * step;
+    double first = shown.least - before <= ROUNDING * range ? before : shown.least - START_MARGIN * range;
+    double last = after - shown.most <= ROUNDING * range ? after : shown.most;
+
+    axis_span(&chart->x, first, last, false, &shown, sheet, chart->samples);
     marks_add(chart->guides, chart->samples, chart->ask, "", &chart->x, true);
 }
 
