@@ -117,7 +117,9 @@ static void check_y(const Keys *keys, const Config *plot)
     for (guint i = 0; i < MIN(count, MOST); i++) {
         bool of_misses = misses >> i & 1;
         bool is_series = in_time && quantity_is_only_series(names[i]);
-        if (!is_series || of_misses)
+        if (is_series && of_misses && quantity_is_of_interruption(names[i]))
+            keys_fault(keys, "y", "'%s' is a share that should be 0; remove misses()", names[i]);
+        else if (!is_series || of_misses)
             plot_check_metric(keys, "y", is_series ? quantity_series(names[i]).like : names[i], of_misses);
         for (guint k = 0; k < i; k++)
             if (g_str_equal(names[k], names[i]) && (misses >> k & 1) == of_misses)

@@ -7,6 +7,11 @@
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 
+bool plot_allows_misses(const MetricName *metric)
+{
+    return metric && g_str_equal(metric->unit, "%") && metric->better != BETTER_LOWER;
+}
+
 void plot_check_metric(const Keys *keys, const char *key, const char *name, bool misses)
 {
     g_autofree char *inner = NULL;
@@ -20,7 +25,7 @@ void plot_check_metric(const Keys *keys, const char *key, const char *name, bool
     }
 
     const MetricName *metric = metric_check(keys, key, name);
-    if (metric && misses && (!g_str_equal(metric->unit, "%") || metric->better == BETTER_LOWER))
+    if (metric && misses && !plot_allows_misses(metric))
         keys_fault(keys, key,
                    "'%s' is not a share that should be 100 %%; remove misses(), or write for example "
                    "misses(delivery_ratio)",

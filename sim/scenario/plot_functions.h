@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the functions in the keys `x` and `y` of [plot]: distributions, runs() and misses(). */
 #pragma once
+#include "metric/metric.h"
 #include "scenario/make.h"
+
+/* True for a share that should be 100 %; false for NULL. */
+bool plot_allows_misses(const MetricName *metric);
 
 /* Checks a metric of the key `key`.  `misses`: it stands in misses(). */
 void plot_check_metric(const Keys *keys, const char *key, const char *name, bool misses);

@@ -5,8 +5,8 @@ import math
 from collections import Counter
 from pathlib import Path
 
-from drawn import caption, points, table, texts
-from lab import check, end, equal, query, says, write
+from drawn import caption, plain, points, table, texts
+from lab import check, end, equal, query, says, text, write
 from own_plots import CHAIN, column, draw
 
 MISSES = "y = misses(delivery_ratio)"
@@ -37,6 +37,17 @@ def misses_by_hand() -> None:
     equal(column("stacked", "value"), [90, 100, 10, 0], "also with bars")
     equal(column("heat", "value"), [10, 0, 55, 50], "a heat map")
     equal(column("gain", "value"), [45, 50], "differences")
+
+
+def misses_in_words() -> None:
+    draw(CHAIN + "[variant a]\nprotocol.hop-limit = 7\n[variant b]\n", summary=MISSES + ", latency_p99_ms",
+         tail="x = ccdf(runs(misses(delivery_ratio)))")
+    check("left end of the axis: b." in " ".join(texts("tail")), "a CCDF without length is named", str(texts("tail")))
+
+    text("report", "out", "-o", "report.md")
+    report = plain(Path("report.md").read_text(encoding="utf-8"))
+    check("70.0 % (30.0 % missed) for *a*" in report and report.count("% missed)") == 2,
+          "the report gives the numbers of the figure", report)
 
 
 def misses_over_time() -> None:
@@ -94,6 +105,7 @@ def mistakes() -> None:
     for line, remedy in (("y = misses(latency_p99_ms)", "remove misses()"),
                          ("y = bars(misses(upload_use_max))", "remove misses()"),
                          ("y = misses(delivery_rati)", "did you mean 'delivery_ratio'"),
+                         ("x = time\ny = misses(missed_share)", "remove misses()"),
                          ("y = misses()", "use 1 to 8"),
                          ("y = misses(bars(delivery_ratio))", "bars(misses(METRIC))"),
                          ("y = runs(delivery_ratio)", "x = cdf(runs(METRIC))"),
@@ -105,10 +117,11 @@ def mistakes() -> None:
                          ("x = box(runs(misses(bytes)))", "remove misses()"),
                          ("x = box(reach_all_max_ms)", "write box(runs(reach_all_max_ms))"),
                          ("x = histogram(delivery_ratio)", "write histogram(runs(delivery_ratio))")):
-        says(2, remedy, f"{line} gets a remedy", "check", write("wrong.ini", f"{CHAIN}[plot p]\n{line}\n"))
+        says(2, remedy, f"{line!r} gets a remedy", "check", write("wrong.ini", f"{CHAIN}[plot p]\n{line}\n"))
 
 
 misses_by_hand()
+misses_in_words()
 misses_over_time()
 upper_bound()
 lossy_runs()

@@ -15,6 +15,7 @@ typedef struct {
     GArray *first;      /* the RowId at the left end of each curve; without curves, all rows */
     GArray *last;       /* those at the right ends; empty without curves */
     GPtrArray *curves;  /* a GArray with all RowId of each */
+    bool has_misses;    /* the figure shows 100 % minus a share */
 } Topic;
 
 static GArray *rows_new(void)
@@ -25,7 +26,7 @@ static GArray *rows_new(void)
 static Topic topic_new(void)
 {
     GPtrArray *curves = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
-    return (Topic){ g_ptr_array_new(), rows_new(), rows_new(), curves };
+    return (Topic){ g_ptr_array_new(), rows_new(), rows_new(), curves, .has_misses = false };
 }
 
 static void topic_clear(Topic *topic)
@@ -258,7 +259,7 @@ static void end_paragraph(ValueText *text)
 static void state_topic(const Page *page, Passage *passage, const Topic *topic)
 {
     g_autoptr(GPtrArray) reasons = g_ptr_array_new();
-    ValueText text = { .page = page, .passage = passage, .reasons = reasons };
+    ValueText text = { .page = page, .passage = passage, .reasons = reasons, .adds_misses = topic->has_misses };
     page->text->last_cited = 0;
     if (topic->last->len)
         state_equal_metrics(&text, topic);
@@ -281,6 +282,7 @@ static void state_topic(const Page *page, Passage *passage, const Topic *topic)
 void page_describe_figure(const Page *page, Passage *passage, const ReportFigure *figure)
 {
     g_auto(Topic) topic = topic_new();
+    topic.has_misses = figure->entry->has_misses;
     add_metrics_of_figure(&topic, page, figure);
     if (topic.metrics->len)
         add_rows_of_figure(&topic, page->samples, figure);

@@ -3,9 +3,11 @@
 
 #include <string.h>
 
+#include "figure/view/view.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
 #include "report/stored/sweep_scope.h"
+#include "scenario/plot_functions.h"
 
 enum { MAX_VALUES = 6 }; /* more make a sentence hard to read */
 
@@ -118,11 +120,11 @@ static bool cells_are_equal(const Statement *statement)
     return true;
 }
 
-static double value_at(const Statement *statement, guint i)
+static Estimate estimate_at(const Statement *statement, guint i)
 {
     const SummaryRow *row = row_at(statement, i);
     const char *metric = account_metric(statement->wording.metric, row->section);
-    return cell_judge(statement->view.samples, row->variant, row->point, metric).estimate.value;
+    return cell_judge(statement->view.samples, row->variant, row->point, metric).estimate;
 }
 
 /* Returns the place of the smallest value, or of the largest if `sign` is -1.  Returns -1 if no cell has a number. */
@@ -132,7 +134,7 @@ static int find_extreme(const Statement *statement, int sign)
     for (guint i = 0; i < statement->cells->len; i++) {
         if (cell_at(statement, i)->is_empty)
             continue;
-        if (found < 0 || sign * value_at(statement, i) < sign * value_at(statement, (guint)found))
+        if (found < 0 || sign * estimate_at(statement, i).value < sign * estimate_at(statement, (guint)found).value)
             found = (int)i;
     }
     return found;
@@ -204,6 +206,19 @@ static void keep_reasons(const Statement *statement, const char *symbols)
     }
 }
 
+/* Adds the number that a figure of misses() has for this cell, if the metric has misses. */
+static void write_misses(const Statement *statement, guint i)
+{
+    const char *metric = statement->wording.metric;
+    if (!plot_allows_misses(measure_find(metric)))
+        return;
+
+    PlotAxis axis = axis_of_metric(metric, 1, &(AxisWish){ .is_complement = true });
+    Estimate misses = axis_estimate(&axis, estimate_at(statement, i));
+    g_autofree char *number = view_number_on(&axis, &misses);
+    passage_text(statement->text->passage, " (%s" NO_BREAK "%% missed)", number);
+}
+
 /* Such as "299 ms*". */
 static void write_value(const Statement *statement, guint i, bool is_first)
 {
@@ -220,6 +235,8 @@ static void write_value(const Statement *statement, guint i, bool is_first)
     passage_text(passage, "%s%s", value, cell->mark);
     if (unit && is_first)
         passage_text(passage, NO_BREAK "%s", unit);
+    if (statement->text->adds_misses)
+        write_misses(statement, i);
 
     const char *of_row = summary_symbols(row_at(statement, i)->marks);
     if (*of_row)

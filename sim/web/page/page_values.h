@@ -17,6 +17,7 @@ typedef struct {
     Passage *passage;
     const GArray *rows;  /* RowId */
     bool names_setting;  /* a sentence has named the swept values that the rows share */
+    bool adds_misses;    /* to each share, because the figure shows these */
     guint sentences;     /* on values, in this paragraph */
     GPtrArray *reasons;  /* the footnotes (ResultNotice *, borrowed) on the marks of its values, in their order */
     guint known_reasons; /* so many of them have been printed */
