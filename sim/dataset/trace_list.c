@@ -368,6 +368,12 @@ static bool lists_incidents(const Sheet *table)
 static guint find_outage_column(const Sheet *table)
 {
     static const char *const words[] = { "outage", "downtime", NULL };
+
+    /* A column of states knows better. */
+    for (guint c = 0; table->rows && c < table->width; c++)
+        if (title_match(table->titles[c], EVENT_TITLES) && is_among(sheet_cell(table, 0, c), up_states))
+            return SHEET_NONE;
+
     for (guint c = 0; c < table->width; c++) {
         guint row = 0;
         while (row < table->rows && is_among(sheet_cell(table, row, c), words))

@@ -36,6 +36,7 @@ for what, name, table, shown in [
     ("a type names no node", "log.csv", SEVERITIES.format("Severity").replace("Name", "Type"), "up 90 %"),
     ("periods that are resolved", "log.csv", DATES.format("started,resolved"), "up 80 %"),
     ("periods between outages", "uptime_between_outages.csv", DATES.format("started,ended"), "up 20 %"),
+    ("a status beside it", "log.csv", "node,status,category,start,end\na,up,outage,0,10\na,up,outage,90,100\n", "up 20 %"),
     ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), "up 80 %"),
     ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
     ("a start and an end are uptimes in any file", "outages.csv", DATES.format("start,end"), "up 20 %"),
