@@ -252,7 +252,8 @@ static double needed_width(const Chart *chart)
         if (names->len) gap = fmax(gap, font_width(names->pdata[0], BIG, true) + 6);
         if (!i) first = gap;
     }
-    return fmin(fmax(first / 2, 80) + gap * (chart->columns->len - 1) + 96, WIDEST * CANVAS_MM);
+    double margin = 96 + chart_extra_margin(chart);
+    return fmin(fmax(first / 2, 80) + gap * (chart->columns->len - 1) + margin, WIDEST * CANVAS_MM);
 }
 
 static void fail_empty(Samples *samples, gint64 run)

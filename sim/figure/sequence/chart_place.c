@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "figure/font.h"
 
 #define TOP 44.0                /* distance from the names of the lifelines to the first event, px */
 #define ASIDE 96.0              /* space to the right of the last lifeline if texts are placed there, px */
@@ -236,6 +237,19 @@ static bool has_notes(const Chart *chart, guint column)
     return false;
 }
 
+double chart_extra_margin(const Chart *chart)
+{
+    enum { PADDING = 9, MOST = 48 }; /* a long name of a failure must not crowd out the arrows */
+    double margin = ASIDE;
+
+    for (guint i = 0; i < chart->marks->len; i++) {
+        const ChartMark *mark = chart_mark(chart, i);
+        if (mark->kind == CHART_LINE)
+            margin = fmax(margin, font_width(mark->text, CHART_SMALL, true) + PADDING);
+    }
+    return fmin(margin - ASIDE, MOST);
+}
+
 static void clear_text(gpointer text) { g_free(((ChartText *)text)->text); }
 
 ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_time)
@@ -245,7 +259,8 @@ ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_
     guint columns = chart->columns->len;
     separate_arrows(chart);
     plan->x = g_new(double, columns);
-    double aside = has_notes(chart, columns - 1) ? ASIDE : MARGIN, first = plan->gutter + 22;
+    double aside = has_notes(chart, columns - 1) ? ASIDE + chart_extra_margin(chart) : MARGIN;
+    double first = plan->gutter + 22;
     for (guint i = 0; i < columns; i++) plan->x[i] = first + (width - first - aside) * i / MAX(columns - 1, 1);
     plan->flat = g_new(bool, chart->rows->len);
     for (guint i = 0; i < chart->rows->len; i++) plan->flat[i] = is_overtaken(chart, chart_row(chart, i));

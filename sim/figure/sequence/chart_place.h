@@ -43,6 +43,9 @@ ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_
 void chart_plan_free(ChartPlan *plan);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(ChartPlan, chart_plan_free)
 
+/* How much the right margin grows, so that the labels of the lines across the chart fit beside the last lifeline. */
+double chart_extra_margin(const Chart *chart);
+
 /* Returns the y position of `time`.  If `time` is -1, returns the y position of the end of the lifelines. */
 double chart_plan_y(const ChartPlan *plan, SimTime time);
 

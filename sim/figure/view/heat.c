@@ -130,6 +130,14 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
     frame_panel(sheet, box, sheet->blocks, sheet->blocks);
 }
 
+/* Centres the label on the panels, or moves it down so that it stays below `ceiling`. */
+static void write_y_label(PlotSheet *sheet, const char *label, double ceiling, double top, double bottom)
+{
+    g_autofree char *text = font_shorten(label, bottom + FRAME_TICKS + 1 - ceiling, PLOT_FONT, false);
+    double middle = fmax((top + bottom) / 2, ceiling + frame_width(text) / 2);
+    frame_upright(sheet, FRAME_EDGE + FRAME_LINE / 2, middle, text);
+}
+
 static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
 {
     const PlotRoles *roles = heat->roles;
@@ -150,11 +158,13 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
         over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + TITLE_PADDING);
     const char *x_label = ask->x_axis.label ? ask->x_axis.label : axis_of_key(heat->x, &(AxisWish){ 0 }).title;
     double top = frame_head(sheet, heat->value.title, roles->where);
+    double ceiling = top + TITLE_GAP;
     if (heat->classes)
         top += 1 + frame_swatches(sheet, classes, G_N_ELEMENTS(classes), left, sheet->width - FRAME_EDGE, top + 1);
 
     double rest = top + down * (over + FRAME_TICKS) + frame_foot_height(sheet, x_label);
-    double usual = fmax(CELL_HEIGHT * heat->y->count, frame_width(y_label) / down - 2 * FRAME_TICKS);
+    double usual =
+        fmax(CELL_HEIGHT * heat->y->count, (ceiling + frame_width(y_label) - top) / down - over - FRAME_TICKS);
     box.height = frame_share_height(sheet, rest, down, fmin(usual, HIGHEST), PANEL_HEIGHT_MIN);
     heat->y_stride = (guint)fmax(ceil(FRAME_LINE * heat->y->count / box.height - 1e-6), 1);
     if (heat->x_stride * heat->y_stride > 1)
@@ -173,8 +183,7 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     sheet->block_empty = false;
 
     double height = down * (over + box.height + FRAME_TICKS) - over - FRAME_TICKS;
-    g_autofree char *upright = font_shorten(y_label, height + 2 * FRAME_TICKS + 2, PLOT_FONT, false);
-    frame_upright(sheet, FRAME_EDGE + FRAME_LINE / 2, top + over + height / 2, upright);
+    write_y_label(sheet, y_label, ceiling, top + over, top + over + height);
     frame_foot(sheet, x_label, (left + sheet->width) / 2, top + down * (over + box.height + FRAME_TICKS));
 }
 
