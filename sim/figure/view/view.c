@@ -147,6 +147,29 @@ static PlotSheet *stack_parts(Samples *samples, const PlotAsk *ask, const GPtrAr
     return g_steal_pointer(&sheet);
 }
 
+void view_advise_single_range(PlotSheet *sheet)
+{
+    plot_sheet_advise(sheet, "y-range applies only to the first panel; write a range or auto for each metric");
+}
+
+/* True if a metric has a range other than that of the first metric on its axis. */
+static bool has_unused_range(const PlotAsk *ask)
+{
+    g_auto(GStrv) metrics = parse_list(ask->y ? ask->y : "");
+    g_auto(GStrv) ranges = parse_list(ask->y_ranges ? ask->y_ranges : "");
+
+    for (guint m = 0; metrics[m] && ranges[m]; m++) {
+        guint first = 0;
+        while (unit_of(ask, metrics[first]) != unit_of(ask, metrics[m]) ||
+               asks_for_misses(ask, first) != asks_for_misses(ask, m))
+            first++;
+
+        if (!g_str_equal(ranges[m], "auto") && !g_str_equal(ranges[m], ranges[first]))
+            return true;
+    }
+    return false;
+}
+
 PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 {
     g_autoptr(GArray) firsts = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -157,8 +180,9 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
     if (!sheet)
         return NULL;
 
-    g_auto(GStrv) ranges = parse_list(ask->y_ranges ? ask->y_ranges : "");
-    if (!has_panels && g_strv_length(ranges) > lists->len)
+    if (!has_panels && lists->len > 1 && ask->y_axis.range_key && !ask->y_ranges)
+        view_advise_single_range(sheet);
+    if (!has_panels && has_unused_range(ask))
         plot_sheet_advise(sheet,
                           "y-range: metrics with the same unit share an axis, which has the first of their ranges");
     if (ask->y_axis.of_misses && !sheet->shows_misses)

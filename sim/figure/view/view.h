@@ -28,6 +28,9 @@ const char *plot_shared(Samples *samples, const PlotAsk *ask, const char *sectio
  * list an entry for each metric, or apply to the first. */
 AxisWish view_y_wish(const PlotAsk *ask, guint index, guint count);
 
+/* Tells the user that a single `y-range` leaves the further panels as they are. */
+void view_advise_single_range(PlotSheet *sheet);
+
 /* The axis of one metric, and that of the metrics of the roles.  `most` is the greatest value. */
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
