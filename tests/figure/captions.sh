@@ -30,9 +30,15 @@ lacks "$plots/o.caption.md" partitioned "a partition after the message is not to
 
 # After node 4 of the chain has crashed, 3 of the other 8 receivers have a path.  One sample of the series straddles the crash.
 draw since 'kind = chain' "${overlay[@]}" '[failure f]' 'kind = crash' 'nodes = 4' 'at = 5.1 s'
-has "$plots/o.svg" '37\.5 % reached \(mean 37\.5 %\)' "a map has the mean during the failure"
-has "$plots/o.caption.md" 'covers only publications sent during' "as its caption says"
+has "$plots/o.svg" '37\.5 % reached<' "a map does not repeat an equal mean during the failure"
+lacks "$plots/o.caption.md" 'mean beside a name' "nor does its caption mention one"
 lacks "$plots/o.caption.md" representative "a typical publication has no warning"
+
+# A second crash leaves a path to 1 of 7 receivers, so the mean lies between 14.3 and 37.5 %.
+draw twice 'kind = chain' "${overlay[@]}" '[failure f]' 'kind = crash' 'nodes = 4' 'at = 5.1 s' \
+    '[failure g]' 'kind = crash' 'nodes = 2' 'at = 7.1 s'
+has "$plots/o.svg" '% reached \(mean [123][0-9]\.[0-9] %\)' "a map has the mean during the failure"
+has "$plots/o.caption.md" 'covers only publications sent during' "as its caption says"
 
 # The only receiver gets a publication or not, so none is near the mean of about 50 %.
 draw coin 'kind = chain' "${overlay[@]}" '[variant sure]' '[variant coin]' 'overlay.nodes = 2' 'network.loss = 50 %'

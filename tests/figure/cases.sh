@@ -68,7 +68,7 @@ chain=('[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = chain
        '[group g]' 'members = 0..5' '[workload w]' 'kind = publish' 'group = g' 'publications = 1' '[plot o]' 'x = overlay'
        '[variant cut]' 'failure.f.kind = link-cut' 'failure.f.links = 2-3')
 draw alone "${chain[@]}"
-equals "$(texts o | grep reached | xargs)" "40.0 % reached (mean 40.0 %) reached (ms) not reached" "only the members count"
+equals "$(texts o | grep reached | xargs)" "40.0 % reached reached (ms) not reached" "only the members count"
 draw pair "${chain[@]}" '[variant whole]' 'network.loss = 0 %'
 equals "$(sed -n 's/.*<g fill="#\(a3abb5\|e8890c\)">\(.*\)/\2/p' "$plots/o.svg" | awk -F '<circle' '{ print NF - 1 }' | xargs)" "9 4" \
     "the results list the members: twice 4 others and 3 that are missed, each with one in the legend"

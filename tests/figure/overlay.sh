@@ -25,12 +25,12 @@ places() { sed -n "s/.*<text x=\"\([0-9.]*\)\" y=\"\([0-9.]*\)\".*>$1<\/text>/\1
 # Node 1 of a binary tree with 7 levels has 62 nodes below it, and node 5 has 30; 124 others are up.
 draw tree '[overlay]' 'kind = kary-tree' 'arity = 2' 'nodes = 127' '[protocol]' 'kind = tree' \
     '[failure f]' 'kind = crash' 'at = 0 s' 'nodes = 1, 5'
-says "a tree" '62 behind one crashed node' '30 behind one crashed node' '92 not reached' '25.8 % reached (mean 25.8 %)' \
+says "a tree" '62 behind one crashed node' '30 behind one crashed node' '92 not reached' '25.8 % reached' \
     'last after 60 ms' 'up to 6 hops'
 
 # In a chain, 25 of the 99 nodes are within the deadline.
 draw late '[scenario]' 'deadline = 255 ms' '[overlay]' 'kind = chain' 'nodes = 100' '[protocol]' 'kind = flood'
-says "a deadline" '25.3 % in time (mean 25.3 %)' '74 too late' 'last after 990 ms'
+says "a deadline" '25.3 % in time' '74 too late' 'last after 990 ms'
 equals "$(ask late "SELECT reason, count(*), min(node) FROM arrival WHERE publication = 0")" 'late|74|26' "late copies are stored"
 
 draw split '[overlay]' 'kind = complete' 'nodes = 80' '[protocol]' 'kind = flood' '[failure f]' 'kind = partition' 'at = 0 s'

@@ -20,16 +20,18 @@ kind = publish
 """
 
 
-def draw(scenario: str, runs: int = 1, **plots: str) -> None:
-    """Semicolons separate the keys of a plot.  The scenario may begin with keys of [scenario]."""
+def draw(scenario: str, runs: int = 1, **plots: str) -> str:
+    """Semicolons separate the keys of a plot.  The scenario may begin with keys of [scenario].  Returns the notes."""
     sections = "".join(f"[plot {name}]\n" + keys.replace("; ", "\n") + "\n" for name, keys in plots.items())
     run(write("own.ini", f"[scenario]\ndefaults = 3\nreplications = {runs}\n{scenario}{sections}"), "-j", 1)
-    subprocess.run([BANYAN, "plot", "out"], env=os.environ | {"BANYAN_TEMPORARY": "1"}, stdout=subprocess.DEVNULL,
-                   check=True)
+    plotted = subprocess.run([BANYAN, "plot", "out"], env=os.environ | {"BANYAN_TEMPORARY": "1"}, capture_output=True,
+                             text=True, check=False)
+    assert plotted.returncode == 0, plotted.stderr
 
     images = sorted(Path("out/plots").glob("*.svg"))
     done = subprocess.run([f"{HERE}/texts", *images], capture_output=True, text=True, check=False)
     check(done.returncode == 0, f"no texts touch in {', '.join(plots)}", done.stdout + done.stderr)
+    return plotted.stderr
 
 
 def column(figure: str, name: str) -> list[float]:

@@ -126,7 +126,7 @@ check "the spread rises in steps" steps
 names() {       # Cleo cuts off two nodes, Ben and Finn one.
     named '[sweep]' 'failure.f.nodes = Dan, Ben, Cleo, Gus' &&
         [ "$(cut -f1,3 results/named/plots/data/nodes-reached.tsv | sed 1d | xargs)" = 'Cleo 50 Ben 75 Dan 100 Gus 100' ] &&
-        has results/named/plots/overlay.svg '50.0 % reached (mean 50.0 %)'
+        has results/named/plots/overlay.svg '50.0 % reached'
 }
 check "failed nodes are rows, the worst first, and the overlay shows the worst" names
 

@@ -52,7 +52,10 @@ def many_decades() -> None:
 
 def ignored_key() -> None:
     draw(CHAIN + "[variant line]\n[variant mesh]\noverlay.kind = random-regular\n[sweep]\noverlay.degree = 4, 8\n",
-         cost="x = bytes_per_byte; y = hops_max")
+         cost="x = bytes_per_byte; y = hops_max", front="x = bytes_per_byte; y = latency_max_ms; at = 4",
+         load="x = rank(load)")
+    check("Pareto front" in " ".join(texts("front")), "the steps of a front are named")
+    check("per node, with the nodes sorted" in caption("load"), "a ranking says what is sorted")
     equal(texts("cost").count("line"), 2, "the point of a variant that ignores the key has the variant's name")
     equal(sum(word.startswith("neighbors: ") for word in texts("cost")), 1, "one of the others names the key")
 
@@ -89,12 +92,36 @@ def repaired_tree() -> None:
     draw(tree, map="x = overlay", shaded="x = overlay; y = degree")
     image = Path("out/plots/map.svg").read_text(encoding="utf-8")
     equal((image.count(">50<"), image.count(">100<")), (3, 2), "the root of a repaired tree has three children")
-    check(segments(image, "#2b5fae") == 5 and segments(image, "#e6dc5a") == 2 + 1,
-          "five first copies, of which two are highlighted, as in the legend")
+    check(segments(image, "#2b5fae") == 5 + 1 and segments(image, "#e6dc5a") == 2 + 1,
+          "five first copies, of which two are highlighted, in the colours of the legend")
     check("new link" in caption("map") and "new link" in caption("shaded"), "both maps have the new links")
 
     run(write("plain.ini", "[scenario]\ndefaults = 3\nreplications = 1\n" + tree), "-j", 1)
     check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")
+
+
+def ranges() -> None:
+    bars = "x = variant; y = bars(latency_p50_ms, latency_max_ms, hops_max); y-range = 0 .. 200"
+    notes = draw(CHAIN + "[sweep]\nnetwork.latency = 1 ms, 2 ms\nnetwork.loss = 0 %, 1 %\n",
+                 heat="x = network.latency, network.loss; y-range = 0 % .. 100 %", single=bars,
+                 each=bars + ", 0 .. 200, auto", unused=bars + ", 0 .. 300, auto",
+                 curves="y = latency_max_ms, hops_max; y-range = 0 .. 200")
+    equal(sorted(re.findall(r"(\w+): y-range:? (applies|metrics)", notes)),
+          [("curves", "applies"), ("single", "applies"), ("unused", "metrics")], "a range with less effect gets a note")
+
+    # The label is 47 mm long.
+    heights = {row[6]: float(row[1]) for row in layout("heat", "text")}
+    check(heights["messages lost in the network (%)"] - 47 / 2 > heights["delivery ratio (%)"] + 2,
+          "the vertical label of a heat map ends below the heading")
+
+
+def partition_in_sequence() -> None:
+    draw("duration = 2 s\n[network]\nlatency = 50 ms\n[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\n"
+         "node = 1\n[rpc s]\nserver = b\nservice-time = 100 ms\n[rpc-client c]\nprocesses = a\nrpc = s\ncalls = 1\n"
+         "arrivals = 100 ms\n[failure f]\nkind = partition\nnodes = 1\nat = 200 ms\n", chart="x = sequence")
+    image = Path("out/plots/chart.svg").read_text(encoding="utf-8")
+    places = {word: float(x) for x, word in re.findall(r'<text x="([\d.]+)"[^>]*>([^<]*)<', image)}
+    check(places["network partitioned"] > places["b"] + 5, "a failure is named beside the bars of the last lifeline")
 
 
 two_keys()
@@ -103,4 +130,6 @@ ignored_key()
 sets_and_zipped_keys()
 metric_of_each_variant()
 repaired_tree()
+ranges()
+partition_in_sequence()
 end()

@@ -27,6 +27,16 @@ static char *counts_of(const Picture *picture)
     return g_strdup_printf("%u up, %u down", up, down);
 }
 
+bool spread_shows_mean(const Picture *picture)
+{
+    if (isnan(picture->mean))
+        return false;
+
+    g_autofree char *own = percent_of(picture->reach);
+    g_autofree char *mean = percent_of(picture->mean);
+    return !g_str_equal(own, mean);
+}
+
 /* Returns a text such as "54.4 % reached (mean 55.0 %)".  Free it. */
 static char *reach_of(const DeliveryTree *tree)
 {
@@ -39,7 +49,7 @@ static char *reach_of(const DeliveryTree *tree)
     double share = (double)tree->in_time / picture->expected;
     const char *verb = tree->late ? "in time" : "reached";
     g_autofree char *own = percent_of(share);
-    if (isnan(picture->mean) || (share == 1 && picture->mean == 1))
+    if (!spread_shows_mean(picture))
         return g_strdup_printf("%s %% %s", own, verb);
     g_autofree char *mean = percent_of(picture->mean);
     return g_strdup_printf("%s %% %s (mean %s %%)", own, verb, mean);

@@ -44,3 +44,6 @@ bool spread_has_names(const SpreadOrder *order);
 
 /* Writes a text in small letters below `top`, in lines that fit into `width`.  Returns where it ends; all in mm. */
 double spread_remark(Canvas *canvas, const char *text, double width, double top);
+
+/* True if the heading of a panel adds the mean delivery ratio, because that of its publication differs. */
+bool spread_shows_mean(const Picture *picture);

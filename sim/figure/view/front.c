@@ -273,6 +273,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
 
     frame_block(sheet, FRAME_SOFT, false);
     write_stairs(front);
+    plot_sheet_remark(sheet, "Grey steps: the best trade-offs (Pareto front).");
 
     if (hollow && !front->all_hollow)
         plot_sheet_explain(sheet, "The front leaves out the marks with a %s.", hollow_means);

@@ -124,7 +124,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
 
-    g_autofree char *what = g_strdup_printf("%s of the %s, sorted from the highest to the lowest", quantity.label,
+    g_autofree char *what = g_strdup_printf("%s, with the %s sorted from the highest to the lowest", quantity.label,
                                             quantity_population(&quantity));
     view_describe(sheet, what, NULL, chart.roles, NULL);
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
