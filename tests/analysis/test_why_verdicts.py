@@ -25,6 +25,8 @@ SCRIBE = ("[scenario] settle = 0 s; [overlay] kind = pastry; nodes = 20; [protoc
           "members = all; session = exponential(100 h); downtime = 1 s; [workload w] group = g; start = ")
 equal(set(causes(SCRIBE + "0 s")), {"joining"}, "the first members have to join too")
 equal(causes(SCRIBE + "1 s"), {}, "a second later, they have")
+lost = causes(SCRIBE + "5 s; [network] loss = 100 %; [scenario] drain = 1 s")
+equal((sum(lost.values()), lost.get("joining")), (19 * 10, None), "their lost joins are not awaited for ever")
 
 # Alone, the loss makes 19 % of the deliveries late, and the churn 17 %.
 BOTH = (TREE + "interval = 500 ms; publications = 60; [overlay] arity = 3; nodes = 60; [protocol] recover = yes; "

@@ -220,9 +220,122 @@ static void crashes_in_a_tree_are_covered(void)
     g_assert_cmpfloat(worst_independent, >, 0.5); /* so the model needs the allowance */
 }
 
+/* ---- the rules, one by one ---- */
+
+#define TEN .receivers = 10
+#define FAILS TEN, .has_failures = true
+#define FIXED FAILS, .has_fixed_failures = true
+
+/* Eight runs of 1,000 deliveries have no miss.  So the limit is -ln(0.025) unseen events, plus the predicted loss. */
+static void an_unseen_event_has_its_cost(void)
+{
+    static const struct {
+        Exposure exposure;
+        double deliveries, predicted;
+    } rows[] = {
+        { { TEN }, 1, 0 },
+        { { FAILS }, 100, 0 },
+        { { TEN, .draw_decides_run = true }, 100, 0 },
+        { { .receivers = 5000, .has_failures = true }, 1, 0 },
+        { { FIXED }, 10, 0 },
+        { { FIXED, .repairs = true }, 100, 0 },
+
+        { { TEN, .risks = { .rows = 3, .shapes = 2, .behind = 4 } }, 5, 0 },
+        { { TEN, .risks = { .rows = 4, .shapes = 2, .behind = 4 } }, 1, 0 },
+        { { FAILS, .risks = { .rows = 1, .shapes = 1, .behind = 40 } }, 1000, 0 },
+        { { TEN, .may_have_bottleneck = true }, 1, 0 },
+        { { TEN, .may_have_bottleneck = true, .risks = { .rows = 2, .runs = 2, .trees = 1 } }, 100, 0 },
+        { { TEN, .may_have_bottleneck = true, .risks = { .rows = 3, .runs = 3, .trees = 2 } }, 1, 0 },
+
+        { { TEN, .forwarding = FORWARDING_TO_FEW }, 10, 0 },
+        { { TEN, .forwarding = FORWARDING_BY_CHANCE }, 1, 0 },
+        { { TEN, .forwarding = FORWARDING_TO_SOME }, 1, 0 },
+        { { TEN, .forwarding = FORWARDING_TO_SOME, .risks = { .runs = 1, .trees = 1 } }, 10, 0 },
+        { { TEN, .forwarding = FORWARDING_TO_SOME, .risks = { .cut_off = 0.01, .cuts = 1 } }, 10, 0 },
+        { { TEN, .risks = { .cut_off = 1e-4, .cuts = 0.01 } }, 1, 1e-4 },
+        { { TEN, .risks = { .cut_off = 0.01, .cuts = 0.01 } }, 10, 0.01 },
+        { { TEN, .risks = { .cut_off = 0.01, .cuts = 0.5 } }, 10, 0 },
+        { { .receivers = 500, .has_failures = true, .risks = { .cut_off = 0.01, .cuts = 0.01 } }, 2, 0.01 },
+        { { .receivers = 500, .has_failures = true, .risks = { .cut_off = 0.01, .cuts = 0.02 } }, 500, 0.01 },
+
+        { { TEN, .risks = { .source_loss = 0.4 } }, 1, 0.4 },
+        { { TEN, .risks = { .source_loss = 0.5 } }, 1, 0 },
+        { { TEN, .risks = { .source_loss = 0.4, .source_was_hit = true } }, 1, 0 },
+    };
+    const Estimate perfect = { .count = 8, .value = 1, .low = 1, .high = 1, .least = 1, .most = 1 };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        double missed = 1 - delivery_interval(perfect, 8000, &rows[i].exposure, 0.95).low;
+        g_assert_cmpfloat_with_epsilon(missed, -log(0.025) * rows[i].deliveries / 8000 + rows[i].predicted, 1e-9);
+    }
+}
+
+/* One of two runs has missed a publication.  Garwood's upper limit for one event is 5.5716. */
+static void a_miss_shows_the_cost(void)
+{
+    const double missed[] = { 0, 1e-3 };
+    const Exposure exposures[] = { { FIXED, .repairs = true }, { TEN, .forwarding = FORWARDING_BY_CHANCE } };
+    Estimate usual = interval_of(missed, 2, 1e4, &exposures[0]);
+    usual.low = usual.value;
+    for (size_t i = 0; i < G_N_ELEMENTS(exposures); i++)
+        g_assert_cmpfloat_with_epsilon(1 - delivery_interval(usual, 2e4, &exposures[i], 0.95).low, 5.5716 / 2000, 2e-6);
+}
+
+static void only_certain_misses_have_no_variance(void)
+{
+    static const struct {
+        Exposure exposure;
+        double missed;
+        bool is_certain;
+    } rows[] = {
+        { { FIXED }, 0.5, true },
+        { { FAILS }, 0.5, false },
+        { { FIXED, .forwarding = FORWARDING_TO_SOME }, 0.5, false },
+        { { FIXED, .risks = { .rows = 1 } }, 0.5, false },
+        { { TEN, .loses_all = true }, 1, true },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Estimate got = interval_of((double[]){ rows[i].missed, rows[i].missed }, 2, 1000, &rows[i].exposure);
+        g_assert_cmpint(got.high == got.value, ==, rows[i].is_certain);
+    }
+}
+
+static void a_source_is_cut_off_as_often_as_a_receiver(void)
+{
+    static const struct {
+        double mean, least, cut_off_deliveries, loss;
+    } rows[] = { { 0.9, 0.6, 30, 0.03 }, { 0.9, 0.6, 300, 0.1 }, { 0.9, 0.4, 30, 0 }, { 0.5, 0.49, 500, 0 } };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Estimate ratio = { .count = 50, .value = rows[i].mean, .low = 1, .least = rows[i].least, .most = 0.95 };
+        Exposure mesh = { .cut_off_deliveries = rows[i].cut_off_deliveries, .risks = { .tries = 2 } };
+        double events;
+        g_assert_cmpfloat_with_epsilon(delivery_isolation_loss(&ratio, 5e4, &mesh, &events), rows[i].loss, 1e-12);
+        g_assert_cmpfloat_with_epsilon(events, 2 * rows[i].loss, 1e-12);
+
+        /* The runs of the first row expect three such events, and those of the second ten. */
+        double without = delivery_interval(ratio, 5e4, &(Exposure){ 0 }, 0.95).low;
+        g_assert_cmpfloat_with_epsilon(without - delivery_interval(ratio, 5e4, &mesh, 0.95).low, i ? 0 : 0.03, 1e-12);
+    }
+}
+
+static void a_risk_is_the_mean_of_the_runs_that_have_it(void)
+{
+    Risks found = { 0 };
+    risks_add(&found, &(RiskRow){ NAN, NAN, 0, 0, 0, 0.25 });
+    risks_add(&found, &(RiskRow){ NAN, NAN, 0.75, 4, NAN, NAN });
+    risks_add(&found, &(RiskRow){ 0.5, 0.25, 0, 1, 3, 0.125 });
+    g_assert_false(found.source_was_hit);
+
+    risks_add(&found, &(RiskRow){ 1, 0.75, 0, 1, 6, 0 });
+    g_assert_true(found.source_was_hit && found.source_loss == 0.25);
+    g_assert_true(found.rows == 4 && found.shapes == 3 && found.behind == 3);
+    g_assert_true(found.runs == 3 && found.cut_off == 0.25 && found.cuts == 1 && found.tries == 2);
+    g_assert_true(found.trees == 2 && found.second == 0.75 && found.third == 0.5);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
     g_test_add_func("/interval/second_computation", limits_equal_a_second_computation);
     g_test_add_func("/interval/every_count", every_count_has_limits);
     g_test_add_func("/interval/runs_without_a_miss", runs_without_a_miss);
@@ -230,5 +343,10 @@ int main(int argc, char **argv)
     g_test_add_func("/interval/sampled", sampled_event_is_capped);
     g_test_add_func("/interval/support", support_is_rounded_down);
     g_test_add_func("/interval/coverage", crashes_in_a_tree_are_covered);
+    g_test_add_func("/interval/unseen", an_unseen_event_has_its_cost);
+    g_test_add_func("/interval/seen", a_miss_shows_the_cost);
+    g_test_add_func("/interval/certain", only_certain_misses_have_no_variance);
+    g_test_add_func("/interval/isolation", a_source_is_cut_off_as_often_as_a_receiver);
+    g_test_add_func("/interval/risks", a_risk_is_the_mean_of_the_runs_that_have_it);
     return g_test_run();
 }

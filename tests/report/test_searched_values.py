@@ -2,6 +2,7 @@
 """In generated scenarios, `tune` and `choose` have the values that `run` gives for the same runs."""
 import json
 import random
+import re
 from math import isclose
 
 from lab import SLOW, banyan, check, end, write
@@ -43,4 +44,16 @@ for number in range(4 if SLOW else 1):
     check(agree([best["goals"]["goal"], best["latency_p99_ms"], best["cost"]],
                 [cells[metric]["mean"] for metric in ("delivery_ratio", "latency_p99_ms", "bytes_per_byte")]),
           f"choose {number}", best)
+
+# `choose` prints only the lower end, of runs with seeds of their own.  Runs without a miss have the same with any seed.
+write("s.ini", ("[scenario]; defaults = 3; [network]; latency = uniform(5 ms, 40 ms); [overlay]; kind = star; "
+                "nodes = 4; [workload w]; kind = publish; publications = 3; [failure f]; kind = crash; count = 1; "
+                "[expect goal]; metric = delivery_ratio; op = ge; value = 99.999 %\n").replace("; ", "\n"))
+shown = " ".join(banyan("choose", "s.ini", "-j", 1, "-o", "perfect").stdout.split())
+runs, low = re.search(r"(\d+) runs support ([\d.]+)", shown).groups()
+with open("perfect/chosen.ini", encoding="utf-8") as chosen:
+    write("winner.ini", "[variant".join(chosen.read().split("[variant")[:2]))
+row, = answer("run", "winner.ini", "--replications", runs)["variants"]
+ratio = row["metrics"]["delivery_ratio"]
+check(ratio["mean"] == 1 and 0 <= 100 * ratio["ci95"][0] - float(low) < 0.01, "choose: the interval", (low, ratio))
 end()

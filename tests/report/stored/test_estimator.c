@@ -145,6 +145,24 @@ static void rare_failures_need_more_runs(void)
     }
 }
 
+/* Three pairs differ by 2 ± 0.5.  With `precision`, two runs without a partner count too, and hide that difference.
+ * The variances are then 100 and 505.125, and the covariance is 105 (docs/details/statistics.md). */
+static void precision_can_hide_a_paired_difference(void)
+{
+    g_autoptr(Samples) fixed = invent("messages: 40 50 60; row b; messages: 41.5 52 62.5 22 82");
+    g_autoptr(Samples) precise =
+        invent("messages: 40 50 60; row b; messages: 41.5 52 62.5 22 82; [scenario]; precision = 5 %");
+    Paired pairs = samples_difference(fixed, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired;
+    Paired all = samples_difference(precise, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired;
+    g_assert_cmpfloat_with_epsilon(pairs.difference.low, 2 - T_2 * 0.5 / sqrt(3), 1e-5);
+    g_assert_true(pairs.p < 0.05 && all.p > 0.05);
+
+    const double t_4 = 2.776445;
+    double variance = 100.0 / 3 + 505.125 / 5 - 2 * 105.0 * 3 / (3 * 5);
+    g_assert_cmpfloat_with_epsilon(all.difference.low, 2 - t_4 * sqrt(variance), 1e-4);
+    g_assert_cmpuint(all.difference.count, ==, 3);
+}
+
 #define CASE(name) g_test_add_func("/estimator/" #name, name)
 
 int main(int argc, char **argv)
@@ -157,5 +175,6 @@ int main(int argc, char **argv)
     CASE(costs_are_pooled);
     CASE(shares_differ_by_at_most_one);
     CASE(rare_failures_need_more_runs);
+    CASE(precision_can_hide_a_paired_difference);
     return g_test_run();
 }

@@ -128,6 +128,15 @@ def short_announcements():
                          ("a receiver that was down", "kind = crash; at = 29.005 s; recover-after = 20 s")):
         check("could not be recovered" not in screen(stream + outage), f"GossipSub: no note for {what}")
 
+    sparse = "[workload w] publications = 3; interval = 20 s; [failure g] kind = crash; nodes = 3; at = 60.005 s"
+    shown = screen(f"{stream}until = 40.5 s; {sparse}")
+    equal(("could not be recovered" in shown, ratio()), (False, 8 / 9), "no note if only a crash has cost a delivery")
+
+    for size in 254, 255:
+        cache = f"[protocol] heartbeat = 50 ms; mcache-len = 255; mcache-gossip = {size}"
+        shown = screen(f"{stream}until = 49.5 s; {cache}")
+        equal("could not be recovered" in shown, size < 255, f"{size} heartbeats: a note only below the maximum")
+
 
 def settling_time():
     for command in "run", "compare":

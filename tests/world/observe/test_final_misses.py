@@ -6,6 +6,7 @@ from lab import check, end, equal, run
 # Node 2 crashes while the last publication is on its way, and returns long after the first try.
 CRASH = "[failure f] kind = crash; nodes = 2; at = 9005 ms; recover-after = 60 s"
 PULL = "[protocol] kind = mesh-pull"
+EARLIER = "[failure g] nodes = 1; at = 2 s; until = 2.1 s; kind = "  # a request may then wait longer than any timer
 CASES = [  # the scenario, its deliveries, and whether one try is enough
     ("a pull mesh without backlog", PULL + CRASH, 19, True),
     ("a tree with a mesh without backlog", "[protocol] kind = tree-mesh" + CRASH, 19, True),
@@ -13,6 +14,10 @@ CASES = [  # the scenario, its deliveries, and whether one try is enough
     ("a node that keeps its state", PULL + CRASH + "; keep-state = yes", 20, False),
     ("a node that stays up behind a partition",
      PULL + "[failure f] kind = partition; nodes = 2; at = 9005 ms; until = 60 s", 20, False),
+    ("a slow node", PULL + CRASH + EARLIER + "slow; delay = 1 ms", 19, False),
+    ("an earlier partition", PULL + CRASH + EARLIER + "partition", 19, False),
+    ("an earlier pause", PULL + CRASH + EARLIER + "pause", 19, False),
+    ("a processor", PULL + CRASH + "[network] processing = 1 ms", 19, False),
 ]
 
 for what, text, deliveries, is_final in CASES:

@@ -3,8 +3,9 @@
 #include "run_text.h"
 
 /* Node 1 relays a stream of 2 Mbit/s: 201 publications from 0 s to 10 s. */
-#define RELAY(upload) \
-    "[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 3\n[protocol]\nkind = tree\n" \
+#define RELAY(upload) RELAY_WITH("", upload)
+#define RELAY_WITH(network, upload) \
+    "[network]\nlatency = 10 ms\n" network "\n[overlay]\nkind = chain\nnodes = 3\n[protocol]\nkind = tree\n" \
     "[workload stream]\nkind = publish\nsize = 12.5 kB\ninterval = 50 ms\npublications = 201\nstart = 0 s\n" \
     "[nodes relay]\nmembers = 1..1\nnetwork.upload = " upload "\n"
 
@@ -39,6 +40,24 @@ static void a_peak_in_the_last_quarter_is_no_overload(void)
     assert_metric(RELAY("3 Mbit/s") BURST("7.6 s"), "overloaded_nodes", 1);
 }
 
+/* At 99 % the relay is saturated, but keeps up.  Only a queue without a limit can grow. */
+static void a_saturated_relay_keeps_up_falls_behind_or_drops(void)
+{
+    static const struct {
+        const char *text;
+        double overloaded, overflowing;
+    } rows[] = {
+        { RELAY("2.02 Mbit/s"), 0, 0 },
+        { RELAY("1.9 Mbit/s"), 1, 0 },
+        { RELAY_WITH("queue = 30 kB", "1.9 Mbit/s"), 0, 1 },
+        { RELAY("2.02 Mbit/s") "[scenario]\ndeadline = 5 ms\n", 0, 0 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        assert_metric(rows[i].text, "overloaded_nodes", rows[i].overloaded);
+        assert_metric(rows[i].text, "overflowing_nodes", rows[i].overflowing);
+    }
+}
+
 static double series_value(const RunResult *result, const char *name, double time_s)
 {
     for (guint i = 0; i < result->series->len; i++) {
@@ -68,5 +87,6 @@ int main(int argc, char **argv)
     g_test_add_func("/period/crashed-node", a_crashed_node_is_not_overloaded);
     g_test_add_func("/period/late-peak", a_peak_in_the_last_quarter_is_no_overload);
     g_test_add_func("/period/mean-queue", the_mean_queue_covers_limited_nodes_that_are_up);
+    g_test_add_func("/period/saturated", a_saturated_relay_keeps_up_falls_behind_or_drops);
     return g_test_run();
 }

@@ -104,6 +104,68 @@ static void a_receiver_stays_beyond_the_deadline(void)
     }
 }
 
+#define CUT(at) "[failure c];kind = link-cut;links = 1-2;at = " #at " s;"
+
+/* A wait lasts from the first missed publication to the next delivery, or else to the last publication. */
+static void a_gap_is_the_longest_wait_of_a_member_that_stays(void)
+{
+    static const struct {
+        const char *sections;
+        double ms;
+        bool is_open;
+    } rows[] = {
+        { OUTAGE(f, 1, 4, 3), 3200, false },
+        { OUTAGE(f, 1, 4, 3) CUT(8), 3200, false },
+        { OUTAGE(f, 1, 2, 3) CUT(7), 4000, true },
+        { OUTAGE(f, 1, 4, 3) "[scenario];warmup = 5 s", 2200, false },
+        { OUTAGE(f, 1, 4, 3) OUTAGE(g, 2, 0, 1.75) "[scenario];warmup = 1.5 s", 3200, false },
+        { OUTAGE(f, 2, 4, 3), 100, false },
+        { OUTAGE(f, 0, 4, 3), 200, false },
+        { "group = g;[group g];members = 0, 1;" CUT(4), 100, false },
+        { "group = g;[group g];members = 0, 2;" CUT(4), 7000, true },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(RunResult) result = run(rows[i].sections);
+        g_assert_cmpfloat_with_epsilon(metric_value(result, "delivery_gap_max_ms"), rows[i].ms, 1e-6);
+        g_assert_cmpint(metric_value(result, "delivery_gap_open") > 0, ==, rows[i].is_open);
+    }
+}
+
+static void a_set_counts_only_its_receivers(void)
+{
+    static const struct {
+        const char *sections, *ratio, *stayed, *all;
+    } rows[] = {
+        { CUT(4), "4/12", "4/12", "4/12" },
+        { "source = 1;" CUT(4), "16/24", "16/24", "16/24" },
+        { "source = 1;group = g;[group g];members = 1, 2;" CUT(4), "4/12", "4/12", "4/12" },
+        { "group = g;[group g];members = 1, 2;" CUT(4), "4/12", "4/12", "4/12" },
+        { OUTAGE(f, 2, 0, 3), "9/9", "9/9", "9/12" },
+        { CRASH(f, 2, 4.1) "[scenario];deadline = 500 ms", "4/5", "4/4", "4/12" },
+        { CUT(4) "[scenario];deadline = 150 ms", "0/12", "0/12", "0/12" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *sections =
+            g_strconcat(rows[i].sections, ";[nodes ends];members = 0, 2;[nodes near];members = 0, 1", NULL);
+        g_autoptr(RunResult) result = run(sections);
+        assert_ratio(result, "delivery_ratio[nodes.ends]", rows[i].ratio);
+        assert_ratio(result, "delivery_ratio_stayed[nodes.ends]", rows[i].stayed);
+        assert_ratio(result, "delivery_ratio_all[nodes.ends]", rows[i].all);
+    }
+}
+
+/* Node 2 is down at 3 s, but returns in time for that copy.  It is up at the last eight publications. */
+static void a_node_counts_from_the_warmup_to_the_end(void)
+{
+    g_autoptr(RunResult) result = run(OUTAGE(f, 2, 0, 1) OUTAGE(g, 2, 1.5, 1.55) CRASH(
+        h, 2, 11.15) "[scenario];warmup = 2 s;duration = 15 s;[record];nodes = yes");
+    const NodeResultRow *node = &g_array_index(result->node_results, NodeResultRow, 2);
+    g_assert_cmpuint(node->expected, ==, 8);
+    g_assert_cmpuint(node->delivered, ==, 7);
+    g_assert_cmpfloat(node->latency_mean_ms, ==, 200);
+    g_assert_cmpint(node->down, ==, (1050 + 3850) * SIM_MS);
+}
+
 #define CASE(name) g_test_add_func("/boundaries/" #name, name)
 
 int main(int argc, char **argv)
@@ -114,5 +176,8 @@ int main(int argc, char **argv)
     CASE(the_latency_of_a_failure_has_its_publications);
     CASE(a_run_records_why_publications_do_not_count);
     CASE(a_receiver_stays_beyond_the_deadline);
+    CASE(a_gap_is_the_longest_wait_of_a_member_that_stays);
+    CASE(a_set_counts_only_its_receivers);
+    CASE(a_node_counts_from_the_warmup_to_the_end);
     return g_test_run();
 }

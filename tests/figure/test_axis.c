@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The ends, units and ticks of an axis. */
+#include "figure/frame/axis.h"
+
+#include "report/invented.h"
+
+#define RANGE(low, high, unit) .range_key = "y-range", .range = { low, high, UNIT_##unit }
+
+static void round_ends_include_the_values(void)
+{
+    static const struct {
+        const char *unit, *values;
+        AxisWish wish;
+        double low, high;
+        bool prefers_log, is_log;
+    } rows[] = {
+        { "ms", "30 47", { 0 }, 0, 50, false, false },
+        { "ms", "30 50", { 0 }, 0, 50, false, false },
+        { "ms", "-3 8.5", { 0 }, -4, 10, false, false },
+        { "ms", "-21 -9", { 0 }, -25, 0, false, false },
+        { "%", "3 40", { 0 }, 0, 100, true, false },
+        { "%", "3 130", { 0 }, 0, 140, false, false },
+        { "%", "-3 40", { 0 }, -10, 40, false, false },
+
+        { "ms", "3 470", { 0 }, 1, 1000, true, true },
+        { "ms", "3 200", { 0 }, 1, 200, true, true },
+        { "ms", "3 20", { 0 }, 1, 100, true, true },
+        { "ms", "0 470", { 0 }, 0, 500, true, false },
+        { "ms", "3 470", { .scale = AXIS_LINEAR }, 0, 500, true, false },
+        { "ms", "0 30 470", { .scale = AXIS_LOG }, 10, 1000, false, true },
+        { "ms", "0", { .scale = AXIS_LOG }, 1, 10, false, true },
+
+        { "ms", "3", { RANGE(2, 7, NONE) }, 2, 7, true, false },
+        { "ms", "3", { RANGE(0, 7, NONE), .scale = AXIS_LOG }, 0, 7, false, false },
+        { "ms", "3", { RANGE(1e9, 2e9, TIME) }, 1000, 2000, false, false },
+        { "ms", "3", { RANGE(500, 2000, NONE), .label = "delay (s)" }, 0.5, 2, false, false },
+        { "ms", "3", { RANGE(500, 2000, NONE), .label = "after 5 s idle" }, 500, 2000, false, false },
+        { "%", "3", { RANGE(0.9, 1, NONE) }, 90, 100, false, false },
+        { "%", "3", { RANGE(0.9, 2, NONE) }, 0.9, 2, false, false },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(GArray) values = invent_values(row->values);
+        Extent extent = EXTENT_EMPTY;
+        for (guint i = 0; i < values->len; i++)
+            extent_add(&extent, g_array_index(values, Sample, i).value);
+
+        PlotAxis axis = axis_new("y", (Scale){ .factor = 1, .unit = row->unit }, &row->wish);
+        axis_fit(&axis, &extent, row->prefers_log, NULL, NULL);
+        g_assert_cmpfloat_with_epsilon(axis.low, row->low, 1e-9);
+        g_assert_cmpfloat_with_epsilon(axis.high, row->high, 1e-9);
+        g_assert_cmpint(axis.log, ==, row->is_log);
+    }
+}
+
+static void ticks_are_round_and_apart(void)
+{
+    static const struct {
+        PlotAxis axis;
+        double height;     /* mm */
+        const char *ticks; /* an empty text is a grid line */
+    } rows[] = {
+        { { .high = 100 }, 60, "0,20,40,60,80,100," },
+        { { .high = 100 }, 12, "0,50,100," },
+        { { .low = -1, .high = 1 }, 60, "−1,−0.5,0,0.5,1," },
+        { { .high = 2, .scale.whole = true }, 60, "0,1,2," },
+        { { .high = 80, .step = 40, .unit_at_tick = true, .scale.unit = "ms" }, 60, "0,40,80 ms," },
+        { { .high = 90, .step = 30 }, 9, "0,90," },
+        { { .low = 1, .high = 100, .log = true }, 60, "1,2,5,10,20,50,100," },
+        { { .low = 2, .high = 500, .log = true }, 60, "2,10,100,500," },
+        { { .low = 1, .high = 200, .log = true }, 60, "1,10,100," },
+        { { .low = 1, .high = 1e4, .log = true }, 12, "1,,100,,10000," },
+        { { .low = 0.2, .high = 10, .log = true, .zero = true }, 60, "0,1,10," },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(GArray) ticks = axis_ticks(&row->axis, row->height, false);
+        g_autoptr(GString) texts = g_string_new("");
+        for (guint i = 0; i < ticks->len; i++)
+            g_string_append_printf(texts, "%s,", g_array_index(ticks, AxisTick, i).text);
+        g_assert_cmpstr(texts->str, ==, row->ticks);
+    }
+}
+
+#define CASE(name) g_test_add_func("/axis/" #name, name)
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    CASE(round_ends_include_the_values);
+    CASE(ticks_are_round_and_apart);
+    return g_test_run();
+}

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Times in stored results: which are lower bounds, the interval of the interruption, and the shares within a limit. */
+#include "report/invented.h"
+#include "report/stored/final_losses.h"
+#include "report/stored/interruption_interval.h"
+#include "report/stored/latencies.h"
+
+static const RowId last_row = { 1, 1 };
+
+#define LOSSES(runs, losses, errors) \
+    "interruption_ms: 5*" #runs "; interruption_final_loss: " losses "; interruption_final_error: " errors
+
+static void a_final_loss_must_exceed_its_error(void)
+{
+    static const struct {
+        const char *results;
+        bool persists;
+    } rows[] = {
+        { "messages: 1", false },
+        { LOSSES(1, "0.01", "0"), false },
+        { LOSSES(4, "0.011 0*3", "0*4"), true },
+        { LOSSES(2, "0.1 -0.1", "0*2"), false },
+        { LOSSES(4, "0.15*4", "0.2 0*3") "; interruption_open: 1*4", false }, /* three standard errors */
+        { LOSSES(4, "0.151*4", "0.2 0*3"), true },
+        { LOSSES(16, "0.1*16", "0.1*16"), false }, /* the error of one run */
+        { LOSSES(16, "0.101*16", "0.1*16"), true },
+        { LOSSES(2, "0 -", "0 0") "; interruption_open: 0 1", true },
+        { LOSSES(2, "0 0", "0 -") "; interruption_open: 0 1", true },
+        { LOSSES(2, "0.5 -", "0 -") "; interruption_open: 0 0", false },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_assert_cmpint(final_losses_persist(final_losses_of_row(samples, last_row)), ==, row->persists);
+    }
+}
+
+static void the_end_of_a_run_cuts_times_off(void)
+{
+    static const struct {
+        bool (*rule)(const char *metric, MetricLookup *value_of, const void *runs);
+        const char *metric, *results;
+        bool holds;
+    } rows[] = {
+        { time_is_growing, "completion_mean_ms", "completion_growing: 0.5", false },
+        { time_is_growing, "completion_mean_ms[c]", "completion_growing: 0; completion_growing[c]: 0.6", true },
+        { time_is_growing, "latency_p99_ms", "completion_growing: 1", false },
+        { time_omits_receivers, "latency_p99_ms[w]", "delivery_ratio: 1; delivery_ratio[w]: 0.999", true },
+        { time_omits_receivers, "latency_p99_ms", "delivery_ratio: 1", false },
+        { time_omits_receivers, "hops_mean", "delivery_ratio: 0.5", false },
+        { time_omits_receivers, "recovery_ms", "recovered_share: 0.5", false },
+        { time_is_unended, "outage_ms", "recovered_share: 0.9", true },
+        { time_is_unended, "outage_ms", "recovered_share: 1", false },
+        { time_is_unended, "recovery_ms", "recovered_share: 0.9", false },
+        { time_lacks_end, "recovery_ms", "recovered_share: 0.9", true },
+        { time_lacks_end, "recovery_ms", "recovered_share: 1", false },
+        { time_lacks_end, "interruption_ms", "interruption_open: 1", true },
+        { time_lacks_end, "interruption_ms", "interruption_open: 0", false },
+        { time_lacks_end, "latency_p99_ms", "delivery_ratio: 0.5", false },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        RunOfRow run = { samples, last_row, 0 };
+        g_assert_cmpint(row->rule(row->metric, metric_in_stored_run, &run), ==, row->holds);
+    }
+}
+
+/* Eleven publications are due, one every 2 s, and four of them during the failure. */
+#define STREAM \
+    "publications: 8*3; publications_skipped: 3*3;" \
+    "run_facts(first_due_s, last_due_s, has_failure, publications_due_during) VALUES (5, 25, 1, 4);"
+
+static void a_lower_ratio_costs_its_share_of_the_failure(void)
+{
+    static const struct {
+        const char *results;
+        double low, cost_ms;
+    } rows[] = {
+        { STREAM, 0.8, 800 },
+        { STREAM, NAN, 0 },
+        { STREAM "UPDATE run_facts SET publications_due_during = 0 WHERE run > 200", 0.8, 800 },
+        { STREAM "UPDATE run_facts SET publications_due_during = 0, has_failure = 0 WHERE run > 200", 0.8, 800 },
+        { STREAM "UPDATE run_facts SET publications_due_during = 0", 0.8, 0 },
+        { STREAM "UPDATE metric SET value = (name = 'publications')", 0.8, 0 },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        Estimate ratio = { .value = 0.9, .low = row->low };
+        g_assert_cmpfloat_with_epsilon(interruption_unseen_cost(samples, last_row, ratio), row->cost_ms, 1e-6);
+    }
+}
+
+static void passing_damage_is_at_most_twice_the_worst_run(void)
+{
+    static const struct {
+        Estimate mean;
+        double cost, high;
+    } rows[] = {
+        { { .value = 10, .high = 12, .most = 15 }, 1, 12 },
+        { { .value = 10, .high = 12, .most = 15 }, 7, 17 },
+        { { .value = 10, .high = 12, .most = 15 }, 90, 30 },
+        { { .value = 10, .high = 40, .most = 15 }, 90, 40 },
+        { { .value = 10, .high = 12, .most = 15, .cut = true }, 90, 100 },
+        { { .value = 0 }, 90, 90 },
+    };
+    EACH_ROW (row, rows)
+        g_assert_cmpfloat(interruption_interval(row->mean, row->cost).high, ==, row->high);
+}
+
+#define WHOLE "delivery_ratio"
+#define OF_FAILURE "delivery_ratio_failure"
+#define DUE(count) "; run_facts(publications_due_during) VALUES (" #count ")"
+#define BOTH "; histogram latency: 0 20 30; histogram latency_during: 20 30 30"
+
+static void shares_count_the_latencies_up_to_the_limit(void)
+{
+    static const struct {
+        const char *results; /* they begin with the ratio */
+        double share;        /* of the last run, within 20 ns; NaN: not stored */
+        SimTime median;
+    } rows[] = {
+        { WHOLE ": 3/4" BOTH DUE(1), 0.5, 20 },
+        { OF_FAILURE ": 3/4" BOTH DUE(1), 0.25, 30 },
+        { OF_FAILURE ": 3/4" BOTH DUE(0), 0.5, 20 },
+        { OF_FAILURE ": 4/4" BOTH DUE(1), NAN, 0 },
+        { WHOLE ": 4/4" BOTH, 0.5, 20 },
+        { WHOLE ": 1/4" BOTH, 0.25, 20 },
+        { WHOLE ": 0.5" BOTH, NAN, 0 },
+        { WHOLE ": 3/4 3/4" BOTH, NAN, 0 },
+        { WHOLE ": 0/4", 0, SIM_NEVER },
+        { WHOLE ": -", NAN, 0 },
+        { WHOLE ": 3/3 - 2/5; histogram latency: 7*3 | 1*9 | 20 21", 0.2, 7 },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_autofree char *ratio = g_strndup(row->results, strcspn(row->results, ":"));
+        g_assert_cmpint(latencies_are_stored(samples, ratio), ==, !isnan(row->share));
+        if (isnan(row->share))
+            continue;
+
+        g_autoptr(GArray) runs = latencies_within(samples, ratio, last_row, 20);
+        g_assert_cmpfloat(g_array_index(runs, Sample, runs->len - 1).value, ==, row->share);
+        g_assert_cmpint(latencies_quantile(samples, ratio, last_row, 0.5), ==, row->median);
+    }
+}
+
+/* A bucket begins at 2^20 ns, just before the deadline of row a.  That row delivers half in time. */
+static void a_divided_bucket_gives_no_lead(void)
+{
+    static const struct {
+        const char *latencies;
+        double lead;
+    } rows[] = {
+        { "5 1048576*3", 0 },
+        { "5*3 1048576", 0.25 },
+        { "1048576 2e6*3", -0.25 },
+        { "5 1048576*3; scenario.deadline = 1.05 ms", 0.5 },
+    };
+    EACH_ROW (row, rows) {
+        g_autofree char *results = g_strconcat("[variant a]; scenario.deadline = 1.05 ms; [variant b];"
+                                               "delivery_ratio: 2/4; histogram latency: 5 5;"
+                                               "row b; delivery_ratio: 4/4; histogram latency: ",
+                                               row->latencies, NULL);
+        g_autoptr(Samples) samples = invent(results);
+        for (guint base = 0; base < 2; base++) {
+            RowPair pair = { .other = { 1 - base, 0 }, .base = { base, 0 } };
+            double found = latencies_difference(samples, WHOLE, pair, 1050000).difference.value;
+            g_assert_cmpfloat(found, ==, base ? -row->lead : row->lead);
+        }
+    }
+}
+
+#define CASE(name) g_test_add_func("/times/" #name, name)
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    CASE(a_final_loss_must_exceed_its_error);
+    CASE(the_end_of_a_run_cuts_times_off);
+    CASE(a_lower_ratio_costs_its_share_of_the_failure);
+    CASE(passing_damage_is_at_most_twice_the_worst_run);
+    CASE(shares_count_the_latencies_up_to_the_limit);
+    CASE(a_divided_bucket_gives_no_lead);
+    return g_test_run();
+}
