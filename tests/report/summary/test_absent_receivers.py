@@ -18,7 +18,7 @@ def first_cells(done):
 def all_nodes_crash():
     during, overall, of_set = first_cells(shown("fraction = 100 %"))
     check(not is_numeric(during), "the first ratio has no value", during)
-    equal(overall, "100.0*", "the overall ratio is marked")
+    equal(overall, "no receiver*", "nor has the overall ratio")
     equal(of_set, "100.0*", "the ratio of a node set is marked")
 
     done = shown("fraction = 100 %", "--metric", "delivery_ratio,delivery_ratio[workload.w],delivery_ratio_all")
