@@ -78,6 +78,8 @@ static char *lack_text(Lack lack, const char *metric)
 
     if (needs)
         return g_strconcat("it needs ", needs, NULL);
+    if (!g_str_equal(base, metric))
+        return g_strdup("its section has nothing to count, as in a set without nodes");
     return g_strdup_printf("'banyan explain %s' says what it measures", base);
 }
 
