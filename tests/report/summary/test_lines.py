@@ -145,7 +145,7 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"it missed pull .* does not catch up.* pull-backlog .* "
+    has(shown, r"it missed, up to \d+ publications back pull .* does not catch up.* pull-backlog .* "
         r"the last 10 min.* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")
