@@ -67,7 +67,7 @@ for name, keys, measured in [
 
 # CPU seconds of whole commands on a busy machine.  Under churn, drain = auto tries these runs up to four times, and
 # waits for minutes.
-for name, measured in ("churn-tree", 16.4), ("churn-protocols", 11.1):
+for name, measured in ("churn-tree", 11.2), ("churn-protocols", 3.9):
     estimate = seconds(pathlib.Path(f"{HERE}/../../bench/waits/{name}.ini").read_text(encoding="utf-8"))
     check(measured / 2 <= estimate <= 2 * measured, f"{name}: the tries under churn count", estimate)
 
