@@ -89,7 +89,7 @@ static void a_missing_metric_has_its_first_cause(void)
         { "grafts", "", "1.4.0", "plumtree" },
         { "grafts", PUBLISHES "[variant a]; protocol.kind = plumtree; [variant b];", "1.4.0", "explain grafts" },
         { "latency_p99_ms", "[network];", "1.4.0", "kind = publish" },
-        { "latency_p99_ms[w]", PUBLISHES, "1.4.0", "explain latency_p99_ms'" },
+        { "latency_p99_ms[w]", PUBLISHES, "1.4.0", "nothing to count" },
         { "interruption_ms", PUBLISHES, "1.3.0", "new in Banyan 1.4" },
         { "interruption_ms", PUBLISHES, "1.4.0", "failure" },
         { "interruption_ms", "", "1.10.0", "failure" },
