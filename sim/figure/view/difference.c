@@ -69,6 +69,11 @@ static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Fin
     g_auto(CellText) text = value_difference(&difference, value, base, rows->frame.axis.scale);
     row->words = rows_keep(rows, g_strdup(text.value));
     row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
+
+    if (finding_is_provisional(rows->samples, finding)) {
+        row->words = rows_keep(rows, g_strconcat(text.value, " " WINNER_SO_FAR, NULL));
+        plot_sheet_remark(rows->sheet, "So far: " WINNER_SO_FAR_MEANING);
+    }
 }
 
 static const char *verdict_words(Rows *rows, const Finding *finding)
