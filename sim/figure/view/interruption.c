@@ -21,6 +21,7 @@ typedef struct {
     PlotSheet *sheet;
     Extent steps;        /* their lengths, s */
     bool uneven;         /* some lack a value of some runs */
+    bool is_inflated;    /* the area of a strip, for this reason */
     guint with_deadline; /* strips */
 } Figure;
 
@@ -173,6 +174,7 @@ static void read_curves(Figure *figure)
         extent_add(&figure->steps, steps.step);
         run_count_include(&chart->runs, steps.runs);
         figure->uneven |= steps.uneven;
+        figure->is_inflated |= steps.is_inflated;
 
         PlotExtreme peak = affected_peak(curve, steps.step);
         peak.name = name_of(chart, curve->cell);
@@ -225,7 +227,7 @@ static bool shows_true_areas(const PlotCurves *chart)
                 return false;
         }
     }
-    return !chart->x.log && !chart->y.log && chart->y.low == 0;
+    return !chart->x.log && chart->y.low == 0;
 }
 
 static void describe(const Figure *figure)
@@ -233,7 +235,10 @@ static void describe(const Figure *figure)
     const PlotCurves *chart = figure->chart;
     PlotSheet *sheet = figure->sheet;
     view_describe(sheet, "share of the receivers that miss a publication or get it late", NULL, chart->roles, NULL);
-    if (shows_true_areas(chart))
+    if (figure->is_inflated)
+        plot_sheet_explain(sheet,
+                           "The stream is shorter in some runs, so an area can exceed the interruption beside it.");
+    else if (shows_true_areas(chart))
         plot_sheet_explain(sheet,
                            "The interruption per receiver is the coloured area, less what is missed or late without "
                            "the failure.");
@@ -252,6 +257,16 @@ static void describe(const Figure *figure)
         g_string_append(sheet->statistics, " A step averages the runs that have a value in it.");
 }
 
+static void explain_final_loss(const Figure *figure, const PlotCurve *curve)
+{
+    plot_sheet_explain(figure->sheet,
+                       "\"Still affected\" is the share of the usual on-time deliveries that is missing at the end.");
+
+    if (curve->points->len && curve_at(curve, curve->points->len - 1)->value == 0)
+        plot_sheet_explain(figure->sheet,
+                           "With several workloads or groups, it can come from one that the strip does not show.");
+}
+
 static Strip write_strip(const Figure *figure, const PlotCurve *curve)
 {
     const PlotCurves *chart = figure->chart;
@@ -264,8 +279,7 @@ static Strip write_strip(const Figure *figure, const PlotCurve *curve)
     strip.notes[1] = limit_of(chart->samples, curve);
     strip.notes[2] = missing_time_of(chart, curve);
     if (*strip.notes[0])
-        plot_sheet_explain(
-            sheet, "\"Still affected\" is the share of the usual on-time deliveries that is missing at the end.");
+        explain_final_loss(figure, curve);
     if (marks_of_row(chart->samples, curve->cell->variant, curve->cell->point) & 1U << MARK_OVERLOADED)
         plot_sheet_caveat(sheet, "A copy that is still queued when the run ends counts as missed.");
 
