@@ -24,6 +24,8 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
         if (!row->words)
             continue;
         extent_add(&medians, row->value);
+        extent_add(&shown, row->inner_low); /* a quartile can be the smallest value above 0 */
+        extent_add(&shown, row->inner_high);
         second_longest = fmax(second_longest, row->high < shown.most ? row->high : row->inner_high);
     }
 
@@ -40,9 +42,15 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     if (!axis->wish.range_key)
         marks_extend(rows->frame.guides, axis, true, &shown);
 
+    double start = shown.least / LOG_AXIS_MARGIN;
+    axis->zero = log && shown.least == 0 && shown.most > 0 && !axis->wish.range_key;
+    if (axis->zero) {
+        shown.least = shown.least_positive;
+        start = pow(10, floor(log10(shown.least))) / EMPIRICAL_ZERO_ROOM;
+    }
+
     if (log && shown.least > 0)
-        axis_span(axis, shown.least / LOG_AXIS_MARGIN, shown.most * LOG_AXIS_MARGIN, true, &shown, rows->sheet,
-                  rows->samples);
+        axis_span(axis, start, shown.most * LOG_AXIS_MARGIN, true, &shown, rows->sheet, rows->samples);
     else if (quantity->per == PER_RUN)
         axis_fit_marks(axis, &shown, &shown, false, rows->sheet, rows->samples);
     else

@@ -6,6 +6,8 @@
 #pragma once
 #include "figure/view/view.h"
 
+#define EMPIRICAL_ZERO_ROOM 3.0 /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
+
 typedef struct {
     double value, count;
     double from, to; /* the edges of a bin; equal if the value is exact */
