@@ -283,8 +283,6 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
         plot_sheet_remark(sheet, "Arrow: lower bound.");
 
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
-    view_statistics(sheet, run_count_of_all(front->samples, front->ask->y),
-                    interval_shape(point_at(front, 0), front->points->len));
 
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
@@ -300,8 +298,6 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
                   .height = HEIGHT };
 
     *named = grid_place(sheet, &grid);
-    if (!*named)
-        plot_sheet_note(sheet, "Labels that would overlap are omitted.");
     return sheet;
 }
 
