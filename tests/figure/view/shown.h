@@ -5,7 +5,12 @@
  *
  *     mean: 100*2 50 ?       all numbers in a column of the data, or all labels with this key; ? is any number
  *     xlog:                  there is no such label
- *     says 2 s               the caption or a text of the figure has these words; `omits` is the opposite */
+ *     extremes: 0.7          the worst share of each curve, for the text of a report
+ *     says 2 s               the figure, its caption or a note has these words; `omits` is the opposite
+ *     draws 2 s              the figure itself has them, in one line
+ *     warns 2 s              the caveats of its caption have them
+ *     has 2 panels           so many rows of the layout have this kind
+ *     fails with --update    there is no figure, and the message has these words; it is the only claim */
 #pragma once
 #include "figure/plot_parts.h"
 #include "report/invented.h"
@@ -24,6 +29,9 @@ static inline void shown_append(GArray *numbers, const char *text)
 static inline GArray *shown_numbers(const PlotSheet *sheet, const char *name)
 {
     GArray *numbers = g_array_new(FALSE, FALSE, sizeof(double));
+    for (guint i = 0; g_str_equal(name, "extremes") && i < sheet->extremes->len; i++)
+        g_array_append_val(numbers, g_array_index(sheet->extremes, PlotExtreme, i).share);
+
     g_auto(GStrv) rows = g_strsplit(sheet->data->str, "\n", -1);
     g_auto(GStrv) header = g_strsplit(rows[0], "\t", -1);
     guint column = 0;
@@ -59,13 +67,28 @@ static inline bool shown_has_numbers(const PlotSheet *sheet, const char *name, c
     return agree;
 }
 
+static inline bool shown_contains(const char *text, const char *words)
+{
+    g_autoptr(GString) plain = g_string_new(text);
+    g_string_replace(plain, "\u00a0", " ", 0);
+    return strstr(plain->str, words) != NULL;
+}
+
 static inline bool shown_says(const PlotSheet *sheet, const char *words)
 {
     g_autoptr(GString) all = g_string_new("");
     g_string_printf(all, "%s %s %s %s %s %s", sheet->key->str, sheet->statistics->str, sheet->caveats->str,
                     sheet->context->str, sheet->omitted->str, sheet->layout->str);
-    g_string_replace(all, "\u00a0", " ", 0);
-    return strstr(all->str, words) != NULL;
+    for (guint i = 0; i < sheet->advice->len; i++)
+        g_string_append(all, sheet->advice->pdata[i]);
+    return shown_contains(all->str, words);
+}
+
+static inline guint shown_count(const PlotSheet *sheet, const char *kind)
+{
+    g_autofree char *start = g_strconcat("\n", kind, "\t", NULL);
+    g_auto(GStrv) pieces = g_strsplit(sheet->layout->str, start, -1);
+    return g_strv_length(pieces) - 1;
 }
 
 static inline bool shown_holds(const PlotSheet *sheet, const char *claim)
@@ -73,9 +96,14 @@ static inline bool shown_holds(const PlotSheet *sheet, const char *claim)
     g_auto(GStrv) part = NULL;
     if (invent_match("(says|omits) (.*)", claim, &part))
         return shown_says(sheet, part[2]) == g_str_equal(part[1], "says");
+    if (invent_match("draws (.*)", claim, &part))
+        return shown_contains(sheet->layout->str, part[1]);
+    if (invent_match("warns (.*)", claim, &part))
+        return shown_contains(sheet->caveats->str, part[1]);
+    if (invent_match("has (\\d+) (\\w+?)s?$", claim, &part))
+        return shown_count(sheet, part[2]) == g_ascii_strtoull(part[1], NULL, 10);
 
-    g_assert_true(invent_match("(.*):(.*)", claim, &part));
-    return shown_has_numbers(sheet, part[1], part[2]);
+    return invent_match("(.*):(.*)", claim, &part) && shown_has_numbers(sheet, part[1], part[2]);
 }
 
 static inline void shown_check(gconstpointer data)
@@ -89,8 +117,12 @@ static inline void shown_check(gconstpointer data)
     const PlotAsk *ask = requests->pdata[0];
     g_autoptr(PlotSheet) sheet = ask->fault ? NULL : plot_parts(samples, ask);
     if (!sheet || samples->error) {
-        g_test_message("not drawn: %s", samples->error ? samples->error->message : ask->fault);
-        g_test_fail();
+        const char *message = samples->error ? samples->error->message : ask->fault;
+        g_test_message("not drawn: %s", message);
+
+        g_auto(GStrv) part = NULL;
+        if (!message || !invent_match("fails with (.*)", figure->claims, &part) || !strstr(message, part[1]))
+            g_test_fail();
         return;
     }
 

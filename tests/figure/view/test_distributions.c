@@ -4,6 +4,7 @@
 
 #define HOPS "histogram hops: "
 #define LOAD "histogram load: "
+#define CALLS "completed_ratio: 1/4; completion_p99_ms: 10; completion_mean_ms: 10; histogram completion: 1e7"
 
 static const FigureCase cdf[] = {
     { "equal values are one step", "x = cdf(hops);" HOPS "2 4 | 1 2",
@@ -44,6 +45,14 @@ static const FigureCase cdf[] = {
       "x: 0 1 2 3; mean: 100 50 10*2; ylog: 1; ymin: 10; says above it; says above this" },
     { "it keeps outliers", "x = ccdf(hops);" HOPS "10*499 30", "x: 0 10 30; mean: 100 0.2*2; ymin: 0.1; omits beyond" },
     { "it can be linear", "x = ccdf(hops); y-scale = linear;" HOPS "1 2", "ylog:; ymin: 0" },
+
+    { "calls end at the completed share", "x = cdf(completion);" CALLS,
+      "mean: 0 25*2; reached: 25*3; says all planned; says were not completed; warns only what was completed" },
+    { "a growing time is a bound, but its share is not", "x = cdf(completion); completion_growing: 1;" CALLS,
+      "says >10.0; says 25.0; omits >25" },
+    { "the complement leaves out misses",
+      "x = ccdf(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7",
+      "draws below 99; warns successful; draws took longer" },
 };
 
 #define BINS "x = histogram(latency); x-range = 0 ms .. 40 ms; deliveries: 1; histogram(name, low, high, count) VALUES "
@@ -70,14 +79,21 @@ static const FigureCase box[] = {
     { "extreme deliveries do not", "x = box(hops);" HOPS "1 5*200 9", "low: 5; high: 5; says p99" },
     { "the maximum is that of the table", BOX "1 2 9; load_max: 8", "high: 8" },
     { "missed deliveries give a star",
-      "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7", "says *" },
+      "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7",
+      "says *; warns successful" },
     { "five times the median is linear", BOX "2" AND "10", "xlog:; omits logarithmic" },
     { "more is logarithmic", BOX "2" AND "11*4 50", "xlog: 1; xmin: 2/1.2; xmax: 60; says logarithmic; omits arrow" },
     { "not with a 0", BOX "0 2 2" AND "11*4 50", "xlog:; says arrow" },
+    { "on request, 0 gets its own place", BOX "0 2 20 30 50; x-scale = log",
+      "zero: 1/3; draws \t0\t0\n; omits not drawn" },
+    { "also below the upper quartile", BOX "0 0 0 2 50; x-scale = log", "zero: 1/3; xmax: 60" },
+    { "but not in a range", BOX "0 2 50; x-scale = log; x-range = 1 .. 60", "zero:" },
+    { "nor without other values", BOX "0; x-scale = log", "zero:" },
     { "a range turns both off", BOX "2" AND "11*4 50; x-range = 1 .. 60", "xlog:; omits arrow" },
     { "a whisker of three times the rest", BOX "10" AND "5*4 30", "omits arrow" },
     { "a longer one is cut", BOX "10" AND "5*4 31", "says arrow" },
     { "not if the rest is 0", BOX "0" AND "0*4 31", "omits arrow" },
+    { "unfinished calls give a star", "x = box(completion);" CALLS, "draws 10.0*; warns only what was" },
 };
 
 #define RANK "x = rank(load);" LOAD
@@ -94,6 +110,11 @@ static const FigureCase rank[] = {
     { "nodes above the limit", USE "('[0.01, 1, 2, 2]')",
       "mean: 200*2 100 1; ylog:; says the limit: 2.; says offered" },
     { "none above it", USE "('[0.5, 1]')", "omits above the limit; omits offered load, %" },
+    { "the heading counts them", USE "('[0.5, 2]')", "draws \tnodes above the limit: 1" },
+    { "unless it names a setting",
+      "row a {\"overlay.nodes\": 2};" USE "('[0.5, 2]'); row a {\"overlay.nodes\": 3}; messages: 1; at = 2",
+      "draws Nodes above" },
+    { "unfinished calls", "x = rank(completion);" CALLS, "mean: 10; warns only what was completed" },
 };
 
 int main(int argc, char **argv)

@@ -32,9 +32,13 @@ static const FigureCase lines[] = {
     { "one line for each place", TWO GOAL("e", "80") "[scenario]; deadline = 80 ms", "says Deadline; omits Goal" },
     { "a written line is always shown", TWO "marks = far 900 ms;" GOAL("e", "80"), "says 900 ms (dashed; omits Goal" },
     { "except beyond a range", TWO "marks = far 900 ms; x-range = 0 ms .. 200 ms", "says 900 ms (outside" },
+    { "a name that has the value", TWO "marks = within 80 ms always 80 ms", "says always (dashed" },
+    { "two lines at one place", TWO "marks = one 80 ms, two 80 ms", "says 'two: 80 ms' is not drawn; omits 'one" },
 };
 
 #define DIFFERENCE "x = difference; y = messages; messages: 10 20 30; row b; messages: "
+#define SHORTER "x = difference; y = interruption_ms; interruption_ms: 200*5; row b; interruption_ms: 100*5;"
+#define GROWS "interruption_final_loss: 0.2*5; interruption_final_error: 0*5;"
 
 /* The differences have a standard deviation of 1, so the interval is ± t(0.975, 2) / sqrt(3) = 2.48414. */
 static const FigureCase differences[] = {
@@ -51,6 +55,10 @@ static const FigureCase differences[] = {
       "row b; latency_p99_ms: 8 9; delivery_ratio: 2/2*2",
       "says means that one of the two; says Not comparable: one; says successful deliveries; xmax: 1" },
     { "a written line", DIFFERENCE "19 30 41; marks = far 50", "xmax: 54; says Far" },
+    { "a shorter interruption", SHORTER, "value: -100; omits so far; draws Filled mark" },
+    { "one that still grows", SHORTER GROWS, "value: -100; draws 100 so far; says may reverse" },
+    { "one with a lenient limit", "interruption_limit_ms: 10*5;" SHORTER "interruption_limit_ms: 50*5",
+      "draws not comparable; says generous" },
 };
 
 #define FRONT "x = messages; y = control_messages;"
@@ -82,6 +90,7 @@ static const FigureCase front[] = {
     { "more is an outlier", FOUR AT(e, 5, 41), "ymax: 11.6; says of e lies beyond" },
     { "not on the front", FOUR AT(e, 1, 41), "omits beyond" },
     { "not among few", FRONT AT(a, 2, 8) AT(b, 5, 41), "omits beyond" },
+    { "the figure explains its steps", FOUR, "draws Grey steps" },
 };
 
 #define LOSS(loss) "; row a {\"network.loss\": " #loss "};"
@@ -89,12 +98,22 @@ static const FigureCase front[] = {
     LOSS(0.1) \
     "latency_p99_ms: 10; messages: 7; delivery_ratio: 0.99" LOSS( \
         0.2) "latency_p99_ms: 30; messages: 5; delivery_ratio: 0.98; [sweep]; network.loss = 10 %, 20 %"
+#define BOTH(name, arity, degree, value) \
+    "; row " #name " {\"overlay.arity\": " #arity ", \"overlay.degree\": " #degree "}; messages: " #value \
+    "; bytes: " #value
 
 static const FigureCase sweep[] = {
     { "a latency of few deliveries is hollow", "x = network.loss; y = latency_p99_ms" LOSSES,
       "x: 10 20; mean: 10 30; hollow: 0 1" },
     { "also on the x axis", "x = latency_p99_ms; y = messages" LOSSES,
       "x: 10 30; mean: 7 5; hollow: 0 1; says one value of; says messages lost:; omits Pareto" },
+    { "one point names the key", "x = latency_p99_ms; y = messages" LOSSES, "draws lost: 20 %; draws \t10 %" },
+    { "a variant that ignores it names its own key",
+      "x = messages; y = bytes" BOTH(a, 3, 7, 1) BOTH(a, 4, 8, 3) BOTH(b, 3, 7, 6) BOTH(
+          b, 4, 8,
+          9) "; [variant a]; overlay.kind = kary-tree; [variant b]; overlay.kind = random-regular; [sweep]; zip = yes; "
+             "overlay.arity = 3, 4; overlay.degree = 7, 8",
+      "draws : 7\t; draws : 8\t; draws children" },
 };
 
 #define CELL(nodes, degree) "; row a {\"overlay.nodes\": " #nodes ", \"overlay.degree\": " #degree "}; delivery_ratio: "
@@ -147,6 +166,7 @@ static const FigureCase rows[] = {
       BARS(messages) "messages: 9; payload_messages: 7; deliveries: 3; delivery_ratio: 0.5; "
                      "row b; messages: 9; payload_messages: 7; deliveries: 5; delivery_ratio: 0.9",
       "says lowest for a; omits within" },
+    { "an empty row says why", ROWS(latency_p99_ms) "5; row b; delivery_ratio: 0/2", "draws no delivery" },
 };
 
 #define SECOND ROWS(latency_p99_ms) "5; delivery_ratio: 1/2; row b; latency_p99_ms: 6; delivery_ratio: 1/2;"

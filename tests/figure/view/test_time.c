@@ -32,6 +32,14 @@ static const FigureCase steps[] = {
     { "a run without a value does not count", RATIO "1 - 1 | 0.5*3", "mean: 75*2 50*2 75*2; says averages the runs" },
     { "the axis ends at a near round time", RATIO "- 1*48", "xmin: 0; xmax: 50" },
     { "but not at a far one", RATIO "-*17 1*45", "xmax: 62" },
+    { "a longer last one too",
+      "x = time; y = missed_share; series missed_share: -*99 1"
+      "; UPDATE series SET time_s = 104 WHERE name <> 'end'",
+      "x: 99 100" },
+    { "the axis begins just before a late stream", RATIO "-*17 1*45", "xmin: 16.1" },
+    { "the unit of a label", RATIO "-*10 1*50; x-label = t (ms)", "xmin: 10000; xmax: 60000" },
+    { "it grows by up to 8 % to the left", RATIO "-*14 1*50", "xmin: 10; xmax: 64" },
+    { "and to the right", RATIO "-*16 1*50", "xmin: 15; xmax: 70" },
 };
 
 static const FigureCase ends[] = {
@@ -112,6 +120,23 @@ static const FigureCase failures[] = {
     { "others are not", TEN "| 1*10" CRASH(2) OTHER "| 0.5*10" CRASH(5) LATER, "from: 2 5; until: 3 6" },
 };
 
+#define THIRD "; row c; series delivery_ratio: 1*10"
+#define AT_LOSS(loss) "; row a {\"network.loss\": " #loss "}; series delivery_ratio: 1 " #loss
+
+static const FigureCase several[] = {
+    { "the report gets the dips", RATIO "1 0.3 - 0.8" OTHER THIRD, "extremes: 0.3 0.5; has 1 panel" },
+    { "not those of a latency", LATENCY "0.5", "extremes:" },
+    { "nor of panels", TEN OTHER "; panels = variant", "extremes:" },
+    { "nor of swept values", "x = time; curves = network.loss" AT_LOSS(0.1) AT_LOSS(0.2), "extremes:" },
+    { "nor of two metrics",
+      "x = time; y = delivery_ratio, delivery_ratio_all; series delivery_ratio: 0.5; series delivery_ratio_all: 0.4",
+      "extremes:" },
+    { "a hidden curve gets a panel", TEN OTHER THIRD, "has 3 panels; mean: 100*20 50*20 100*20" },
+    { "dashes show an equal one", TEN THIRD, "has 1 panel" },
+    { "a solid line does not", TEN THIRD "; variants = c, a", "has 2 panels" },
+    { "a curve at 0 stays off the axis", RATIO "0*10" THIRD, "ymin: -110/42" },
+};
+
 /* A joined step should have 8 completions.  A bar stands at each step that begins one. */
 static void sparse_steps_are_joined_around_outages_and_bursts(void)
 {
@@ -163,6 +188,7 @@ int main(int argc, char **argv)
     ADD_FIGURES(gaps);
     ADD_FIGURES(noise);
     ADD_FIGURES(failures);
+    ADD_FIGURES(several);
     CASE(sparse_steps_are_joined_around_outages_and_bursts);
     return g_test_run();
 }
