@@ -191,7 +191,7 @@ class Figure:
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        true = agrees(" ".join(lines), mean)
+        true = agrees(" ".join(lines).removesuffix(" so far"), mean)
         if self.name.endswith("-difference"):
             excludes_zero = float(row[3]) * float(row[4]) > 0
             is_filled = not [item[2] for item in self.layout if item[0] == "block"][self.rows.index(row)]
