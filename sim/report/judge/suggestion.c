@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Suggests the newest defaults, if they would change something. */
 #include "report/format/notice.h"
-#include "report/judge/cell.h"
 #include "report/stored/settings.h"
 #include "report/stored/supplied.h"
 #include "scenario/defaults/defaults.h"
@@ -21,8 +20,7 @@ static bool newest_would_change(const Plan *plan, const Samples *samples, uint32
         return false;
 
     /* Every scenario gets values for [scenario], even if the start and the end of its runs do not matter. */
-    bool length_matters = samples_value(samples, (guint)v, (guint)p, "control_messages") > 0 ||
-                          marks_of_row(samples, (guint)v, (guint)p) & 1U << MARK_CUT_OFF;
+    bool length_matters = samples_value(samples, (guint)v, (guint)p, "control_messages") > 0;
 
     g_autoptr(Edited) newest = plan_edit(plan, variant, point, &EDIT_NEWEST_DEFAULTS, 1);
     for (guint i = 0; newest->scenario && i < newest->scenario->supplied->len; i++) {
