@@ -9,7 +9,7 @@
  *     series messages: 5 0*3 | 7             a value for each second of 100; a bar begins the next run
  *     histogram hops: 1*30 2 | 3             all values of each run
  *     remark(topic) VALUES ('end')           rows of a table for each run so far; a SELECT can use `numbers`
- *     DELETE FROM remark WHERE run > 100     or UPDATE; a run has the id 100 * replication + a number for its row */
+ *     DELETE FROM remark WHERE run > 100     or other SQL; a run has the id 100 * replication + a number for its row */
 #pragma once
 #include <math.h>
 #include <string.h>
@@ -132,10 +132,10 @@ static inline void invent_statement(Invention *made, const char *text)
     } else if (invent_match("(\\w+)\\((.*?)\\) (.*)", text, &part)) {
         invent_sql(made, "INSERT INTO %s(run, %s) SELECT id, own.* FROM run, (%s) own WHERE id %% 100 = %d", part[1],
                    part[2], part[3], made->row);
-    } else if (invent_match("(DELETE|UPDATE) .*", text, &part)) {
+    } else if (invent_match("(DELETE|INSERT|UPDATE) .*", text, &part)) {
         invent_sql(made, "%s", text);
     } else {
-        invent_sql(made, "UPDATE meta SET value = value || %Q || char(10)", text);
+        invent_sql(made, "UPDATE meta SET value = value || %Q || char(10) WHERE key = 'scenario'", text);
     }
 }
 

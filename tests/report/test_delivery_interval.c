@@ -303,7 +303,11 @@ static void a_source_is_cut_off_as_often_as_a_receiver(void)
 {
     static const struct {
         double mean, least, cut_off_deliveries, loss;
-    } rows[] = { { 0.9, 0.6, 30, 0.03 }, { 0.9, 0.6, 300, 0.1 }, { 0.9, 0.4, 30, 0 }, { 0.5, 0.49, 500, 0 } };
+    } rows[] = { { 0.9, 0.6, 30, 0.03 },
+                 { 0.9, 0.6, 300, 0.1 },
+                 { 0.9, 0.475, 30, 0 },
+                 { 0.9, 0.6, 40, 0.04 },
+                 { 0.5, 0.49, 500, 0 } };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Estimate ratio = { .count = 50, .value = rows[i].mean, .low = 1, .least = rows[i].least, .most = 0.95 };
         Exposure mesh = { .cut_off_deliveries = rows[i].cut_off_deliveries, .risks = { .tries = 2 } };
@@ -311,7 +315,7 @@ static void a_source_is_cut_off_as_often_as_a_receiver(void)
         g_assert_cmpfloat_with_epsilon(delivery_isolation_loss(&ratio, 5e4, &mesh, &events), rows[i].loss, 1e-12);
         g_assert_cmpfloat_with_epsilon(events, 2 * rows[i].loss, 1e-12);
 
-        /* The runs of the first row expect three such events, and those of the second ten. */
+        /* The runs of the first row expect three such events, and the others none, or at least four. */
         double without = delivery_interval(ratio, 5e4, &(Exposure){ 0 }, 0.95).low;
         g_assert_cmpfloat_with_epsilon(without - delivery_interval(ratio, 5e4, &mesh, 0.95).low, i ? 0 : 0.03, 1e-12);
     }

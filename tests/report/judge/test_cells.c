@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The marks of cells and rows, the words in empty cells, and the metrics that lead. */
-#include "report/invented.h"
+#include "report/described.h"
 #include "report/judge/cell.h"
 #include "report/judge/departures.h"
+#include "report/judge/overload.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
 #include "world/features/note_topics.h"
+#include "world/features/notes.h"
 
 #define MARK(name) (1U << MARK_##name)
 #define REMARK(topic) "; remark(topic) VALUES ('" REMARK_##topic "')"
@@ -15,6 +17,10 @@
 #define DURING(due, skipped, without_receiver) \
     "; run_facts(first_due_s, has_failure, publications_due_during, skipped_during, without_receiver_during) " \
     "VALUES (0, 1, " #due ", " #skipped ", " #without_receiver ")"
+#define PART(receivers, reached) \
+    "delivery_ratio[nodes.x]: 1/" #receivers \
+    "; delivery_ratio_all[nodes.x]: 1/4; publications[nodes.x]: 4; reach_50_share[nodes.x]: 1/" #reached
+#define CRASH "; [failure f]; kind = crash; nodes = 1"
 
 /* Each row is about its first metric. */
 static void a_cell_has_its_marks(void)
@@ -43,6 +49,12 @@ static void a_cell_has_its_marks(void)
         { "delivery_ratio_end: 1/1; publications_skipped: 1", 0 },
         { "delivery_ratio_end: 1/1 -; publications_skipped: 1 1", MARK(ABSENCE) },
         { "delivery_ratio: 1/1" NO_RECEIVER(1), MARK(ABSENCE) },
+        { PART(3, 3) NO_RECEIVER(0) "; [nodes x]", MARK(ABSENCE) },
+        { PART(3, 3) NO_RECEIVER(1), MARK(ABSENCE) },
+        { PART(3, 3) NO_RECEIVER(0), 0 },
+        { PART(4, 3) NO_RECEIVER(1), 0 },
+        { PART(3, 4) NO_RECEIVER(1), 0 },
+        { PART(3, 3) "; [nodes x]", 0 },
         { "delivery_ratio_all: 1/2" NO_RECEIVER(1), 0 },
         { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(5, 0, 0), 0 },
         { "delivery_ratio_failure: 1/1; publications_skipped: 1" DURING(0, 0, 0), MARK(ABSENCE) | MARK(WHOLE_STREAM) },
@@ -119,6 +131,21 @@ static void an_empty_cell_has_a_reason(void)
         { "bytes_per_byte", "delivery_ratio: 0/9", "no delivery" },
         { "bytes_per_byte", "delivery_ratio: 1/9", "not measured" },
         { "messages", "delivery_ratio: 0/9", "not measured" },
+        { "delivery_ratio_stayed", "publications: 1" NO_RECEIVER(1), ABSENCE_RECEIVER },
+        { "delivery_ratio_after", "delivery_ratio: 1/1" CRASH, "no phase" },
+        { "interruption_ms", "delivery_ratio: 1/1", "no failure" },
+        { "interruption_ms", "delivery_ratio: 1/1" CRASH, CELL_NOT_MID_STREAM },
+        { "interruption_ms", "interruption_ms: 0/0; delivery_ratio: 1/1" CRASH, CELL_UNDEFINED },
+        { "interruption_ms",
+          "interruption_ms: 0/0; delivery_ratio: 1/1" CRASH DURING(2, 0,
+                                                                   2) "; UPDATE run_facts SET without_receiver = 2",
+          ABSENCE_RECEIVER },
+        { "interruption_ms", "interruption_ms: 0/0; delivery_ratio: 1/1; delivery_ratio_end: 1/1" CRASH DURING(2, 0, 2),
+          CELL_UNDEFINED },
+        { "completion_mean_ms", "completed_ratio: 0/2; publications_skipped: 2" NO_RECEIVER(0), "none done" },
+        { "completion_mean_ms", "completed_ratio: 1/2", "not measured" },
+        { "rpc_planned[c]", "messages: 1; [rpc-client d]", "not used" },
+        { "rpc_planned[c]", "messages: 1; [rpc-client c]", "not measured" },
         { "recovery_ms", "recovered_share: 0/1", "no case" },
         { "delivery_drop_ms", "delivery_drop_ms: 5 -; delivery_recovered: 1 0", "to the end" },
     };
@@ -156,6 +183,7 @@ static void a_footnote_counts_the_absences(void)
     } rows[] = {
         { "publications: 7 7; publications_skipped: 3 3", "for 3 of 10 publications" },
         { "publications: 7 7 6; publications_skipped: 3 3 4", "for about 3 of 10 publications" },
+        { PART(3, 3) NO_RECEIVER(0) "; [nodes x]", "in a node set" },
         { "publications: 7 10; publications_skipped: 3 0", "in 1 of 2 runs" },
         { "publications: 7; publications_skipped: 3; row b {\"overlay.nodes\": 5}; publications: 5; publications_skipped: 5",
           "3-5 of 10" },
@@ -208,7 +236,8 @@ static void catching_up_is_frequent_and_late(void)
 #define FAILS(first, last, due) \
     "delivery_ratio: 3/4; delivery_ratio_failure: 1/2; latency_failure_p99_ms: 5; run_facts(first_due_during_s, " \
     "last_due_during_s, publications_due_during) VALUES (" #first ", " #last ", " #due ");"
-#define VARIANTS "[failure f]; kind = crash; at = 2 s; [variant a]; [variant b];"
+#define OF_KIND(kind) "[failure f]; kind = " kind "; at = 2 s; [variant a]; [variant b];"
+#define VARIANTS OF_KIND("crash")
 #define FIRST FAILS(2, 5, 4) "row b;"
 
 static void the_failure_leads_if_its_times_are_equal(void)
@@ -230,6 +259,12 @@ static void the_failure_leads_if_its_times_are_equal(void)
         { FIRST FAILS(2, 5, 3) VARIANTS "failure.g.kind = crash; failure.g.at = 3 s", false, "latency_max_ms" },
         { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.g.kind = crash; failure.g.at = 0 s", true, HEADLINE_LATENCY },
         { FIRST FAILS(NULL, NULL, 0) VARIANTS "failure.f.at = 0 s", false, "latency_max_ms" },
+        { FIRST FAILS(2, 6, 5) OF_KIND("attack; every = 1 s") "failure.f.count = 3", false, "latency_max_ms" },
+        { FIRST FAILS(2, 6, 5) OF_KIND("attack; every = 0 s; count = 2") "failure.f.count = 3", true,
+          HEADLINE_LATENCY },
+        { FIRST FAILS(2, 6, 5) OF_KIND("spike") "failure.f.lasting = 3 s", false, "latency_max_ms" },
+        { FIRST "messages: 1 1;" FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
+        { "messages: 1 1;" FIRST FAILS(2, 5, 4) VARIANTS "failure.f.at = 1.5 s", true, HEADLINE_LATENCY },
         { FIRST FAILS(3, 5, 3) VARIANTS "failure.f.count = 3", true, HEADLINE_LATENCY },
     };
     EACH_ROW (row, rows) {
@@ -237,6 +272,74 @@ static void the_failure_leads_if_its_times_are_equal(void)
         g_assert_cmpint(headline_is_of_failure(samples), ==, row->is_of_failure);
         g_assert_cmpstr(headline_latency(samples), ==, row->latency);
     }
+}
+
+static void describe_run_count(Samples *samples, GString *out)
+{
+    RunCount count = run_count_of_all(samples, samples_metric(samples, 0));
+    g_string_printf(out, "%s of %s", count.are_medians ? "medians" : "means", run_count_text(count));
+}
+
+static void runs_count_if_they_have_a_value(void)
+{
+    static const Described rows[] = {
+        { "messages: 1 1 -; row b; bytes: 1", "means of 2 runs" },
+        { "messages: 1*3; row b; messages: 1*2; row c; messages: 1*4", "means of 2 to 4 runs" },
+        { "delivery_drop_ms: 1 1 -; delivery_recovered: 1 1 0", "medians of 3 runs" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_run_count);
+}
+
+static void describe_interval(Samples *samples, GString *out)
+{
+    JudgedCell cell = cell_judge(samples, 0, 0, samples_metric(samples, 0));
+    g_string_printf(out, "%s%s%s", cell.estimate.low < cell.estimate.high ? "interval" : "number",
+                    cell_has_equal_runs(&cell) ? ", equal" : "", cell.estimate.exact ? ", exact" : "");
+}
+
+#define EXACT "; run_facts(deterministic) VALUES (1)"
+
+static void equal_runs_show_no_interval(void)
+{
+    static const Described rows[] = {
+        { "delivery_ratio: 1/2", "number" },
+        { "delivery_ratio: 1/2 2/2", "interval" },
+        { "delivery_ratio: 1/2*2", "number, equal" },
+        { "delivery_ratio: 1e6/1e6*2; risk(cut_off, tries) VALUES (0.01, 1)", "number, equal" },
+        { "delivery_ratio: 0/2*2", "interval, equal" },
+        { "delivery_ratio: 1/2*2" EXACT, "number, exact" },
+        { "delivery_ratio: 1/2" EXACT REMARK(END), "number" },
+        { "bytes_per_byte: 2/1 2/1 6/0", "interval" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_interval);
+}
+
+static void a_search_judges_single_runs(void)
+{
+    g_autoptr(Samples) samples = invent("overloaded_nodes: 0 1 0");
+    for (uint32_t first = 0; first < 3; first++)
+        g_assert_cmpint(overload_of_runs(samples, 0, 0, first, 1), ==, first == 1);
+
+    static const MetricRow values[] = {
+        { .name = "delivery_ratio", .value = 0.5, .numerator = 6, .denominator = 12 },
+        { .name = "missed_by_departure", .value = 4 },
+        { .name = "atomic_ratio", .value = 0.5, .numerator = 6, .denominator = 12 },
+        { .name = "upload_use_max", .value = 1.6 },
+        { .name = "overloaded_nodes", .value = 0 },
+    };
+    g_autoptr(RunResult) run = result_new();
+    g_array_append_vals(run->metrics, values, G_N_ELEMENTS(values));
+    g_assert_cmpfloat(run_share_without_departures(run, "delivery_ratio"), ==, 6.0 / 8);
+    g_assert_cmpfloat(run_share_without_departures(run, "atomic_ratio"), ==, 0.5);
+    g_assert_true(isnan(run_share_without_departures(run, HEADLINE_OF_FAILURE)));
+    g_assert_false(headline_differs_in_run(run));
+    g_assert_cmpfloat(overload_peak_load(run), ==, 1.6);
+    g_assert_true(overload_of_result(run));
+
+    result_remark(run, REMARK_LOAD_PASSED, "passed");
+    g_assert_false(overload_of_result(run));
 }
 
 #define CASE(name) g_test_add_func("/cells/" #name, name)
@@ -253,5 +356,8 @@ int main(int argc, char **argv)
     CASE(a_caveat_names_the_lowest_share);
     CASE(catching_up_is_frequent_and_late);
     CASE(the_failure_leads_if_its_times_are_equal);
+    CASE(runs_count_if_they_have_a_value);
+    CASE(equal_runs_show_no_interval);
+    CASE(a_search_judges_single_runs);
     return g_test_run();
 }

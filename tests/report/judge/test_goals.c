@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* When a goal is met or a difference is significant, and when such a verdict is in doubt. */
-#include "report/invented.h"
+#include "report/described.h"
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
+#include "report/judge/result_warnings.h"
+#include "report/judge/violation.h"
+#include "report/stored/supplied.h"
 #include "world/features/note_topics.h"
 
 #define GOAL(metric, op, value) "metric = " #metric ";op = " #op ";value = " #value
@@ -13,6 +16,11 @@
     "delivery_gap_open: 0 " #second
 #define ROUNDS_LEFT "; remark(topic) VALUES ('" REMARK_ROUNDS_LEFT "')"
 #define EXACT "; run_facts(deterministic) VALUES (1)"
+#define SWEEP ";[sweep];overlay.nodes = 4, 5"
+#define PENDING "row b; delivery_ratio: 1/2*5; remark(topic) VALUES ('" REMARK_END "')"
+#define COVERS(share) "latency_mean_ms: 5; delivery_ratio: " #share ";"
+#define NO_MISS(runs) \
+    "row b; delivery_ratio: 100/100*" #runs "; publications: 10*" #runs "; [failure f]; kind = crash; count = 1"
 #define MID_STREAM "row b; delivery_ratio: 3/4; delivery_ratio_during: 1/2; delivery_ratio_failure: "
 
 /* The goal is about variant b. */
@@ -28,6 +36,21 @@ static const struct {
     { GOAL(messages, within, 1..2), "row b; messages: 3", false, "is 3" },
     { GOAL(delivery_ratio, le, 0.5), "row b; delivery_ratio: 0.9999999", false, "is 0.9999999" },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 2/1 12/3", false, "(mean of the runs) is 3" },
+    { GOAL(bytes_per_byte, le, 2) ";use = pooled", "row b; bytes_per_byte: 2/1 12/3", false, "byte is 3.5" },
+    { GOAL(messages, le, 2), "row b; messages: 3 3", false, "messages is 3, expected ≤ 2 (variant b)" },
+    { GOAL(messages, le, 2), "row b; messages: 1234567", false, "is 1234567," },
+    { GOAL(messages, le, 2), "messages: 1", false, "no data" },
+    { GOAL(messages, le, 2), "row b; bytes: 1", false, "no data" },
+    { GOAL(messages, le, 2) AGAINST, "row b; messages: 1", false, "difference to a has no data" },
+    { GOAL(messages, le, 2) AGAINST, "messages: 1 1; row b; messages: 4 4", false, "is 3, " },
+    { GOAL(delivery_ratio, ge, 0.5), "row b; publications_skipped: 1; run_facts(first_due_s) VALUES (0)", false,
+      "(source down)" },
+    { GOAL(messages, le, 2) SWEEP, AT(b, 4) "messages: 2" AT(b, 5) "messages: 3", false, "nodes = 5" },
+    { GOAL(messages, le, 2) SWEEP, AT(b, 4) "messages: 3" AT(b, 5) "messages: 4", false, "nodes = 4" },
+    { GOAL(messages, le, 2) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 3" AT(b, 5) "messages: 2", true,
+      NULL },
+    { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2", false, "no data" },
+    { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2" META("planned", "4 0 0"), true, NULL },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 3/1", false, "byte is 3" },
 
     /* The whole interval of a difference must meet the goal. */
@@ -54,6 +77,14 @@ static const struct {
     { GOAL(delivery_gap_max_ms, ge, 5), GAP(0, 1), true, NULL },
     { GOAL(delivery_gap_max_ms, gt, 5), GAP(0, 1), true, NULL },
     { GOAL(outage_ms, le, 9), "row b; outage_ms: 5*3; recovered_share: 1 0 1", false, "1 of 3 runs" },
+    { GOAL(outage_ms, ne, 1), "row b; outage_ms: 5*3; recovered_share: 1 0 1", true, "lower bound" },
+    { GOAL(interruption_ms, le, 9),
+      "row b; interruption_ms: 5; interruption_final_loss: 0.5; interruption_final_error: 0", false,
+      "mean was still growing" },
+    { GOAL(delivery_ratio, le, 1), PENDING, true, NULL },
+    { GOAL(delivery_ratio, le, 0.9), PENDING, true, "lower bound" },
+    { GOAL(delivery_ratio, ne, 0.9), PENDING, true, "lower bound" },
+    { GOAL(delivery_ratio, gt, 0) AGAINST, "delivery_ratio: 1/4*5;" PENDING, true, "pending" },
     { GOAL(outage_ms, ge, 1), "row b; outage_ms: 5*3; recovered_share: 1 0 1", true, NULL },
     { GOAL(outage_ms, gt, 1), "row b; outage_ms: 5*3; recovered_share: 1 0 1", true, NULL },
     { GOAL(delivery_drop_ms, le, 9), "row b; delivery_drop_ms: 5 5; delivery_recovered: 1 1", true, NULL },
@@ -69,12 +100,24 @@ static const struct {
     /* A note says if the table shows another ratio. */
     { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2", true, "whole stream" },
     { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "3/4", true, NULL },
+    { GOAL(delivery_ratio, ge, 0.5) ";[expect f];of = b;" GOAL(delivery_ratio_failure, ge, 0.5), MID_STREAM "1/2", true,
+      NULL },
+    { GOAL(delivery_ratio, ge, 0.5), "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" MID_STREAM "3/4", true, NULL },
     { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2", true, NULL },
 
     /* A latency says little if it covers few deliveries. */
     { GOAL(latency_mean_ms, le, 9),
       "delivery_ratio: 0.5; latency_mean_ms: 5; row b; latency_mean_ms: 5; delivery_ratio: 0.9", true, NULL },
     { GOAL(latency_mean_ms, le, 9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", true, "only 89 %" },
+    { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.8) AT(b, 5) COVERS(0.57), true,
+      "57 % of the cases (variant b, nodes = 5); add" },
+    { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.5) AT(b, 5) COVERS(0.5), true, "nodes = 4" },
+    { GOAL(latency_mean_ms, le, 9) ";[expect f];of = b;" GOAL(delivery_ratio, ge, 0.5), "row b;" COVERS(0.5), true,
+      NULL },
+    { GOAL(latency_mean_ms, le, 9) ";[expect f];of = a;" GOAL(delivery_ratio, ge, 0.5),
+      COVERS(0.5) "row b;" COVERS(0.5), true, "only 50 %" },
+    { GOAL(latency_mean_ms[workload.w], le, 9), "row b; latency_p100_ms: 1;" COVERS(1), false,
+      "runs have latency_mean_ms" },
     { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", true, "only 98 %" },
 
     /* 100 trials without a miss show 96.4 %, and 99 % need 368.  The last interval is 99.6 ± 0.25 %. */
@@ -88,7 +131,19 @@ static const struct {
     { GOAL(available_mean, ge, 0.99), "row b; available_mean: 1 1", true, NULL },
     { GOAL(reach_all_share, ge, 0.99), "row b; reach_all_share: 20/20*5", true, "not proven" },
     { GOAL(atomic_ratio, ge, 0.95), "row b; atomic_ratio: 95/100 96/100 97/100", true, NULL },
+    { GOAL(atomic_ratio, ge, 0.99) SWEEP, AT(b, 5) "atomic_ratio: 20/20*5" AT(b, 4) "atomic_ratio: 99/99*5", true,
+      "for nodes = 5" },
+    { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "only 99.996 %" },
+    /* Wilson's interval reaches 0.285 points down, and the goal allows 0.1.  That needs 3 × 2.85² runs. */
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "about 25 rep" },
+    { GOAL(atomic_ratio, ge, 0.9921875), "row b; atomic_ratio: 126/128 128/128", true, "many more" },
+    { GOAL(atomic_ratio, le, 0.999), "row b; atomic_ratio: 126/128 128/128", true, NULL },
     { GOAL(atomic_ratio, ge, 0.995), "row b; atomic_ratio: 995/1000 996/1000 997/1000", true, "down to 99." },
+
+    /* One unseen event costs one of 10 receivers, so 99 % need 3.69 / 10 / 0.01 runs. */
+    { GOAL(delivery_ratio, ge, 0.99), NO_MISS(36), true, "at least 37 runs" },
+    { GOAL(delivery_ratio, ge, 0.99), NO_MISS(37), true, NULL },
+    { GOAL(delivery_ratio, ge, 0.98), NO_MISS(5), true, NULL },
 };
 
 static Plan *plan_with(const char *goal)
@@ -151,6 +206,47 @@ static void a_difference_has_its_significance(void)
     }
 }
 
+static void describe_suggestion(Samples *samples, GString *out)
+{
+    g_autofree char *lines = g_strconcat(GOAL(messages, ge, 0) SWEEP ";", samples->text, NULL);
+    g_autoptr(Plan) plan = plan_with(lines);
+    g_autoptr(GPtrArray) notices = notices_new();
+    notices_suggest_defaults(plan, samples, notices);
+    g_string_printf(out, "%u", notices->len);
+}
+
+static void new_defaults_are_suggested_if_the_length_matters(void)
+{
+    static const Described rows[] = {
+        { AT(b, 5) "control_messages: 0", "0" },
+        { AT(b, 5) "control_messages: 1", "1" },
+        { AT(b, 5) "control_messages: 1; [scenario]; defaults = 1", "0" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_suggestion);
+}
+
+static void describe_violations(Samples *samples, GString *out)
+{
+    g_autoptr(Plan) plan = plan_with(GOAL(fifo_violations, le, 1) SWEEP);
+    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
+    describe_texts(out, violation_texts(samples, plan, verdicts));
+}
+
+#define VIOLATES(count) "fifo_violations: " #count "; violation(metric, text) VALUES ('fifo_violations', 'x')"
+
+static void one_violation_is_quoted_from_the_row_that_fails(void)
+{
+    static const Described rows[] = {
+        { AT(b, 4) VIOLATES(1) AT(b, 5) VIOLATES(2), "*(b, *5, replication 0): x|" },
+        { AT(a, 4) VIOLATES(2) AT(b, 4) VIOLATES(1) AT(b, 5) VIOLATES(1), "*(b, *4, replication 0): x|" },
+        { AT(a, 4) VIOLATES(2), "" },
+        { AT(a, 4) VIOLATES(2) "; [scenario]; answer = fifo_violations", "*(a, *" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_violations);
+}
+
 #define CASE(name) g_test_add_func("/goals/" #name, name)
 
 int main(int argc, char **argv)
@@ -159,5 +255,7 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(a_goal_has_its_verdict);
     CASE(a_difference_has_its_significance);
+    CASE(new_defaults_are_suggested_if_the_length_matters);
+    CASE(one_violation_is_quoted_from_the_row_that_fails);
     return g_test_run();
 }

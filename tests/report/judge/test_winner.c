@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Which of two rows wins, and when a better number is no lead.  Each case is compared in both directions. */
+/* Which of two rows wins, and when a better number is no lead. */
 #include "report/judge/winner.h"
 
-#include "report/invented.h"
+#include "report/described.h"
+#include "report/judge/in_time.h"
+#include "report/judge/round_times.h"
 
 #define B "; row b;"
 #define EXACT "; run_facts(deterministic) VALUES (1)"
@@ -112,6 +114,8 @@ static const struct {
     { SMALL LIMIT(50) AFTER(40) LARGE LIMIT(10) AFTER(60) VARIANT_A "[variant b]; scenario.deadline = 10 ms",
       OBSTACLE_LENIENT },
     { SMALL LIMIT(50) ARRIVES("delivery_ratio", 40) LARGE LIMIT(10) ARRIVES("delivery_ratio", 60), OBSTACLE_NONE },
+    { SMALL LIMIT(50) AFTER(40) EXACT LARGE LIMIT(10) AFTER(60) EXACT "; DELETE FROM run WHERE id > 100",
+      OBSTACLE_NONE },
     { SMALL LIMIT(50) AFTER(40) LARGE LIMIT(10) NO_SOURCE, OBSTACLE_NONE },
     { SMALL LIMIT(50) NO_SOURCE LARGE LIMIT(10) NO_SOURCE, OBSTACLE_LENIENT },
 };
@@ -149,6 +153,153 @@ static void a_lead_that_may_shrink_is_provisional(void)
     }
 }
 
+/* ---- shares in time ---- */
+
+static void describe_limits(GString *out, const GArray *limits)
+{
+    for (guint i = 0; i < limits->len; i++)
+        g_string_append_printf(out, " %" G_GINT64_FORMAT, g_array_index(limits, SimTime, i));
+}
+
+/* The verdict of the last row, and the limits in ns. */
+static void describe_in_time(Samples *samples, GString *out)
+{
+    static const char *const words[] = {
+        [IN_TIME_BASELINE] = "baseline",
+        [IN_TIME_NOT_COMPARABLE] = "none",
+        [IN_TIME_NEITHER] = "equal",
+        [IN_TIME_UNCLEAR] = "unclear",
+        [IN_TIME_BETTER] = "better",
+        [IN_TIME_WORSE] = "worse",
+        [IN_TIME_BETTER_THEN_WORSE] = "first better",
+        [IN_TIME_WORSE_THEN_BETTER] = "first worse",
+        [IN_TIME_DEPENDS] = "depends",
+    };
+    g_autoptr(InTime) in_time = in_time_new(samples, (Baseline){ 0 });
+    const InTimeRow *row = &in_time->rows[samples->variants->len * samples->points->len - 1];
+
+    g_string_printf(out, "%s%s", row->is_exact ? "" : "random, ", words[row->verdict]);
+    if (row->up_to != SIM_NEVER)
+        g_string_append_printf(out, " to %" G_GINT64_FORMAT, row->up_to);
+    g_string_append_c(out, ':');
+    describe_limits(out, in_time->limits);
+}
+
+#define GETS(ratios, latencies) "delivery_ratio: " ratios "; histogram latency: " latencies
+#define SURELY(ratio, latencies) GETS(ratio, latencies) EXACT
+
+static void a_lead_lasts_while_more_has_arrived(void)
+{
+    static const Described rows[] = {
+        { SURELY("1/1", "10") B SURELY("1/1", "10"), "equal: 10" },
+        { SURELY("1/1", "25") B SURELY("1/1", "10"), "better: 10 12 15 20 25" },
+        { SURELY("1/1", "10") B SURELY("1/1", "26"), "worse: 10 15 20 30" },
+        { SURELY("1/1", "10") B SURELY("1/1", "26") "; [scenario]; deadline = 27 ns", "worse: 10 15 20 27" },
+        { SURELY("1/1", "10") B SURELY("0/1", ""), "worse: 10" },
+        { SURELY("1/1", "10") B "messages: 1", "*none: 10" },
+        { SURELY("2/2", "40 90") B SURELY("1/2", "10"), "first better to 30: 10 20 50 100" },
+        { SURELY("1/2", "10") B SURELY("2/2", "41 90"), "first worse to 40:*" },
+        { SURELY("2/2", "40 90") B SURELY("1/2", "10") "; remark(topic) VALUES ('end')", "better:*" },
+        { SURELY("3/4", "20*3") B SURELY("4/4", "10 10 90 90"), "depends:*" },
+        { SURELY("100/100", "20*100") B SURELY("99/100", "10*99"), "first better to 15:*" },
+        { SURELY("101/101", "20*101") B SURELY("100/101", "10*100"), "better:*" },
+        { SURELY("101/101", "20*101") B SURELY("100/101", "20*100"), "worse:*" },
+        { GETS("1/1*2", "10 | 10") B GETS("1/1*2", "10 | 20"), "random, unclear:*" },
+        { GETS("1/1*2", "10 | 20") B GETS("1/1*2", "10 | 10"), "random, unclear:*" },
+        { AT(a, 5) SURELY("1/1", "10") AT(a, 9) SURELY("1/1", "20") AT(b, 5) SURELY("1/1", "12") AT(b, 9)
+              SURELY("1/1", "12"),
+          "better: 10 12 15 20" },
+
+        /* With t = 3√3, p is 0.035.  That suffices at the end, but not earlier. */
+        { GETS("1/9*3", "10 | 10 | 10") B GETS("3/9 4/9 5/9", "10*3 | 10*4 | 10*5"), "random, better:*" },
+        { GETS("9/9*3", "20*9 | 20*9 | 20*9") B GETS("9/9*3", "10*4 20*5 | 10*6 20*3 | 10*8 20"), "random, unclear:*" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_in_time);
+}
+
+static void times_are_rounded_to_three_digits(void)
+{
+    static const SimTime rows[][2] = { { 999, 999 }, { 1004, 1000 }, { 1005, 1010 }, { 123449, 123000 } };
+    EACH_ROW (row, rows)
+        g_assert_cmpint(round_time_to_three_digits((*row)[0]), ==, (*row)[1]);
+}
+
+/* ---- sweeps ---- */
+
+static void describe_crossovers(Samples *samples, GString *out)
+{
+    g_autofree Finding *findings = comparison_findings(samples, 0, 0);
+    g_autoptr(GArray) found = crossover_find(samples, findings + samples->points->len);
+    for (guint i = 0; i < found->len; i++) {
+        g_autofree char *text = crossover_text(samples, &g_array_index(found, Crossover, i));
+        g_string_append_printf(out, "%s|", text);
+    }
+}
+
+#define GRID(variant, arity, nodes) \
+    "; row " #variant " {\"overlay.arity\": " #arity ", \"overlay.nodes\": " #nodes "}; messages: "
+#define LEAD(arity, nodes, values) GRID(a, arity, nodes) "0*5" GRID(b, arity, nodes) values
+
+static void a_crossover_lies_between_opposite_leads(void)
+{
+    static const Described rows[] = {
+        { LEAD(2, 1, "1*5") LEAD(2, 2, "-1*5") LEAD(2, 3, "-2*5") LEAD(2, 4, "1*5"), "*= 1 and 2|*= 3 and 4|" },
+        { LEAD(2, 1, "1 0*4") LEAD(2, 2, "-1*5"), "*= 1 and 2; *" },
+        { LEAD(2, 1, "1*5") LEAD(2, 2, "-1 0*4"), "*= 1 and 2; *" },
+        { LEAD(2, 1, "1*5") LEAD(2, 2, "-") LEAD(2, 3, "-1*5"), "between nodes = 1 and 3|" },
+        { LEAD(2, 1, "0*5") LEAD(2, 2, "1*5") LEAD(2, 3, "0*5") LEAD(2, 4, "-1*5"), "at nodes = 3|" },
+        { LEAD(2, 1, "1*5") LEAD(2, 2, "0*5") LEAD(2, 3, "0*5") LEAD(2, 4, "-1*5"), "between nodes = 2 and 3|" },
+        { LEAD(2, 1, "1*5") LEAD(3, 2, "-1*5"), "" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_crossovers);
+}
+
+/* For each comparison: the difference, and its corrected p-value. */
+static void describe_findings(Samples *samples, GString *out)
+{
+    Baseline baseline;
+    g_autoptr(GError) error = NULL;
+    if (!baseline_find(samples, NULL, &baseline, &error)) {
+        g_string_append(out, error->message);
+        return;
+    }
+
+    g_autoptr(GArray) chosen = g_array_new(FALSE, TRUE, sizeof(guint));
+    g_autoptr(GArray) list = comparison_list(DIFFERENCE_REPORTED, samples, baseline, g_array_set_size(chosen, 1));
+    for (guint i = 0; i < list->len; i++) {
+        const Finding *found = &g_array_index(list, Finding, i);
+        if (found->is_void)
+            g_string_append_printf(out, "bound p=%g|", found->of_bounds.p);
+        else
+            g_string_append_printf(out, "%g p=%g|", found->paired.difference.value, found->p);
+    }
+}
+
+#define GAP(ms) "delivery_gap_max_ms: " #ms "*4"
+#define TWICE(variant, results) AT(variant, 5) results AT(variant, 9) results
+
+/* Four equal differences have p = 1/8, which Holm's method multiplies by the number of tests. */
+static void each_distinct_pair_is_one_test(void)
+{
+    static const Described rows[] = {
+        { GRID(a, 2, 5) "1*4" GRID(a, 2, 9) "3*4", "2 p=0.125|" },
+        { GRID(a, 2, 5) "1*4" GRID(a, 3, 9) "3*4", "2 p=0.125|" },
+        { GRID(a, 2, 5) "1*4" GRID(a, 2, 9) "3*4" GRID(a, 3, 5) "5*4" GRID(a, 3, 9) "9*4", "4 p=0.25|6 p=0.25|" },
+        { TWICE(a, GAP(1)) TWICE(b, GAP(2)) AT(c, 5) GAP(3) AT(c, 9) GAP(4),
+          "1 p=0.375|1 p=0.375|2 p=0.375|3 p=0.375|" },
+        { TWICE(a, GAP(1)) TWICE(b, GAP(2) OPEN) AT(c, 5) GAP(3) AT(c, 9) GAP(4),
+          "bound p=0.375|bound p=0.375|2 p=0.25|3 p=0.25|" },
+        { AT(a, 5) GAP(1) AT(a, 9) GAP(2) TWICE(b, GAP(4)), "3 p=0.25|2 p=0.25|" },
+        { GAP(1) "; [sweep]; overlay.nodes = 5", "* one variant*" },
+        { GAP(1) "; [sweep]; overlay.nodes = 5, 9", "* no runs*" },
+        { GAP(1) "; [variant a]; [variant b]", "* no runs*" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_findings);
+}
+
 #define CASE(name) g_test_add_func("/winner/" #name, name)
 
 int main(int argc, char **argv)
@@ -158,5 +309,9 @@ int main(int argc, char **argv)
     CASE(a_winner_needs_a_significant_difference);
     CASE(an_unfair_comparison_has_an_obstacle);
     CASE(a_lead_that_may_shrink_is_provisional);
+    CASE(a_lead_lasts_while_more_has_arrived);
+    CASE(times_are_rounded_to_three_digits);
+    CASE(a_crossover_lies_between_opposite_leads);
+    CASE(each_distinct_pair_is_one_test);
     return g_test_run();
 }

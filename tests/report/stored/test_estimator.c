@@ -103,6 +103,12 @@ static void shares_differ_by_at_most_one(void)
 #define MESH(p) "; risk(cut_off, tries) VALUES (" #p ", 1)"
 #define ALL "delivery_ratio: 1e6/1e6*5"
 #define GOAL "; [expect e]; metric = delivery_ratio; value = "
+#define DURING(skipped, without_receiver) \
+    "; run_facts(publications_due_during, skipped_during, without_receiver_during) VALUES (2, " #skipped \
+    ", " #without_receiver ")"
+#define FLOOD(delivered, stayed) \
+    "delivery_ratio: " #delivered "/1000*5; deliveries: " #delivered "*5; delivery_ratio_stayed: " #stayed \
+    "*5; [overlay]; kind = torus; [protocol]; kind = flood; [failure f]; kind = crash; count = 9"
 #define SWEPT ALL TREE(0.01, 0.4) GOAL "0.999; where = overlay.nodes = "
 
 static void rare_failures_need_more_runs(void)
@@ -120,7 +126,20 @@ static void rare_failures_need_more_runs(void)
         { ALL MESH(0.01), 1000 },
         { "delivery_ratio: 4/10*5" MESH(0.01), 0 },
         { "delivery_ratio: 10/10*5" MESH(0.01), 0 },
+        { ALL MESH(0.0045), 3000 },
+        { ALL MESH(0.01) DURING(0, 2), 0 },
+        { ALL MESH(0.01) DURING(1, 1), 1000 },
+        { ALL MESH(0.01) DURING(0, 1), 1000 },
         { "delivery_ratio: 10/10*5" MESH(0.02), 500 },
+
+        /* The source of a mesh is cut off as often as a receiver. */
+        { FLOOD(980, 0.98), 500 },
+        { FLOOD(980, 0.98) MESH(0.01), 1000 },
+        { FLOOD(980, 0.98) "; latency_max_ms: 500*5; [scenario]; deadline = 1 s", 500 },
+        { FLOOD(980, 0.98) "; latency_max_ms: 501*5; [scenario]; deadline = 1 s", 0 },
+        { FLOOD(980, 1), 0 },
+        { FLOOD(996, 0.996), 0 },
+        { FLOOD(999.5, 0.9995) GOAL "0.9994", 0 },
 
         /* A mean loss of 0.4 % matters only to a goal, or to the latency of a repair. */
         { ALL TREE(0.01, 0.4), 0 },
@@ -131,6 +150,10 @@ static void rare_failures_need_more_runs(void)
         { "delivery_ratio: 9/10*5" TREE(0.01, 0.4) GOAL "0.95", 0 },
         { ALL TREE(0.01, 0.4) "; hops_mean: 1*5; [expect e]; metric = hops_mean; value = 1", 0 },
         { SWEPT "10", 1000 },
+        { SWEPT "10.000000001", 1000 },
+        { SWEPT "10, protocol.kind = tree, network.loss = 1", 1000 },
+        { ALL MESH(0.001) GOAL "1", 10000 },
+        { ALL MESH(0.00390625) GOAL "0.99609375", 0 },
         { SWEPT "20", 0 },
         { ALL TREE(0.01, 0.4) "; control_messages: 1*5", 1000 },
         { ALL TREE(0.01, 0.4) "; control_messages: 0*5", 0 },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Times in stored results: which are lower bounds, the interval of the interruption, and the shares within a limit. */
-#include "report/invented.h"
+#include "report/described.h"
+#include "report/stored/catch_ups.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/interruption_interval.h"
 #include "report/stored/latencies.h"
@@ -68,6 +69,7 @@ static void the_end_of_a_run_cuts_times_off(void)
 #define STREAM \
     "publications: 8*3; publications_skipped: 3*3;" \
     "run_facts(first_due_s, last_due_s, has_failure, publications_due_during) VALUES (5, 25, 1, 4);"
+#define SPARED STREAM "UPDATE run_facts SET publications_due_during = 0; [failure f]; kind = crash; probability = 1 %;"
 
 static void a_lower_ratio_costs_its_share_of_the_failure(void)
 {
@@ -80,6 +82,12 @@ static void a_lower_ratio_costs_its_share_of_the_failure(void)
         { STREAM "UPDATE run_facts SET publications_due_during = 0 WHERE run > 200", 0.8, 800 },
         { STREAM "UPDATE run_facts SET publications_due_during = 0, has_failure = 0 WHERE run > 200", 0.8, 800 },
         { STREAM "UPDATE run_facts SET publications_due_during = 0", 0.8, 0 },
+        { SPARED "risk(tries) VALUES (0)", 0.8, 2200 },
+        { SPARED "risk(tries) VALUES (0); failure_f_downs: 0*3", 0.8, 2200 },
+        { SPARED "risk(tries) VALUES (0); failure_f_downs: 1*3", 0.8, 0 },
+        { SPARED "risk(tries) VALUES (1)", 0.8, 0 },
+        { SPARED "risk(tries, source_loss) VALUES (0, 0)", 0.8, 0 },
+        { SPARED "risk(tries, source_loss) VALUES (0, 0.1)", 0.8, 0 },
         { STREAM "UPDATE metric SET value = (name = 'publications')", 0.8, 0 },
     };
     EACH_ROW (row, rows) {
@@ -169,6 +177,24 @@ static void a_divided_bucket_gives_no_lead(void)
     }
 }
 
+static void earlier_latencies_lack_the_catch_ups(void)
+{
+    static const struct {
+        const char *results;
+        bool lacks_them;
+    } rows[] = {
+        { "delivery_ratio: 8/9; deliveries: 9; caught_up: 2; origin(version) VALUES ('1.0.0')", true },
+        { "deliveries: 9; caught_up: 2; delivery_ratio: 8/9" META("version", "1.0.0"), true },
+        { "caught_up: 2; delivery_ratio: 8/9; deliveries: 9" META("version", "0.9.0"), true },
+        { "delivery_ratio: 8/9; deliveries: 9; caught_up: 2" META("version", "1.1.0"), false },
+        { "delivery_ratio: 7/9; deliveries: 9; caught_up: 2" META("version", "1.0.0"), false },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent_last_row(row->results);
+        g_assert_cmpint(catch_ups_are_omitted(samples), ==, row->lacks_them);
+    }
+}
+
 #define CASE(name) g_test_add_func("/times/" #name, name)
 
 int main(int argc, char **argv)
@@ -181,5 +207,6 @@ int main(int argc, char **argv)
     CASE(passing_damage_is_at_most_twice_the_worst_run);
     CASE(shares_count_the_latencies_up_to_the_limit);
     CASE(a_divided_bucket_gives_no_lead);
+    CASE(earlier_latencies_lack_the_catch_ups);
     return g_test_run();
 }

@@ -2,7 +2,9 @@
 /* The headline of calls and messages, and the reasons why a metric has no value. */
 #include "report/stored/work.h"
 
-#include "report/invented.h"
+#include "report/described.h"
+#include "report/stored/account.h"
+#include "report/stored/query.h"
 #include "report/stored/unmeasured.h"
 
 #define COMPLETED WORK_COMPLETED ": 3/4 5/8;"
@@ -105,6 +107,103 @@ static void a_missing_metric_has_its_first_cause(void)
     }
 }
 
+static void describe_senders(Samples *samples, GString *out)
+{
+    describe_texts(out, account_senders(samples, 0, 0));
+    describe_texts(out, account_consumers(samples, 0, 0));
+    const char *pooling = account_pooling(samples);
+    g_string_append_printf(out, "%s %s", account_item(samples, 0, 0, "p"), pooling ? pooling : "alone");
+}
+
+#define SENDERS "[producer p]; [rpc-client c]; [consumer r]; [process r];"
+
+static void an_account_has_the_sections_that_plan_work(void)
+{
+    static const Described rows[] = {
+        { SENDERS "work_planned[p]: 1; work_planned[c]: 0; work_planned[r]: 1", "p|message alone" },
+        { SENDERS "work_extra[c]: 1; consumer_planned[r]: 0", "c|r|message alone" },
+        { SENDERS "received_ratio[p]: 0/1; completed_ratio[c]: 0/1", "p|c|message * together." },
+        { SENDERS "[rpc-client p]; work_planned[p]: 1", "p|item alone" },
+        { "socket_planned: 1", "item alone" },
+        { "rpc_planned: 1", "item alone" },
+        { "socket_planned: 1; rpc_planned: 1", "* sockets *" },
+        { AT(a, 5) "messages: 1" AT(b, 9) "socket_planned: 1; producer_planned: 1", "* sockets *" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_senders);
+}
+
+static void describe_outcomes(Samples *samples, GString *out)
+{
+    if (account_is_recorded(samples))
+        describe_texts(out, account_states(samples));
+    describe_texts(out, account_drops(samples));
+    describe_texts(out, account_backlog(samples));
+}
+
+static void an_account_has_the_outcomes_that_occur(void)
+{
+    static const Described rows[] = {
+        { "work_refused: 1; work_timed_out: 0; work_planned: 1", "work_completed|work_refused|" },
+        { "work_refused: 1", "" },
+        { "zmq_dropped_peer_gone: 1; zmq_dropped_hwm: 0; rpc_dropped_peer_gone: 1", "zmq_dropped_peer_gone|" },
+        { "mq_queued: 1; mq_published: 1; socket_queued: 1", "mq_queued|" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_outcomes);
+}
+
+static void headings_name_the_common_item(void)
+{
+    g_autoptr(Samples) calls = invent("[rpc-client c]; [rpc-client d]; [process p]; messages: 1");
+    g_assert_true(g_str_has_suffix(work_heading(calls, WORK_TIME), " per call"));
+    g_assert_true(g_str_has_prefix(work_heading(calls, WORK_RATE), "calls "));
+    g_assert_true(g_str_has_prefix(work_heading(calls, WORK_COMPLETED "[c]"), "calls "));
+    g_assert_null(work_heading(calls, "messages"));
+
+    g_autoptr(Samples) mixed = invent(SENDERS "messages: 1");
+    g_assert_null(work_heading(mixed, WORK_TIME));
+}
+
+static void only_counters_of_packets_are_hidden(void)
+{
+    g_assert_true(account_hides_counter("rpc_dropped"));
+    g_assert_false(account_hides_counter("rpc_planned"));
+    g_assert_false(account_hides_counter("zmq_dropped"));
+}
+
+static void a_rare_count_is_zero_where_it_is_not_stored(void)
+{
+    g_autoptr(Samples) samples = invent("zmq_dropped: 0 8 0 0; zmq_dropped_hwm: - 8");
+    g_assert_cmpfloat(samples_value(samples, 0, 0, "zmq_dropped_hwm"), ==, 2);
+
+    guint added = samples_add_empty(samples, "zmq_dropped_peer_gone");
+    g_assert_cmpuint(samples_mean(samples, 0, 0, added).count, ==, 4);
+    g_assert_true(samples_is_empty(samples, added));
+    g_assert_false(samples_is_empty(samples, added - 1));
+}
+
+static void stored_indices_and_times_are_checked(void)
+{
+    static const struct {
+        const char *sql;
+        bool is_index; /* below 2 */
+        SimTime time;
+    } rows[] = {
+        { "SELECT 0", true, 0 },     { "SELECT 2", false, 2 * SIM_S },
+        { "SELECT -1", false, -1 },  { "SELECT 0.5", false, SIM_S / 2 },
+        { "SELECT 'x'", false, -1 },
+    };
+    g_autoptr(Samples) samples = invent("messages: 1");
+    EACH_ROW (row, rows) {
+        guint index;
+        g_autoptr(sqlite3_stmt) query = query_new(samples, row->sql, "");
+        g_assert_true(query_next(samples, query));
+        g_assert_cmpint(query_time(query, 0), ==, row->time);
+        g_assert_cmpint(query_index(query, 0, 2, &index), ==, row->is_index);
+    }
+}
+
 #define CASE(name) g_test_add_func("/work/" #name, name)
 
 int main(int argc, char **argv)
@@ -116,5 +215,11 @@ int main(int argc, char **argv)
     CASE(plans_differ_in_their_denominators);
     CASE(a_rate_ends_with_its_last_full_step);
     CASE(a_missing_metric_has_its_first_cause);
+    CASE(an_account_has_the_sections_that_plan_work);
+    CASE(an_account_has_the_outcomes_that_occur);
+    CASE(headings_name_the_common_item);
+    CASE(only_counters_of_packets_are_hidden);
+    CASE(a_rare_count_is_zero_where_it_is_not_stored);
+    CASE(stored_indices_and_times_are_checked);
     return g_test_run();
 }
