@@ -112,10 +112,26 @@ static bool has_times_of(const Sheet *table, const SheetColumn *columns)
     return sheet_find_header(table, times, G_N_ELEMENTS(times), at) != SHEET_NONE;
 }
 
+/* True if the start and the end each have a usual title, or are chosen in table(…). */
+static bool has_usual_times(const Sheet *table)
+{
+    const TableSource *source = &table->source;
+    SheetColumn times[2];
+    guint count = 0;
+    if (!table_source_value(source, "start") && !table_source_value(source, "outage_start"))
+        times[count++] = of_sessions[START];
+    if (!table_source_value(source, "end") && !table_source_value(source, "outage_end") &&
+        !table_source_value(source, "duration"))
+        times[count++] = of_sessions[END];
+
+    guint at[G_N_ELEMENTS(times)];
+    return !count || sheet_find_header(table, times, count, at) != SHEET_NONE;
+}
+
 /* A column `ended` can also say yes or no, so such titles count only without the usual ones. */
 static const SheetColumn *session_columns(const Sheet *table)
 {
-    return !has_times_of(table, of_sessions) && has_times_of(table, of_periods) ? of_periods : of_sessions;
+    return !has_usual_times(table) && has_times_of(table, of_periods) ? of_periods : of_sessions;
 }
 
 /* True if the header has a start and an end, so that only the title of the nodes is unknown. */
