@@ -29,11 +29,14 @@ says(0, "name the columns start and end, and", "so 'event = none' is not enough"
 # One node is down, or up, for 20 of 100 s.
 SEVERITIES = "ID,{},StartTime,EndTime,ResourceName\n71,Outage,0,10,cache\n72,Outage,90,100,cache\n"
 DATES = "{},source\n2020-01-01T00:00:00Z,2020-01-01T00:00:10Z,cdn\n2020-01-01T00:01:30Z,2020-01-01T00:01:40Z,cdn\n"
+DAYS = "from,to,{0}\n2020-01-01,2020-01-02,{1}\n2020-01-02,2020-01-03,{1}\n"
 for what, name, table, shown in [
     ("a column that always says outage", "log.csv", SEVERITIES.format("Severity"), "up 80 %"),
     ("the reason for the end of an uptime", "log.csv", SEVERITIES.format("Reason"), "read as uptimes"),
     ("the name of an experiment", "log.csv", SEVERITIES.format("Scenario"), "read as uptimes"),
     ("a type names no node", "log.csv", SEVERITIES.format("Severity").replace("Name", "Type"), "up 90 %"),
+    ("an id that recurs is the node", "log.csv",
+     "id,severity,start,end,service\n7,outage,0,10,web\n7,outage,90,100,mail\n", "up 80 %"),
     ("periods that are resolved", "log.csv", DATES.format("started,resolved"), "up 80 %"),
     ("periods between outages", "uptime_between_outages.csv", DATES.format("started,ended"), "up 20 %"),
     ("a status beside it", "log.csv",
@@ -42,7 +45,17 @@ for what, name, table, shown in [
     ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
     ("a start and an end are uptimes in any file", "outages.csv", DATES.format("start,end"), "up 20 %"),
     ("dates below from and to are no nodes", "log.csv", DATES.format("from,to"), "up 20 %"),
+    ("nor in a log without gaps", "log.csv", DAYS.format("node", 7), "a trace of 1 node"),
+    ("dates that name nodes", "days.csv", "from,to\n2020-01-01,2020-01-02\n2020-01-03,2020-01-04\n", "components"),
+    ("also with weights", "days.csv", DAYS.format("weight", 7) + "2020-02-01,2020-02-02,7\n", "components"),
+    ("also with labels", "days.csv", DAYS.format("label", "next"), "components"),
 ]:
     says(0, shown, what, "topology", write(name, table))
 says(2, "table(FILE,", "nor are dates below unknown titles", "topology", write("log.csv", DATES.format("alpha,omega")))
+
+for titles, choice, shown in [("started,stop,resolved", "outage_start = started", "up 80 %"),
+                              ("started,stop,ended", "start = started", "up 20 %"),
+                              ("begin,ended,started", "end = ended", "up 20 %")]:
+    write("log.csv", f"node,{titles}\na,0,10,5\na,90,100,95\n")
+    says(0, shown, f"beside {choice}, a usual title gives the other time", "topology", f"table(log.csv, {choice})")
 end()
