@@ -56,6 +56,24 @@ says(0, "'b;c' is read as one node", "a doubt gets a note", "topology",
 grid = [{"source": [0, 0], "target": [0, 1]}, {"source": [0, 1], "target": [1, 1]}]
 equal(size(write("net.json", json.dumps(grid))), (3, 2), "the points of a grid in JSON")
 
+for what, links, wanted in [
+    ("points at one end", [("hub", [0, 1]), ("hub", [1, 0]), ("hub", [1, 1])], (4, 3)),
+    ("points around a numbered hub", [(0, [0, 1]), (0, [1, 0]), (0, [1, 1])], (4, 3)),
+    ("a point as the hub", [("a", [0, 1, 2]), ("b", [0, 1, 2])], (3, 2)),
+    ("a point with fractions", [(1, [-0.5, 2]), (2, [-0.5, 2])], (3, 2)),
+    ("a point among names", [("a", "b"), ("b", [0, 1])], (3, 2)),
+    ("pairs of words", [("hub", ["eu", "west"]), ("hub", ["us", "east"])], (3, 2)),
+    ("numbered children", [("root", [1, 2]), (1, [3, 4]), (2, [5, 6])], (7, 6)),
+    ("two feeds for each node", [("a", ["x", "y"]), ("b", ["x", "y"])], (4, 4)),
+    ("numbered leaves", [("hub", [1, 2, 3])], (4, 3)),
+    ("unequal lists of numbers", [("a", [1, 2]), ("b", [1, 2, 3])], (5, 5)),
+    ("two lists of one node", [("a", ["b", "c"]), ("a", ["d", "e"]), ("b", ["c", "d"])], (5, 6)),
+]:
+    document = json.dumps([{"source": node, "target": other} for node, other in links])
+    equal(size(write("net.json", document)), wanted, f"{what}, in JSON")
+    rows = "".join(f'"{other}",{node}\n' for node, other in links)
+    equal(size(write("net.csv", "source,target\n" + rows)), wanted, f"{what}, in a table")
+
 write("net.csv", 'source,target,latency_ms\na,"[b, c]",10\nc,[d],30\n')
 expect("each link has the values of its row",
        "[overlay] kind = file; path = net.csv; [network] latency = link(latency_ms, ms)",

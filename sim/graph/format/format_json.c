@@ -16,6 +16,7 @@
 #include "graph/format/draft.h"
 #include "graph/format/json_arrows.h"
 #include "graph/format/json_shape.h"
+#include "graph/format/peer_lists.h"
 
 #define TEXT_FOR_LIST "'%s' is a text, but must be a list; write its items in brackets, as in [\"b\", \"c\"]"
 
@@ -192,8 +193,28 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming, bo
     return true;
 }
 
-/* NetworkX writes the nodes of a grid as lists, which then stand at both ends of links. */
-static bool has_lists_at_both_ends(const Draft *draft, JsonArray *links)
+/* True, with a note, if the lists at the end number `listed` of the links each name one node. */
+static bool has_tuples(Draft *draft, JsonArray *links, guint listed)
+{
+    g_autoptr(GPtrArray) owners = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < json_array_get_length(links); i++) {
+        JsonNode *ends[2];
+        find_ends(draft, item(links, i), ends);
+        for (guint end = 0; end < 2; end++) {
+            char *id = json_node_id(ends[end]);
+            g_ptr_array_add(end == listed ? cells : owners, id ? id : g_strdup(""));
+        }
+    }
+    if (!peer_lists_are_tuples(owners, cells))
+        return false;
+
+    draft_note(draft, "a list at the end of a link is read as one node; if it means several, write a link for each");
+    return true;
+}
+
+/* NetworkX writes the nodes of a grid as lists, which then mostly stand at both ends of links. */
+static bool are_lists_names(Draft *draft, JsonArray *links, Naming naming)
 {
     bool found[2] = { false, false };
     for (guint i = 0; i < json_array_get_length(links); i++) {
@@ -202,12 +223,15 @@ static bool has_lists_at_both_ends(const Draft *draft, JsonArray *links)
         for (guint end = 0; end < 2; end++)
             found[end] |= json_list(ends[end]) != NULL;
     }
-    return found[0] && found[1];
+
+    if (found[0] == found[1])
+        return found[0];
+    return naming == WITHOUT_LIST && has_tuples(draft, links, found[1]);
 }
 
 static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 {
-    bool lists_are_names = has_lists_at_both_ends(draft, links);
+    bool lists_are_names = are_lists_names(draft, links, naming);
     for (guint i = 0; i < json_array_get_length(links); i++)
         if (!read_link(draft, links, i, naming, lists_are_names)) return false;
 

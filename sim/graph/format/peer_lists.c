@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/table/json.h"
+#include "core/units.h"
 
 static bool has_brackets(const char *cell)
 {
@@ -60,6 +61,52 @@ static void add_items(GPtrArray *peers, const char *cell, const char *separators
     }
 }
 
+/* ---- lists or tuples? ---- */
+
+/* True for a number that cannot be a node like `owner`: a fraction, or any number beside a name. */
+static bool is_coordinate(const char *item, const char *owner)
+{
+    uint64_t id;
+    double value;
+    if (cell_whole(item, &id))
+        return !g_ascii_isdigit(*owner);
+    return strpbrk(item, ".-") && parse_number(item, &value, NULL);
+}
+
+/* Tuples are short, and equally long.  A node mostly has one list of peers, with other nodes of the file. */
+bool peer_lists_are_tuples(const GPtrArray *owners, const GPtrArray *cells)
+{
+    enum { MIN_LENGTH = 2, MAX_LENGTH = 3 };
+    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint row = 0; row < owners->len; row++)
+        g_hash_table_add(names, owners->pdata[row]);
+
+    guint length = 0;
+    bool has_coordinate = false;
+    bool has_known = false;
+    bool has_owner = false;
+    for (guint row = 0; row < cells->len; row++) {
+        if (!has_brackets(cells->pdata[row]))
+            continue;
+
+        g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
+        add_items(items, cells->pdata[row], "");
+        if (items->len < MIN_LENGTH || items->len > MAX_LENGTH || (length && items->len != length))
+            return false;
+
+        length = items->len;
+        for (guint i = 0; i < length; i++) {
+            bool is_known = g_hash_table_contains(names, items->pdata[i]);
+            has_known |= is_known;
+            has_coordinate |= !is_known && is_coordinate(items->pdata[i], owners->pdata[row]);
+            has_owner |= g_str_equal(items->pdata[i], owners->pdata[row]);
+        }
+    }
+
+    bool repeats_owner = g_hash_table_size(names) < owners->len;
+    return cells->len > 1 && (has_coordinate || (repeats_owner && (has_owner || !has_known)));
+}
+
 /* ---- lists or names? ---- */
 
 typedef struct {
@@ -113,12 +160,25 @@ static Survey survey_cells(const PeerColumn *peers, const char *separator)
     return survey;
 }
 
+static bool has_tuples(const PeerColumn *peers)
+{
+    g_autoptr(GPtrArray) owners = g_ptr_array_new();
+    g_autoptr(GPtrArray) cells = g_ptr_array_new();
+    for (guint row = 0; row < peers->table->rows; row++) {
+        g_ptr_array_add(owners, (gpointer)sheet_cell(peers->table, row, peers->owners));
+        g_ptr_array_add(cells, (gpointer)sheet_cell(peers->table, row, peers->column));
+    }
+    return peer_lists_are_tuples(owners, cells);
+}
+
 /* Names such as [deleted], "Anna Maria" or r1|r2 look like lists, so one sign is not enough. */
 static bool shows_lists(const PeerColumn *peers, const Survey *survey, const char *separator)
 {
     bool has_row_per_owner = g_hash_table_size(peers->names) == peers->table->rows;
     if (*separator)
         return 2 * survey->known > survey->items && (*separator == ';' || (has_row_per_owner && survey->lists > 1));
+    if (survey->lists && has_tuples(peers))
+        return false;
     if (survey->plain)
         return survey->known && survey->lists;
     return survey->known || (survey->lists && has_row_per_owner);

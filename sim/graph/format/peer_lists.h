@@ -7,3 +7,7 @@
  * returns the peer of each new row.  It then appends each owner to `nodes`, because a list can be empty.
  * Otherwise returns NULL.  Free the array. */
 GPtrArray *peer_lists_expand(Sheet *table, guint owners, guint column, GPtrArray *nodes);
+
+/* True if the lists in brackets among `cells` each name one node, as the point [0, 1] does.  `owners` has the other end
+ * of each link.  Both are arrays of texts. */
+bool peer_lists_are_tuples(const GPtrArray *owners, const GPtrArray *cells);
