@@ -69,7 +69,10 @@ def percentiles() -> None:
     equal([(row[time], row[f"{time}[m]"]) for time in TIMES], [(20, 30)] * 4, "overall, all leave the sockets out")
     equal(values([simulate(*sockets, "socket-client m: send = 100 * 100 B; think-time = 100 ms")], *TIMES),
           [(10.2, 10, 10, 10)], "unless there is no other sender")
-    equal(values([simulate(RPC, "network: loss = 100 %")], *TIMES), [(None,) * 4], "no item, no time")
+    equal(values([simulate(RPC, "network: loss = 100 %")], *TIMES, "completion_growing"), [(None,) * 5],
+          "without an item, there is no time and no trend")
+    simulate(RPC, "sweep: network.loss = 0 %, 100 %")
+    check(has_mark("no case", "completion_growing"), "its cell gives that reason")
 
 
 def rates() -> None:
@@ -136,6 +139,7 @@ def growing_times() -> None:
             ("a batch", 0, (*OVERLOAD, "producer p: count = 500")),
             ("as many at a rate", 1, (*OVERLOAD, "producer p: count = 500; arrivals = 200 /s")),
             ("99 items", 0, (*OVERLOAD, "scenario: duration = 995 ms")),
+            ("100 items", 1, (*OVERLOAD, "scenario: duration = 1005 ms")),
             ("a full queue", 0, (*OVERLOAD, "queue q: maxdepth = 200")),
             ("a slight rise", 0, (*calls, "network: latency = 400 ms", "rpc-client k: arrivals = 9.9 ms")),
             ("an outage of the sender", 0, (*OVERLOAD, "producer p: arrivals = 20 ms",
