@@ -75,6 +75,8 @@ def groups_and_leaves() -> None:
            delivery_ratio=1)
     says(0, "fewer than 2 parents", "a note says if none is left",
          "run", scenario(small + "[nodes n] members = 2..4; protocol.relay = no"), "-j1", "--fresh")
+    done = banyan("run", scenario(small), "-j1", "--fresh")
+    check(done.returncode == 0 and "fewer than" not in done.stdout + done.stderr, "but not if all have enough")
     says(0, "no node has 2 parents", "or if the tree is a star", "run", scenario(TREE + "nodes = 5"), "-j1", "--fresh")
     expect("random leaves work if the root relays",
            TREE + STANDBY + LEAVES + "[nodes root] members = 0..0; protocol.relay = yes", delivery_ratio=1)

@@ -60,6 +60,17 @@ static void open_requests_are_limited(void)
     }
 }
 
+/* The requests of node 2 to the source time out.  Node 1 announces from 130 ms on, and serves one per round trip. */
+static void a_repeated_request_keeps_the_limit(void)
+{
+    g_autoptr(RunResult) result = result_of("duration = 10 s", "latency = 10 ms", "kind = complete\nnodes = 3",
+        "requests = 1\noverride = no\ntimeout = 350 ms",
+        "[workload w]\nkind = publish\npublications = 10\ninterval = 0 s\n[link 1-2]\nlatency = 100 ms\n"
+        "[failure f]\nkind = link-cut\nlinks = 0-2\nat = 15 ms\n");
+    g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), >=, 130 + 10 * 200);
+}
+
 /* On a chain there is no other neighbor to ask; a lost announcement is final, unless maps follow. */
 static void lost_pieces_are_requested_again(void)
 {
@@ -316,6 +327,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(every_node_receives_each_piece_once);
     ADD(open_requests_are_limited);
+    ADD(a_repeated_request_keeps_the_limit);
     ADD(lost_pieces_are_requested_again);
     ADD(requests_to_crashed_nodes_are_repeated);
     ADD(the_stream_survives_the_crash_of_half_the_nodes);

@@ -50,6 +50,19 @@ static void only_the_nodes_with_the_key_return(void)
     g_assert_cmpint(total_hops("30 s", "[nodes n];members = 3..3;protocol.failback = 2 s"), ==, 3 * 1 + 3 * 2);
 }
 
+static double control_messages(const char *keys)
+{
+    g_autoptr(RunResult) result = restart_run("30 s", keys);
+    return metric_value(result, "control_messages");
+}
+
+/* Node 1 gets its initial parent at its restart. */
+static void only_a_node_with_a_substitute_asks(void)
+{
+    g_assert_cmpfloat(control_messages("[nodes n];members = 1..1;protocol.failback = 2 s"), ==, control_messages(""));
+    g_assert_cmpfloat(control_messages("join = latency;failback = 2 s"), ==, control_messages("join = latency"));
+}
+
 /* The root has the children 2, 3 and 4 when node 1 restarts.  One of the adopted ones moves below node 1 at once. */
 static void a_full_parent_hands_over_an_adopted_child(void)
 {
@@ -222,6 +235,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(the_interval_counts_from_the_adoption);
     ADD(only_the_nodes_with_the_key_return);
+    ADD(only_a_node_with_a_substitute_asks);
     ADD(a_full_parent_hands_over_an_adopted_child);
     ADD(a_lost_acceptance_is_repeated);
     ADD(a_much_stronger_child_stays);
