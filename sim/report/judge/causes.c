@@ -9,7 +9,7 @@
 #include "report/judge/overload.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"
-#include "world/features/note_topics.h"
+#include "world/features/store_topic.h"
 
 enum { MAX_CAUSES = 40, MAX_VARIANTS_NAMED = 8 };
 
@@ -22,6 +22,7 @@ enum { LOAD_TOPICS = G_N_ELEMENTS(load_topics), ADVICE_TOPIC = LOAD_TOPICS - 1 }
 typedef struct {
     const char *topic, *text;
     const char *reason; /* remarks on one topic are merged only if they agree in this; may be NULL */
+    double store_size;  /* see store_topic.h */
     gint64 run;
     guint variant, point;
     bool row_overloaded, variant_overloaded;
@@ -34,6 +35,7 @@ typedef struct {
     guint variant, point;
     guint rank; /* a remark with a lower rank replaces this one */
     bool has_label;
+    double store_size;
 } Quotation;
 
 typedef enum { CAUSE_OTHER, CAUSE_HIGH_LOAD, CAUSE_OVERLOAD } CauseKind;
@@ -92,15 +94,10 @@ static Cause *find_or_add(Causes *causes, CauseKind kind, const Remark *remark)
     return cause;
 }
 
-/* The store that the longest failure needs also suits the other runs.  Its note is the last in natural order. */
-static bool advises_larger_store(const Remark *remark, const Quotation *quotation)
-{
-    return g_str_has_prefix(remark->topic, REMARK_NOTE REMARK_STORE) && strverscmp(remark->text, quotation->text) > 0;
-}
-
 static void quote_if_better(Quotation *quotation, const Remark *remark, guint rank)
 {
-    if (quotation->text && quotation->rank <= rank && !advises_larger_store(remark, quotation))
+    /* The largest store also suits the other runs. */
+    if (quotation->text && quotation->rank <= rank && remark->store_size <= quotation->store_size)
         return;
 
     g_free(quotation->text);
@@ -109,7 +106,8 @@ static void quote_if_better(Quotation *quotation, const Remark *remark, guint ra
                               remark->variant,
                               remark->point,
                               rank,
-                              remark->has_label };
+                              remark->has_label,
+                              remark->store_size };
 }
 
 /* The remarks of one run must be added one after the other. */
@@ -242,9 +240,9 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
     g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, remarks_query, REMARK_CHANCE);
     while (sql_next(row)) {
-        Remark remark = { .topic = query_text(row, 0),
-                          .text = query_text(row, 1),
-                          .run = sqlite3_column_int64(row, 2) };
+        Remark remark = { .text = query_text(row, 1), .run = sqlite3_column_int64(row, 2) };
+        remark.topic = topic_without_size(query_text(row, 0), &remark.store_size);
+
         int variant = samples_find(samples->variants, query_text(row, 3));
         int point = samples_find(samples->points, query_text(row, 4));
         if (variant < 0 || point < 0 || g_strcmp0(remark.topic, except) == 0)

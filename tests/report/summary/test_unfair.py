@@ -65,6 +65,8 @@ def sized_by_the_failure() -> None:
     equal({advised_buffer(longer + count) for count in ("200", "900")}, {"buffer = 95"}, "the stream does not matter")
     equal(advised_buffer(longer + "200; [sweep] failure.f.until = 2.95 s, 9.95 s, 3.95 s"), "buffer = 165",
           "a sweep gets the size for its longest failure")
+    unequal = "200; [variant short] protocol.buffer = 9; [variant long] failure.f.until = 9.95 s"
+    equal(advised_buffer(longer + unequal), "buffer = 165", "also if another variant has a larger store")
 
     in_set = "40; [protocol] buffer = 500; [nodes hub] members = 0..0; protocol.buffer = 8"
     check(re.search(r"only the last 8\. Raise protocol.buffer", screen(longer + in_set)), "no advice lowers a store")
@@ -87,6 +89,9 @@ def real_memory() -> None:
         check(re.search(f"set {lines} in .* forgets .* over = connection", shown), f"{keys}: {lines}", shown)
         screen(f"{mesh}{keys}; forget-after = {memory} s; {lines.replace(' and', ';')}")
         equal(query("out")("SELECT value FROM metric WHERE name = 'repeated_deliveries'"), [(0,)], "nothing repeats")
+
+    shown = screen(mesh + "preset = go; [sweep] failure.f.until = 78 s, 120 s")
+    check("forgets" in shown, "a shorter failure with the same advice does not hide that it is not enough", shown)
 
 
 def small_window():

@@ -2,14 +2,17 @@
 /* The note that a store for recovery was too small.  A node gives the finding, and the end of the run adds the advice. */
 #include "world/observe/remark/stores.h"
 
+#include <math.h>
+
 #include "protocol/built_in.h"
 #include "protocol/note.h"
 #include "protocol/store_note.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
+#include "scenario/look.h"
 #include "world/availability.h"
 #include "world/changes.h"
-#include "world/features/note_topics.h"
+#include "world/features/store_topic.h"
 #include "world/observe/remark/remarks.h"
 #include "world/origin.h"
 #include "world/publications.h"
@@ -178,10 +181,21 @@ static char *advised_lines(const Scenario *scenario, const Param *store, StoreDe
     return g_string_free(lines, lines->len == 0);
 }
 
-static void append_advice(GString *text, const World *world, const Param *store)
+/* Returns the advised size as a number.  It is infinite if no safe one is enough, and 0 if the store cannot grow. */
+static double needed_size(const Scenario *scenario, const Param *store, StoreDemand demand)
+{
+    if (demand.outage >= store_safe_time(scenario))
+        return INFINITY;
+
+    g_autofree char *advised = store_size_advise(scenario, store, demand);
+    double size;
+    Unit unit;
+    return advised && look_value(advised, &size, &unit) ? size : 0;
+}
+
+static void append_advice(GString *text, const World *world, const Param *store, StoreDemand demand)
 {
     const Scenario *scenario = world->scenario;
-    StoreDemand demand = stores_demand(world);
     g_autofree char *lines = advised_lines(scenario, store, demand);
     if (lines)
         g_string_append_printf(text, "  To reach further back, set %s in [protocol]; this costs bandwidth.", lines);
@@ -197,6 +211,16 @@ static void append_advice(GString *text, const World *world, const Param *store)
     if (!world->connections && part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS))
         g_string_append(
             text, "  The real system uses connections, which outlast a short failure, so first try over = connection.");
+}
+
+static void complete_note(World *world, RemarkRow *row, const Param *store)
+{
+    StoreDemand demand = stores_demand(world);
+    g_autoptr(GString) text = g_string_new(row->text);
+    append_advice(text, world, store, demand);
+
+    g_autofree char *topic = topic_with_size(row->topic, needed_size(world->scenario, store, demand));
+    *row = (RemarkRow){ result_text(world->result, topic), result_text(world->result, text->str) };
 }
 
 void remarks_of_stores(World *world)
@@ -216,9 +240,7 @@ void remarks_of_stores(World *world)
         if (!can_help) {
             g_array_remove_index(remarks, i);
         } else if (store) {
-            g_autoptr(GString) text = g_string_new(row->text);
-            append_advice(text, world, store);
-            row->text = result_text(world->result, text->str);
+            complete_note(world, row, store);
         }
     }
 }
