@@ -4,9 +4,12 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/arrivals.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
+#include "report/stored/sweep.h"
+#include "report/stored/sweep_title.h"
 
 /* Returns the runs of a row that have a built-in metric, and sets *count. */
 static const Sample *runs_with(const Samples *samples, guint variant, guint point, const char *metric, guint *count)
@@ -118,21 +121,35 @@ double work_planned(const Samples *samples, guint variant, guint point, const ch
     return planned > 0 ? planned : counts_of(samples, variant, point, account_metric(WORK_RECEIVED, sender)).planned;
 }
 
+/* Returns the swept rates of arrivals at a point, as one text.  Free it. */
+static char *offered_load(const Samples *samples, guint point)
+{
+    GString *rates = g_string_new("");
+    for (guint key = 0; key < samples->keys->len; key++) {
+        const char *value = sweep_value(samples, point, key)->raw;
+        if (arrivals_text_is_rate(value) && sweep_model_heading(sweep_key(samples, key)->key, KEY_TAKES_RATE))
+            g_string_append_printf(rates, "%s,", value);
+    }
+    return g_string_free(rates, FALSE);
+}
+
 bool work_plans_differ(const Samples *samples, const char *ratio)
 {
     g_autofree char *base = measure_base(ratio);
     if (!g_str_equal(base, WORK_COMPLETED) && !g_str_equal(base, WORK_RECEIVED))
         return false;
 
-    g_autofree char *first = NULL;
+    g_autoptr(GHashTable) plan_of_load = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         Counts counts = counts_of(samples, i / samples->points->len, i % samples->points->len, ratio);
         if (!(counts.planned > 0))
             continue;
 
         g_autofree char *planned = measure_count(counts.planned);
+        g_autofree char *load = offered_load(samples, i % samples->points->len);
+        const char *first = g_hash_table_lookup(plan_of_load, load);
         if (!first)
-            first = g_steal_pointer(&planned);
+            g_hash_table_insert(plan_of_load, g_steal_pointer(&load), g_steal_pointer(&planned));
         else if (strcmp(first, planned) != 0)
             return true;
     }

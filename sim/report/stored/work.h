@@ -29,7 +29,8 @@ bool work_predates_plan(const Samples *samples);
 /* Returns the mean number of items that a sender plans, also in earlier results. */
 double work_planned(const Samples *samples, guint variant, guint point, const char *sender);
 
-/* True if `ratio` is one of the two ratios, of the run or of a sender, and rows differ in its denominator. */
+/* True if `ratio` is one of the two ratios, of the run or of a sender, and rows differ in its denominator.  Rows at
+ * different swept rates of arrivals are meant to differ, so they are not compared. */
 bool work_plans_differ(const Samples *samples, const char *ratio);
 
 /* Returns the mean counts behind such a ratio, such as "14 of 15"; NULL if the row has none.  Free the text. */

@@ -2,14 +2,18 @@
 /* The notes below the tables of `compare`. */
 #include <math.h>
 
+#include "core/declared.h"
 #include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
+#include "report/stored/absence.h"
 #include "report/stored/account.h"
+#include "report/stored/headline.h"
 #include "report/stored/sweep_scope.h"
 #include "report/stored/work.h"
 #include "report/summary/differences_private.h"
 #include "report/summary/messaging.h"
 #include "report/summary/summary_private.h"
+#include "scenario/quantity.h"
 
 /* ---- values ---- */
 
@@ -55,6 +59,21 @@ static void explain_stars(const Samples *samples, const char *metric, guint star
     table_add_notes(table, notes);
 }
 
+/* A latency or cost still has a value if no delivery was due during the failure. */
+static void explain_unseen_failure(const Samples *samples, RowId row, const char *metric, Table *table)
+{
+    const MetricName *declared = measure_find(metric);
+    bool is_per_delivery = metric_is_delivery_latency(declared) || metric_is(declared, METRIC_IN_COST_WINDOW);
+    const char *reason = absence_reason(samples, row.variant, row.point, HEADLINE_DURING);
+    if (!is_per_delivery || !reason || !samples_named(samples, row.variant, row.point, metric).count)
+        return;
+
+    table_note(table, "",
+               "Where %s down throughout the failure, latency and cost count only the deliveries before or after it. "
+               "They do not show how well the failure is handled.",
+               g_str_equal(reason, ABSENCE_SOURCE) ? "the source is" : "all receivers are");
+}
+
 static void explain_values(const DifferenceTable *content, const char *metric, Table *table)
 {
     const Samples *samples = content->samples;
@@ -66,6 +85,11 @@ static void explain_values(const DifferenceTable *content, const char *metric, T
     if (is_interruption(metric) && !content->is_wide)
         interruption_explain(samples, notes);
     table_add_notes(table, notes);
+
+    for (guint i = 0; i < content->pairs->len; i++) {
+        explain_unseen_failure(samples, differences_pair(content, i).base, metric, table);
+        explain_unseen_failure(samples, differences_pair(content, i).other, metric, table);
+    }
 
     const char *pooling = g_str_equal(metric, WORK_COMPLETED) ? account_pooling(samples) : NULL;
     if (pooling)

@@ -69,7 +69,7 @@ static void define_completed(const Samples *samples, GPtrArray *footnotes)
         add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
 
     if (g_strv_contains(work_metrics(samples), WORK_TIME) && samples_has_value(samples, WORK_TIME))
-        add_note(footnotes, "The mean time includes any waiting in queues.");
+        add_note(footnotes, "The time includes any waiting in queues.");
 }
 
 /* False if no row has more items than messages. */

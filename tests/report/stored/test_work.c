@@ -46,6 +46,8 @@ static void counts_are_means_over_the_runs(void)
     g_assert_false(work_lacks_ratio(samples, 0, 0, "messages"));
 }
 
+#define AT_RATE(variant, rate) "row " variant " {\"producer.p.arrivals\": \"" rate " /s\"}; completed_ratio: "
+
 static void plans_differ_in_their_denominators(void)
 {
     static const struct {
@@ -56,6 +58,8 @@ static void plans_differ_in_their_denominators(void)
         { COMPLETED "row b; completed_ratio: 4/7", true },
         { "received_ratio[p]: 1/2; row b; received_ratio[p]: 1/3", true },
         { "delivery_ratio: 1/2; row b; delivery_ratio: 1/3", false },
+        { AT_RATE("a", "2") "1/2;" AT_RATE("a", "4") "1/4;" AT_RATE("b", "4") "2/4", false },
+        { AT_RATE("a", "2") "1/2;" AT_RATE("a", "4") "1/4;" AT_RATE("b", "4") "2/3", true },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
