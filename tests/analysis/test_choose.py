@@ -129,6 +129,8 @@ def wrong_questions():
             ("wrong.ini:11: [protocol] fanout: only some", NEWS + NODES + "[protocol]\nfanout = 3\nlag = 1 s\n" + GOAL),
             ("[protocol] fanout", NEWS + RING + "[protocol]\nkind = tree\nfanout = 3\n" + GOAL),
             ("[overlay] degree: only some", NEWS + NODES + "degree = 4\n" + GOAL),
+            ("so that choose sets it", NEWS + NODES + "arity = 4\n" + GOAL),
+            ("which choose never tries", NEWS + NODES + "parents = 2\n" + GOAL),
             ("this protocol has no overlay", NEWS + NODES + "[protocol]\nkind = flood\n" + GOAL),
             ("[variant a] protocol.kind is missing", NEWS + RING + "[variant a]\nnetwork.loss = 1 %\n" + GOAL),
             ("one question at a time", NEWS + NODES + "[sweep]\nnetwork.loss = 1 %, 2 %\n" + GOAL),

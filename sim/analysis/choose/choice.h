@@ -71,6 +71,11 @@ double choice_limit(const Choice *choice, const char *metric);
 /* The remark of the winner's runs that a longer stream has settled, or NULL. */
 const char *choice_settled_remark(const Choice *choice);
 
+/* ---- evidence.c ---- */
+
+/* Sets Standing.samples, and whether the interval of the interruption leaves a goal unproven. */
+bool standing_summarize(const Choice *choice, Standing *standing, GError **error);
+
 /* ---- chosen.c ---- */
 
 /* Returns false and sets *error if the directory has results that are not from `choose`, unless they may be deleted. */

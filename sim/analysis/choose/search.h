@@ -33,6 +33,9 @@ typedef struct {
     bool too_few_runs;      /* it meets the goals, but a rare failure could turn this */
     GoalJudgement unproven; /* then the result of goals_unproven() */
 
+    /* The upper end of the interval of the interruption, in ms, if only that misses a goal; else 0. */
+    double possible_interruption;
+
     bool finalist;           /* set by the caller for a prospective winner, which gets further tests */
     GPtrArray *further_runs; /* array of MeasuredRun *: those in which it held against rare failures */
     bool held_longer;        /* it was not overloaded with Question.longer */

@@ -5,6 +5,7 @@
 
 #include "analysis/cells.h"
 #include "analysis/choose/choice.h"
+#include "report/stored/headline.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/plan_fields.h"
@@ -59,6 +60,14 @@ static void add_cost(GString *text, const Choice *choice)
                            faster ? ", but was slower in these runs" : "");
 }
 
+static void add_possible_interruption(GString *text, double milliseconds)
+{
+    Scale scale = measure_scale(HEADLINE_INTERRUPTION, milliseconds);
+    g_autofree char *number = value_text(milliseconds, scale);
+    g_autofree char *time = value_with_unit(number, scale);
+    g_string_append_printf(text, "  Not proven: a rare failure could raise the mean interruption to %s.", time);
+}
+
 static void add_headline(GString *text, const Choice *choice)
 {
     const char *goals = choice->question->base->expects->len > 1 ? "the goals" : "the goal";
@@ -80,6 +89,8 @@ static void add_headline(GString *text, const Choice *choice)
         g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
         g_string_append_printf(text, "  %s", doubt);
     }
+    if (choice->standings->possible_interruption > 0)
+        add_possible_interruption(text, choice->standings->possible_interruption);
 }
 
 /* ---- the table ---- */

@@ -2,6 +2,7 @@
 """The interruption in tables, comparisons, goals and searches.
 
 Node 0 sends along the chain 0 - 1 - 2 at 0, 1, …, 9 s, unless a test says otherwise."""
+import csv
 import json
 import re
 from pathlib import Path
@@ -205,6 +206,13 @@ def a_total_failure_has_no_overall_ratio():
     equal(overall, ["no receiver", f"{100 * 8 / 14:.1f}"], "the crash of all receivers does not look best")
 
 
+def a_winner_outside_the_failure_has_a_note() -> None:
+    for nodes, wanted in ("0", ["the source"]), ("1, 2", ["all receivers"]), ("2", []):
+        document(f"{RELAY}; nodes = {nodes} [variant near] label = near [variant far] network.latency = 20 ms")
+        shown = text("compare", "out", "--format", "md")
+        equal(re.findall(r"(the source|all receivers)[^.]*latency and cost", shown), wanted, f"a crash of {nodes}")
+
+
 def a_detected_warmup_can_hide_the_failure():
     def has_note(keys):
         file = scenario("[scenario] warmup = auto [workload w] publications = 60" +
@@ -253,6 +261,30 @@ def searches_need_a_recovery():
     check(found["plain"] != "meets" == found["repaired"], "so does choose", found)
 
 
+def choose_proves_by_the_interval_of_run() -> None:
+    """No crash interrupts the flooding of a complete overlay, but a few runs cannot show this."""
+    keys = ("[scenario] replications = 10 [overlay] kind = complete; nodes = 5 [variant own] label = own "
+            "[failure f] kind = crash; count = 1; at = 3.5 s "
+            "[expect reach] metric = delivery_ratio; op = ge; value = 1 %")
+    text("run", scenario(keys), "-o", "out", "--fresh", "-j", 1)
+    with open("out/summary.csv", encoding="utf-8") as summary:
+        high, = (float(row["ci_high"]) for row in csv.DictReader(summary) if row["metric"] == "interruption_ms")
+
+    for factor in 0.99, 1.01:
+        file = scenario(keys + GOAL.format("interruption_ms", "le", factor * high))
+        chosen = ask("choose", file, "-o", "proof", "-j", 1)
+        own, = (family for family in chosen["families"] if family["family"] == "own")
+        equal((own["verdict"], own["too_few_runs"]), ("meets", factor < 1), f"a goal of {factor} times the upper end")
+        check(not chosen["families"][0]["too_few_runs"], "the further runs of the winner prove it", chosen)
+
+    shown = text("choose", scenario(keys + GOAL.format("interruption_ms", "le", 1)), "-o", "proof", "-j", 1)
+    check("Not proven:" in " ".join(shown.split()), "the answer says if even these do not", shown)
+
+    risks = "SELECT behind, cut_off FROM risk JOIN run ON id = run WHERE variant = 'own' ORDER BY replication"
+    stored = query("proof")(risks)
+    check(stored and stored == query("out")(risks), "the stored answer has what the intervals of run need", stored)
+
+
 a_stall_loses_to_a_short_outage()
 a_longer_stream_changes_nothing()
 rare_damage_counts()
@@ -272,4 +304,6 @@ an_empty_cell_names_its_cause()
 a_detected_warmup_can_hide_the_failure()
 goals_need_a_recovery()
 searches_need_a_recovery()
+choose_proves_by_the_interval_of_run()
+a_winner_outside_the_failure_has_a_note()
 end()
