@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table `risk` against values computed by hand. */
-#include "run_text.h"
+#include "staged.h"
+#include "world/observe/risk.h"
 
 #define NETWORK "[network]\nlatency = uniform(10 ms, 20 ms)\n"
 #define NEWS "[workload w]\nkind = publish\npublications = 4\nstart = 1 s\n"
@@ -171,9 +172,115 @@ static void a_draw_from_a_set_can_isolate_the_source(void)
     }
 }
 
+#define LEAVE \
+    "[failure f];kind = churn;nodes = random(1);begin = up;spare = source;session = 0.5 s;downtime = 1 h;graceful = 1"
+#define DRAW(name, keys) "[failure " #name "];kind = crash;spare = source;" keys ";"
+
+/* In a chain of five nodes, the last of two publications has reached all.  The source has sent four copies. */
+static World *invented_chain(const char *keys, uint64_t lost_of_10)
+{
+    g_test_message("%s", keys);
+    World *world = staged_new("overlay.nodes = 5;workload.w.publications = 2", keys);
+    for (NodeId v = 1; v < 5; v++)
+        world->observers.risk->senders[v] = v;
+
+    world->publications[1].members = world->publications[1].expected = world->publications[1].delivered = 4;
+    world->load[0].messages = 4;
+    world->seen.all.publications = 2;
+    world->seen.counters =
+        (Counters){ .sent = { 3, 7 }, .dropped = { [DROP_NODE_DOWN] = 1, [DROP_LOSS] = lost_of_10 } };
+    return world;
+}
+
+/* The relays have 3, 2 and 1 nodes below them.  Of the copies, 4 were first ones and 1 was a duplicate. */
+static void each_relay_has_its_chance_to_crash(void)
+{
+    static const struct {
+        const char *keys;
+        uint64_t copies, lost;
+        double squares, behind;
+    } rows[] = {
+        { DRAW(f, "count = 1;at = 1 s"), 6, 0, 0.2 * 14, 2 },
+        { DRAW(f, "count = 1;at = 1 s"), 5, 0, 0, 2 },
+        { DRAW(f, "count = 4;recover-after = 0.1 s") DRAW(g, "count = 4;at = 0.5 s"), 6, 0, 0.8 * 14, 2 },
+        { DRAW(f, "count = 1;nodes = 1, 4"), 6, 0, 0.5 * 9, 3 },
+        { DRAW(f, "count = 1;nodes = 1, 2") DRAW(g, "count = 1"), 6, 0, 0.6 * 13 + 0.2, 2.5 },
+        { DRAW(f, "count = 1;nodes = 1, 2") DRAW(g, "count = 1;nodes = 1, 3"), 6, 0, 0.75 * 9 + 0.5 * 5, 2.5 },
+        { LEAVE, 6, 0, 0.2 * 14, 2 },
+        { "protocol.over = connection;" LEAVE, 6, 0, 0, 2 },
+        { "overlay.detector = heartbeat;" LEAVE, 6, 0, 0, 2 },
+        { "protocol.over = connection;" DRAW(f, "count = 1"), 6, 0, 0.2 * 14, 2 },
+        { "network.loss = 1 %", 6, 1, 0.1 * (16 + 14) / 2, 2 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(World) world = invented_chain(rows[i].keys, rows[i].lost);
+        world->publications[1].traffic = (Traffic){ .sent[1] = rows[i].copies, .duplicates = 1 };
+        risk_report(world);
+
+        g_assert_cmpfloat_with_epsilon(risk_of(world->result)->second, rows[i].squares / 25, 1e-12);
+        g_assert_cmpfloat(risk_of(world->result)->behind, ==, rows[i].behind);
+    }
+}
+
+/* With half as many duplicates as deliveries, there are spare paths.  Both copies of the source must then fail. */
+static void crashes_and_losses_together_cut_off_the_source(void)
+{
+    static const struct {
+        uint64_t down, lost, tries;
+        double chance;
+    } rows[] = { { 1, 0, 1, 0 }, { 1, 1, 1, 0.1 }, { 2, 1, 1, 0.36 }, { 2, 5, 1, 1 }, { 1, 3, 2, 0.3 } };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(World) world = invented_chain(DRAW(f, "count = 1"), rows[i].lost);
+        world->publications[1].traffic.duplicates = 2;
+        world->publications[1].expected -= rows[i].down;
+        risk_report(world);
+
+        g_assert_cmpfloat_with_epsilon(risk_of(world->result)->cut_off, rows[i].chance, 1e-12);
+        g_assert_cmpuint(risk_of(world->result)->tries, ==, rows[i].tries);
+    }
+}
+
+static void a_miss_that_this_run_has_not_had_is_a_risk(void)
+{
+    static const struct {
+        const char *keys;
+        guint risks;
+    } rows[] = {
+        { "network.loss = 1 %", 1 },      { "network.loss = 1 %;protocol.over = connection", 0 },
+        { "[link 0-1];loss = 1 %", 1 },   { "[link 0-1];loss = 0 %", 0 },
+        { "scenario.deadline = 1 s", 1 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(World) world = staged_new("", rows[i].keys);
+        world->seen.all.publications = 1;
+        risk_report(world);
+        g_assert_cmpuint(world->result->risks->len, ==, rows[i].risks);
+    }
+}
+
+/* Two of the four members are down, so each copy of the source fails with a chance of one half. */
+static void an_unsubscribed_member_has_not_failed(void)
+{
+    g_autoptr(World) world =
+        invented_chain("workload.w.group = g;[group g];members = 1..4;join = 0.5 s;" DRAW(f, "count = 2"), 0);
+    world->publications[1].traffic.duplicates = 2;
+    world->publications[1].expected = 1;
+    risk_report(world);
+    g_assert_cmpfloat(risk_of(world->result)->cut_off, ==, 0.25);
+}
+
+static void a_skipped_publication_shows_no_tree(void)
+{
+    g_autoptr(World) world = invented_chain(DRAW(f, "count = 1"), 1);
+    world->publications[1].skipped = true;
+    risk_report(world);
+    g_assert_true(isnan(risk_of(world->result)->behind) && isnan(risk_of(world->result)->second));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
     g_test_add_func("/risk/a_crash_costs_the_nodes_below", a_crash_costs_the_nodes_below);
     g_test_add_func("/risk/a_crash_after_the_stream_adds_no_risk", a_crash_after_the_stream_adds_no_risk);
     g_test_add_func("/risk/a_loss_costs_one_publication", a_loss_costs_one_publication);
@@ -185,5 +292,11 @@ int main(int argc, char **argv)
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
     g_test_add_func("/risk/a_source_that_chance_has_spared_is_a_risk", a_source_that_chance_has_spared_is_a_risk);
     g_test_add_func("/risk/a_draw_from_a_set_can_isolate_the_source", a_draw_from_a_set_can_isolate_the_source);
+    g_test_add_func("/risk/each_relay_has_its_chance_to_crash", each_relay_has_its_chance_to_crash);
+    g_test_add_func("/risk/crashes_and_losses_together_cut_off_the_source",
+                    crashes_and_losses_together_cut_off_the_source);
+    g_test_add_func("/risk/a_miss_that_this_run_has_not_had_is_a_risk", a_miss_that_this_run_has_not_had_is_a_risk);
+    g_test_add_func("/risk/an_unsubscribed_member_has_not_failed", an_unsubscribed_member_has_not_failed);
+    g_test_add_func("/risk/a_skipped_publication_shows_no_tree", a_skipped_publication_shows_no_tree);
     return g_test_run();
 }

@@ -7,14 +7,20 @@
 #define IDLE(at) "[failure idle];kind = crash;fraction = 0;at = " #at " s;"
 
 /* Node 0 floods a chain of three nodes at 0, 1, … 11 s.  A hop takes 100 ms.  Node 2 misses all while node 1 is down. */
-static RunResult *run(const char *sections)
+static Plan *plan_of(const char *sections)
 {
     g_test_message("%s", sections);
     g_autofree char *text = g_strconcat("[network];latency = 100 ms;[overlay];kind = chain;nodes = 3;[protocol];"
                                         "kind = flood;[workload w];kind = publish;publications = 12;interval = 1 s;"
                                         "start = 0 s;",
                                         sections, NULL);
-    return run_text(g_strdelimit(text, ";", '\n'), 0);
+    return plan_text(g_strdelimit(text, ";", '\n'));
+}
+
+static RunResult *run(const char *sections)
+{
+    g_autoptr(Plan) plan = plan_of(sections);
+    return run_plan(plan, 0, true);
 }
 
 /* `wanted` is "delivered/expected", or "" for no value. */
@@ -119,6 +125,7 @@ static void a_gap_is_the_longest_wait_of_a_member_that_stays(void)
         { OUTAGE(f, 1, 2, 3) CUT(7), 4000, true },
         { OUTAGE(f, 1, 4, 3) "[scenario];warmup = 5 s", 2200, false },
         { OUTAGE(f, 1, 4, 3) OUTAGE(g, 2, 0, 1.75) "[scenario];warmup = 1.5 s", 3200, false },
+        { OUTAGE(f, 1, 2, 2) CUT(9) "[variant v];network.latency = 0 s", 2000, true },
         { OUTAGE(f, 2, 4, 3), 100, false },
         { OUTAGE(f, 0, 4, 3), 200, false },
         { "group = g;[group g];members = 0, 1;" CUT(4), 100, false },
@@ -166,6 +173,145 @@ static void a_node_counts_from_the_warmup_to_the_end(void)
     g_assert_cmpint(node->down, ==, (1050 + 3850) * SIM_MS);
 }
 
+#define HEALED(at, until) CUT(at) "until = " #until " s;"
+#define CHURN(until) \
+    "[failure churn];kind = churn;begin = up;nodes = 2;session = 0.9 s;downtime = 0.1 s;at = 1.5 s;until = " #until \
+    " s;"
+
+typedef struct {
+    const char *sections, *metric;
+    double value; /* NAN: none */
+} Value;
+
+static void check_values(const Value *rows, size_t count)
+{
+    for (const Value *row = rows; row < rows + count; row++) {
+        g_autoptr(RunResult) result = run(row->sections);
+        double found = metric_value(result, row->metric);
+        if (isnan(row->value))
+            g_assert_true(isnan(found));
+        else
+            g_assert_cmpfloat(round(found * 1e6) / 1e6, ==, row->value);
+    }
+}
+
+static void an_interruption_can_meet_the_ends_of_the_stream(void)
+{
+    static const Value rows[] = {
+        { CRASH(f, 1, 11), "interruption_ms", 1000 },
+        { CRASH(f, 1, 1) "[scenario];deadline = 1 s", "interruption_ms", 11000 },
+        { CRASH(f, 1, 0.999) "[scenario];deadline = 1 s", "interruption_ms", NAN },
+        { CUT(4) "[scenario];deadline = 200 ms;drain = 200 ms", "interruption_ms", 4000 },
+        { CUT(4) "[scenario];deadline = 200 ms;drain = 199 ms", "interruption_ms", 3500 },
+        { OUTAGE(f, 1, 4, 3) "[scenario];warmup = 4 s", "interruption_ms", NAN },
+
+        /* Node 2 has missed a publication only if it stays beyond the deadline. */
+        { CUT(4) CRASH(f, 2, 4.5) "[scenario];deadline = 500 ms", "interruption_ms", 0 },
+        { CUT(4) CRASH(f, 2, 4.501) "[scenario];deadline = 500 ms", "interruption_ms", 500 },
+        { CUT(4) CRASH(f, 2, 11.5) "[scenario];deadline = 500 ms;drain = 500 ms", "interruption_ms", 3500 },
+        { CUT(4) OUTAGE(f, 2, 3.5, 0.5) CRASH(g, 2, 4.25), "interruption_ms", 0 },
+        { CUT(4) "[variant v];network.latency = 3 ns", "interruption_ms", 4000 },
+        { "[failure f];kind = slow;nodes = 2;delay = 1 ms;at = 4 s;[variant v];network.latency = 3 ns",
+          "interruption_ms", 4000 },
+    };
+    check_values(rows, G_N_ELEMENTS(rows));
+}
+
+static void an_outage_lasts_until_the_next_complete_publication(void)
+{
+    static const Value rows[] = {
+        { HEALED(0, 3), "outage_ms", 3000 },
+        { HEALED(0, 3), "recovery_ms", 3000 },
+        { HEALED(4, 7) "[failure f];kind = slow;nodes = 2;delay = 1 ms;at = 2 s", "outage_ms", 3000 },
+        { HEALED(4, 7) IDLE(2), "recovery_ms", 3000 },
+        { HEALED(4, 7) CRASH(f, 2, 9), "recovery_ms", 1500 },
+        { HEALED(4, 7) CHURN(10.9), "recovery_ms", (3000 + 4600) / 2.0 },
+        { HEALED(4, 7) CHURN(11) CRASH(f, 2, 9), "recovery_ms", 1500 },
+        { HEALED(4, 7) "[scenario];warmup = 5 s", "outage_ms", NAN },
+        { CUT(4) CRASH(f, 1..2, 8), "recovered_share", 0 },
+        { CUT(11) "[scenario];drain = 200 ms", "outage_ms", 200 },
+        { CUT(11) "[scenario];drain = 199 ms", "outage_ms", NAN },
+        { CUT(11) "[scenario];drain = 200 ms;deadline = 201 ms", "outage_ms", NAN },
+        { "[failure c];kind = link-cut;links = 0-1;at = 4 s;[variant v];overlay.kind = star;overlay.nodes = 101",
+          "outage_ms", 0 },
+    };
+    check_values(rows, G_N_ELEMENTS(rows));
+}
+
+#define JOIN(at) "group = g;[group g];members = 2..2;overlay = all;join = " #at " s;"
+
+static void a_join_counts_if_a_publication_is_due_during_it(void)
+{
+    static const Value rows[] = {
+        { JOIN(0) "session = 5 s", "first_delivery_share", NAN },
+        { JOIN(3.5), "first_delivery_mean_ms", 700 },
+        { JOIN(11), "first_delivery_max_ms", 200 },
+        { JOIN(3.5) "session = 500 ms", "first_delivery_share", NAN },
+        { JOIN(3.5) "session = 501 ms", "first_delivery_share", 0 },
+        { JOIN(3.5) "[scenario];warmup = 4 s", "first_delivery_share", NAN },
+        { JOIN(3.5) CRASH(f, 0, 4), "first_delivery_share", NAN },
+        { JOIN(0) "session = 4.5 s;" CUT(4) "[scenario];deadline = 500 ms", "delivery_ratio_stayed", 1 },
+        { JOIN(0) "session = 4.501 s;" CUT(4) "[scenario];deadline = 500 ms", "delivery_ratio_stayed", 0.8 },
+    };
+    check_values(rows, G_N_ELEMENTS(rows));
+}
+
+/* A sample has the middles of equal parts of the earlier publications that are in the same state as the last one. */
+static void figures_get_the_last_publication_of_a_failure(void)
+{
+    static const struct {
+        const char *sections, *publications;
+    } rows[] = {
+        { "", " 2 8 11" },
+        { "[scenario];warmup = 7 s", " 8 10 11" },
+        { OUTAGE(f, 2, 4, 1) IDLE(8), " 4" },
+        { OUTAGE(f, 2, 2, 2) HEALED(3, 7), " 3 5 6" },
+        { OUTAGE(f, 2, 1, 2) HEALED(6, 9), " 2 7 8" },
+        { "[failure f];kind = partition;nodes = 2;at = 4 s;until = 6 s", " 4 5" },
+        { "[failure f];kind = slow;nodes = 2;delay = 1 ms;at = 4 s;until = 6 s", " 2 8 11" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(Plan) plan = plan_of(rows[i].sections);
+        Recording recording = { .deliveries = DELIVERIES_LAST, .sample = 2 };
+        g_autoptr(RunResult) result = world_run(plan->scenarios[0], 1, &recording, NULL);
+
+        g_autoptr(GString) found = g_string_new("");
+        for (guint d = 0; d < result->deliveries->len; d++) {
+            const DeliveryRow *delivery = &g_array_index(result->deliveries, DeliveryRow, d);
+            if (delivery->node == 1)
+                g_string_append_printf(found, " %u", delivery->publication);
+        }
+        g_assert_cmpstr(found->str, ==, rows[i].publications);
+    }
+}
+
+static void the_last_publication_can_decide(void)
+{
+    static const Value rows[] = {
+        { CUT(11) OUTAGE(f, 2, 2, 1), "delivery_recovered", 0 },
+        { OUTAGE(f, 1..2, 4, 3), "delivery_recovered", NAN },
+    };
+    check_values(rows, G_N_ELEMENTS(rows));
+}
+
+/* The first row of a sweep from 0 % needs the metrics of the others. */
+static void a_loss_of_zero_keeps_its_phases(void)
+{
+    static const struct {
+        const char *sections;
+        bool has_during, has_after;
+    } rows[] = {
+        { "[failure f];kind = loss;loss = 0 %;at = 11 s", true, false },
+        { "[failure f];kind = loss;loss = 0 %;at = 11.001 s", false, false },
+        { "[failure f];kind = loss;loss = 0 %;at = 4 s;until = 11 s", true, true },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(RunResult) result = run(rows[i].sections);
+        g_assert_cmpint(metric_row(result, "delivery_ratio_during") != NULL, ==, rows[i].has_during);
+        g_assert_cmpint(metric_row(result, "delivery_ratio_after") != NULL, ==, rows[i].has_after);
+    }
+}
+
 #define CASE(name) g_test_add_func("/boundaries/" #name, name)
 
 int main(int argc, char **argv)
@@ -179,5 +325,11 @@ int main(int argc, char **argv)
     CASE(a_gap_is_the_longest_wait_of_a_member_that_stays);
     CASE(a_set_counts_only_its_receivers);
     CASE(a_node_counts_from_the_warmup_to_the_end);
+    CASE(an_interruption_can_meet_the_ends_of_the_stream);
+    CASE(an_outage_lasts_until_the_next_complete_publication);
+    CASE(a_join_counts_if_a_publication_is_due_during_it);
+    CASE(figures_get_the_last_publication_of_a_failure);
+    CASE(the_last_publication_can_decide);
+    CASE(a_loss_of_zero_keeps_its_phases);
     return g_test_run();
 }
