@@ -109,20 +109,25 @@ def build_valid(originals: Path, faults: dict[int, Fault], make: list[str]) -> N
             print(f"{faults.pop(number)}: left out, because the line does not compile")
 
 
-def cheapest_first(tests: list[str]) -> list[str]:
+def cheapest_first(paths: list[str]) -> list[Test]:
     """Recorded results and screens come last, because they prove no number."""
     times = re.findall(r"^([\d.]+) (.*)", Path("tests/times").read_text(encoding="utf-8"), re.M)
     seconds = {name: float(time) for time, name in times}
-    return sorted(tests, key=lambda test: (bool(re.search("pinned|golden|cli/manual", test)),
-                                           seconds.get(test.rpartition("tests/")[2], 0)))
+    tests = [Test(path, seconds.get(path.rpartition("tests/")[2], 1)) for path in paths]
+    return sorted(tests, key=lambda test: (bool(re.search("pinned|golden|cli/manual", test.path)), test.cpu_limit))
 
 
 def find_survivors(faults: dict[int, Fault], tests: list[str]) -> None:
     alive = set(faults)
     reached: set[int] = set()
-    for test in map(Test, cheapest_first(tests)):
+    for test in cheapest_first(tests):
         if not alive:
             break
+
+        # Most tests notice nothing, and need only this run.
+        if test.passes(sorted(alive)):
+            reached |= test.reached
+            continue
         if not test.passes_without_faults():
             print(f"{test.path} is left out, because it fails without a fault.")
             continue

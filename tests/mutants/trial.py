@@ -45,19 +45,23 @@ def cpu_seconds_of_children() -> float:
 
 
 class Test:
-    def __init__(self, path: str) -> None:
+    def __init__(self, path: str, usual_seconds: float) -> None:
         self.path = path
-        self.reached: set[int] = set()
-        self.wall_limit = self.cpu_limit = int(os.environ.get("LIMIT", 900))
+        self.reached: set[int] = set()      # the faults that the latest passing run has reached
+        self.set_limits(usual_seconds, usual_seconds)
+
+    def set_limits(self, wall_seconds: float, cpu_seconds: float) -> None:
+        self.wall_limit = 60 + round(SLOWDOWN * wall_seconds)
+        self.cpu_limit = 2 + round(SLOWDOWN * cpu_seconds)
 
     def passes_without_faults(self) -> bool:
-        """Also finds the faults that the test reaches, and sets its time limits."""
+        """Also sets the time limits from this run."""
+        self.wall_limit = self.cpu_limit = int(os.environ.get("LIMIT", 900))
         wall_start = time.monotonic()
         cpu_start = cpu_seconds_of_children()
         passes = self.passes([])
 
-        self.wall_limit = 60 + round(SLOWDOWN * (time.monotonic() - wall_start))
-        self.cpu_limit = 2 + round(SLOWDOWN * (cpu_seconds_of_children() - cpu_start))
+        self.set_limits(time.monotonic() - wall_start, cpu_seconds_of_children() - cpu_start)
         return passes
 
     def noticed(self, faults: list[int]) -> list[int]:
@@ -82,8 +86,7 @@ class Test:
                 if any(line.startswith("not ok") for line in process.stdout) or process.wait():
                     return False
 
-            if not faults:
-                self.reached = {int(name.strip(",")) for name in os.listdir(log)}
+            self.reached = {int(name.strip(",")) for name in os.listdir(log)}
             return True
 
     def limit(self) -> None:
