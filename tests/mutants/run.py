@@ -195,6 +195,7 @@ def main() -> None:
         os.chdir(copy)
         shutil.copytree("sim", originals / "sim")
 
+        os.environ.pop("SEED", None)    # make has exported it, and some tests would take it for their own
         os.environ.update(TMPDIR=scratch, PWD=str(copy), BANYAN=str(copy / options.program),
                           BANYAN_OBJECTS=str(copy / options.build))
         build_valid(originals, faults, options.make)
