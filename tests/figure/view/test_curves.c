@@ -68,6 +68,8 @@ static const FigureCase names[] = {
     { "a fixed value", "x = variant; y = messages; at = 10;" PAIR(a, messages, "1", "2"),
       "value: 1; says . Nodes: 10" },
     { "a pooled cost", ONE(bytes_per_byte, "1/1 9/3", "1/1*2"), "mean: 2.5 1; says total of all runs" },
+    { "one run is not pooled", ONE(bytes_per_byte, "9/3", "1/1"), "mean: 3 1; omits total of all runs" },
+    { "nor are bytes, except in bars", ONE(bytes, "1 9", "1*2"), "mean: 5 1; omits total of all runs" },
     { "a scale without an effect", ONE(messages, "1", "2") "y-scale = misses", "says has no effect" },
     { "one with an effect", ONE(delivery_ratio, "0.5", "0.9") "y-scale = misses", "mean: 50 10; omits has no effect" },
     { "a single range for two axes",

@@ -63,6 +63,7 @@ static const FigureCase differences[] = {
 
 #define FRONT "x = messages; y = control_messages;"
 #define AT(name, x, y) "row " #name "; messages: " #x "; control_messages: " #y ";"
+#define NEUTRAL "row a; messages: 2; publications: 8; row b; messages: 4; publications: 6"
 #define FOUR FRONT AT(a, 2, 8) AT(b, 4, 6) AT(c, 6, 4) AT(d, 8, 2)
 
 /* The data have the marks by their x, and then the corners of the stairs. */
@@ -81,6 +82,8 @@ static const FigureCase front[] = {
     { "intervals", FRONT AT(a, 9 10 11, 19 20 21) AT(b, 20 20 20, 10 10 10),
       "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 24.28287; says lines" },
     { "a missing value", FOUR "row e; messages: 5; row f; control_messages: 5", "says value: e, f" },
+    { "none if no x is better", "x = publications; y = messages;" NEUTRAL, "omits Pareto" },
+    { "or no y", "x = messages; y = publications;" NEUTRAL, "omits Pareto" },
     { "a range", FOUR "x-range = 3 .. 7", "on the front: 1 1" },
     { "a range of y", FOUR "y-range = 3 .. 7", "on the front: 1 1" },
     { "linear axes", FRONT AT(a, 2, 16) AT(b, 48, 2), "xlog:; ylog:; omits scale" },

@@ -101,6 +101,7 @@ static const FigureCase failures[] = {
     { "no marks", TEN CRASH(2) "; marks = no", "from:" },
     { "two nodes", TEN CRASH(2) ", ('f', 'down', 2, 2)", "says 2 nodes crash" },
     { "a link", TEN EVENTS "('f', 'cut', 1, 2)", "says a link is cut" },
+    { "an event of a plug-in", TEN EVENTS "('f', 'power-cut', 1, 2)", "says power cut" },
     { "one node stays down", TEN OUTAGE(2, 4) ", ('f', 'down', 2, 2)", "until: 10; ends: 0; omits ends at" },
     { "drawn times", TEN "| 1*10" OUTAGE(2, 4) LATER, "from: 2; until: 5; says differ" },
     { "churn has the written times", TEN OUTAGE(4, 5) CHURN "; at = 2 s; until = 7 s", "from: 2; until: 7" },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which violation of a guarantee is the example.  Node 0 has made the publications a, b, c, … at 0, 1, 2, … s.  The logs
- * of the other nodes have a character for each second from 11 s on: a delivery, "." for none, or "!" for a restart. */
+ * of the other nodes have a character for each second from 11 s on: a delivery, "." for none, or "!" for a restart.
+ * A capital means that this node makes the publication, in place of node 0. */
 #include "world/observe/guarantee/guarantees.h"
 #include "world/observe/staged.h"
 
@@ -13,12 +14,20 @@ typedef struct {
     const char *numbers; /* all that the text has */
 } Row;
 
+static void publish(World *world, NodeId source, int index)
+{
+    world->publications[index].public.source = source;
+    guarantees_published(world, &world->publications[index]);
+}
+
 static void invent_log(World *world, NodeId node, const char *log)
 {
     for (int i = 0; log && log[i]; i++) {
         world->now = (11 + i) * SIM_S;
         if (log[i] == '!')
             guarantees_restart(world, node);
+        else if (g_ascii_isupper(log[i]))
+            publish(world, node, log[i] - 'A');
         else if (log[i] != '.')
             guarantees_delivered(world, &world->publications[log[i] - 'a'], node);
     }
@@ -38,12 +47,13 @@ static void check(const char *metric, const Row *rows, size_t count)
     for (const Row *row = rows; row < rows + count; row++) {
         g_test_message("row %td", row - rows);
         g_autoptr(World) world = staged_new("overlay.nodes = 6", "[record];guarantees = yes");
-        for (uint32_t i = 0; i < world->publication_count; i++) {
-            world->now = i * SIM_S;
-            guarantees_published(world, &world->publications[i]);
-        }
         for (NodeId v = 1; v <= RECEIVERS; v++)
             invent_log(world, v, row->logs[v - 1]);
+        for (uint32_t i = 0; i < world->publication_count; i++) {
+            world->now = i * SIM_S;
+            if (world->publications[i].public.source == 0)
+                guarantees_published(world, &world->publications[i]);
+        }
         guarantees_report(world);
 
         g_assert_cmpfloat(metric_value(world->result, metric), ==, row->count);
@@ -60,6 +70,7 @@ static void the_earliest_opposite_orders_or_a_shortest_cycle(void)
     static const Row rows[] = {
         { { "ab", "b!a" }, .count = 0 },
         { { "ab", "ba", "ab", "ba" }, 2, 12, 1, "2 1 11 0 12 1 0 11 1 12" },
+        { { "Ca..b", "ba", "ac" }, 2, 15, 1, "2 1 11 0 12 1 0 12 1 15" },
         { { "..ab", ".ba", "ab" }, 2, 13, 2, "3 0 11 1 12 2 1 12 0 13" },
         { { "acb", "b..a", "c.a" }, 3, 13, 3, "1 0 11 2 12 3 2 11 0 13" },
         { { "acb", "bc.a" }, 3, 14, 2, "1 0 11 1 13 2 1 11 0 14" },
