@@ -165,8 +165,13 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
         name_parts(sheet, rows, row, &line);
     if (rows->sides[0] && zero >= 0 && zero <= 1)
         frame_line(sheet, x_of(rows, box, 0), top, x_of(rows, box, 0), top + step, FRAME_INK);
-    for (guint g = 0; rows->guides && g < rows->guides->len; g++)
-        frame_guide(sheet, &line, &rows->axis, &g_array_index(rows->guides, FrameGuide, g));
+
+    for (guint g = 0; rows->guides && g < rows->guides->len; g++) {
+        const FrameGuide *guide = &g_array_index(rows->guides, FrameGuide, g);
+        bool crosses_words = x_of(rows, box, guide->at) > right - width - FRAME_EDGE;
+        if (!crosses_words)
+            frame_guide(sheet, &line, &rows->axis, guide);
+    }
 }
 
 /* Writes the legend of the parts and the names of the guides and columns, and moves the panel below them. */
