@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Draws the default figures of seeded random scenarios.  The figure `summary` must have the numbers of summary.csv, no
-texts may touch, and no figure may be higher than a page.  Only the panels that `answer` adds can exceed one column,
-and a note must then give the remedy.
+texts may touch, and no figure may be higher than a page.  Only the panels that `answer` or a second swept key adds can
+exceed one column.  A note must then advise two columns, and these must fit.
 
 SCENARIOS=N sets the number of scenarios.  With EARLIER=PROGRAM, each file that this program writes must be written."""
 import csv
@@ -23,6 +23,7 @@ BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 TEXTS = pathlib.Path(__file__).resolve().parent / "texts"
 METRICS = ["delivery_ratio", "latency_p99_ms", "bytes_per_byte"]
 TARGETS = [50, 90, 95, 99, 100]         # a percentage is never rounded up to these
+PAGE_MM = 210
 FACTORS = {"%": 100, "ms": 1, "s": 1e-3, "": 1}
 PROTOCOLS = ["flood", "tree", "gossip", "plumtree", "gossipsub", "mesh-pull", "rumour"]
 FAILURES = [
@@ -189,6 +190,15 @@ def check_completed(results):
         assert mark[0] == row[0] and math.isclose(mark[1], row[1], rel_tol=1e-6), f"{mark} differs from {row}"
 
 
+def height_of(figure):
+    labels = (figure.parent / "data" / f"{figure.stem}.labels.tsv").read_text()
+    return float(re.search(r"^height\t\t\t(\S+)", labels, re.M)[1])
+
+
+def is_crowded(text):
+    return ("answer" in text and text.count("[variant") == 7) or "overlay.degree" in text
+
+
 def check(text, columns, work):
     def call(*command):
         done = subprocess.run(command, cwd=work, capture_output=True, text=True, check=False)
@@ -201,11 +211,11 @@ def check(text, columns, work):
     figures = [work / path for path in plotted.stdout.split()]
     call(TEXTS, *figures)
     for figure in figures:
-        labels = (figure.parent / "data" / f"{figure.stem}.labels.tsv").read_text()
-        height = float(re.search(r"^height\t\t\t(\S+)", labels, re.M)[1])
-        is_crowded = columns == 1 and figure.stem == "summary" and "answer" in text and text.count("[variant") == 7
-        is_told = "summary: the figure is taller than a page; use --columns 2" in plotted.stderr
-        assert height <= 210 or (is_crowded and is_told), f"{figure.name} is {height} mm high"
+        if height_of(figure) > PAGE_MM and columns == 1 and figure.stem == "summary" and is_crowded(text):
+            assert "summary: the figure is taller than a page; use --columns 2" in plotted.stderr, plotted.stderr
+            call(BANYAN, "plot", "results/s", "--columns", "2", "-o", "wide")
+            figure = work / "wide" / figure.name
+        assert height_of(figure) <= PAGE_MM, f"{figure.name} is {height_of(figure)} mm high"
 
     names = [figure.stem for figure in figures]
     if "[workload" in text:

@@ -240,12 +240,28 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     return bottom;
 }
 
+/* The distance between the titles and the panels of a line.  The arrow of a lower bound can rise above its panel. */
+static double title_gap(const SummaryChart *chart, const PanelLine *line)
+{
+    double gap = GAP;
+    for (guint p = line->first; p < line->end; p++) {
+        const SummaryPanel *panel = &chart->panels[p];
+        for (guint i = line->first_cell; i < line->end_cell; i++) {
+            const PanelValue *value = &panel->values[i];
+            if (value->bound && is_on_axis(&panel->axis, value->mean))
+                gap = fmax(gap, FRAME_BOUND - MIN_CURVES_HEIGHT * (1 - axis_share(&panel->axis, value->mean)));
+        }
+    }
+    return gap;
+}
+
 /* Draws a panel with its texts into `area`, and returns the height that it needs.  Its x axes share one y axis. */
 static double place_curves(const SummaryChart *chart, const PanelLine *line, const SummaryPanel *panel,
                            const FrameBox *area)
 {
     g_autoptr(GArray) axes = axes_of(chart, line);
-    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + GAP, .height = line->height };
+    FrameBox box = { .top = area->top + write_title(chart, line, panel, area) + title_gap(chart, line),
+                     .height = line->height };
     double overhang = 0;
     for (guint x = 0; x < chart->roles->x_keys->len; x++)
         overhang = fmax(overhang, widest_tick(&chart->x[x], area->width, true) / 2);
@@ -319,13 +335,14 @@ static void write_names(const SummaryChart *chart, double top, const double *mid
     }
 }
 
-/* The width of the numbers right of a panel.  It is the same for all panels. */
+/* The width of the numbers right of a panel.  It is the same for all panels.  Words in place of a number can use
+ * their empty row, unless a reference line could cross them. */
 static double numbers_width(const SummaryChart *chart)
 {
     double widest = 0;
     for (guint p = 0; p < chart->panel_count; p++)
         for (guint i = 0; i < chart->roles->cells->len; i++)
-            if (!isnan(chart->panels[p].values[i].mean)) /* words can use the empty row */
+            if (!isnan(chart->panels[p].values[i].mean) || chart->panels[p].guides->len)
                 widest = fmax(widest, frame_width(chart->panels[p].values[i].text));
     return widest;
 }
@@ -504,7 +521,8 @@ static double place_all(const SummaryChart *chart, double panel_height, guint *l
         for (line.first = 0; line.first < chart->panel_count; line.first = line.end) {
             line.end = MIN(line.first + across, chart->panel_count);
             bool is_repeated_below = line.end_cell < roles->cells->len && roles->x_keys->len == 1;
-            line.has_x_title = !is_repeated_below && (across > 1 || line.end == chart->panel_count);
+            bool is_short_of_height = across == 1 || roles->titles->len > 1;
+            line.has_x_title = !is_repeated_below && (!is_short_of_height || line.end == chart->panel_count);
             top += place_line(chart, &line, top) + GAP / 2;
             ++*lines;
         }
@@ -532,8 +550,11 @@ static double fitted_height(const SummaryChart *chart)
     guint lines;
     double usual = usual_height(chart);
     double total = place_all(&draft, usual, &lines) + frame_foot_height(chart->sheet, "");
+    double texts = total - lines * usual;
+    double on_page = fmin(usual, (FRAME_HIGHEST - texts) / lines);
+
     double minimum = chart->has_curves ? MIN_CURVES_HEIGHT : measure_rows(chart, MIN_ROW_PADDING, NULL);
-    return frame_share_height(chart->sheet, total - lines * usual, lines, usual, minimum);
+    return frame_share_height(chart->sheet, texts, lines, on_page, minimum);
 }
 
 void summary_chart_place(const SummaryChart *chart)
