@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/error.h"
 #include "core/file.h"
 #include "core/path.h"
 
@@ -290,15 +291,29 @@ static char *name_simplified(const char *name)
     return folded;
 }
 
-static char *similar_names_note(const char *one, const char *other)
+static bool are_equal_if_tidy(const char *one, const char *other)
 {
-    g_autofree char *first = name_folded(one);
-    g_autofree char *second = name_folded(other);
-    return g_strdup_printf("%s and %s %s, and count as two names; if they are one, spell them alike", one, other,
-                           strcmp(first, second) == 0 ? "differ only in case" : "are nearly equal");
+    g_autofree char *first = name_tidy(one);
+    g_autofree char *second = name_tidy(other);
+    return g_str_equal(first ? first : one, second ? second : other);
 }
 
-char *names_doubt_note(char *const *names, size_t count)
+static char *similar_pair_note(const char *one, const char *other)
+{
+    static const char remedy[] = "count as two names; if they are one, spell them alike";
+    g_autofree char *one_shown = error_text(one);
+    g_autofree char *other_shown = error_text(other);
+    if (are_equal_if_tidy(one, other))
+        return g_strdup_printf("'%s' and '%s' differ only in blanks or in the Unicode form of an accent, and %s",
+                               one_shown, other_shown, remedy);
+
+    g_autofree char *first = name_folded(one);
+    g_autofree char *second = name_folded(other);
+    return g_strdup_printf("%s and %s %s, and %s", one_shown, other_shown,
+                           strcmp(first, second) == 0 ? "differ only in case" : "are nearly equal", remedy);
+}
+
+char *names_similar_note(char *const *names, size_t count)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t i = 0; i < count; i++) {
@@ -306,9 +321,15 @@ char *names_doubt_note(char *const *names, size_t count)
         const char *other = g_hash_table_lookup(seen, simplified);
         g_hash_table_insert(seen, simplified, names[i]);
         if (other && strcmp(other, names[i]) != 0)
-            return similar_names_note(other, names[i]);
+            return similar_pair_note(other, names[i]);
     }
-    return stray_word_note(names, count);
+    return NULL;
+}
+
+char *names_doubt_note(char *const *names, size_t count)
+{
+    char *similar = names_similar_note(names, count);
+    return similar ? similar : stray_word_note(names, count);
 }
 
 char *quotes_removed(const char *text)

@@ -38,7 +38,10 @@ char *name_tidy(const char *name);
 /* Like name_tidy(), but also in lower case, and never NULL. */
 char *name_folded(const char *name);
 
-/* Returns a note about names that may be mistakes: Oslo beside oslo, or NaN among numbers.  NULL: none.  Free it. */
+/* Returns a note about two names that may be one, such as Oslo and oslo.  NULL: none.  Free it. */
+char *names_similar_note(char *const *names, size_t count);
+
+/* The same, or else a note about a word such as NaN among numbers. */
 char *names_doubt_note(char *const *names, size_t count);
 
 /* Returns the text without the quotes around it, if it has any.  Free it. */

@@ -131,6 +131,20 @@ for name in oslo. ｏｓｌｏ; do
     topology links.csv; has '^nodes +3$' "oslo and $name are nearly equal"
 done
 
+# Ids in JSON and DOT are exact.  The last pair has both Unicode forms of one accent.
+for pair in 'oslo|oslo ' 'new york|new  york' 'malm\u00f6|malmo\u0308'; do
+    write map.json "{\"${pair%|*}\": [\"rome\"], \"rome\": [\"${pair#*|}\"]}"
+    topology map.json; has '^nodes +3$' "' and '.*' differ only in blanks"
+done
+write map.json '[{"source": "oslo", "target": ["rome", "bern"]}, {"source": "rome", "target": [" bern"]}]'
+run graph.ini --set overlay.path=map.json; has "'bern' and ' bern'"
+write map.json '{"a\nb": ["rome"], "rome": ["A\nb"]}'
+topology map.json; has 'a\\nb and A\\nb'
+write map.dot 'graph { oslo -- rome; rome -- Oslo }'
+topology map.dot; has '^nodes +3$' 'oslo and Oslo'
+write map.dot 'graph { a [label=oslo]; b [label=Oslo]; a -- b }'
+topology map.dot; has '^nodes +2$' '!oslo and Oslo'
+
 write hosts.csv Details,,Values operator,region,upload p,east,10 q,west,20
 topology hosts.csv name=none; has '3 nodes' 'line 2 is read as a node; if it is the header, delete'
 write hosts.csv 1,2 2,5 3,5

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/spelling.h"
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
@@ -56,6 +57,17 @@ static bool check_names(Draft *draft)
     g_autofree char *shown = error_text(name);
     draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
     return true;
+}
+
+/* In JSON, DOT or XML, an id is exact, so two spellings stay two nodes.  draft_finish() checks typed names. */
+static void check_exact_ids(Draft *draft)
+{
+    if (draft->typed || !g_hash_table_size(draft->by_name))
+        return;
+
+    g_autofree char *note = names_similar_note((char *const *)draft->names->pdata, draft->names->len);
+    if (note)
+        draft_note(draft, "%s", note);
 }
 
 static void check_zeros(Draft *draft)
@@ -144,6 +156,7 @@ static bool check_columns(Draft *draft)
 
 bool draft_check_sense(Draft *draft)
 {
+    check_exact_ids(draft);
     check_zeros(draft);
     return check_names(draft) && check_columns(draft);
 }
