@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "registry.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
@@ -69,5 +70,11 @@ bool model_is_unused(const Samples *samples, guint variant, guint point, const c
     g_autofree char *base = measure_base(metric);
     const char *bracket = declares(model, base) ? strchr(metric, '[') : NULL;
     g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
-    return !has_section(settings_of(samples, variant, point), model, section);
+
+    /* The metrics that all senders share are declared by one model, with what they need. */
+    bool is_shared = metric_text(metric_find(base), METRIC_NEEDS) != NULL;
+    for (guint i = 0; models[i]; i++)
+        if ((is_shared || models[i] == model) && has_section(settings_of(samples, variant, point), models[i], section))
+            return false;
+    return true;
 }

@@ -146,6 +146,8 @@ static void an_empty_cell_has_a_reason(void)
         { "completion_mean_ms", "completed_ratio: 1/2", "not measured" },
         { "rpc_planned[c]", "messages: 1; [rpc-client d]", "not used" },
         { "rpc_planned[c]", "messages: 1; [rpc-client c]", "not measured" },
+        { "completion_p99_ms", "completed_ratio: 2/2; [rpc-client c]", "not measured" },
+        { "completion_p99_ms[c]", "completed_ratio: 2/2; [rpc-client d]", "not used" },
         { "recovery_ms", "recovered_share: 0/1", "no case" },
         { "delivery_drop_ms", "delivery_drop_ms: 5 -; delivery_recovered: 1 0", "to the end" },
     };
