@@ -55,7 +55,7 @@ static RunResult *invented_try(const Scenario *scenario, uint64_t seed, const Re
     }
 
     RunResult *result = result_new();
-    result->event_count = ending->events - row->early;
+    result->event_count = ending->events - ending->returned - row->early;
     result->used.events = result->used.bytes = ending->events;
     script.most_events = MAX(script.most_events, ending->events);
     if (row->has_end_remark)
@@ -159,6 +159,9 @@ static void limits_and_errors_end_the_search(void)
         /* The warm-up counts once, and the other 500,000 events 50 times. */
         { "40 80", 40, { { IN_FLIGHT, .events = 500007 }, { .events = 25000007 } }, .early = 7 },
         { "40 80", 40, { { IN_FLIGHT, .events = 500007 }, { .events = 25000008 } }, REMARK_END, .early = 7 },
+
+        /* Returned copies are no part of the warm-up. */
+        { "40 80", 40, .reports = { { IN_FLIGHT, .events = 500000, .returned = 500000 }, { .events = 25000000 } } },
     };
     check(rows, G_N_ELEMENTS(rows));
 }
@@ -209,6 +212,7 @@ static void another_try_replaces_the_first(void)
         { "40 100 40", 40, { [1] = { .overloaded = true } }, .uncounted = 2, CONFIRMED },
         { "40 100 40 100", 100, { [2] = { COSTS(100) } }, .uncounted = 2, .failing = 2, CONFIRMED },
         { "40 100 40 100", 100, { [1] = { TOO_LARGE }, { COSTS(100) } }, .uncounted = 2, CONFIRMED },
+        { "40 100 40 100", 100, { [1] = { TOO_LARGE, .returned = 1 }, { COSTS(100) } }, .uncounted = 2, CONFIRMED },
         { "40 100 40", 100, { [2] = { COSTS(100) } }, .uncounted = 1, LONGER },
         { "40 100 40 90", 90, { [2] = { COSTS(90) } }, .uncounted = 2, LONGER },
         { "40 100 40 100", 100, { [2] = { COSTS(100) } }, .uncounted = 2, LONGER, .has_trace = true },
