@@ -31,8 +31,10 @@ static void shares_are_shares(const RunResult *result)
         if (isnan(row->value) && (is_zero_by_zero || metric_text(metric, METRIC_UNDEFINED_IF)))
             continue;
 
+        /* The final loss is 1 - share / level, and the level is at least a half. */
+        double least = strcmp(name, "interruption_final_loss") == 0 ? -1 - 1e-12 : 0;
         double most = strstr(metric->help, "can exceed 100 %") ? G_MAXDOUBLE : 1 + 1e-12; /* the use of a link */
-        if (row->value >= 0 && row->value <= most)
+        if (row->value >= least && row->value <= most)
             continue;
         g_error("%s is %g", row->name, row->value);
     }
