@@ -2,7 +2,7 @@
 /* The interval of a delivery ratio, against a second computation, and against models whose true mean is known. */
 #include <math.h>
 
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 
 enum { RUNS_MAX = 100 };
 

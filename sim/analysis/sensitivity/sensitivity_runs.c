@@ -14,7 +14,7 @@
 #include "experiment/trials.h"
 #include "report/judge/departures.h"
 #include "report/format/measure.h"
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 #include "report/stored/lower_bound.h"
 #include "scenario/quantity.h"
 #include "scenario/rare_counts.h"

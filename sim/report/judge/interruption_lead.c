@@ -9,7 +9,7 @@
 #include "report/stored/failure_periods.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
-#include "report/stored/interruption_interval.h"
+#include "report/interval/interruption_interval.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
 

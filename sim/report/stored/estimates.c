@@ -9,11 +9,11 @@
 #include "report/stored/estimator.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
-#include "report/stored/interruption_interval.h"
+#include "report/interval/interruption_interval.h"
 #include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
-#include "report/stored/validity.h"
+#include "report/interval/validity.h"
 
 typedef struct {
     guint variant, point, metric;

@@ -7,7 +7,7 @@
 #include "core/declared.h"
 #include "core/metric_text.h"
 #include "report/format/measure.h"
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 #include "world/result.h"
 
 double metric_in_result(const void *runs, const char *metric)

@@ -3,7 +3,7 @@
 #include "report/described.h"
 #include "report/stored/catch_ups.h"
 #include "report/stored/final_losses.h"
-#include "report/stored/interruption_interval.h"
+#include "report/interval/interruption_interval.h"
 #include "report/stored/latencies.h"
 
 static const RowId last_row = { 1, 1 };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A failure that silences or cuts off a source costs all deliveries at once.  If it hits few nodes at random, many runs
- * in a row can miss the source, so the confidence interval has to allow for it (report/stored/delivery_interval.h).
+ * in a row can miss the source, so the confidence interval has to allow for it (report/interval/delivery_interval.h).
  *
  * Crashes do not count, because a source that is down does not publish. */
 #pragma once

@@ -2,7 +2,7 @@
 /* Threats to the validity of a mean that its confidence interval does not show: rare failures that the runs have not
  * sampled, and runs that end too early (docs/statistics.md). */
 #pragma once
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 #include "report/stored/samples.h"
 
 /* The replications that would sample the rare failures; 0 if those of the delivery ratio `reached` are enough. */

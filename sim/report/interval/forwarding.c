@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/stored/forwarding.h"
+#include "report/interval/forwarding.h"
 
 #include <math.h>
 

@@ -18,14 +18,14 @@
  * half a percentage point, could change the verdict of an [expect], or delays 1 % of the deliveries in a tree that
  * recovers its losses.  The runs are too few if together they can expect fewer than 4; enough for WANTED_EVENTS are
  * then suggested. */
-#include "report/stored/validity.h"
+#include "report/interval/validity.h"
 
 #include <math.h>
 #include <string.h>
 
 #include "core/declared.h"
 #include "failure/metric_names.h"
-#include "report/stored/chance.h"
+#include "report/interval/chance.h"
 #include "report/stored/estimator.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/lower_bound.h"

@@ -8,14 +8,14 @@
  * A failure that names its nodes or links cuts off the same receivers in every run, unless the layout is drawn.
  *
  * Some draws can decide a run, but recur within it, or are repaired.  The runs then sample what they cost. */
-#include "report/stored/chance.h"
+#include "report/interval/chance.h"
 
 #include <math.h>
 
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/stored/drawn_values.h"
-#include "report/stored/forwarding.h"
+#include "report/interval/forwarding.h"
 #include "report/stored/settings.h"
 #include "report/stored/written.h"
 

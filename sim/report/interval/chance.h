@@ -2,7 +2,7 @@
 /* What chance can do to a run (docs/details/statistics.md).  It is judged from the effective values of the keys and
  * from stored results, so it also applies to the runs of earlier releases. */
 #pragma once
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 #include "report/stored/lower_bound.h"
 
 typedef struct Ini Ini; /* scenario/ini.h */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/stored/delivery_interval.h"
+#include "report/interval/delivery_interval.h"
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_randist.h>
