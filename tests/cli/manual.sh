@@ -20,10 +20,10 @@ check_page() {
     outcome $? "$2: all examples are in blocks with \`\`\`"
 }
 
-# copy_from_readme NAME: saves the README's scenario of this name in the current directory.
-copy_from_readme() {
+# copy_scenario NAME DOCUMENT: saves the document's scenario of this name in the current directory.
+copy_scenario() {
     # shellcheck disable=SC2016  # the backquotes are Markdown
-    sed -n '/^```ini '"$1"'$/,/^```$/ { /^```/!p }' "$tree/README.md" > "$1"
+    sed -n '/^```ini '"$1"'$/,/^```$/ { /^```/!p }' "$tree/$2" > "$1"
 }
 
 if [[ " ${PAGES:-topologies} " == *" topologies "* ]]; then
@@ -44,8 +44,8 @@ for document in "$tree"/sim/docs/*.md "$tree"/sim/docs/details/*.md; do
     [[ " ${PAGES:-$name} " == *" $name "* ]] || continue
     mkdir -p "$scratch/$name" && cd "$scratch/$name" || exit 1
     ln -s "$tree/scenarios" "$tree/topologies" .
-    copy_from_readme first.ini
-    copy_from_readme shop.ini
+    copy_scenario first.ini README.md
+    copy_scenario orders.ini sim/docs/messaging.md
     path=$PATH
     export PATH=$HOME/.local/bin:$PATH PKG_CONFIG_PATH=$HOME/.local/share/pkgconfig
     check_page "$document" "$name"
