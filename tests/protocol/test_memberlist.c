@@ -50,6 +50,16 @@ static void a_crash_is_found_after_the_suspicion(void)
     }
 }
 
+/* A suspicion waits for two confirmations if the cluster has two members beside the suspect and its accuser.  Without
+ * any it then lasts 24 s, with one 24 - 20 * log(2) / log(3) = 11.38 s.  In a smaller cluster it lasts 4 s. */
+static void four_members_wait_for_confirmations(void)
+{
+    g_autoptr(RunResult) three = cluster(3, 40, "[failure f]\nkind = crash\nnodes = 2\nat = 3 s", 0);
+    g_autoptr(RunResult) four = cluster(4, 40, "[failure f]\nkind = crash\nnodes = 2, 3\nat = 3 s", 0);
+    g_assert_cmpfloat(metric_value(three, "detection_first_ms"), <, 9000);
+    g_assert_cmpfloat(metric_value(four, "detection_first_ms"), >, 11380);
+}
+
 /* With 64 members the shortest suspicion lasts 4 * log10(64) = 7.2 s. */
 static void only_a_long_pause_is_taken_for_a_crash(void)
 {
@@ -140,6 +150,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(copies_follow_the_size_of_the_cluster);
     ADD(a_crash_is_found_after_the_suspicion);
+    ADD(four_members_wait_for_confirmations);
     ADD(only_a_long_pause_is_taken_for_a_crash);
     ADD(nodes_join_and_restart);
     ADD(a_long_partition_stays_unless_nodes_join_again);

@@ -81,6 +81,10 @@ static const FigureCase front[] = {
       "on the front: 1 0; omits front leaves out; says below 99" },
     { "intervals", FRONT AT(a, 9 10 11, 19 20 21) AT(b, 20 20 20, 10 10 10),
       "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 24.28287; says lines" },
+    { "intervals in the unit of the axis",
+      "x = messages; y = latency_p50_ms; row a; messages: 1 1 1; latency_p50_ms: 19e3 20e3 21e3;"
+      "row b; messages: 2 2 2; latency_p50_ms: 10e3 10e3 10e3",
+      "low: 17.51586 10; high: 22.48414 10" },
     { "a missing value", FOUR "row e; messages: 5; row f; control_messages: 5", "says value: e, f" },
     { "none if no x is better", "x = publications; y = messages;" NEUTRAL, "omits Pareto" },
     { "or no y", "x = messages; y = publications;" NEUTRAL, "omits Pareto" },

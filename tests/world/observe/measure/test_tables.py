@@ -17,6 +17,14 @@ def directed_ring():
     equal(rows(histogram, "expected_by_depth"), [(1, 10), (2, 10)], "depths follow the arrows")
 
 
+def smallest_triangle():
+    for nodes, clustering in (2, 0), (3, 1):
+        write("all.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[record]\nshape = yes\n"
+              f"[overlay]\nkind = complete\nnodes = {nodes}\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
+        rows = run("all.ini", "-j", 1)
+        equal(rows("SELECT value FROM metric WHERE name = 'clustering'"), [(clustering,)], f"{nodes} linked nodes")
+
+
 def source_down():
     rows = run(scenario("[failure f] kind = crash; nodes = 0; at = 2.5 s; recover-after = 3 s; "
                         "[plot p] x = time; y = publications_skipped"), "-j", 1)
@@ -25,5 +33,6 @@ def source_down():
 
 
 directed_ring()
+smallest_triangle()
 source_down()
 end()
