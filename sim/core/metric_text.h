@@ -38,6 +38,9 @@ typedef enum {
     METRIC_UNIT_BY_LARGEST, /* a small value counts as next to nothing, so it gets no finer unit.  The text is empty */
     METRIC_UNENDED, /* it is the length of a period, and a goal with an upper limit fails if that does not end in a run.
                      * The text says what such runs do, such as "never recover" */
+
+    METRIC_PERCENTILE, /* it is this percentile of a time, such as "99" */
+    METRIC_TIMES_OF,   /* then this ratio counts its cases, and a run stores the histogram of their times */
 } MetricTextKind;
 
 /* A higher utilization leaves a backlog of half the stream, which flow control does not explain.  It counts as overload

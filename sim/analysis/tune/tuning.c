@@ -188,33 +188,12 @@ static bool lacks_runs(const Tuning *tuning, const Candidate *setting, const Exp
            estimate_of(tuning, setting, goal, SAMPLES_CONFIDENCE).count < setting->runs;
 }
 
-typedef struct {
-    const Tuning *tuning;
-    const Candidate *setting;
-} SettingRuns;
-
-static double setting_mean(const void *data, const char *metric)
-{
-    const SettingRuns *runs = data;
-    return mean_of(runs->tuning, runs->setting, metric).value;
-}
-
-static bool is_still_growing(const Tuning *tuning, const Candidate *setting, const char *metric)
-{
-    RowId row;
-    if (!is_interruption(metric) || !tuning_find_row(tuning, setting, &row.variant, &row.point))
-        return false;
-
-    g_auto(GoalRuns) runs = runs_for(tuning, setting, &(Expect){ .metric = (char *)metric }, 0);
-    return final_losses_persist(final_losses_of_runs(tuning->samples, row, runs.own));
-}
-
 static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
-    if (!expectation_needs_end(goal))
-        return false;
-    return time_lacks_end(goal->metric, setting_mean, &(SettingRuns){ tuning, setting }) ||
-           is_still_growing(tuning, setting, goal->metric);
+    RowId row;
+    uint32_t first = tuning->plan->first_replication;
+    return expectation_needs_end(goal) && tuning_find_row(tuning, setting, &row.variant, &row.point) &&
+           unended_occurs(unended_of_runs(tuning->samples, row, goal->metric, first, setting->runs));
 }
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)

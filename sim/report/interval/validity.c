@@ -27,7 +27,6 @@
 #include "failure/metric_names.h"
 #include "report/interval/chance.h"
 #include "report/stored/estimator.h"
-#include "report/stored/final_losses.h"
 #include "report/stored/lower_bound.h"
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
@@ -342,28 +341,6 @@ bool validity_has_failures(const Samples *samples)
     return false;
 }
 
-bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    if (is_interruption(metric))
-        return final_losses_persist(final_losses_of_row(samples, (RowId){ variant, point }));
-    return time_is_unended(metric, row_mean, &(RowRuns){ samples, variant, point });
-}
-
-guint validity_unended_runs(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    RowRuns row = { samples, variant, point };
-    int events = samples_find(samples->metrics, "events");
-    if (events < 0 || !time_lacks_end(metric, row_mean, &row))
-        return 0;
-
-    guint count, unended = 0;
-    const Sample *runs = samples_of(samples, variant, point, (guint)events, &count);
-    for (guint i = 0; i < count; i++)
-        unended += time_lacks_end(metric, metric_in_stored_run,
-                                  &(RunOfRow){ samples, { variant, point }, runs[i].replication });
-    return unended;
-}
-
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point)
 {
     const Validity *validity = validity_of(samples, variant, point);
@@ -374,28 +351,4 @@ bool validity_lacks_crashes(const Samples *samples, guint variant, guint point)
     /* A run without a failure has a row of risks only if chance has spared it. */
     return validity->exposure.has_failures && risks->rows > risks->runs && risks->source_loss == 0 &&
            !risks->source_was_hit;
-}
-
-bool validity_has_backlog(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    return time_is_growing(metric, row_mean, &(RowRuns){ samples, variant, point });
-}
-
-bool validity_cuts_cost(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    return validity_of(samples, variant, point)->lacks_rounds &&
-           metric_is(measure_find(metric), METRIC_IN_COST_WINDOW) && !measure_is_share(metric);
-}
-
-void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean)
-{
-    const Validity *validity = validity_of(samples, variant, point);
-    mean->few_runs = validity->runs_needed > 0;
-
-    const char *name = samples_metric(samples, metric);
-    bool lacks_pending =
-        validity->ended_early && time_omits_receivers(name, row_mean, &(RowRuns){ samples, variant, point });
-    mean->cut = mean->count && (lacks_pending || validity_is_unended(samples, variant, point, name) ||
-                                validity_cuts_cost(samples, variant, point, name) ||
-                                validity_has_backlog(samples, variant, point, name));
 }

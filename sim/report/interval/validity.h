@@ -35,18 +35,3 @@ bool validity_has_failures(const Samples *samples);
 
 /* True if the runs have sampled too few random crashes to show their cost. */
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
-
-/* True for the length of a gap or outage that had not ended in some run, and for a mean interruption that still grows. */
-bool validity_is_unended(const Samples *samples, guint variant, guint point, const char *metric);
-
-/* Returns the number of runs with time_lacks_end(). */
-guint validity_unended_runs(const Samples *samples, guint variant, guint point, const char *metric);
-
-/* True for a cost per delivery that lacks the last rounds of some run. */
-bool validity_cuts_cost(const Samples *samples, guint variant, guint point, const char *metric);
-
-/* Sets `few_runs` and `cut` in the mean of a metric. */
-void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
-
-/* True for a time per call or message that a longer stream would raise. */
-bool validity_has_backlog(const Samples *samples, guint variant, guint point, const char *metric);

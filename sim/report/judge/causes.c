@@ -8,6 +8,7 @@
 #include "report/judge/advised_keys.h"
 #include "report/judge/overload.h"
 #include "report/stored/query.h"
+#include "report/stored/row_facts.h"
 #include "report/stored/sweep.h"
 #include "world/features/store_topic.h"
 
@@ -262,13 +263,9 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
 static guint *read_run_counts(const Samples *samples)
 {
     guint *counts = g_new0(guint, samples->variants->len + 1);
-    g_autoptr(sqlite3_stmt) row =
-        query_of_runs(samples, "SELECT variant, count(*) FROM run WHERE " QUERY_RUNS " GROUP BY variant", NULL);
-    while (sql_next(row)) {
-        int variant = samples_find(samples->variants, query_text(row, 0));
-        if (variant >= 0)
-            counts[variant] = (guint)sqlite3_column_int(row, 1);
-    }
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            counts[v] += row_facts(samples, v, p)->runs;
     return counts;
 }
 

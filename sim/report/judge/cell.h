@@ -69,9 +69,6 @@ bool cell_has_equal_runs(const JudgedCell *cell);
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
 bool cell_is_median(const Samples *samples, const char *metric);
 
-/* The upper median of the longest drops in ms.  A drop without an end is the longest. */
-JudgedCell cell_of_drop(const Samples *samples, guint variant, guint point);
-
 /* False if one of the two cells is a lower bound, or has a drop that never ends.  A growing interruption is complete
  * for its stream, so it has a difference. */
 bool cells_have_difference(const Samples *samples, guint variant, guint against, guint point, const char *metric);

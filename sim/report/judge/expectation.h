@@ -73,9 +73,6 @@ const char *expectation_sign(const Expect *expect);
 /* Returns the condition as in the scenario: "eq 1" or "within 0.2 .. 0.4".  Free it. */
 char *expectation_condition(const Expect *expect);
 
-/* Returns the expected value in a form for users: "< 0.9" or "0.2 to 0.4".  Free it. */
-char *expectation_text(const Expect *expect);
-
 /* Returns NULL if all expectations hold.  Otherwise returns the error SIM_ERROR_EXPECTATION; its message has one line
  * for each expectation that fails. */
 GError *expectation_error(const Plan *plan, const Samples *samples, const GArray *verdicts);

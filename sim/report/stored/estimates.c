@@ -105,9 +105,11 @@ static CellEstimates cell_compute(const Samples *samples, guint variant, guint p
 
     cell.mean = runs_estimate(name, runs, false, &exposure, SAMPLES_CONFIDENCE);
     cell.pooled = runs_estimate(name, runs, true, &exposure, SAMPLES_CONFIDENCE);
-    doubt_mark(samples, variant, point, metric, &cell.mean);
-    cell.pooled.few_runs = cell.mean.few_runs;
-    cell.pooled.cut = cell.pooled.count && validity_cuts_cost(samples, variant, point, name);
+    cell.mean.few_runs = cell.pooled.few_runs = validity_of(samples, variant, point)->runs_needed > 0;
+
+    bool is_bound = row_bound(samples, (RowId){ variant, point }, name) != BOUND_NONE;
+    cell.mean.cut = is_bound && cell.mean.count;
+    cell.pooled.cut = is_bound && cell.pooled.count;
 
     if (is_interruption(name)) {
         Estimate ratio = samples_named(samples, variant, point, HEADLINE_OF_FAILURE);

@@ -18,7 +18,7 @@ static double built_in_value(MetricLookup *value_of, const void *run, const char
     return measure_is_built_in(metric) ? value_of(run, metric) : NAN;
 }
 
-void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const void *run)
+static void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const void *run)
 {
     if (isnan(value_of(run, HEADLINE_INTERRUPTION)))
         return;
@@ -37,24 +37,29 @@ void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const void *r
     losses->squared_errors += error * error;
 }
 
-FinalLosses final_losses_of_runs(const Samples *samples, RowId row, const GArray *runs)
+void unended_add(Unended *unended, const char *metric, MetricLookup *value_of, const void *run)
 {
-    FinalLosses losses = { 0 };
-    for (guint i = 0; i < runs->len; i++) {
-        RunOfRow run = { samples, row, g_array_index(runs, Sample, i).replication };
-        final_losses_add(&losses, metric_in_stored_run, &run);
-    }
-    return losses;
+    unended->runs += time_lacks_end(metric, value_of, run);
+    if (is_interruption(metric))
+        final_losses_add(&unended->losses, value_of, run);
+}
+
+Unended unended_of_runs(const Samples *samples, RowId row, const char *metric, uint32_t first, uint32_t count)
+{
+    Unended unended = { 0 };
+    int events = samples_find(samples->metrics, "events"); /* every run has this metric */
+    guint stored = 0;
+    const Sample *runs = events < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)events, &stored);
+
+    for (guint i = 0; i < stored; i++)
+        if (runs[i].replication >= first && runs[i].replication - first < count)
+            unended_add(&unended, metric, metric_in_stored_run, &(RunOfRow){ samples, row, runs[i].replication });
+    return unended;
 }
 
 FinalLosses final_losses_of_row(const Samples *samples, RowId row)
 {
-    int metric = samples_find(samples->metrics, HEADLINE_INTERRUPTION);
-    if (metric < 0)
-        return (FinalLosses){ 0 };
-
-    g_autoptr(GArray) runs = samples_runs(samples, row.variant, row.point, (guint)metric);
-    return final_losses_of_runs(samples, row, runs);
+    return unended_of_runs(samples, row, HEADLINE_INTERRUPTION, 0, UINT32_MAX).losses;
 }
 
 bool final_losses_persist(FinalLosses losses)

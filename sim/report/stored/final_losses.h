@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Decides from the final losses of several runs whether their mean interruption is still growing. */
+/* Decides from several runs whether a period, such as their mean interruption, has not ended. */
 #pragma once
 #include "report/stored/lower_bound.h"
 #include "report/stored/row_pair.h"
@@ -20,11 +20,24 @@ typedef struct {
     double sum, squared_errors;
 } FinalLosses;
 
-void final_losses_add(FinalLosses *losses, MetricLookup *value_of, const void *run);
-
-/* `runs` has a Sample for each replication of the row that counts. */
-FinalLosses final_losses_of_runs(const Samples *samples, RowId row, const GArray *runs);
 FinalLosses final_losses_of_row(const Samples *samples, RowId row);
 
 /* True if the mean interruption gets the mark `>`. */
 bool final_losses_persist(FinalLosses losses);
+
+/* What keeps a period with METRIC_UNENDED from meeting an upper limit. */
+typedef struct {
+    guint runs;         /* those with time_lacks_end() */
+    FinalLosses losses; /* only for the interruption */
+} Unended;
+
+void unended_add(Unended *unended, const char *metric, MetricLookup *value_of, const void *run);
+
+/* Covers `count` replications from `first` on. */
+Unended unended_of_runs(const Samples *samples, RowId row, const char *metric, uint32_t first, uint32_t count);
+
+/* Under background loss, the runs together can show a lasting damage that no single run proves. */
+static inline bool unended_occurs(Unended unended)
+{
+    return unended.runs > 0 || final_losses_persist(unended.losses);
+}

@@ -8,6 +8,9 @@
 #include "core/metric_text.h"
 #include "report/format/measure.h"
 #include "report/interval/delivery_interval.h"
+#include "report/interval/validity.h"
+#include "report/stored/final_losses.h"
+#include "report/stored/headline.h"
 #include "world/result.h"
 
 double metric_in_result(const void *runs, const char *metric)
@@ -63,4 +66,50 @@ bool time_lacks_end(const char *metric, MetricLookup *value_of, const void *runs
 
     const MetricCases *cases = metric_cases(declared);
     return time_is_unended(metric, value_of, runs) || (cases && value_of(runs, cases->share) < 1);
+}
+
+/* ---- rows ---- */
+
+typedef struct {
+    const Samples *samples;
+    RowId row;
+} RunsOfRow;
+
+static double mean_in_row(const void *runs, const char *metric)
+{
+    const RunsOfRow *of = runs;
+    int index = samples_find(of->samples->metrics, metric);
+    if (index < 0)
+        return NAN;
+
+    guint count;
+    const Sample *list = samples_of(of->samples, of->row.variant, of->row.point, (guint)index, &count);
+    double sum = 0;
+    for (guint i = 0; i < count; i++)
+        sum += list[i].value;
+    return count ? sum / count : NAN;
+}
+
+static bool ratio_has_misses(const char *metric, const RunsOfRow *runs)
+{
+    return is_delivery_ratio(metric) && !g_str_has_prefix(metric, HEADLINE_BEFORE) && mean_in_row(runs, metric) < 1 &&
+           !(mean_in_row(runs, "delivery_ratio") == 1);
+}
+
+Bound row_bound(const Samples *samples, RowId row, const char *metric)
+{
+    const Validity *validity = validity_of(samples, row.variant, row.point);
+    RunsOfRow runs = { samples, row };
+
+    if (validity->lacks_rounds && metric_is(measure_find(metric), METRIC_IN_COST_WINDOW) && !measure_is_share(metric))
+        return BOUND_ROUNDS_LEFT;
+    if (time_is_growing(metric, mean_in_row, &runs))
+        return BOUND_BACKLOG;
+    if (is_interruption(metric))
+        return final_losses_persist(final_losses_of_row(samples, row)) ? BOUND_GROWING : BOUND_NONE;
+    if (time_is_unended(metric, mean_in_row, &runs))
+        return BOUND_UNENDED;
+    if (validity->ended_early && (time_omits_receivers(metric, mean_in_row, &runs) || ratio_has_misses(metric, &runs)))
+        return BOUND_PENDING;
+    return BOUND_NONE;
 }

@@ -1,7 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Tells whether the end of a run has cut off a time, so that its value is only a lower bound. */
+/* Tells whether a value is only a lower bound, and why.  Tables print such a value with `>`. */
 #pragma once
 #include "report/stored/row_pair.h"
+
+/* If several reasons apply, the first counts. */
+typedef enum {
+    BOUND_NONE,
+    BOUND_ROUNDS_LEFT, /* a cost lacks the last rounds of some run */
+    BOUND_BACKLOG,     /* a time per call or message kept growing */
+    BOUND_GROWING,     /* the mean interruption was still growing when the stream ended */
+    BOUND_UNENDED,     /* a gap or outage had not ended in some run */
+    BOUND_PENDING,     /* a delivery ratio or latency lacks the deliveries that were pending at the end of a run */
+} Bound;
+
+/* It reads only the runs, because the table of estimates takes `cut` from here. */
+Bound row_bound(const Samples *samples, RowId row, const char *metric);
 
 /* Returns a metric of one run, or its mean over several runs; NaN if it has no value. */
 typedef double MetricLookup(const void *runs, const char *metric);
