@@ -115,6 +115,10 @@ static void wrong_values_are_refused(void)
     g_autoptr(GError) too_large = NULL;
     g_assert_false(param_read(&any, "4294967295", NULL, &(Config){ 0 }, &too_large));
     g_assert_cmpstr(too_large->message, ==, "'4294967295' is out of range; use at most 4294967294");
+    static const Param open_ended = ROW(duration, PARAM_DURATION, "1 s", 1, 0x1p62, "2^62 ns are 146.1 years", NULL);
+    g_autoptr(GError) too_long = NULL;
+    g_assert_false(param_read(&open_ended, "2562047 h", NULL, &(Config){ 0 }, &too_long));
+    g_assert_cmpstr(too_long->message, ==, "'2562047 h' is out of range; use at most 146 years");
     static const struct { const char *key, *text; int error; const char *says; } rows[] = {
         { "count", "0", SIM_ERROR_RANGE, "'0' is out of range; use 1 to 255" },
         { "count", "256", SIM_ERROR_RANGE, "'256' is out of range; use 1 to 255" },
