@@ -105,6 +105,18 @@ static bool check_unit(Sheet *table, JsonObject *object, const LatencyFile *file
     return false;
 }
 
+/* A column that the user names can be a nested value. */
+static void unfold_chosen(Sheet *table, const LatencyFile *file)
+{
+    static const SheetColumn wanted[] = { { "from", "from", true, NULL },
+                                          { "to", "to", true, NULL },
+                                          { "value", "value", true, NULL } };
+    const char *const choices[] = { "from", file->from, "to", file->to, "value", file->value, NULL };
+    g_autofree char *source = table_source_text("matrix", "FILE", choices);
+    table_source_parse(&table->source, source);
+    sheet_unfold(table, wanted, G_N_ELEMENTS(wanted));
+}
+
 bool latency_read_table(Sheet *table, Text *text, const LatencyFile *file, bool *is_nested, GError **error)
 {
     g_autoptr(JsonNode) root = NULL;
@@ -120,6 +132,9 @@ bool latency_read_table(Sheet *table, Text *text, const LatencyFile *file, bool 
     g_autoptr(JsonNode) pairs = *is_nested ? pairs_of(rows, keys) : NULL;
     if (!sheet_read_json(table, text, pairs ? pairs : root, 2, error))
         return false;
+
+    if (latency_has_choice(file))
+        unfold_chosen(table, file);
 
     bool is_noted = check_unit(table, json_map(root), file);
     for (guint row = 0; *is_nested && !is_noted && row < json_array_get_length(rows); row++)

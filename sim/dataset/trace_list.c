@@ -851,6 +851,9 @@ static bool read_list(List *list)
     table_source_parse(&table->source, list->draft->source);
     if (!sheet_read(table, list->draft->text, COLUMNS, list->draft->error)) return false;
 
+    guint at[COLUMNS];
+    if (sheet_find_header(table, of_events, COLUMNS, at) != 0 && !has_times_of(table, of_periods))
+        sheet_unfold(table, of_sessions, COLUMNS);
     adopt_comment(table);
     list->of_sessions = session_columns(table);
     bool sessions = has_sessions(table);

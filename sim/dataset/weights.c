@@ -154,6 +154,7 @@ GArray *weights_load(const char *path, GError **error)
     if (!table_open(&table, path, error))
         return NULL;
 
+    sheet_unfold(&table, wanted, COLUMNS);
     guint skip = table.width == 1; /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error))
         return NULL;

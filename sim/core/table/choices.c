@@ -69,7 +69,7 @@ static bool check_title(const Sheet *table, const char *title, GError **error)
     for (guint row = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS) && !sheet_has_value(table, row); row++) {
         if (sheet_find_title(table, row, title) != SHEET_NONE)
             return true;
-        for (guint c = 0; c < sheet_count(table, row); c++)
+        for (guint c = 0; c < sheet_count(table, row) && (!row || !table->json); c++)
             g_ptr_array_add(titles, (char *)sheet_cell(table, row, c));
     }
 

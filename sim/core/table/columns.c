@@ -360,6 +360,7 @@ void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint count)
 
 bool sheet_assign_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
+    sheet_unfold(table, wanted, count);
     sheet_adopt_comment(table, wanted, count);
     if (!sheet_check_choices(table, wanted, count, error))
         return false;

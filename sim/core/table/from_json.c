@@ -18,17 +18,25 @@ enum { SIZE_BASE = 1 << 24, SIZE_RATIO = 20 }; /* limit of the table, compared w
 #define TITLES_KEYS "columns|labels|names|regions|cities|locations|nodes"
 #define ROWS_KEYS "data|matrix|values|latencies|latency|rtt|rows"
 
+JsonNode *json_mean(JsonNode *value)
+{
+    return json_member_among(json_map(value), "avg|mean|average|median|p50|p_50|latency|rtt|value");
+}
+
 char *json_cell_text(JsonNode *value)
 {
-    JsonNode *mean = json_member_among(json_map(value), "avg|mean|average|median|p50|p_50|latency|rtt|value");
+    JsonNode *mean = json_mean(value);
     return json_value_text(mean ? mean : value);
 }
 
 #define FIRST_LINE "sep=;\n"
 
-/* All members but `csv` are only for json_table_lines(). */
 typedef struct {
     GString *csv;
+    const TableSource *unfolds; /* if not NULL, nested values get columns, as these choices call them */
+    bool has_objects;           /* some cell is an object */
+
+    /* The other members are only for json_table_lines(). */
     GHashTable *value_lines;
     GArray *row_lines;
     const char *title;
@@ -63,6 +71,7 @@ static void add_cell(Output *out, const char *text, JsonNode *value)
     if (!text) {
         own = json_cell_text(value);
         text = own ? own : "";
+        out->has_objects |= json_map(value) != NULL;
     }
     if (out->row_lines)
         trace_cell(out, text, value);
@@ -95,6 +104,10 @@ static void add_list(Output *out, JsonArray *list)
 /* Appends rows that are objects.  `labels` is NULL, or has a label for each row. */
 static void add_objects(Output *out, const GList *rows, const GList *labels, gsize max_bytes)
 {
+    g_autolist(JsonNode) unfolded = out->unfolds ? json_unfold_rows(rows, out->unfolds) : NULL;
+    if (unfolded)
+        rows = unfolded;
+
     g_autoptr(GPtrArray) titles = g_ptr_array_new();
     g_autoptr(GHashTable) all = g_hash_table_new(g_str_hash, g_str_equal);
     for (const GList *row = rows; row; row = row->next) {
@@ -275,16 +288,21 @@ GArray *json_table_lines(const Text *text, const char *title)
     return root && add_table(&out, root, size_limit(&copy)) ? g_steal_pointer(&row_lines) : NULL;
 }
 
-bool sheet_from_json(Text *text, JsonNode *root, GError **error)
+bool sheet_from_json(Sheet *table, JsonNode *root, bool unfolds, GError **error)
 {
+    Text *text = table->text;
     g_autoptr(GString) out = g_string_new(FIRST_LINE);
     gsize max_bytes = size_limit(text);
-    if (!add_table(&(Output){ .csv = out }, root, max_bytes))
+    Output output = { .csv = out, .unfolds = unfolds ? &table->source : NULL };
+    if (!add_table(&output, root, max_bytes))
         return text_fault(text, SIM_ERROR_SYNTAX, error, "no table found in the JSON; write a list of objects");
     if (out->len > max_bytes)
         return text_fault(text, SIM_ERROR_RANGE, error,
                           "the objects in the JSON have too many different keys; write "
                           "a list of objects with the same keys");
+
+    if (output.has_objects && !table->document)
+        table->document = json_node_ref(root);
 
     g_free(text->data);
     text->size = out->len;

@@ -241,7 +241,28 @@ bool sheet_read_json(Sheet *table, Text *text, JsonNode *value, guint least, GEr
 {
     sheet_init(table, text);
     table->json = true;
-    return sheet_from_json(text, value, error) && find_table(table, least, error);
+    return sheet_from_json(table, value, false, error) && find_table(table, least, error);
+}
+
+static void read_document_again(Sheet *table, bool unfolds)
+{
+    if (!sheet_from_json(table, table->document, unfolds, NULL))
+        return;
+
+    g_array_set_size(table->cells, 0);
+    g_array_set_size(table->written, 0);
+    (void)find_table(table, 1, NULL); /* it accepts all that sheet_from_json() writes */
+}
+
+void sheet_unfold(Sheet *table, const SheetColumn *wanted, guint count)
+{
+    g_autofree guint *found = g_new(guint, count);
+    if (!table->document || table->titles || sheet_find_header(table, wanted, count, found) == 0)
+        return;
+
+    read_document_again(table, true);
+    if (sheet_find_header(table, wanted, count, found) != 0)
+        read_document_again(table, false);
 }
 
 bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
@@ -288,6 +309,7 @@ void sheet_clear(Sheet *table)
         g_array_unref(table->written);
         g_array_unref(table->kept);
     }
+    g_clear_pointer(&table->document, json_node_unref);
     g_free(table->notations);
     g_strfreev(table->titles);
     text_clear(&table->own);

@@ -47,6 +47,7 @@ typedef struct {
     bool json;               /* the file is JSON or YAML */
     /* The other members are private. */
     Text own;
+    struct _JsonNode *document;       /* for sheet_unfold(); NULL unless some row has a nested object */
     GArray *cells;                    /* array of guint32: the position of each cell in text->data */
     GArray *written, *kept;           /* arrays of SheetRow: all rows of the file, and those of the table */
     guint top, left;                  /* the first row in `kept` and the first column that belong to the table */
@@ -152,6 +153,10 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
 /* Returns the first row near the top that has a title for each column that is not optional, and sets `found`.  Returns
  * SHEET_NONE if there is none. */
 guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found);
+
+/* Gives the values in the nested objects of JSON or YAML columns of their own, unless the table has the wanted titles
+ * without them, or still lacks them afterwards.  Call it before the header is taken.  sheet_columns() includes this. */
+void sheet_unfold(Sheet *table, const SheetColumn *wanted, guint count);
 
 /* Makes this row the header.  Removes the rows above it, a row of units below it, and its repetitions.  Adds the title
  * "" if the header leaves out the column of row names, as R does, and then returns 1: the columns have moved. */

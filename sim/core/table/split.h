@@ -8,8 +8,14 @@
 /* Finds the separator, and fills table->cells and table->written. */
 bool sheet_split(Sheet *table, guint least, GError **error);
 
-/* Replaces the text by the table in `root`, as CSV. */
-bool sheet_from_json(Text *text, JsonNode *root, GError **error);
+/* Replaces the text of the table by the table in `root`, as CSV.  With `unfolds`, nested values get columns. */
+bool sheet_from_json(Sheet *table, JsonNode *root, bool unfolds, GError **error);
+
+/* Of an object with statistics, returns the mean; else NULL. */
+JsonNode *json_mean(JsonNode *value);
+
+/* Returns a copy of each row, with members for its nested values in place of their objects.  Free the list and them. */
+GList *json_unfold_rows(const GList *rows, const TableSource *choices);
 
 /* True if the rows below the header in `row` begin with a name that has no title. */
 bool sheet_has_row_names(const Sheet *table, guint row);
