@@ -5,11 +5,10 @@
 #include <gsl/gsl_randist.h>
 #include <math.h>
 
-#include "core/compare.h"
+#include "core/empirical_law.h"
 #include "core/error.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
-#include "core/table/sheet.h"
 
 #define MOST 0x1p62         /* upper limit of a random value: 146 years in ns, or 4.6 exabytes */
 
@@ -26,82 +25,9 @@ const ValueForm distribution_forms[] = {
     { "gamma", "gamma(MEAN, SHAPE)", "gamma distribution" },
     { "empirical", "empirical(FILE)",
       "random values from a column of a table; `value = COLUMN` and `unit = ms` after FILE select the column and "
-      "unit" },
+      "unit.  In `latency`, 0 is a failed measurement, unless you add `zero = keep`" },
     { NULL, NULL, NULL },
 };
-
-#define TIME_TITLES "value|latency|delay|rtt|ping|duration|session|downtime|interval"
-
-/* True if the title is about a time, unlike "avg_load" and "ping_id". */
-static bool means_time(const char *title)
-{
-    g_autofree char *words = title_words(title);
-    if (title_unit(title, UNIT_TIME) || title_match(title, "avg|mean|average") > TITLE_PART) return true;
-    return title_match(title, TIME_TITLES "|time") &&
-           !g_regex_match_simple("\\|(id|no|nr|number|seq|index|size)\\|$", words, G_REGEX_RAW, 0);
-}
-
-static int rank_time(const char *title)
-{
-    int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
-    if (title_match(title, TIME_TITLES) > TITLE_PART) return named;
-    if (latency >= TITLE_LATENCY) return means_time(title) ? TITLE_PART + 500 + latency : latency;
-    return named > TITLE_PART ? named - 500 : named;
-}
-
-static int rank_size(const char *title) { return title_match(title, "value|size|bytes|length"); }
-
-static int rank_bandwidth(const char *title)
-{
-    return title_match(title, "value|bandwidth|rate|speed|throughput|upload|download");
-}
-
-static int rank_rate(const char *title) { return title_match(title, "value|rate"); }
-static int rank_share(const char *title) { return title_match(title, "value|share"); }
-
-static int rank_number(const char *title)
-{
-    return title_match(title, "value") > TITLE_PART ? TITLE_WHOLE + 1 : title_rank_weight(title);
-}
-
-/* `text` is the whole call, with the choices of the user. */
-static bool empirical_read(const char *text, Unit unit, const char *directory, Distribution *out, GError **error)
-{
-    static int (*const ranks[])(const char *title) = {
-        [UNIT_TIME] = rank_time, [UNIT_SIZE] = rank_size, [UNIT_BANDWIDTH] = rank_bandwidth, [UNIT_RATE] = rank_rate,
-        [UNIT_SHARE] = rank_share, [UNIT_NONE] = rank_number,
-    };
-    const SheetColumn wanted = { "values", "value", false, ranks[unit] };
-    g_auto(Sheet) table = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE };
-    g_autofree char *path = table_source_typed(text, directory);
-    g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
-    guint column, missing = 0, negative = 0;
-    if (!sheet_open(&table, path, 1, error) || !sheet_columns(&table, &wanted, 1, &column, error)) return false;
-    if (!table.titles && table.width > 1 && !table_source_value(&table.source, "value"))
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns; write one value per line, or add a header "
-                           "in which one column is called 'value'", table.width);
-    for (guint row = 0; row < table.rows; row++) {
-        double value;
-        if (!sheet_check_row(&table, row, 0, error)) return false;
-        const char *cell = sheet_cell(&table, row, column);
-        if (cell_is_missing(cell)) missing++;
-        else if (unit == UNIT_TIME && cell_is_quantity(cell) && g_ascii_strtod(cell, NULL) < 0) negative++;
-        else if (!sheet_quantity(&table, row, column, unit, &value, error)) return false;
-        else g_array_append_val(values, value);
-    }
-    if (!values->len)
-        return text_fault(table.text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
-    if (missing) sheet_note(&table, "%u missing value%s left out", missing, missing == 1 ? "" : "s");
-    if (negative) sheet_note(&table, "%u negative value%s left out", negative, negative == 1 ? "" : "s");
-    if (unit == UNIT_TIME && table.titles && column < table.width && title_is_round_trip(table.titles[column]))
-        sheet_note(&table, "the round-trip times in '%s' are used as they are; for one-way latencies, halve them in "
-                   "the file", table.titles[column]);
-    sheet_tell(&table);
-    g_array_sort(values, compare_doubles);
-    *out = (Distribution){ .kind = LAW_EMPIRICAL, .count = values->len };
-    out->values = (double *)g_array_free(g_steal_pointer(&values), FALSE);
-    return true;
-}
 
 /* Reads the second argument.  It has a unit for uniform and normal; otherwise it is a positive number. */
 static bool second_read(const char *text, Unit unit, Distribution *law, GError **error)
@@ -134,7 +60,7 @@ bool distribution_parse(const char *text, Unit unit, const char *directory, Dist
     const ValueForm *form = find_named(distribution_forms, sizeof *form, "distribution", name, error);
     if (!form) return false;
     law.kind = LAW_CONSTANT + (form - distribution_forms);
-    if (law.kind == LAW_EMPIRICAL) return empirical_read(text, unit, directory, out, error);
+    if (law.kind == LAW_EMPIRICAL) return empirical_law_read(text, unit, directory, out, error);
     g_auto(GStrv) args = parse_list(inner);
     if (g_strv_length(args) != (law.kind == LAW_CONSTANT || law.kind == LAW_EXPONENTIAL ? 1u : 2u))
         return error_set(error, SIM_ERROR_SYNTAX, "wrong arguments in '%s'; write %s", text, form->form);

@@ -7,6 +7,7 @@
 #include "core/phrase.h"
 #include "core/spelling.h"
 #include "core/warning.h"
+#include "core/table/probes.h"
 #include "dataset/weights.h"
 #include "graph/detours.h"
 #include "network/network.h"
@@ -76,7 +77,7 @@ static bool convert(Config *config, const Latencies *l, double factor)
     }
     g_autofree char *name = g_path_get_basename(config->path);
     config->notes = g_strdup_printf("%s: %s", name, l->notes->str);
-    if (l->zeros) file_note(config->path, "a 0 is read as missing; if it means no delay, add zero = keep", "");
+    if (l->zeros) file_note(config->path, "a 0 is read as missing; " PROBE_KEEP_ZEROS, "");
     return true;
 }
 

@@ -8,6 +8,7 @@
 #include "core/facts.h"
 #include "core/file.h"
 #include "core/name_list.h"
+#include "core/table/probes.h"
 #include "core/table/sheet.h"
 #include "dataset/pair_ends.h"
 #include "network/node_files.h"
@@ -24,6 +25,8 @@ static bool read_latency(Sheet *table, guint row, guint column, SimTime *out, GE
 {
     double ns;
     if (!sheet_quantity(table, row, column, UNIT_TIME, &ns, error)) return false;
+    if (probe_outcome(sheet_cell(table, row, column)) == PROBE_ZERO)
+        sheet_note(table, "a latency of 0 is kept; if 0 marks a failed measurement, remove its line");
     if (ns >= 0x1p63)
         return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use at most 292 years",
                            sheet_cell(table, row, column));

@@ -59,6 +59,14 @@ bool sheet_has_numbers(const Sheet *table, guint first, guint column)
     return false;
 }
 
+guint sheet_last_numbers(const Sheet *table)
+{
+    for (guint column = MIN(table->width, MAX_COLUMNS); column-- > 0;)
+        if (sheet_has_numbers(table, 0, column))
+            return column;
+    return SHEET_NONE;
+}
+
 /* Checks that the user's choice is a column number, or a title in a row above the data. */
 static bool check_title(const Sheet *table, const char *title, GError **error)
 {
@@ -87,6 +95,8 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
         g_ptr_array_add(keys, sheet_key(&wanted[i]));
     if (table->takes_unit)
         g_ptr_array_add(keys, g_strdup("unit"));
+    if (table->has_probes)
+        g_ptr_array_add(keys, g_strdup("zero"));
     g_ptr_array_add(keys, NULL);
     if (!table_source_check(source, (const char *const *)keys->pdata, error))
         return false;

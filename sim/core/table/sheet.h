@@ -39,6 +39,7 @@ typedef struct {
     bool guessed_column;     /* sheet_columns() gave one of several roles a column with an unknown title */
     TableSource source;      /* set by sheet_open(): what the user has chosen */
     bool takes_unit;         /* set it before sheet_columns() if the user may choose the unit of bare numbers */
+    bool has_probes;         /* the same if the values are measured latencies: the user may choose `zero` (probes.h) */
     bool has_texts;          /* set it before sheet_open() if a single column can have texts as its data */
     bool is_matrix;          /* set it before reading numbers if all columns have the same kind of value */
     bool has_decimal_points; /* a program wrote the numbers, so 1.200 is less than 2 */
@@ -183,6 +184,9 @@ guint sheet_find_title(const Sheet *table, guint row, const char *title);
 
 /* True if the column has a number in one of the rows that begin with `first`. */
 bool sheet_has_numbers(const Sheet *table, guint first, guint column);
+
+/* Returns the last column that has numbers, or SHEET_NONE. */
+guint sheet_last_numbers(const Sheet *table);
 
 /* Returns how to write a choice, such as "table(FILE, weight = stake)".  Free it. */
 char *sheet_choice_hint(const Sheet *table, const char *key, const char *value);

@@ -290,7 +290,8 @@ Topology *draft_finish(Draft *draft)
         bool is_latency = title_rank_latency(from->name) > 0 &&
                           (title_says(from->name, "latency|delay|rtt|ping") || title_unit(from->name, UNIT_TIME));
         LinkColumn *column = make_column(draft, from, count, places, listed, is_latency);
-        if (is_latency || (topology->found.parallel && title_says(from->name, "value|time|duration|avg|mean")))
+        if (is_latency || title_rank_latency(from->name) >= TITLE_LATENCY ||
+            (topology->found.parallel && title_says(from->name, "value|time|duration|avg|mean")))
             note_zeros(draft, from, column, places);
         /* The first column with texts owns the texts of all columns. */
         if (column->texts) column->owner = g_steal_pointer(&draft->strings);

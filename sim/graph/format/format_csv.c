@@ -6,6 +6,7 @@
 
 #include "core/spelling.h"
 #include "core/table/json.h"
+#include "core/table/probes.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
 #include "graph/format/peer_lists.h"
@@ -258,12 +259,14 @@ static bool add_numbers(Reader *reader, guint column, bool *done)
     g_autoptr(GArray) values = g_array_sized_new(FALSE, FALSE, sizeof(double), table->rows);
     g_autoptr(GError) reason = NULL;
     bool some = false;
+    bool (*is_missing)(const char *cell) =
+        title_rank_latency(table->titles[column]) >= TITLE_LATENCY ? latency_is_missing : cell_is_missing;
     g_array_set_size(values, table->rows);
     for (guint row = 0; row < table->rows; row++) {
         double *value = &g_array_index(values, double, row);
         const char *rest = "";
         if (!sheet_numeral(table, row, column, value, &rest, reason ? NULL : &reason)) continue;
-        if (isnan(*value) ? !cell_is_missing(sheet_cell(table, row, column)) : *rest != '\0') return true;
+        if (isnan(*value) ? !is_missing(sheet_cell(table, row, column)) : *rest != '\0') return true;
         some = some || !isnan(*value);
     }
     if (reason) return g_propagate_error(reader->draft->error, g_steal_pointer(&reason)), false;

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""All readers of measured latencies know the same marks of a failed probe, and none uses a 0 in silence."""
+from by_hand import expect, scenario
+from lab import banyan, check, end, says, write
+
+# Each of the 190 pairs draws its latency, so a 0 among three values would shorten nearly every path.
+EMPIRICAL = "[overlay] kind = complete; nodes = 20; [network] latency = empirical(pings.csv, unit = ms{})"
+PAIR = "[overlay] nodes = 2; [network] placement = in-order; latency = "
+LINK = "[overlay] kind = file; path = pairs.csv; [network] latency = link({}, ms)"
+
+for mark in "0", "0.0", "0 ms", "-1", "−1", "NaN", "", "timeout", "*", "inf":
+    write("pings.csv", f"host,delay\na,30\nb,{mark}\nc,30\n")
+    expect(f"empirical leaves out '{mark}'", EMPIRICAL.format(""), latency_mean_ms=30)
+    write("pairs.csv", f"from,to,delay\na,b,{mark}\nb,a,30\n")
+    expect(f"matrix leaves out '{mark}'", PAIR + "matrix(pairs.csv, ms, one-way)", latency_mean_ms=30)
+    write("pairs.csv", f"from,to,delay\na,b,{mark}\na,b,30\n".replace("30", "30 ms" if "ms" in mark else "30"))
+    expect(f"link leaves out '{mark}'", LINK.format("delay"), latency_mean_ms=30)
+
+write("pings.csv", "host,delay\na,30\nb,0\nc,30\n")
+says(0, "1 value of 0 left out", "a note counts the zeros", "check", scenario(EMPIRICAL.format("")))
+says(0, "zero = keep", "and says how to keep them", "check", "s.ini")
+expect("which lets a flood reach all nodes without delay", EMPIRICAL.format(", zero = keep"), latency_max_ms=0)
+says(2, "use missing or keep", "another word is refused", "check", scenario(EMPIRICAL.format(", zero = yes")))
+says(0, "2 values from 30 to 30 ms", "topology shows the values of a scenario", "topology",
+     write("one.csv", "delay_ms\n30\n0\n30\n"))
+
+write("pings.csv", "host,delay\na,0\nb,0\n")
+expect("a column of zeros is used", EMPIRICAL.format(""), latency_max_ms=0, delivery_ratio=1)
+expect("so is a 0 in the scenario", "[network] latency = 0 ms", latency_max_ms=0, delivery_ratio=1)
+
+write("pairs.csv", "from,to,avg\na,b,0\nb,c,30\n")
+expect("a link keeps its only value", LINK.format("avg"), latency_mean_ms=15)
+says(0, "1 value of 0 kept", "with a note", "check", "s.ini")
+write("slow.csv", "from,to,latency_ms\n0,1,0\n")
+expect("so does an override", "[network] overrides = slow.csv", latency_mean_ms=5)
+says(0, "0 is kept", "with a note", "check", "s.ini")
+
+write("gaps.csv", "interval_ms\n0\n20\n")
+done = banyan("check", scenario("[network] jitter = empirical(gaps.csv)"))
+check(done.returncode == 0 and "left out" not in done.stdout + done.stderr, "other times can be 0", done)
+end()
