@@ -47,8 +47,11 @@ Estimate goal_observed(const Expect *goal, GoalRuns *runs);
 /* Returns "Not proven: 18 runs support …", for a judgement with `runs_needed`.  Free it. */
 char *goal_unproven_text(const GoalJudgement *judgement);
 
-/* Returns the note for a goal that only a lower bound meets.  Free it. */
+/* For a goal that only a lower bound meets: the note, and "Not proven: …".  Free them. */
 char *goal_bound_note(const Expect *goal);
+char *goal_bound_text(const Expect *goal);
+
+#define GOAL_BOUND_LEGEND "A goal is \"not proven\" if only a lower bound meets it."
 
 /* Returns the note that a search by the interruption favours slow settings; NULL if there is a deadline, or if neither
  * a goal (Expect *) nor the cost is the interruption.  Free it. */

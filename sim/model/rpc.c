@@ -277,7 +277,10 @@ METRIC_TEXTS(metrics,
     { "rpc_copies_filtered", METRIC_FILE_NAME, "copies-not-executed" },
     { "rpc_utilisation", METRIC_FILE_NAME, "utilisation-of-the-server" })
 
-METRIC_TEXTS(metrics, { "rpc_latency_p99_ms", METRIC_TAIL, TAIL_P99 })
+METRIC_TEXTS(metrics, { "rpc_latency_p99_ms", METRIC_TAIL, TAIL_P99 },
+             { "rpc_latency_p50_ms", METRIC_PERCENTILE, "50" }, { "rpc_latency_p95_ms", METRIC_PERCENTILE, "95" },
+             { "rpc_latency_p99_ms", METRIC_PERCENTILE, "99" },
+             { "rpc_latency_p50_ms rpc_latency_p95_ms rpc_latency_p99_ms", METRIC_TIMES_OF, "completed_ratio" })
 METRIC_TEXTS(metrics, { "rpc_success_ratio", METRIC_MISSES, "unsuccessful calls" })
 
 METRIC_CASES(metrics,

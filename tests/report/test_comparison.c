@@ -22,19 +22,18 @@ enum { LATENCY, EQUAL, SHIFTED };
 /* The finding of the variant that is not the baseline. */
 static Finding finding_at(const Samples *samples, guint against, guint metric, guint point)
 {
-    g_autofree Finding *findings = comparison_findings(samples, against, metric);
+    g_autofree Finding *findings = decided_findings(samples, (Baseline){ .variant = against }, metric);
     return findings[!against * samples->points->len + point];
 }
 
 static Winner winner_at(const Samples *samples, guint against, guint metric, guint point)
 {
-    Finding finding = finding_at(samples, against, metric, point);
-    return finding_winner(&finding);
+    return finding_at(samples, against, metric, point).decision.winner;
 }
 
 static GArray *crossovers_of(const Samples *samples, guint metric)
 {
-    g_autofree Finding *findings = comparison_findings(samples, 0, metric);
+    g_autofree Finding *findings = decided_findings(samples, (Baseline){ 0 }, metric);
     return crossover_find(samples, &findings[samples->points->len]);
 }
 
@@ -70,8 +69,8 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     for (guint point = 0; point < 2; point++) {
         Finding finding = finding_at(samples, 0, LATENCY, point);
         g_assert_cmpfloat_with_epsilon(finding.p, 0.0770, 1e-4);
-        g_assert_cmpint(finding_winner(&finding), ==, WINNER_UNCLEAR);
-        g_assert_cmpint(finding_may_be_chance(&finding), ==, point == 0);
+        g_assert_cmpint(finding.decision.winner, ==, WINNER_UNCLEAR);
+        g_assert_cmpint(finding_excludes_zero(&finding), ==, point == 0);
     }
 }
 

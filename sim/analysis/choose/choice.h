@@ -8,7 +8,7 @@
 #include "analysis/choose/limit.h"
 #include "analysis/choose/search.h"
 #include "report/document/document.h"
-#include "report/judge/cell.h"
+#include "report/judge/flaw.h"
 
 #define CHOICE_COST "bytes_per_byte"
 #define CHOICE_LATENCY "latency_p99_ms"
@@ -73,7 +73,7 @@ const char *choice_settled_remark(const Choice *choice);
 
 /* ---- evidence.c ---- */
 
-/* Sets Standing.samples, and whether the interval of the interruption leaves a goal unproven. */
+/* Sets Standing.samples, and whether a lower bound or the interval of the interruption leaves a goal unproven. */
 bool standing_summarize(const Choice *choice, Standing *standing, GError **error);
 
 /* ---- chosen.c ---- */

@@ -3,6 +3,7 @@
 #include "analysis/choose/choice.h"
 #include "analysis/trial_samples.h"
 #include "report/judge/expectation.h"
+#include "report/judge/result_warnings.h"
 #include "report/stored/final_losses.h"
 
 /* `measured` is an array of MeasuredRun *.  Leaves *samples unchanged if no run has a result. */
@@ -49,12 +50,15 @@ bool standing_summarize(const Choice *choice, Standing *standing, GError **error
         return false;
 
     standing->possible_interruption = 0;
+    standing->bound_goal = NULL;
     if (standing->verdict != VERDICT_MEETS)
         return true;
 
     const GPtrArray *goals = choice->question->base->expects;
     for (guint i = 0; i < goals->len; i++) {
         const Expect *goal = goals->pdata[i];
+        if (standing->samples && expectation_rests_on_bound(goal, standing->samples, 0, 0))
+            standing->bound_goal = goal;
         if (is_interruption(goal->metric) && !goal_is_exact(goal) && !check_interruption(choice, standing, goal, error))
             return false;
     }

@@ -33,6 +33,8 @@ typedef struct {
     bool too_few_runs;      /* it meets the goals, but a rare failure could turn this */
     GoalJudgement unproven; /* then the result of goals_unproven() */
 
+    const Expect *bound_goal; /* an upper limit that only a lower bound meets; else NULL */
+
     /* The upper end of the interval of the interruption, in ms, if only that misses a goal; else 0. */
     double possible_interruption;
 

@@ -89,6 +89,10 @@ static void add_headline(GString *text, const Choice *choice)
         g_autofree char *doubt = goal_unproven_text(&choice->standings->unproven);
         g_string_append_printf(text, "  %s", doubt);
     }
+    if (choice->standings->bound_goal) {
+        g_autofree char *doubt = goal_bound_text(choice->standings->bound_goal);
+        g_string_append_printf(text, "  %s", doubt);
+    }
     if (choice->standings->possible_interruption > 0)
         add_possible_interruption(text, choice->standings->possible_interruption);
 }
@@ -144,7 +148,7 @@ static void add_heading(Table *table, const Choice *choice, const char *metric, 
 
 static const char *verdict_text(const Standing *standing)
 {
-    if (standing->too_few_runs)
+    if (standing->too_few_runs || standing->bound_goal)
         return "not proven";
     if (standing->verdict != VERDICT_MISSES)
         return standing->verdict == VERDICT_MEETS ? "meets" : "overloaded";
@@ -217,6 +221,8 @@ static void explain_verdict(Document *document, const Choice *choice, const Stan
     if (standing->too_few_runs)
         document_note(document, "",
                       "\"Not proven\" means that the runs met the goal, but are too few to rule out a rare miss.");
+    else if (standing->bound_goal)
+        document_note(document, "", GOAL_BOUND_LEGEND);
     else if (standing->verdict == VERDICT_MEETS)
         document_note(document, "",
                       "\"Meets\" means that the setting met the goal again in %u runs with new random seeds.",
@@ -356,10 +362,12 @@ static void add_standing(JsonBuilder *json, const Choice *choice, const Standing
     }
     if (standing->unproven.runs_needed > 0)
         add_member(json, "runs_needed", standing->unproven.runs_needed);
-    if (cell_is_open_cost(standing_cell(standing, choice->metric), choice->metric)) {
+    if (cell_flaw(standing_cell(standing, choice->metric), choice->metric, FOR_COST) != FLAW_NONE) {
         json_add(json, "cost_is_bound:");
         json_builder_add_boolean_value(json, true);
     }
+    if (standing->bound_goal)
+        json_add(json, "goal_with_bound: %s", standing->bound_goal->name);
     json_add(json, "}");
 }
 

@@ -8,11 +8,10 @@
 #include "core/declared.h"
 #include "core/error.h"
 #include "experiment/numbering.h"
-#include "report/judge/cell.h"
+#include "report/judge/flaw.h"
 #include "report/judge/overload.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
-#include "report/judge/winner.h"
 #include "report/stored/absence.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
@@ -217,10 +216,10 @@ static void judge_cost(const Tuning *tuning, Candidate *setting)
         return;
 
     Expect cost = { .metric = (char *)tuning->metric, .pooled = measure_is_pooled(tuning->metric) };
-    JudgedCell cell = cell_judge(tuning->samples, v, p, tuning->metric);
+    JudgedCell cell = cell_beside_goal(tuning->samples, v, p, tuning->metric);
     setting->cost = estimate_of(tuning, setting, &cost, SAMPLES_CONFIDENCE);
     setting->cost.cut = cell.estimate.cut;
-    setting->cost_is_bound = cell_is_open_cost(cell, tuning->metric);
+    setting->cost_is_bound = cell_flaw(cell, tuning->metric, FOR_COST) != FLAW_NONE;
 }
 
 /* True if a goal allows overloaded or overflowing nodes. */
@@ -273,7 +272,7 @@ static bool lacks_crashes(const Tuning *tuning, const Candidate *setting)
            validity_lacks_crashes(tuning->samples, v, p);
 }
 
-static const char *absence_of(const Tuning *tuning, const Candidate *setting)
+static const char *absence_of_goal(const Tuning *tuning, const Candidate *setting)
 {
     guint v, p;
     if (!tuning_find_row(tuning, setting, &v, &p) || !setting->goal || setting->value.count)
@@ -295,11 +294,12 @@ static bool limits_lower_bound(const Tuning *tuning, const Candidate *setting, c
 static bool is_lower_bound(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
     guint v, p;
-    if (!tuning_find_row(tuning, setting, &v, &p) || !cell_judge(tuning->samples, v, p, goal->metric).estimate.cut)
+    if (!tuning_find_row(tuning, setting, &v, &p) ||
+        !cell_beside_goal(tuning->samples, v, p, goal->metric).estimate.cut)
         return false;
 
     int against = goal->against ? samples_find(tuning->samples->variants, goal->against) : -1;
-    return against < 0 || !samples_named(tuning->samples, (guint)against, p, goal->metric).cut;
+    return against < 0 || !cell_beside_goal(tuning->samples, (guint)against, p, goal->metric).estimate.cut;
 }
 
 static void judge(const Tuner *tuner, Candidate *setting)
@@ -334,12 +334,18 @@ static void judge(const Tuner *tuner, Candidate *setting)
     judge_load(tuner->tuning, setting);
 
     setting->few_crashes = lacks_crashes(tuner->tuning, setting);
+    if (setting->state == CANDIDATE_MEETS && setting->cut_goal) {
+        setting->state = CANDIDATE_UNPROVEN;
+        setting->goal = setting->cut_goal;
+        setting->cases = (Estimate){ 0 };
+    }
+
     if (setting->endless)
         setting->value = (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     else if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal, SAMPLES_CONFIDENCE);
     setting->value.cut = setting->goal && is_lower_bound(tuner->tuning, setting, setting->goal);
-    setting->absence = absence_of(tuner->tuning, setting);
+    setting->absence = absence_of_goal(tuner->tuning, setting);
 }
 
 /* ---- spending runs ---- */

@@ -21,7 +21,7 @@ typedef enum {
     CANDIDATE_CLOSE,        /* too close to a goal to decide within replications-max */
     CANDIDATE_WITHOUT_GOAL, /* no [expect] section applies to it */
     CANDIDATE_OVERLOADED,   /* it cannot win because of an overload that no goal allows */
-    CANDIDATE_UNPROVEN,     /* its means meet the goals, but replications-max runs cannot prove a delivery ratio */
+    CANDIDATE_UNPROVEN,     /* its means meet the goals, but one is a lower bound, or a ratio needs more runs */
 } CandidateState;
 
 typedef struct {
@@ -31,7 +31,7 @@ typedef struct {
     uint32_t unseen;         /* the replications from this one on confirm it; 0: it is not being confirmed */
     Estimate cost;           /* as `run` shows it: a cost per delivery is pooled */
     Estimate mean_cost;      /* the mean over the runs */
-    bool cost_is_bound;      /* see cell_is_open_cost() */
+    bool cost_is_bound;      /* it has a flaw FOR_COST */
     const Expect *goal;      /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;          /* its value for that goal, in all its runs */
     Estimate cases;          /* the share of the cases that the metric of `goal` counts, if that is what decides;

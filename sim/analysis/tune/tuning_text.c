@@ -6,7 +6,7 @@
 #include "analysis/cells.h"
 #include "core/metric_text.h"
 #include "experiment/store.h"
-#include "report/judge/cell.h"
+#include "report/judge/flaw.h"
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
@@ -95,12 +95,24 @@ static void add_open_cost(GString *text, const Tuning *tuning)
     g_string_append_printf(text, "  The winner is not proven, because the cost of %s is only a lower bound.", name);
 }
 
+/* True if a setting is not proven, and more runs would not help. */
+static bool rests_on_bound(const Candidate *setting)
+{
+    return setting->state == CANDIDATE_UNPROVEN && setting->judgement.verdict == GOAL_MET;
+}
+
 static void add_unproven(GString *text, const Tuning *tuning)
 {
     const Candidate *unproven = tuning->unproven;
     if (unproven != tuning->best) {
         g_autofree char *name = name_of(tuning, unproven);
         g_string_append_printf(text, "  %s is cheaper, and its mean is good enough.", name);
+    }
+
+    if (rests_on_bound(unproven)) {
+        g_autofree char *doubt = goal_bound_text(unproven->cut_goal);
+        g_string_append_printf(text, "  %s", doubt);
+        return;
     }
 
     g_autofree char *doubt = goal_unproven_text(&unproven->judgement);
@@ -204,7 +216,7 @@ static void add_cell(Table *table, const Tuning *tuning, const Candidate *settin
     guint variant, point;
     guint marks = 0;
     if (tuning_find_row(tuning, setting, &variant, &point))
-        marks = cell_judge(tuning->samples, variant, point, metric).marks;
+        marks = cell_beside_goal(tuning->samples, variant, point, metric).marks;
 
     cell->mark = summary_symbols(marks & MARKS_AFTER_NUMBER);
     table_add_value(table, cell, false);
@@ -294,7 +306,9 @@ static void explain_row(Document *document, const Candidate *setting)
             "An \"undecided\" setting has too few runs for a verdict. It got no more, because it costs too much to win.");
     if (setting->state == CANDIDATE_MISSES && !setting->endless && !setting->cases.count)
         document_note(document, "", "\"Misses\" means that the setting does not meet a goal.");
-    if (setting->state == CANDIDATE_UNPROVEN)
+    if (rests_on_bound(setting))
+        document_note(document, "", GOAL_BOUND_LEGEND);
+    else if (setting->state == CANDIDATE_UNPROVEN)
         document_note(document, "",
                       "\"Not proven\" means that the mean meets the goal, but the runs are too few to rule "
                       "out a rare miss.");
@@ -492,7 +506,7 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
         }
         if (setting->state == CANDIDATE_UNPROVEN) {
             json_add(json, "runs_needed:");
-            json_add_number(json, setting->judgement.runs_needed);
+            json_add_number(json, rests_on_bound(setting) ? NAN : setting->judgement.runs_needed);
         }
         if (setting->few_crashes) {
             json_add(json, "too_few_crashes:");

@@ -70,7 +70,7 @@ static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Fin
     row->words = rows_keep(rows, g_strdup(text.value));
     row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
 
-    if (finding_is_provisional(rows->samples, finding)) {
+    if (finding->decision.is_provisional) {
         row->words = rows_keep(rows, g_strconcat(text.value, " " WINNER_SO_FAR, NULL));
         plot_sheet_remark(rows->sheet, "So far: " WINNER_SO_FAR_MEANING);
     }
@@ -78,24 +78,12 @@ static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Fin
 
 static const char *verdict_words(Rows *rows, const Finding *finding)
 {
-    Winner winner = finding_winner(finding);
+    Winner winner = finding->decision.winner;
     if (winner == WINNER_UNCLEAR)
         return "unclear";
 
     RowId row = winner == WINNER_BASE ? finding->rows.base : finding->rows.other;
     return rows_keep(rows, g_strconcat(samples_label(rows->samples, row.variant), " better", NULL));
-}
-
-static const char *why_not_comparable(Obstacle obstacle)
-{
-    if (obstacle == OBSTACLE_CATCH_UP)
-        return OBSTACLE_CATCH_UP_REASON;
-    if (obstacle == OBSTACLE_LENIENT)
-        return "the smaller interruption may come only from a more generous limit of lateness";
-    if (obstacle == OBSTACLE_SHORTER_STREAM)
-        return OBSTACLE_SHORTER_STREAM_REASON;
-    return obstacle == OBSTACLE_STAR ? "one of the two values leaves out some cases"
-                                     : "the variant with the higher rate completes less";
 }
 
 /* Returns the words in place of a difference, and explains them. */
@@ -112,7 +100,7 @@ static const char *explain_obstacle(Rows *rows, const Finding *finding, Obstacle
         return CELL_UNFINISHED;
     }
 
-    const char *reason = why_not_comparable(obstacle);
+    const char *reason = obstacle_reason(obstacle);
     plot_sheet_caveat(rows->sheet, "\"Not comparable\" means that %s.", reason);
     plot_sheet_remark(rows->sheet, "Not comparable: %s.", reason);
     return "not comparable";
@@ -133,7 +121,7 @@ static Finding *findings_of_cells(const Rows *rows)
 
         if (metric != tested) {
             g_free(findings);
-            findings = comparison_findings(samples, rows->roles->first, (guint)metric);
+            findings = decided_findings(samples, (Baseline){ .variant = rows->roles->first }, (guint)metric);
             tested = metric;
         }
         of_cells[i] = findings[cell->variant * samples->points->len + cell->point];
@@ -151,7 +139,7 @@ static bool add_rows(Rows *rows, RunCount *pairs)
             continue;
 
         FrameRow row = rows_start(rows, i);
-        Obstacle obstacle = finding_obstacle(rows->samples, &findings[i]);
+        Obstacle obstacle = findings[i].decision.obstacle;
         if (obstacle != OBSTACLE_NONE) {
             row.value = row.low = row.high = NAN;
             row.words = explain_obstacle(rows, &findings[i], obstacle);
@@ -163,12 +151,12 @@ static bool add_rows(Rows *rows, RunCount *pairs)
         row.value = mean.value;
         row.low = mean.low;
         row.high = mean.high;
-        row.hollow = finding_kind(&findings[i]) != FINDING_DIFFERENT;
+        row.hollow = !decision_is_certain(findings[i].decision);
         set_texts(rows, &row, plot_cell(rows->roles, i), &findings[i]);
         rows_add(rows, row);
 
         run_count_include(pairs, (guint)mean.count);
-        doubtful |= finding_may_be_chance(&findings[i]);
+        doubtful |= row.hollow && finding_excludes_zero(&findings[i]);
     }
     return doubtful;
 }
@@ -220,7 +208,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (pairs.most > 1)
         explain_significance(rows.sheet, tests, rows.interval);
     if (doubtful)
-        plot_sheet_explain(rows.sheet, FINDING_CHANCE_LEGEND);
+        plot_sheet_explain(rows.sheet, "Among so many comparisons, an interval can exclude 0 by chance.");
 
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? AXIS_MARGIN * (most - least) : 1;

@@ -4,13 +4,15 @@
  * A row is a variant at a sweep point, and a cell is one of its metrics.  A mark is a condition that a footnote
  * explains.  Some have a symbol, and each symbol has one meaning; the footnotes of the others name their variants. */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/stored/row_pair.h"
 
 #define CELL_UNFINISHED "unfinished" /* stands in place of a difference with MARK_NO_DIFFERENCE */
 
 /* These stand in place of an interruption. */
 #define CELL_NOT_MID_STREAM "not mid-stream"
 #define CELL_UNDEFINED "undefined"
+
+#define CELL_NONE_IN_TIME "none in time" /* stands in place of "no delivery" if there is a deadline */
 
 /* Conditions that qualify a cell or a row, in the order of their footnotes.  A set has the bit 1 << mark for each. */
 typedef enum {
@@ -26,6 +28,7 @@ typedef enum {
     MARK_GROWING,
     MARK_ROUNDS_LEFT,
     MARK_BACKLOG,
+    MARK_QUEUEING,
     MARK_ENDLESS,
     MARK_OVERLOADED,
     MARK_BRIEF_OVERLOAD,
@@ -42,8 +45,10 @@ typedef enum {
 enum {
     MARKS_PARTIAL = 1U << MARK_DELIVERED_ONLY | 1U << MARK_PARTIAL,
     MARKS_SOME_RUNS = 1U << MARK_SOME_RUNS | 1U << MARK_UNDEFINED_RUNS,
-    MARKS_NOT_COMPARABLE = MARKS_PARTIAL | MARKS_SOME_RUNS | 1U << MARK_UNTIL_RESTART,
-    MARKS_AFTER_NUMBER = MARKS_NOT_COMPARABLE | 1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM,
+    MARKS_STARRED = MARKS_PARTIAL | MARKS_SOME_RUNS | 1U << MARK_UNTIL_RESTART | 1U << MARK_ABSENCE,
+    MARKS_AFTER_NUMBER = MARKS_STARRED | 1U << MARK_WHOLE_STREAM,
+    MARKS_LOWER_BOUND = 1U << MARK_CUT_OFF | 1U << MARK_UNENDED | 1U << MARK_GROWING | 1U << MARK_ROUNDS_LEFT |
+                        1U << MARK_BACKLOG | 1U << MARK_QUEUEING,
 };
 
 typedef struct JudgedCell {
@@ -54,12 +59,6 @@ typedef struct JudgedCell {
 
 JudgedCell cell_judge(const Samples *samples, guint variant, guint point, const char *metric);
 
-/* True if the whole value is at least as high: the end of the run has cut it off, or a restart the cost window. */
-static inline bool cell_is_lower_bound(JudgedCell cell)
-{
-    return cell.estimate.cut || cell.marks & 1U << MARK_UNTIL_RESTART;
-}
-
 /* Returns static words that say why a cell has no number, such as "no delivery". */
 const char *cell_why_empty(const Samples *samples, guint variant, guint point, const char *metric);
 
@@ -68,10 +67,6 @@ bool cell_has_equal_runs(const JudgedCell *cell);
 
 /* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
 bool cell_is_median(const Samples *samples, const char *metric);
-
-/* False if one of the two cells is a lower bound, or has a drop that never ends.  A growing interruption is complete
- * for its stream, so it has a difference. */
-bool cells_have_difference(const Samples *samples, guint variant, guint against, guint point, const char *metric);
 
 guint marks_of_row(const Samples *samples, guint variant, guint point);
 

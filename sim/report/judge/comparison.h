@@ -4,6 +4,7 @@
 #pragma once
 #include "report/judge/baseline.h"
 #include "report/judge/cell.h"
+#include "report/judge/decision.h"
 #include "report/stored/sweep.h"
 #include "report/format/table.h"
 
@@ -22,9 +23,9 @@ typedef struct {
     double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
     RowPair rows;
     bool exact;                 /* nothing is random in either variant, so there is nothing to test */
-    guint marks;                /* of its two values, those that follow a number */
-    bool is_void;               /* the difference has no value, because cells_have_difference() is false */
+    bool is_void;               /* the difference has no value, because a cell has a flaw FOR_EXPORT */
     Paired of_bounds;           /* if it is void: `paired` of the lower bounds, with the adjusted p-value */
+    Decision decision;          /* only from decided_findings() */
 } Finding;
 
 typedef enum {
@@ -38,26 +39,23 @@ typedef enum {
 Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint variant, guint against, guint point,
                            guint metric);
 
-/* Tests any difference of two rows in the same way.  The finding lacks their values and marks. */
+/* Tests any difference of two rows in the same way.  The finding lacks their values. */
 Finding finding_of_difference(const Samples *samples, RowPair rows, const char *metric, Paired paired);
 
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
 
-/* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
- * Tables, figures and the page all use this test.  The index in the result is variant × number of points + point.  Free
- * the array. */
-Finding *comparison_findings(const Samples *samples, guint against, guint metric);
-
-/* The same for any baseline. */
+/* Compares all rows with the baseline by one metric, and corrects the p-values with Holm's method.  The index in the
+ * result is variant × number of points + point.  Free the array. */
 Finding *baseline_findings(DifferenceKind kind, const Samples *samples, Baseline baseline, guint metric);
 
 FindingKind finding_kind(const Finding *finding);
 
-/* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
-bool finding_may_be_chance(const Finding *finding);
+/* True if the rows differ: exactly, or significantly by `p`. */
+bool finding_is_significant(const Finding *finding);
 
-#define FINDING_CHANCE_LEGEND "Among so many comparisons, an interval can exclude 0 by chance."
+/* The same without Holm's correction, which is what the interval shows. */
+bool finding_excludes_zero(const Finding *finding);
 
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);
@@ -73,7 +71,7 @@ typedef struct {
 } Crossover;
 
 /* Finds all crossovers between points that only differ in the last key of the sweep, in the order of the sweep.
- * `findings` are those of one variant.  Returns a GArray of Crossover; free it with g_array_unref(). */
+ * `findings` are the decided ones of one variant.  Returns a GArray of Crossover; free it with g_array_unref(). */
 GArray *crossover_find(const Samples *samples, const Finding *findings);
 
 /* Says where the crossover is: "between nodes = 10 and 20", or "at nodes = 7".  Free the text. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/winner.h"
+#include "report/judge/comparison.h"
 
 #include <string.h>
 
@@ -24,7 +24,7 @@ GArray *crossover_find(const Samples *samples, const Finding *findings)
             earlier = -1;
 
         Estimate here = findings[p].paired.difference;
-        if (finding_obstacle(samples, &findings[p]) != OBSTACLE_NONE)
+        if (findings[p].decision.obstacle != OBSTACLE_NONE)
             continue;
         if (here.value == 0) {
             g_array_append_val(ties, p);
@@ -32,8 +32,7 @@ GArray *crossover_find(const Samples *samples, const Finding *findings)
         }
 
         if (earlier >= 0 && (here.value > 0) != (at_earlier.value > 0)) {
-            bool certain = finding_winner(&findings[earlier]) != WINNER_UNCLEAR &&
-                           finding_winner(&findings[p]) != WINNER_UNCLEAR;
+            bool certain = decision_is_certain(findings[earlier].decision) && decision_is_certain(findings[p].decision);
             Crossover crossover = { (guint)earlier, p, certain };
             if (ties->len) {
                 crossover.before = g_array_index(ties, guint, 0);

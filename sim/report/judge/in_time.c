@@ -3,17 +3,18 @@
 
 #include <math.h>
 
+#include "report/format/value.h"
 #include "report/judge/comparison.h"
+#include "report/judge/flaw.h"
 #include "report/judge/round_times.h"
 #include "report/stored/estimator.h"
-#include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 
 #define MEDIAN 0.5
 #define TAIL 0.99
 #define FINAL_LEVEL (1 - SAMPLES_CONFIDENCE) /* as in the table of the delivery ratio */
 #define EARLY_LEVEL (FINAL_LEVEL / 2)        /* for the tests at the median and at the tail together */
-#define NOTABLE_LEAD (0.01 - 1e-12)          /* a smaller lead is not mentioned if the pair has a notable one */
+#define NOTABLE_LEAD (0.01 - 1e-12)          /* one percentage point */
 
 enum { MAX_LIMITS = 5 };
 enum { AT_MEDIAN, AT_TAIL, AT_END, TESTS_PER_PAIR };
@@ -138,81 +139,186 @@ static void find_leads(GArray *pairs, guint first, guint last, double level)
 
 /* ---- verdicts ---- */
 
-/* A row whose runs ended with pending deliveries might still have caught up. */
-static void drop_unfinished_lead(const InTime *in_time, TestedPair *pair)
+/* A share in which one row is ahead of the other. */
+typedef struct {
+    SimTime time;
+    double size; /* above 0 if the row is ahead of its baseline */
+} Lead;
+
+static Winner leader(Lead lead)
 {
-    ShareTest *final = &pair->tests[AT_END];
-    RowId loser = final->lead > 0 ? pair->row->rows.base : pair->row->rows.other;
-    if (cell_judge(in_time->samples, loser.variant, loser.point, in_time->ratio).estimate.cut)
-        final->lead = 0;
+    return lead.size > 0 ? WINNER_OTHER : WINNER_BASE;
 }
 
-static void drop_minor_leads(TestedPair *pair)
+static int by_time(gconstpointer a, gconstpointer b)
 {
+    const Lead *x = a, *y = b;
+    return (x->time > y->time) - (x->time < y->time);
+}
+
+static bool has_lower_bound(const InTime *in_time, RowPair rows, Winner winner)
+{
+    RowId row = winner == WINNER_BASE ? rows.base : rows.other;
+    return winner_is_row(winner) && row_flaw(in_time->samples, row, in_time->ratio, FOR_VERDICT) == FLAW_LOWER_BOUND;
+}
+
+/* The significant leads of the three tests.  A row whose runs ended with pending deliveries might still catch up. */
+static GArray *tested_leads(const InTime *in_time, const TestedPair *pair)
+{
+    GArray *leads = g_array_new(FALSE, FALSE, sizeof(Lead));
+    for (guint i = 0; i < TESTS_PER_PAIR; i++) {
+        Lead lead = { pair->tests[i].time, pair->tests[i].lead };
+        Winner loser = lead.size > 0 ? WINNER_BASE : WINNER_OTHER;
+        if (lead.size != 0 && !(i == AT_END && has_lower_bound(in_time, pair->row->rows, loser)))
+            g_array_append_val(leads, lead);
+    }
+    return leads;
+}
+
+/* Tests the limits that both rows have.  Returns an array of ShareTest. */
+static GArray *test_columns(const InTime *in_time, const TestedPair *pair)
+{
+    GArray *columns = g_array_new(FALSE, FALSE, sizeof(ShareTest));
+    for (guint i = 0; i < in_time->limits->len; i++) {
+        SimTime limit = g_array_index(in_time->limits, SimTime, i);
+        if (limit > pair->tests[AT_END].time)
+            break;
+
+        ShareTest test = test_at(in_time, pair->row->rows, limit);
+        g_array_append_val(columns, test);
+    }
+    return columns;
+}
+
+/* The rows are known to differ, so a column needs no correction.  A notable lead makes the others irrelevant. */
+static void add_column_leads(GArray *leads, const GArray *columns)
+{
+    for (guint i = 0; i < columns->len; i++) {
+        const ShareTest *column = &g_array_index(columns, ShareTest, i);
+        Lead lead = { column->time, column->finding.paired.difference.value };
+        if (fabs(lead.size) >= NOTABLE_LEAD && finding_is_significant(&column->finding))
+            g_array_append_val(leads, lead);
+    }
+    g_array_sort(leads, by_time);
+
     bool has_notable = false;
-    for (guint i = 0; i < TESTS_PER_PAIR; i++)
-        has_notable |= fabs(pair->tests[i].lead) >= NOTABLE_LEAD;
-
-    for (guint i = 0; has_notable && i < TESTS_PER_PAIR; i++)
-        if (fabs(pair->tests[i].lead) < NOTABLE_LEAD)
-            pair->tests[i].lead = 0;
+    for (guint i = 0; i < leads->len; i++)
+        has_notable |= fabs(g_array_index(leads, Lead, i).size) >= NOTABLE_LEAD;
+    for (guint i = leads->len; has_notable && i-- > 0;)
+        if (fabs(g_array_index(leads, Lead, i).size) < NOTABLE_LEAD)
+            g_array_remove_index(leads, i);
 }
 
-/* The last round time before `lost` to which the lead of a test lasts, or else the time of that test. */
-static SimTime end_of_lead(const InTime *in_time, const ShareTest *test, SimTime lost)
+/* The lead lasts to the last round time before `lost` at which its mean is still ahead. */
+static Decision change_after(const InTime *in_time, RowPair rows, Lead lead, SimTime lost, Winner late)
 {
-    SimTime time = test->time;
+    SimTime time = lead.time;
     for (SimTime next = round_time_after(time); next < lost; next = round_time_after(next)) {
-        Paired paired = latencies_difference(in_time->samples, in_time->ratio, test->finding.rows, next);
-        if (paired.difference.value * test->lead <= 0)
+        if (latencies_difference(in_time->samples, in_time->ratio, rows, next).difference.value * lead.size <= 0)
             break;
         time = next;
     }
-    return round_time_to_three_digits(time);
+    return (Decision){
+        .winner = WINNER_DEPENDS, .early = leader(lead), .late = late, .up_to = round_time_to_three_digits(time)
+    };
 }
 
-static InTimeVerdict verdict_without_lead(const TestedPair *pair)
+/* True if the rival is a point ahead in a column, if only through the rounding of the cells. */
+static bool favors_rival(const InTime *in_time, const ShareTest *column, Winner winner)
 {
-    for (guint i = 0; i < TESTS_PER_PAIR; i++) {
-        const Estimate *difference = &pair->tests[i].finding.paired.difference;
-        if (!difference->count)
-            return IN_TIME_NOT_COMPARABLE;
-        if (difference->least != 0 || difference->most != 0)
-            return IN_TIME_UNCLEAR;
-    }
-    return IN_TIME_NEITHER;
+    RowPair rows = column->finding.rows;
+    Scale percent = measure_scale(in_time->ratio, 0);
+    double printed = value_as_printed(in_time_share(in_time, rows.other, column->time), percent) -
+                     value_as_printed(in_time_share(in_time, rows.base, column->time), percent);
+    double sign = winner == WINNER_BASE ? 1 : -1;
+    return fmax(sign * printed, sign * column->finding.paired.difference.value) >= NOTABLE_LEAD;
 }
 
-static void decide(const InTime *in_time, const TestedPair *pair)
+/* One row has all leads, from `first` to `last`.  Its name stands alone only if no column favors its rival. */
+static Decision decide_sole_leader(const InTime *in_time, RowPair rows, Lead first, Lead last, const GArray *columns)
 {
-    InTimeRow *row = pair->row;
-    row->verdict = verdict_without_lead(pair);
-    row->is_exact = pair->tests[AT_MEDIAN].finding.exact;
-
-    const ShareTest *previous = NULL;
-    for (const ShareTest *test = pair->tests; test < pair->tests + TESTS_PER_PAIR; test++) {
-        if (test->lead == 0)
-            continue;
-
-        bool turns = previous && previous->lead * test->lead < 0;
-        if (!previous) {
-            row->verdict = test->lead > 0 ? IN_TIME_BETTER : IN_TIME_WORSE;
-        } else if (turns && row->up_to == SIM_NEVER) {
-            row->verdict = test->lead > 0 ? IN_TIME_WORSE_THEN_BETTER : IN_TIME_BETTER_THEN_WORSE;
-            row->up_to = end_of_lead(in_time, previous, test->time);
-        } else if (turns) {
-            row->verdict = IN_TIME_DEPENDS;
-            row->up_to = SIM_NEVER;
+    Winner winner = leader(first);
+    SimTime first_doubt = SIM_NEVER;
+    SimTime last_doubt = 0;
+    for (guint i = 0; i < columns->len; i++) {
+        const ShareTest *column = &g_array_index(columns, ShareTest, i);
+        if (favors_rival(in_time, column, winner)) {
+            first_doubt = earlier(first_doubt, column->time);
+            last_doubt = column->time;
         }
-        previous = test;
     }
+
+    if (first_doubt == SIM_NEVER)
+        return (Decision){ .winner = winner };
+    if (last_doubt < first.time)
+        return (Decision){ .winner = WINNER_DEPENDS, .early = WINNER_UNCLEAR, .late = winner, .up_to = last_doubt };
+    if (first_doubt > last.time)
+        return change_after(in_time, rows, last, first_doubt, WINNER_UNCLEAR);
+    return (Decision){ .winner = WINNER_DEPENDS };
+}
+
+static Decision decide_leads(const InTime *in_time, RowPair rows, const GArray *leads, const GArray *columns)
+{
+    const Lead *list = &g_array_index(leads, Lead, 0);
+    guint turn = 0;
+    for (guint i = 1; i < leads->len; i++) {
+        if (leader(list[i]) == leader(list[i - 1]))
+            continue;
+        if (turn)
+            return (Decision){ .winner = WINNER_DEPENDS };
+        turn = i;
+    }
+
+    if (turn)
+        return change_after(in_time, rows, list[turn - 1], list[turn].time, leader(list[turn]));
+    return decide_sole_leader(in_time, rows, list[0], list[leads->len - 1], columns);
+}
+
+static bool are_ties(const ShareTest *tests, guint count)
+{
+    for (guint i = 0; i < count; i++)
+        if (tests[i].finding.paired.difference.least != 0 || tests[i].finding.paired.difference.most != 0)
+            return false;
+    return true;
+}
+
+static bool omits_cases(const InTime *in_time, RowId row)
+{
+    Flaw flaw = row_flaw(in_time->samples, row, in_time->ratio, FOR_VERDICT);
+    return flaw != FLAW_NONE && flaw != FLAW_LOWER_BOUND;
+}
+
+/* The shares have the flaws of their delivery ratio.  A row with a lower bound can lose, but not win. */
+static Decision decide(const InTime *in_time, const TestedPair *pair)
+{
+    RowPair rows = pair->row->rows;
+    if (!pair->tests[AT_END].finding.paired.difference.count)
+        return (Decision){ .obstacle = OBSTACLE_NO_PAIR };
+    if (omits_cases(in_time, rows.base) || omits_cases(in_time, rows.other))
+        return (Decision){ .obstacle = OBSTACLE_STAR };
+
+    g_autoptr(GArray) leads = tested_leads(in_time, pair);
+    if (!leads->len && !are_ties(pair->tests, TESTS_PER_PAIR))
+        return (Decision){ .winner = WINNER_UNCLEAR };
+
+    g_autoptr(GArray) columns = test_columns(in_time, pair);
+    if (!leads->len) {
+        bool is_tie = are_ties((const ShareTest *)(void *)columns->data, columns->len);
+        return (Decision){ .winner = is_tie ? WINNER_NEITHER : WINNER_UNCLEAR };
+    }
+
+    add_column_leads(leads, columns);
+    for (guint i = 0; i < leads->len; i++)
+        if (has_lower_bound(in_time, rows, leader(g_array_index(leads, Lead, i))))
+            return (Decision){ .obstacle = OBSTACLE_UNFINISHED };
+    return decide_leads(in_time, rows, leads, columns);
 }
 
 static void judge_rows(InTime *in_time, const Pairing *pairings)
 {
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(TestedPair));
     for (guint i = 0; i < row_count(in_time->samples); i++) {
-        in_time->rows[i] = (InTimeRow){ .rows = pairings[i].rows, .verdict = IN_TIME_BASELINE, .up_to = SIM_NEVER };
+        in_time->rows[i] = (InTimeRow){ .rows = pairings[i].rows };
         if (pairings[i].is_test) {
             TestedPair pair = test_pair(in_time, &in_time->rows[i]);
             g_array_append_val(pairs, pair);
@@ -223,9 +329,8 @@ static void judge_rows(InTime *in_time, const Pairing *pairings)
     find_leads(pairs, AT_END, AT_END, FINAL_LEVEL);
     for (guint i = 0; i < pairs->len; i++) {
         TestedPair *pair = &g_array_index(pairs, TestedPair, i);
-        drop_unfinished_lead(in_time, pair);
-        drop_minor_leads(pair);
-        decide(in_time, pair);
+        pair->row->decision = decide(in_time, pair);
+        pair->row->is_exact = pair->tests[AT_MEDIAN].finding.exact;
     }
 
     /* A pair that repeats the runs of another gets its verdict. */
@@ -237,10 +342,8 @@ static void judge_rows(InTime *in_time, const Pairing *pairings)
 
 InTime *in_time_new(const Samples *samples, Baseline baseline)
 {
-    const char *ratio = headline_metric(samples);
-    if (!latencies_are_stored(samples, ratio))
-        ratio = "delivery_ratio";
-    if (!latencies_are_stored(samples, ratio))
+    const char *ratio = latencies_ratio(samples);
+    if (!ratio)
         return NULL;
 
     InTime *in_time = g_new(InTime, 1);

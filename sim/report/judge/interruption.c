@@ -5,6 +5,7 @@
 
 #include "report/format/layout.h"
 #include "report/format/table.h"
+#include "report/interval/interruption_interval.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
@@ -94,6 +95,24 @@ char *interruption_undefined_text(const Samples *samples)
     return g_strdup_printf("The mean leaves out %s, where the interruption is undefined. If the stream is short or "
                            "unsteady before the failure, the other runs can be far off too.",
                            runs);
+}
+
+/* A run stores no cause, so this compares the times of its stream with about the limit of lateness. */
+const char *interruption_why_undefined(const Samples *samples, RowId row)
+{
+    static const char unsteady[] = "under half of the deliveries were on time before the failure.";
+    const double late_factor = 4;
+    const RowFacts *facts = row_facts(samples, row.variant, row.point);
+    SimTime deadline = row_deadline(samples, row);
+    double latency = samples_value(samples, row.variant, row.point, "latency_p50_ms") / 1e3;
+    double limit = deadline == SIM_NEVER ? late_factor * latency : (double)deadline / SIM_S;
+
+    double last_before = facts->during.first - row_publication_interval(samples, row);
+    if (last_before - facts->stream.first < limit)
+        return "the failure began too soon after the first publication to tell what is usual.";
+    if (samples_named(samples, row.variant, row.point, HEADLINE_BEFORE).value < 0.5)
+        return unsteady;
+    return facts->stream.last - facts->during.first > limit ? unsteady : "the run ended too soon after the failure.";
 }
 
 /* ---- limits of lateness ---- */

@@ -11,7 +11,10 @@
 #include "report/stored/headline.h"
 #include "report/interval/interruption_interval.h"
 #include "report/stored/latencies.h"
+#include "report/stored/query.h"
 #include "report/stored/row_facts.h"
+#include "report/stored/settings.h"
+#include "scenario/ini.h"
 
 static bool is_growing(const Samples *samples, RowId row)
 {
@@ -34,6 +37,54 @@ static double failure_delay(const Samples *samples, const RowFacts *winner, cons
     return fabs(delay) > 0 && failure_periods_differ_by(samples, start) ? delay : 0;
 }
 
+/* In seconds; NaN if it is unknown. */
+typedef struct {
+    double last, interval;
+} StreamEnd;
+
+/* The results may have only the first publications of a run, so this extrapolates from them. */
+static StreamEnd end_of_workload(const Samples *samples, RowId row, const char *name)
+{
+    static const char sql[] =
+        "SELECT avg(first), avg(span / steps) FROM (SELECT min(published_s) AS first, "
+        "  max(published_s) - min(published_s) AS span, max(max(publication) - min(publication), 1) AS steps "
+        "  FROM run JOIN publication ON publication.run = run.id WHERE " QUERY_RUNS
+        "  AND workload = ?4 AND variant = ?5 AND point = ?6 GROUP BY run.id)";
+    g_autoptr(sqlite3_stmt) query = query_of_runs(samples, sql, name);
+    if (query) {
+        sqlite3_bind_text(query, 5, samples_variant(samples, row.variant), -1, SQLITE_STATIC);
+        sqlite3_bind_text(query, 6, samples_point(samples, row.point), -1, SQLITE_STATIC);
+    }
+    if (!sql_next(query))
+        return (StreamEnd){ NAN, NAN };
+
+    g_autofree char *made = g_strdup_printf("publications[workload.%s]", name);
+    g_autofree char *skipped = g_strdup_printf("publications_skipped[workload.%s]", name);
+    double due = samples_named(samples, row.variant, row.point, made).value +
+                 samples_value(samples, row.variant, row.point, skipped);
+    double interval = query_number(query, 1);
+    return (StreamEnd){ query_number(query, 0) + (due - 1) * interval, interval };
+}
+
+/* The last publication stands for the time until the next one would be due. */
+static bool ends_before(StreamEnd end, double time)
+{
+    const double almost_one = 1 - 1e-6;
+    return time - end.last > almost_one * end.interval;
+}
+
+static GPtrArray *workload_names(const Samples *samples, RowId row)
+{
+    const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
+    GPtrArray *names = g_ptr_array_new();
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (g_str_equal(section->kind, "workload"))
+            g_ptr_array_add(names, (gpointer)section->name);
+    }
+    return names;
+}
+
 bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival)
 {
     if (!is_growing(samples, winner))
@@ -41,18 +92,26 @@ bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival)
 
     const RowFacts *own = row_facts(samples, winner.variant, winner.point);
     const RowFacts *other = row_facts(samples, rival.variant, rival.point);
-    double shortfall = other->stream.last - own->stream.last + failure_delay(samples, own, other);
+    double delay = failure_delay(samples, own, other);
+    if (ends_before((StreamEnd){ own->stream.last, row_publication_interval(samples, winner) },
+                    other->stream.last + delay))
+        return true;
 
-    /* The last publication stands for the time until the next one would be due. */
-    const double almost_one = 1 - 1e-6;
-    return shortfall > almost_one * row_publication_interval(samples, winner);
+    /* The results do not say which of several workloads has the interruption. */
+    g_autoptr(GPtrArray) names = workload_names(samples, winner);
+    for (guint i = 0; names->len > 1 && i < names->len; i++) {
+        StreamEnd end = end_of_workload(samples, winner, names->pdata[i]);
+        if (ends_before(end, end_of_workload(samples, rival, names->pdata[i]).last + delay))
+            return true;
+    }
+    return false;
 }
 
 /* ---- limits of lateness ---- */
 
 static bool lacks_source(const Samples *samples, RowId row)
 {
-    return g_strcmp0(absence_reason(samples, row.variant, row.point, HEADLINE_OF_FAILURE), ABSENCE_SOURCE) == 0;
+    return absence_of(samples, row.variant, row.point, HEADLINE_OF_FAILURE) == ABSENT_SOURCE;
 }
 
 static bool delivers_more(const Samples *samples, RowId winner, RowId rival, SimTime limit)
@@ -60,14 +119,13 @@ static bool delivers_more(const Samples *samples, RowId winner, RowId rival, Sim
     if (lacks_source(samples, rival))
         return !lacks_source(samples, winner);
 
-    /* The results of 1.4.0 have only the latencies of all publications. */
-    const char *ratio = latencies_are_stored(samples, HEADLINE_OF_FAILURE) ? HEADLINE_OF_FAILURE : "delivery_ratio";
-    if (!latencies_are_stored(samples, ratio))
+    const char *ratio = latencies_ratio(samples);
+    if (!ratio)
         return false;
 
     RowPair rows = { .other = winner, .base = rival };
     Finding finding = finding_of_difference(samples, rows, ratio, latencies_difference(samples, ratio, rows, limit));
-    return finding.paired.difference.value > 0 && (finding.exact || finding_kind(&finding) == FINDING_DIFFERENT);
+    return finding.paired.difference.value > 0 && finding_is_significant(&finding);
 }
 
 /* A deadline that the user has written is not questioned. */

@@ -3,7 +3,7 @@
 #pragma once
 #include "report/stored/row_pair.h"
 
-/* True if the winner's value is still growing, and its stream ends sooner after the failure. */
+/* True if the winner's value is still growing, and one of its streams ends sooner after the failure. */
 bool lead_has_shorter_stream(const Samples *samples, RowId winner, RowId rival);
 
 /* True if the winner has the larger limit of lateness, but does not deliver more within that limit. */

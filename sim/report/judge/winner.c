@@ -3,11 +3,15 @@
 
 #include "core/metric_text.h"
 #include "report/judge/departures.h"
+#include "report/judge/flaw.h"
 #include "report/judge/interruption_lead.h"
+#include "report/judge/percentile_lead.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/work.h"
+
+/* ---- values that cannot be compared ---- */
 
 static double count_in(const Samples *samples, RowId row, const char *metric, const char *sender)
 {
@@ -43,13 +47,6 @@ static bool prefers_lower(const char *metric)
     return declared && declared->better == BETTER_LOWER;
 }
 
-bool cell_can_only_rise(JudgedCell cell, const char *metric)
-{
-    guint stars = cell.marks & MARKS_STARRED;
-    guint one_sided = is_tail(metric) || cell.marks & 1U << MARK_BACKLOG ? MARKS_PARTIAL : 0;
-    return (cell.estimate.cut || stars) && !(stars & ~one_sided) && !(cell.marks & 1U << MARK_ENDLESS);
-}
-
 /* Orders the rows by their values.  Returns false if these are equal or missing. */
 static bool order_rows(const Finding *finding, RowId *low, RowId *high)
 {
@@ -62,13 +59,12 @@ static bool order_rows(const Finding *finding, RowId *low, RowId *high)
 static bool is_worse_despite_advantage(const Samples *samples, const Finding *finding)
 {
     RowId low, high;
-    if (is_interruption(finding->metric) || !prefers_lower(finding->metric) || !order_rows(finding, &low, &high))
+    if (!prefers_lower(finding->metric) || !order_rows(finding, &low, &high))
         return false;
 
-    JudgedCell smaller = cell_judge(samples, low.variant, low.point, finding->metric);
-    JudgedCell larger = cell_judge(samples, high.variant, high.point, finding->metric);
-    bool is_unmarked = !smaller.estimate.cut && !(smaller.marks & (MARKS_STARRED | 1U << MARK_ENDLESS));
-    return is_unmarked && cell_can_only_rise(larger, finding->metric);
+    Flaw of_larger = row_flaw(samples, high, finding->metric, FOR_VERDICT);
+    return row_flaw(samples, low, finding->metric, FOR_VERDICT) == FLAW_NONE &&
+           (of_larger == FLAW_LOWER_BOUND || of_larger == FLAW_OMITS_TAIL);
 }
 
 static bool omits_departures(const Samples *samples, RowId row, const char *metric)
@@ -92,64 +88,97 @@ static bool treats_departures_unequally(const Samples *samples, const Finding *f
            omits_departures(samples, low, finding->metric);
 }
 
+static bool is_unfinished(Flaw flaw)
+{
+    return flaw == FLAW_LOWER_BOUND || flaw == FLAW_UNFINISHED;
+}
+
 static Obstacle obstacle_of_values(const Samples *samples, const Finding *finding)
 {
     if (is_worse_despite_advantage(samples, finding))
         return treats_departures_unequally(samples, finding) ? OBSTACLE_CATCH_UP : OBSTACLE_TOO_GOOD;
 
-    if (finding->is_void)
+    Flaw of_base = row_flaw(samples, finding->rows.base, finding->metric, FOR_VERDICT);
+    Flaw of_other = row_flaw(samples, finding->rows.other, finding->metric, FOR_VERDICT);
+    if (is_unfinished(of_base) || is_unfinished(of_other))
         return OBSTACLE_UNFINISHED;
     if (!finding->paired.difference.count)
         return OBSTACLE_NO_PAIR;
-    if (finding->marks & MARKS_STARRED)
+    if (of_base != FLAW_NONE || of_other != FLAW_NONE)
         return OBSTACLE_STAR;
     if (treats_departures_unequally(samples, finding))
         return OBSTACLE_CATCH_UP;
     return gains_rate_with_less_work(samples, finding) ? OBSTACLE_LESS_WORK : OBSTACLE_NONE;
 }
 
-static bool has_smaller_interruption(const Finding *finding, RowId *winner, RowId *rival)
-{
-    return is_interruption(finding->metric) && order_rows(finding, winner, rival) &&
-           finding_winner(finding) != WINNER_UNCLEAR;
-}
+/* ---- leads ---- */
 
-Obstacle finding_obstacle(const Samples *samples, const Finding *finding)
+/* A smaller interruption or percentile can have another cause than a better protocol. */
+static Obstacle obstacle_of_lead(const Samples *samples, const char *metric, RowId low, RowId high)
 {
-    RowId winner, rival;
-    Obstacle obstacle = obstacle_of_values(samples, finding);
-    if (obstacle != OBSTACLE_NONE || !has_smaller_interruption(finding, &winner, &rival))
-        return obstacle;
-
-    if (lead_has_shorter_stream(samples, winner, rival))
+    if (!is_interruption(metric))
+        return lead_comes_from_misses(samples, metric, low, high) ? OBSTACLE_MISSES : OBSTACLE_NONE;
+    if (lead_has_shorter_stream(samples, low, high))
         return OBSTACLE_SHORTER_STREAM;
-    return lead_has_lenient_limit(samples, winner, rival) ? OBSTACLE_LENIENT : OBSTACLE_NONE;
+    return lead_has_lenient_limit(samples, low, high) ? OBSTACLE_LENIENT : OBSTACLE_NONE;
 }
 
-bool finding_is_provisional(const Samples *samples, const Finding *finding)
+static Decision decide_lead(const Samples *samples, const Finding *finding, Obstacle of_values)
 {
-    RowId winner, rival;
-    return has_smaller_interruption(finding, &winner, &rival) && lead_is_shrinking(samples, winner, rival);
+    RowId low, high;
+    (void)order_rows(finding, &low, &high);
+    Obstacle of_lead = obstacle_of_lead(samples, finding->metric, low, high);
+    if (of_lead != OBSTACLE_NONE)
+        return (Decision){ .obstacle = of_lead };
+
+    bool other_is_lower = finding->paired.difference.value < 0;
+    return (Decision){
+        .winner = other_is_lower == prefers_lower(finding->metric) ? WINNER_OTHER : WINNER_BASE,
+        .obstacle = of_values,
+        .is_probable = !finding_is_significant(finding),
+        .is_provisional = is_interruption(finding->metric) && lead_is_shrinking(samples, low, high),
+    };
 }
 
-static Winner winner_of_test(const Finding *finding)
+static Decision decide(const Samples *samples, Finding finding)
 {
-    double difference = finding->paired.difference.value;
-    if (difference == 0 && estimate_is_constant(&finding->paired.difference))
-        return WINNER_NEITHER;
-    if (!finding->exact && finding_kind(finding) != FINDING_DIFFERENT)
-        return WINNER_UNCLEAR;
+    Obstacle obstacle = obstacle_of_values(samples, &finding);
+    if (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD)
+        return (Decision){ .obstacle = obstacle };
 
-    return (difference < 0) == prefers_lower(finding->metric) ? WINNER_OTHER : WINNER_BASE;
+    if (finding.is_void) {
+        finding.paired = finding.of_bounds;
+        finding.p = finding.of_bounds.p;
+    }
+    if (obstacle == OBSTACLE_NONE ? finding_excludes_zero(&finding) : finding_is_significant(&finding))
+        return decide_lead(samples, &finding, obstacle);
+
+    bool is_tie = finding.paired.difference.value == 0 && estimate_is_constant(&finding.paired.difference);
+    return (Decision){ .winner = is_tie ? WINNER_NEITHER : WINNER_UNCLEAR, .obstacle = obstacle };
 }
 
-Winner finding_winner(const Finding *finding)
-{
-    if (!finding->is_void)
-        return winner_of_test(finding);
+/* ---- tables ---- */
 
-    Finding of_bounds = *finding;
-    of_bounds.paired = finding->of_bounds;
-    of_bounds.p = finding->of_bounds.p;
-    return winner_of_test(&of_bounds);
+/* Among many intervals, a single one often excludes 0 by chance.  So it needs a second one on the same side. */
+static void drop_lone_probable_winners(const Samples *samples, Baseline baseline, Finding *findings, guint count)
+{
+    g_autofree Pairing *pairings = baseline_pairings(samples, baseline);
+    guint leads[WINNER_DEPENDS] = { 0 };
+    for (guint i = 0; i < count; i++)
+        leads[findings[i].decision.winner] += pairings[i].is_test && findings[i].decision.obstacle == OBSTACLE_NONE;
+
+    for (guint i = 0; i < count; i++)
+        if (findings[i].decision.is_probable && leads[findings[i].decision.winner] < 2)
+            findings[i].decision = (Decision){ .winner = WINNER_UNCLEAR };
+}
+
+Finding *decided_findings(const Samples *samples, Baseline baseline, guint metric)
+{
+    guint count = samples->variants->len * samples->points->len;
+    Finding *findings = baseline_findings(DIFFERENCE_REPORTED, samples, baseline, metric);
+    for (guint i = 0; i < count; i++)
+        findings[i].decision = decide(samples, findings[i]);
+
+    drop_lone_probable_winners(samples, baseline, findings, count);
+    return findings;
 }

@@ -7,7 +7,12 @@
 #define ABSENCE_RECEIVER "no receiver"
 #define ABSENCE_PUBLICATION "no publication"
 
-/* Returns one of these if no run of the row has a value of a delivery ratio for that reason; else NULL. */
+typedef enum { ABSENT_NOTHING, ABSENT_SOURCE, ABSENT_RECEIVER, ABSENT_PUBLICATION } Absent;
+
+/* Says why no run of the row has a value of a delivery ratio. */
+Absent absence_of(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* The same in the words above; NULL for ABSENT_NOTHING. */
 const char *absence_reason(const Samples *samples, guint variant, guint point, const char *metric);
 
 /* True if the mean of a delivery ratio leaves out such publications, or whole runs. */

@@ -34,8 +34,7 @@ typedef struct {
     Difference difference;
 } DifferenceEntry;
 
-/* Returns the index of `base` for the same workload, group or set as `metric`, or else for the whole run; or -1. */
-static int find_for_part(const Samples *samples, const char *base, const char *metric)
+int samples_find_for_part(const Samples *samples, const char *base, const char *metric)
 {
     g_autofree char *name = g_strconcat(base, strchr(metric, '['), NULL);
     int found = samples_find(samples->metrics, name);
@@ -45,7 +44,8 @@ static int find_for_part(const Samples *samples, const char *base, const char *m
 Exposure samples_exposure(const Samples *samples, guint variant, guint point, const char *metric)
 {
     Exposure exposure = validity_of(samples, variant, point)->exposure;
-    int ratio = find_for_part(samples, "delivery_ratio", metric), made = find_for_part(samples, "publications", metric);
+    int ratio = samples_find_for_part(samples, "delivery_ratio", metric);
+    int made = samples_find_for_part(samples, "publications", metric);
     if (ratio < 0 || made < 0)
         return exposure;
 

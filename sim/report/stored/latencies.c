@@ -9,6 +9,7 @@
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
+#include "report/stored/work.h"
 #include "world/observe/measure/histogram_names.h"
 
 typedef struct {
@@ -89,13 +90,15 @@ static double read_buckets(sqlite3_stmt *query, GArray *buckets, Histogram *pool
 }
 
 /* Returns false if a run lacks its histogram. */
-static bool read_runs(const Samples *samples, Latencies *latencies, bool of_failure)
+static bool read_runs(const Samples *samples, Latencies *latencies, const char *ratio)
 {
     static const char runs_sql[] = "SELECT run.id, variant, point, replication, publications_due_during > 0 "
                                    "FROM run LEFT JOIN run_facts ON run_facts.run = run.id WHERE " QUERY_RUNS;
-    static const char buckets_sql[] = "SELECT low, count FROM histogram WHERE run = ? AND name = ?";
+    static const char buckets_sql[] = "SELECT low, count FROM histogram WHERE run = ? AND name = ? ORDER BY low";
     g_autoptr(sqlite3_stmt) stored = query_of_runs(samples, runs_sql, NULL);
     g_autoptr(sqlite3_stmt) buckets = sql_prepare_optional(samples->db, buckets_sql);
+    bool of_failure = g_str_equal(ratio, HEADLINE_OF_FAILURE);
+    const char *of_all = g_str_equal(ratio, WORK_COMPLETED) ? "completion" : HISTOGRAM_LATENCY;
 
     while (sql_next(stored)) {
         int variant = samples_find(samples->variants, query_text(stored, 1));
@@ -110,7 +113,7 @@ static bool read_runs(const Samples *samples, Latencies *latencies, bool of_fail
 
         bool is_during = of_failure && sqlite3_column_int(stored, 4);
         sqlite3_bind_int64(buckets, 1, sqlite3_column_int64(stored, 0));
-        sqlite3_bind_text(buckets, 2, is_during ? HISTOGRAM_LATENCY_DURING : HISTOGRAM_LATENCY, -1, SQLITE_STATIC);
+        sqlite3_bind_text(buckets, 2, is_during ? HISTOGRAM_LATENCY_DURING : of_all, -1, SQLITE_STATIC);
         double deliveries = read_buckets(buckets, row->buckets[run - row->runs], &row->pooled);
 
         /* Before 1.1.0, the histogram of all publications left out the deliveries after a restart. */
@@ -129,7 +132,7 @@ static const Latencies *latencies_of(const Samples *samples, const char *ratio)
 
     latencies = latencies_new(samples, ratio);
     latencies->is_complete = samples_find(samples->metrics, ratio) >= 0 && measure_is_built_in(ratio) &&
-                             read_runs(samples, latencies, g_str_equal(ratio, HEADLINE_OF_FAILURE));
+                             read_runs(samples, latencies, ratio);
     g_dataset_set_data_full(samples, ratio, latencies, latencies_free);
     return latencies;
 }
@@ -142,6 +145,13 @@ static const RowLatencies *latencies_of_row(const Samples *samples, const char *
 bool latencies_are_stored(const Samples *samples, const char *ratio)
 {
     return latencies_of(samples, ratio)->is_complete;
+}
+
+const char *latencies_ratio(const Samples *samples)
+{
+    if (latencies_are_stored(samples, headline_metric(samples)))
+        return headline_metric(samples);
+    return latencies_are_stored(samples, "delivery_ratio") ? "delivery_ratio" : NULL;
 }
 
 SimTime row_deadline(const Samples *samples, RowId row)
@@ -184,6 +194,24 @@ SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row,
 {
     const Histogram *pooled = &latencies_of_row(samples, ratio, row)->pooled;
     return pooled->count ? (SimTime)histogram_quantile(pooled, share) : SIM_NEVER;
+}
+
+double latencies_percentile(const Samples *samples, const char *ratio, RowId row, const Sample *cases, double share)
+{
+    const RowLatencies *latencies = latencies_of_row(samples, ratio, row);
+    const Sample *run = find_run(latencies->runs, latencies->count, cases->replication);
+    double may_be_slower = cases->numerator - ceil(share * cases->denominator * (1 - 1e-12));
+    if (!run || !(may_be_slower >= 0))
+        return INFINITY;
+
+    const GArray *buckets = latencies->buckets[run - latencies->runs];
+    for (guint i = buckets->len; i-- > 0;) {
+        const Bucket *bucket = &g_array_index(buckets, Bucket, i);
+        may_be_slower -= (double)bucket->count;
+        if (may_be_slower < 0)
+            return (double)bucket->low;
+    }
+    return 0;
 }
 
 /* The shares of a row for a comparison with `rival`.  If the rival has the smaller deadline, that deadline divides a

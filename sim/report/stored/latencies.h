@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The share of the expected deliveries that arrive within a time, from the stored histogram of each run.
  *
- * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_OF_FAILURE.  A delivery counts at the lower end of
- * its bucket, which is less than 1 % too early.  The histograms are read at the first call. */
+ * `ratio` selects the deliveries: it is "delivery_ratio" or HEADLINE_OF_FAILURE, or WORK_COMPLETED for calls and messages.
+ * A delivery counts at the lower end of its bucket, which is less than 1 % too early.  The histograms are read at the
+ * first call. */
 #pragma once
 #include "core/units.h"
 #include "report/stored/row_pair.h"
@@ -10,6 +11,10 @@
 /* False if some run lacks the histogram.  Those from before 1.5.0 have none for HEADLINE_OF_FAILURE.  The other
  * functions need it to be true. */
 bool latencies_are_stored(const Samples *samples, const char *ratio);
+
+/* The ratio by which rows are compared in time: headline_metric(), or else that of all publications; NULL if neither has
+ * its histograms. */
+const char *latencies_ratio(const Samples *samples);
 
 /* Returns a Sample for each run that has the ratio, sorted by replication.  With the limit SIM_NEVER, its value is the
  * ratio itself.  Free the array. */
@@ -20,6 +25,10 @@ Paired latencies_difference(const Samples *samples, const char *ratio, RowPair r
 
 /* The nearest-rank quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share);
+
+/* The time in ns within which this share of the expected cases of one run arrives; infinite if too many are missing.
+ * `cases` is the run's value of the ratio.  If it is that of a section, the time is an upper bound. */
+double latencies_percentile(const Samples *samples, const char *ratio, RowId row, const Sample *cases, double share);
 
 /* SIM_NEVER if the row has no deadline. */
 SimTime row_deadline(const Samples *samples, RowId row);

@@ -11,6 +11,9 @@
 #include "report/interval/validity.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
+#include "report/stored/latencies.h"
+#include "report/stored/row_facts.h"
+#include "scenario/quantity.h"
 #include "world/result.h"
 
 double metric_in_result(const void *runs, const char *metric)
@@ -96,6 +99,38 @@ static bool ratio_has_misses(const char *metric, const RunsOfRow *runs)
            !(mean_in_row(runs, "delivery_ratio") == 1);
 }
 
+/* True if most runs have a saturated link or processor that falls behind, and none whose queue is full. */
+static bool queues_keep_growing(const Samples *samples, RowId row)
+{
+    int overloaded = samples_find(samples->metrics, "overloaded_nodes");
+    if (overloaded < 0 || !measure_is_built_in("overloaded_nodes"))
+        return false;
+
+    guint count;
+    const Sample *runs = samples_of(samples, row.variant, row.point, (guint)overloaded, &count);
+    guint growing = 0;
+    for (guint i = 0; i < count; i++) {
+        RunOfRow run = { samples, row, runs[i].replication };
+        growing += runs[i].value > 0 && !(metric_in_stored_run(&run, "overflowing_nodes") > 0);
+    }
+    return 2 * growing > count;
+}
+
+/* A longer stream cannot raise a latency that has reached the deadline, or that of a failure which has ended. */
+static bool latency_keeps_growing(const char *metric, const RunsOfRow *runs)
+{
+    const MetricName *declared = measure_find(metric);
+    if (!metric_is_delivery_latency(declared) || !queues_keep_growing(runs->samples, runs->row))
+        return false;
+
+    const RowFacts *facts = row_facts(runs->samples, runs->row.variant, runs->row.point);
+    if (g_str_equal(metric_cases(declared)->share, HEADLINE_OF_FAILURE) && facts->during.last < facts->stream.last)
+        return false;
+
+    const double near = 0.9;
+    return !(SIM_MS * mean_in_row(runs, "latency_max_ms") > near * (double)row_deadline(runs->samples, runs->row));
+}
+
 Bound row_bound(const Samples *samples, RowId row, const char *metric)
 {
     const Validity *validity = validity_of(samples, row.variant, row.point);
@@ -111,5 +146,5 @@ Bound row_bound(const Samples *samples, RowId row, const char *metric)
         return BOUND_UNENDED;
     if (validity->ended_early && (time_omits_receivers(metric, mean_in_row, &runs) || ratio_has_misses(metric, &runs)))
         return BOUND_PENDING;
-    return BOUND_NONE;
+    return latency_keeps_growing(metric, &runs) ? BOUND_QUEUEING : BOUND_NONE;
 }

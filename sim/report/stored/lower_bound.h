@@ -11,6 +11,7 @@ typedef enum {
     BOUND_GROWING,     /* the mean interruption was still growing when the stream ended */
     BOUND_UNENDED,     /* a gap or outage had not ended in some run */
     BOUND_PENDING,     /* a delivery ratio or latency lacks the deliveries that were pending at the end of a run */
+    BOUND_QUEUEING,    /* a latency kept growing under overload */
 } Bound;
 
 /* It reads only the runs, because the table of estimates takes `cut` from here. */

@@ -11,6 +11,9 @@ typedef struct {
     RowId other, base;
 } RowPair;
 
+/* Returns the index of `base` for the same workload, group or set as `metric`, or else for the whole run; or -1. */
+int samples_find_for_part(const Samples *samples, const char *base, const char *metric);
+
 /* Like samples_difference(), but the rows may be at different sweep points. */
 Difference row_pair_difference(const Samples *samples, DifferenceKind kind, RowPair rows, guint metric);
 

@@ -3,6 +3,7 @@
 #pragma once
 #include "report/document/document.h"
 #include "report/judge/baseline.h"
+#include "report/judge/decision.h"
 
 typedef struct {
     const Samples *samples;
@@ -13,6 +14,17 @@ typedef struct {
 
 /* The set-up and the tables, which have the labels "compare", "compare-2" and so on, and "compare-METRIC". */
 Document *differences_document(const Comparison *comparison);
+
+/* A cell of a last column. */
+typedef struct {
+    const char *metric; /* for the deliveries in time: the delivery ratio whose deliveries count */
+    bool is_in_time;
+    RowPair rows;
+    Decision decision;
+} TableDecision;
+
+/* Returns a TableDecision for each row of these tables, and of those that a sentence replaces.  Free the array. */
+GArray *differences_decisions(const Comparison *comparison);
 
 enum { ALL_VARIANTS = -1 };
 

@@ -7,7 +7,7 @@ static bool has_only_ties(const DifferenceTable *content, const ComparedQuantity
 {
     for (guint i = 0; i < content->pairs->len; i++) {
         const Finding *finding = differences_finding(content, quantity, i);
-        if (finding_obstacle(content->samples, finding) != OBSTACLE_NONE || finding_winner(finding) != WINNER_NEITHER)
+        if (finding->decision.winner != WINNER_NEITHER)
             return false;
     }
     return true;

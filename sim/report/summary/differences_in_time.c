@@ -1,28 +1,48 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The table "Deliveries that arrive in time", which replaces that of a latency that cannot be compared. */
+/* The table "Deliveries that arrive in time". */
 #include <math.h>
 
-#include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/differences_private.h"
+#include "scenario/quantity.h"
 
-bool differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity)
+static bool has_star(const Samples *samples, RowId row, const char *metric)
 {
-    if (!quantity->findings || !g_str_equal(quantity->metric, headline_latency(samples)))
-        return false;
+    return cell_judge(samples, row.variant, row.point, metric).marks & MARKS_STARRED;
+}
 
+/* A latency keeps its table if that explains why the values of `run` do not decide. */
+static InTimeUse need_of_pair(const Samples *samples, const Finding *finding)
+{
+    Obstacle obstacle = finding->decision.obstacle;
+    if (has_star(samples, finding->rows.base, finding->metric) ||
+        has_star(samples, finding->rows.other, finding->metric))
+        return IN_TIME_INSTEAD;
+    if (finding->decision.winner != WINNER_NONE)
+        return IN_TIME_NOT_NEEDED;
+
+    bool is_overloaded = obstacle == OBSTACLE_UNFINISHED && !finding->is_void;
+    return obstacle == OBSTACLE_MISSES || is_overloaded ? IN_TIME_BESIDE : IN_TIME_INSTEAD;
+}
+
+InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity, bool is_named)
+{
+    InTimeUse use = IN_TIME_NOT_NEEDED;
+    if (!quantity->findings || !metric_is_delivery_latency(measure_find(quantity->metric)))
+        return use;
+
+    bool is_main = !is_named && g_str_equal(quantity->metric, headline_latency(samples));
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         const Finding *finding = &quantity->findings[i];
-        if (row_pair_is_one_row(finding->rows))
+        if (row_pair_is_one_row(finding->rows) || !(is_main || finding->decision.obstacle == OBSTACLE_MISSES))
             continue;
 
-        Obstacle obstacle = finding_obstacle(samples, finding);
-        if (finding->marks & MARKS_STARRED || (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD))
-            return true;
+        InTimeUse need = is_main ? need_of_pair(samples, finding) : IN_TIME_BESIDE;
+        use = MAX(use, need);
     }
-    return false;
+    return use;
 }
 
 char *differences_in_time_heading(const InTime *in_time)
@@ -41,56 +61,6 @@ static const InTimeRow *judged_row(const InTime *in_time, RowId row)
 }
 
 /* ---- cells ---- */
-
-/* Has no zeros after the point, and no line break.  Free the text. */
-static char *time_text(SimTime time)
-{
-    g_autofree char *exact = format_duration(time);
-    GString *text = g_string_new(exact);
-    g_string_replace(text, " ", NO_BREAK, 0);
-    return g_string_free(text, FALSE);
-}
-
-/* In a sweep of numbers, "2 up to 30 ms, then 8" would read as a range. */
-static char *leader_name(const DifferenceTable *content, RowPair rows, Winner leader)
-{
-    if (content->baseline.is_swept && sweep_key(content->samples, content->baseline.key)->numeric)
-        return g_strdup(leader == WINNER_BASE ? "baseline" : "this setting");
-    return differences_winner_text(content, rows, leader);
-}
-
-static char *change_of_lead(const DifferenceTable *content, const InTimeRow *row, Winner early, Winner late)
-{
-    g_autofree char *first = leader_name(content, row->rows, early);
-    g_autofree char *second = leader_name(content, row->rows, late);
-    g_autofree char *time = time_text(row->up_to);
-    return g_strdup_printf("%s up to %s, then" NO_BREAK "%s", first, time, second);
-}
-
-static char *verdict_text(const DifferenceTable *content, const InTimeRow *row)
-{
-    switch (row->verdict) {
-    case IN_TIME_BASELINE:
-        return g_strdup("(baseline)");
-    case IN_TIME_NOT_COMPARABLE:
-        return g_strdup("not comparable");
-    case IN_TIME_NEITHER:
-        return differences_winner_text(content, row->rows, WINNER_NEITHER);
-    case IN_TIME_UNCLEAR:
-        return differences_winner_text(content, row->rows, WINNER_UNCLEAR);
-    case IN_TIME_BETTER:
-        return differences_winner_text(content, row->rows, WINNER_OTHER);
-    case IN_TIME_WORSE:
-        return differences_winner_text(content, row->rows, WINNER_BASE);
-    case IN_TIME_BETTER_THEN_WORSE:
-        return change_of_lead(content, row, WINNER_OTHER, WINNER_BASE);
-    case IN_TIME_WORSE_THEN_BETTER:
-        return change_of_lead(content, row, WINNER_BASE, WINNER_OTHER);
-    case IN_TIME_DEPENDS:
-        return g_strdup("depends on the limit");
-    }
-    g_assert_not_reached();
-}
 
 static void add_shares(Table *table, const InTime *in_time, RowId row)
 {
@@ -126,7 +96,12 @@ static void add_row(Table *table, const DifferenceTable *content, const InTime *
 {
     differences_add_labels(table, content, rows);
     add_shares(table, in_time, rows.other);
-    table_take(table, verdict_text(content, judged_row(in_time, rows.other)));
+
+    const InTimeRow *row = judged_row(in_time, rows.other);
+    if (row_pair_is_one_row(row->rows))
+        table_add(table, "(baseline)");
+    else
+        table_take(table, differences_verdict_text(content, row->rows, row->decision));
 }
 
 /* ---- the table ---- */
@@ -135,7 +110,7 @@ static void add_columns(Table *table, const DifferenceTable *content, const GArr
 {
     differences_add_label_columns(table, content);
     for (guint i = 0; i < limits->len; i++) {
-        g_autofree char *limit = time_text(g_array_index(limits, SimTime, i));
+        g_autofree char *limit = decision_time_text(g_array_index(limits, SimTime, i));
         table_column(table, 'r', "within", limit);
     }
     if (!limits->len)
@@ -180,8 +155,15 @@ void differences_explain_in_time(const DifferenceTable *content, const InTime *i
     bool has_test = false;
     for (guint i = 0; i < content->pairs->len; i++) {
         RowPair rows = differences_pair(content, i);
-        has_test |= !judged_row(in_time, rows.other)->is_exact;
+        const InTimeRow *row = judged_row(in_time, rows.other);
+        has_test |= !row->is_exact;
         explain_deadlines(in_time, rows, table);
+
+        if (row->decision.obstacle == OBSTACLE_STAR || row->decision.obstacle == OBSTACLE_UNFINISHED)
+            table_note(table, "", "A marked value cannot win a comparison.");
+        if (row->decision.early == WINNER_UNCLEAR || row->decision.late == WINNER_UNCLEAR)
+            table_note(table, "",
+                       "Beside a name, \"unclear\" means that the other row is ahead there, perhaps by chance.");
     }
 
     table_note(table, "", "A missed delivery is never in time. The last column names %s at times between the columns.",

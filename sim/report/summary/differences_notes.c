@@ -64,14 +64,15 @@ static void explain_unseen_failure(const Samples *samples, RowId row, const char
 {
     const MetricName *declared = measure_find(metric);
     bool is_per_delivery = metric_is_delivery_latency(declared) || metric_is(declared, METRIC_IN_COST_WINDOW);
-    const char *reason = absence_reason(samples, row.variant, row.point, HEADLINE_DURING);
-    if (!is_per_delivery || !reason || !samples_named(samples, row.variant, row.point, metric).count)
+    Absent absent = absence_of(samples, row.variant, row.point, HEADLINE_DURING);
+    if (!is_per_delivery || absent == ABSENT_NOTHING || !samples_named(samples, row.variant, row.point, metric).count)
         return;
 
     table_note(table, "",
-               "Where %s down throughout the failure, latency and cost count only the deliveries before or after it. "
-               "They do not show how well the failure is handled.",
-               g_str_equal(reason, ABSENCE_SOURCE) ? "the source is" : "all receivers are");
+               "Where %s down throughout the failure, the %s counts only the deliveries before or after it. "
+               "It does not show how well the failure is handled.",
+               absent == ABSENT_SOURCE ? "the source is" : "all receivers are",
+               metric_is_delivery_latency(declared) ? "latency" : "cost");
 }
 
 static void explain_values(const DifferenceTable *content, const char *metric, Table *table)
@@ -128,16 +129,15 @@ static size_t runs_with_value(const Samples *samples, RowId row, const char *met
     return samples_reported(samples, row.variant, row.point, metric).count;
 }
 
-static void explain_obstacle(const Samples *samples, const Finding *finding, Obstacle obstacle, Table *table)
+static void explain_obstacle(const Samples *samples, const Finding *finding, Table *table)
 {
+    Obstacle obstacle = finding->decision.obstacle;
     if (obstacle == OBSTACLE_UNFINISHED)
         table_note(table, "", "%s", mark_meaning(samples, MARK_NO_DIFFERENCE));
     if (obstacle == OBSTACLE_TOO_GOOD)
         table_note(table, "", OBSTACLE_TOO_GOOD_LEGEND);
-    if (obstacle == OBSTACLE_CATCH_UP)
-        table_note(table, "", "Values are not compared where " OBSTACLE_CATCH_UP_REASON ".");
-    if (obstacle == OBSTACLE_SHORTER_STREAM)
-        table_note(table, "", "Values are not compared where " OBSTACLE_SHORTER_STREAM_REASON ".");
+    if (obstacle == OBSTACLE_CATCH_UP || obstacle == OBSTACLE_SHORTER_STREAM || obstacle == OBSTACLE_MISSES)
+        table_note(table, "", "Values are not compared where %s.", obstacle_reason(obstacle));
     if (obstacle == OBSTACLE_LENIENT) {
         g_autoptr(GPtrArray) notes = notices_new();
         interruption_explain_limits(samples, notes);
@@ -192,7 +192,8 @@ typedef struct {
     bool has_unpaired_runs;
     bool has_test;
     bool has_too_few_pairs;
-    bool may_be_chance;
+    bool has_lone_lead;
+    bool is_probable;
     bool is_provisional;
 } Tests;
 
@@ -205,11 +206,12 @@ static void tests_add(Tests *tests, const Samples *samples, const ComparedQuanti
     keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.other, finding->other.value);
     keep_larger_gap(&tests->largest_gap, samples, quantity, finding->rows.base, finding->base.value);
 
-    bool is_constant = estimate_is_constant(difference);
+    bool is_unclear = finding->decision.winner == WINNER_UNCLEAR;
     tests->has_test |= !finding->exact;
-    tests->has_too_few_pairs |= is_constant && finding_winner(finding) == WINNER_UNCLEAR;
-    tests->may_be_chance |= !is_constant && finding_may_be_chance(finding);
-    tests->is_provisional |= finding_is_provisional(samples, finding);
+    tests->has_too_few_pairs |= is_unclear && estimate_is_constant(difference);
+    tests->has_lone_lead |= is_unclear && finding_excludes_zero(finding);
+    tests->is_probable |= finding->decision.is_probable;
+    tests->is_provisional |= finding->decision.is_provisional;
 }
 
 static void explain_tests(const DifferenceTable *content, const Tests *tests, Table *table)
@@ -228,8 +230,10 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
 
     if (tests->is_provisional)
         table_note(table, "", "\"So far\" means that " WINNER_SO_FAR_MEANING);
-    if (tests->may_be_chance)
-        table_note(table, "", FINDING_CHANCE_LEGEND);
+    if (tests->is_probable)
+        table_note(table, "", "\"Probably\" means that " PROBABLY_MEANING);
+    if (tests->has_lone_lead)
+        table_note(table, "", "A single interval that excludes 0 can be chance, so its row can stay \"unclear\".");
     if (tests->has_too_few_pairs) {
         ResultNotice *note = table_note(table, "", "With so few runs, any difference may be chance.");
         note->advice = g_strdup_printf("To test it, set replications to %d or more.", MIN_CONSTANT_PAIRS);
@@ -242,13 +246,13 @@ static void explain_differences(const DifferenceTable *content, const ComparedQu
     bool has_difference = false;
     for (guint i = 0; i < content->pairs->len; i++) {
         const Finding *finding = differences_finding(content, quantity, i);
-        Obstacle obstacle = finding_obstacle(content->samples, finding);
+        Obstacle obstacle = finding->decision.obstacle;
         has_difference |= obstacle == OBSTACLE_NONE;
         tests->has_test |= obstacle == OBSTACLE_TOO_GOOD && !finding->exact;
         if (obstacle == OBSTACLE_NONE)
             tests_add(tests, content->samples, quantity, finding);
         else
-            explain_obstacle(content->samples, finding, obstacle, table);
+            explain_obstacle(content->samples, finding, table);
     }
 
     if (has_difference && cell_is_median(content->samples, quantity->metric))

@@ -10,10 +10,10 @@ typedef struct {
     const char *metric;
     char *heading;
     Scale scale;
-    Finding *findings; /* from baseline_findings(); NULL if only the values are shown */
+    Finding *findings; /* from decided_findings(); NULL if only the values are shown */
     bool shows_counts; /* the values are the counts behind a ratio, such as "14 of 15" */
-    guint number;      /* its position among all quantities, from 1 */
-    InTime *in_time;   /* the shares that stand in place of this latency; else NULL */
+    guint number;      /* its position among all quantities, from 1; 0 for an additional table in time */
+    InTime *in_time;   /* for the deliveries in time; else NULL */
 } ComparedQuantity;
 
 /* A table has a row for each quantity and pair. */
@@ -52,8 +52,8 @@ bool differences_headings_have_names(const DifferenceTable *content);
 void differences_add_label_columns(Table *table, const DifferenceTable *content);
 void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows);
 
-/* The name of the winner, "unclear" or "neither".  Free it. */
-char *differences_winner_text(const DifferenceTable *content, RowPair rows, Winner winner);
+/* The cell of the last column.  Free it. */
+char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Decision decision);
 
 /* Brings together the pairs that the same keys concern, and then those with the same baseline. */
 int differences_order(const Samples *samples, RowPair one, RowPair other);
@@ -63,8 +63,10 @@ bool quantity_has_direction(const ComparedQuantity *quantity);
 
 /* ---- differences_in_time.c ---- */
 
-/* True for the headline latency, if it has a star or is not comparable in some row. */
-bool differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity);
+typedef enum { IN_TIME_NOT_NEEDED, IN_TIME_BESIDE, IN_TIME_INSTEAD } InTimeUse;
+
+/* Says whether the verdicts of a quantity call for the deliveries in time.  `is_named`: the user has chosen it. */
+InTimeUse differences_need_in_time(const Samples *samples, const ComparedQuantity *quantity, bool is_named);
 
 char *differences_in_time_heading(const InTime *in_time);
 Table *differences_make_in_time(const DifferenceTable *content, const InTime *in_time);

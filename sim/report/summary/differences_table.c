@@ -84,7 +84,7 @@ static Columns columns_of(const DifferenceTable *content)
         const ComparedQuantity *quantity = content->quantities->pdata[q];
         for (guint i = 0; quantity->findings && i < content->pairs->len; i++) {
             const Finding *finding = differences_finding(content, quantity, i);
-            bool is_shown = finding_obstacle(content->samples, finding) == OBSTACLE_NONE;
+            bool is_shown = finding->decision.obstacle == OBSTACLE_NONE;
             has.verdict = true;
             has.difference |= is_shown;
             has.interval |= is_shown && finding->paired.difference.count > 1 && !finding->exact;
@@ -188,7 +188,7 @@ static double shown_value(const Samples *samples, RowId row, const char *metric)
 
 static CellText difference_cell(const Samples *samples, const Finding *finding, Scale scale)
 {
-    if (finding_obstacle(samples, finding) != OBSTACLE_NONE)
+    if (finding->decision.obstacle != OBSTACLE_NONE)
         return value_missing("");
 
     double other = shown_value(samples, finding->rows.other, finding->metric);
@@ -201,31 +201,30 @@ static CellText difference_cell(const Samples *samples, const Finding *finding, 
     return cell;
 }
 
-char *differences_winner_text(const DifferenceTable *content, RowPair rows, Winner winner)
+static bool is_switch(const char *value)
 {
-    if (winner == WINNER_UNCLEAR)
-        return g_strdup("unclear");
-    if (winner == WINNER_NEITHER)
-        return g_strdup("neither");
+    return g_str_equal(value, "yes") || g_str_equal(value, "no");
+}
 
-    /* Below the heading "better", a swept "yes" or "no" would read as an answer. */
-    g_autofree char *name = colored_name(content, winner == WINNER_BASE ? rows.base : rows.other);
-    bool is_switch = content->baseline.is_swept && (g_str_equal(name, "yes") || g_str_equal(name, "no"));
-    if (is_switch)
-        return g_strdup(winner == WINNER_BASE ? "baseline" : "this setting");
-    return g_steal_pointer(&name);
+char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Decision decision)
+{
+    g_autofree char *base = colored_name(content, rows.base);
+    g_autofree char *other = colored_name(content, rows.other);
+    if (!content->baseline.is_swept)
+        return decision_text(decision, base, other);
+
+    /* Below the heading "better", "yes" would read as an answer, and "2 up to 30 ms, then 8" as a range. */
+    bool is_range = decision.winner == WINNER_DEPENDS && sweep_key(content->samples, content->baseline.key)->numeric;
+    return decision_text(decision, is_range || is_switch(base) ? "baseline" : base,
+                         is_range || is_switch(other) ? "this setting" : other);
 }
 
 /* A narrow table of several quantities has no room for "not comparable", so it leaves that to its notes. */
 static char *verdict_text(const DifferenceTable *content, const Finding *finding, Columns has)
 {
-    Obstacle obstacle = finding_obstacle(content->samples, finding);
-    if (obstacle != OBSTACLE_NONE && obstacle != OBSTACLE_TOO_GOOD)
-        return g_strdup(has.quantity && has.interval && !content->is_wide ? "" : "not comparable");
-
-    g_autofree char *name = differences_winner_text(content, finding->rows, finding_winner(finding));
-    bool is_provisional = finding_is_provisional(content->samples, finding);
-    return g_strjoin(" ", name, is_provisional ? WINNER_SO_FAR : NULL, NULL);
+    if (finding->decision.winner == WINNER_NONE && has.quantity && has.interval && !content->is_wide)
+        return g_strdup("");
+    return differences_verdict_text(content, finding->rows, finding->decision);
 }
 
 static void add_row(Table *table, const DifferenceTable *content, Columns has, const ComparedQuantity *quantity,

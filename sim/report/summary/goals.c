@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/flaw.h"
 #include "report/summary/goals.h"
 
 #include <math.h>
@@ -98,7 +99,7 @@ static guint add_observed(Table *table, const Samples *samples, const Verdict *v
     int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
     guint marks = 0;
     if (variant >= 0 && point >= 0 && !verdict->expect->against && !isnan(verdict->observed))
-        marks = cell_judge(samples, (guint)variant, (guint)point, verdict->expect->metric).marks;
+        marks = cell_beside_goal(samples, (guint)variant, (guint)point, verdict->expect->metric).marks;
 
     g_autofree char *number = observed_text(verdict, scale);
     table_take(table, g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,

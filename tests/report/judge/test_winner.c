@@ -3,6 +3,7 @@
 #include "report/judge/winner.h"
 
 #include "report/described.h"
+#include "report/judge/flaw.h"
 #include "report/judge/in_time.h"
 #include "report/judge/round_times.h"
 
@@ -10,9 +11,10 @@
 #define EXACT "; run_facts(deterministic) VALUES (1)"
 
 /* Compares the rows a and b by their first metric. */
-static Finding compare(const Samples *samples, guint base)
+static Decision compare(const Samples *samples, guint base)
 {
-    return comparison_finding(DIFFERENCE_REPORTED, samples, 1 - base, base, 0, 0);
+    g_autofree Finding *findings = decided_findings(samples, (Baseline){ .variant = base }, 0);
+    return findings[1 - base].decision;
 }
 
 static void a_winner_needs_a_significant_difference(void)
@@ -39,8 +41,7 @@ static void a_winner_needs_a_significant_difference(void)
             const char names[] = {
                 [WINNER_UNCLEAR] = '?', [WINNER_NEITHER] = '=', [WINNER_BASE] = "ab"[base], [WINNER_OTHER] = "ba"[base]
             };
-            Finding finding = compare(samples, base);
-            g_assert_cmpint(names[finding_winner(&finding)], ==, row->winner);
+            g_assert_cmpint(names[compare(samples, base).winner], ==, row->winner);
         }
     }
 }
@@ -59,11 +60,21 @@ static void a_winner_needs_a_significant_difference(void)
     "VALUES (0, " #failure ", " #last ", 3)"
 #define VARIANT_A "; [failure f]; kind = crash; at = 2 s; [variant a];"
 #define LIMIT(ms) "; interruption_limit_ms: " #ms "*5"
-#define ARRIVES(ratio, ms) "; " ratio ": 1/1*5; histogram(name, low, count) VALUES ('latency', " #ms "000000, 1)"
-#define AFTER(ms) ARRIVES("delivery_ratio_failure", ms)
+#define AFTER(ms) "; delivery_ratio: 1/1*5; histogram(name, low, count) VALUES ('latency', " #ms "000000, 1)"
 #define NO_SOURCE \
     "; publications_skipped: 2*5; run_facts(first_due_s, has_failure, publications_due_during, skipped_during) " \
     "VALUES (0, 1, 2, 2)"
+
+/* Of 200 expected cases, 197 take `fast` ms.  The 99th percentile of all of them is the fastest of the others. */
+#define TAIL(metric, ratio, name, fast, slow, others) \
+    metric ": " #fast "*5; " ratio "/200*5; histogram(name, low, count) " \
+           "VALUES ('" name "', " #fast "000000, 197), ('" name "', " #slow "000000, " #others ")"
+#define MISSES_TWO(fast, slow) TAIL("latency_p99_ms", "delivery_ratio: 198", "latency", fast, slow, 1)
+#define MISSES_NONE(ms) TAIL("latency_p99_ms", "delivery_ratio: 200", "latency", ms, ms, 3)
+#define CALLS(done, fast, slow, others) \
+    TAIL("completion_p99_ms", "completed_ratio: " #done, "completion", fast, slow, others)
+#define OF_SET(ms, count) "latency_p99_ms[nodes.x]: " #ms "*5; delivery_ratio[nodes.x]: " #count "/100*5;"
+#define OVERLOADED "; overloaded_nodes: 1"
 
 static const struct {
     const char *results;
@@ -85,6 +96,20 @@ static const struct {
     { "latency_p50_ms: 3" DEPARTED B "latency_p50_ms: 2" CATCHES_UP, OBSTACLE_CATCH_UP },
     { "latency_p50_ms: 1" DEPARTED B "latency_p50_ms: 2", OBSTACLE_NONE },
     { "latency_p50_ms: 1" B "latency_p50_ms: 2" CATCHES_UP, OBSTACLE_NONE },
+
+    { "latency_p99_ms: 1" B "latency_p99_ms: 2" OVERLOADED, OBSTACLE_TOO_GOOD },
+    { "latency_p99_ms: 1" OVERLOADED B "latency_p99_ms: 2", OBSTACLE_UNFINISHED },
+
+    { MISSES_TWO(10, 19) B MISSES_NONE(20), OBSTACLE_NONE },
+    { MISSES_TWO(10, 20) B MISSES_NONE(20), OBSTACLE_MISSES },
+    { MISSES_TWO(10, 30) B MISSES_NONE(20), OBSTACLE_MISSES },
+    { MISSES_TWO(10, 30) B MISSES_TWO(20, 20), OBSTACLE_NONE },
+    { MISSES_TWO(20, 20) B MISSES_NONE(10), OBSTACLE_NONE },
+    { MISSES_TWO(10, 19) B MISSES_NONE(20) "; DELETE FROM histogram", OBSTACLE_MISSES },
+    { CALLS(198, 10, 19, 1) B CALLS(200, 20, 20, 3), OBSTACLE_NONE },
+    { CALLS(198, 10, 20, 1) B CALLS(200, 20, 20, 3), OBSTACLE_MISSES },
+    { OF_SET(10, 99) MISSES_TWO(10, 19) B OF_SET(20, 100) MISSES_NONE(90), OBSTACLE_NONE },
+    { OF_SET(10, 99) MISSES_TWO(10, 30) B OF_SET(20, 100) MISSES_NONE(90), OBSTACLE_MISSES },
 
     { WORK(2, 9, 1) B WORK(1, 10, 1), OBSTACLE_LESS_WORK },
     { WORK(1, 9, 1) B WORK(1, 10, 1), OBSTACLE_NONE },
@@ -113,7 +138,6 @@ static const struct {
       OBSTACLE_LENIENT },
     { SMALL LIMIT(50) AFTER(40) LARGE LIMIT(10) AFTER(60) VARIANT_A "[variant b]; scenario.deadline = 10 ms",
       OBSTACLE_LENIENT },
-    { SMALL LIMIT(50) ARRIVES("delivery_ratio", 40) LARGE LIMIT(10) ARRIVES("delivery_ratio", 60), OBSTACLE_NONE },
     { SMALL LIMIT(50) AFTER(40) EXACT LARGE LIMIT(10) AFTER(60) EXACT "; DELETE FROM run WHERE id > 100",
       OBSTACLE_NONE },
     { SMALL LIMIT(50) AFTER(40) LARGE LIMIT(10) NO_SOURCE, OBSTACLE_NONE },
@@ -124,10 +148,8 @@ static void an_unfair_comparison_has_an_obstacle(void)
 {
     EACH_ROW (row, obstacles) {
         g_autoptr(Samples) samples = invent(row->results);
-        for (guint base = 0; base < 2; base++) {
-            Finding finding = compare(samples, base);
-            g_assert_cmpint(finding_obstacle(samples, &finding), ==, row->obstacle);
-        }
+        for (guint base = 0; base < 2; base++)
+            g_assert_cmpint(compare(samples, base).obstacle, ==, row->obstacle);
     }
 }
 
@@ -146,11 +168,72 @@ static void a_lead_that_may_shrink_is_provisional(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent(row->results);
-        for (guint base = 0; base < 2; base++) {
-            Finding finding = compare(samples, base);
-            g_assert_cmpint(finding_is_provisional(samples, &finding), ==, row->is_provisional);
-        }
+        for (guint base = 0; base < 2; base++)
+            g_assert_cmpint(compare(samples, base).is_provisional, ==, row->is_provisional);
     }
+}
+
+/* Each purpose has a letter: the cell has no flaw (-), is a lower bound (>), omits its tail (t) or other cases (*), or is
+ * unfinished (u). */
+static void each_purpose_has_its_flaws(void)
+{
+    static const struct {
+        const char *results, *flaws; /* for a verdict, an export, a goal and a cost */
+    } rows[] = {
+        { "latency_p99_ms: 1", "----" },
+        { "latency_p99_ms: 1" HALF, "t--t" },
+        { "latency_p50_ms: 1" HALF, "*---" },
+        { "latency_p99_ms: 1" HALF "; remark(topic) VALUES ('end')", ">>>>" },
+        { "latency_p50_ms: 1" HALF "; remark(topic) VALUES ('end')", "u>>>" },
+        { "completion_p50_ms: 1; completed_ratio: 1/2; completion_growing: 1", ">>>>" },
+        { "bytes_per_byte: 2/1; remark(topic) VALUES ('note: restart cuts cost')", "*-**" },
+        { "interruption_ms: 1; interruption_open: 1", "-->>" },
+        { "latency_p99_ms: 1" OVERLOADED, ">---" },
+        { "latency_p99_ms: 1; overloaded_nodes: 0", "----" },
+        { "latency_p99_ms: 1" OVERLOADED "; overflowing_nodes: 1", "----" },
+        { "latency_p99_ms: 1; latency_max_ms: 99" OVERLOADED "; [scenario]; deadline = 100 ms", "----" },
+        { "latency_p99_ms: 1; latency_max_ms: 50" OVERLOADED "; [scenario]; deadline = 100 ms", ">---" },
+        { "latency_failure_p99_ms: 1" OVERLOADED "; run_facts(last_due_during_s, last_due_s) VALUES (9, 9)", ">---" },
+        { "latency_failure_p99_ms: 1" OVERLOADED "; run_facts(last_due_during_s, last_due_s) VALUES (5, 9)", "----" },
+        { "hops_mean: 1" OVERLOADED, "----" },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(Samples) samples = invent(row->results);
+        char flaws[FOR_COST + 2] = "";
+        for (Purpose purpose = 0; purpose <= FOR_COST; purpose++)
+            flaws[purpose] = "->t*u"[row_flaw(samples, (RowId){ 0 }, samples_metric(samples, 0), purpose)];
+        g_assert_cmpstr(flaws, ==, row->flaws);
+    }
+}
+
+static void describe_decisions(Samples *samples, GString *out)
+{
+    g_autofree Finding *findings = decided_findings(samples, (Baseline){ 0 }, 0);
+    for (guint i = samples->points->len; i < samples->variants->len * samples->points->len; i++) {
+        g_autofree char *text = decision_text(findings[i].decision, findings[i].against, findings[i].variant);
+        g_string_append_printf(out, "%s|", text);
+    }
+}
+
+/* Alone, 12 13 14 against 10 has p = 0.035, and 11 12 13 has p = 0.074. */
+#define TWICE(variant, results) AT(variant, 5) results AT(variant, 9) results
+#define TEN "messages: 10*3"
+#define SENDS(variant, values) "; row " #variant "; messages: " values
+
+static void two_intervals_on_one_side_make_a_winner_probable(void)
+{
+    static const Described rows[] = {
+        { TEN SENDS(b, "12 13 14"), "a|" },
+        { TEN SENDS(b, "12 13 14") SENDS(c, "11 12 13"), "unclear|unclear|" },
+        { TEN SENDS(b, "12 13 14") SENDS(c, "6 7 8"), "unclear|unclear|" },
+        { TEN SENDS(b, "12 13 14") SENDS(c, "14 13 12"), "probably a|probably a|" },
+        { TEN SENDS(b, "6 7 8") SENDS(c, "1 1 1.1") SENDS(d, "9 10 11"), "probably b|c|unclear|" },
+        { TEN SENDS(b, "6 7 8") SENDS(c, "1 1.1 -") SENDS(d, "9 10 11"), "unclear|not comparable|unclear|" },
+        { TWICE(a, TEN) TWICE(b, "messages: 6 7 8") AT(c, 5) "messages: 9 10 11" AT(c, 9) "messages: 8 10 12",
+          "unclear|unclear|unclear|unclear|" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_decisions);
 }
 
 /* ---- shares in time ---- */
@@ -164,24 +247,11 @@ static void describe_limits(GString *out, const GArray *limits)
 /* The verdict of the last row, and the limits in ns. */
 static void describe_in_time(Samples *samples, GString *out)
 {
-    static const char *const words[] = {
-        [IN_TIME_BASELINE] = "baseline",
-        [IN_TIME_NOT_COMPARABLE] = "none",
-        [IN_TIME_NEITHER] = "equal",
-        [IN_TIME_UNCLEAR] = "unclear",
-        [IN_TIME_BETTER] = "better",
-        [IN_TIME_WORSE] = "worse",
-        [IN_TIME_BETTER_THEN_WORSE] = "first better",
-        [IN_TIME_WORSE_THEN_BETTER] = "first worse",
-        [IN_TIME_DEPENDS] = "depends",
-    };
     g_autoptr(InTime) in_time = in_time_new(samples, (Baseline){ 0 });
     const InTimeRow *row = &in_time->rows[samples->variants->len * samples->points->len - 1];
 
-    g_string_printf(out, "%s%s", row->is_exact ? "" : "random, ", words[row->verdict]);
-    if (row->up_to != SIM_NEVER)
-        g_string_append_printf(out, " to %" G_GINT64_FORMAT, row->up_to);
-    g_string_append_c(out, ':');
+    g_autofree char *verdict = decision_text(row->decision, "a", "b");
+    g_string_printf(out, "%s%s:", row->is_exact ? "" : "random, ", verdict);
     describe_limits(out, in_time->limits);
 }
 
@@ -191,27 +261,41 @@ static void describe_in_time(Samples *samples, GString *out)
 static void a_lead_lasts_while_more_has_arrived(void)
 {
     static const Described rows[] = {
-        { SURELY("1/1", "10") B SURELY("1/1", "10"), "equal: 10" },
-        { SURELY("1/1", "25") B SURELY("1/1", "10"), "better: 10 12 15 20 25" },
-        { SURELY("1/1", "10") B SURELY("1/1", "26"), "worse: 10 15 20 30" },
-        { SURELY("1/1", "10") B SURELY("1/1", "26") "; [scenario]; deadline = 27 ns", "worse: 10 15 20 27" },
-        { SURELY("1/1", "10") B SURELY("0/1", ""), "worse: 10" },
-        { SURELY("1/1", "10") B "messages: 1", "*none: 10" },
-        { SURELY("2/2", "40 90") B SURELY("1/2", "10"), "first better to 30: 10 20 50 100" },
-        { SURELY("1/2", "10") B SURELY("2/2", "41 90"), "first worse to 40:*" },
-        { SURELY("2/2", "40 90") B SURELY("1/2", "10") "; remark(topic) VALUES ('end')", "better:*" },
-        { SURELY("3/4", "20*3") B SURELY("4/4", "10 10 90 90"), "depends:*" },
-        { SURELY("100/100", "20*100") B SURELY("99/100", "10*99"), "first better to 15:*" },
-        { SURELY("101/101", "20*101") B SURELY("100/101", "10*100"), "better:*" },
-        { SURELY("101/101", "20*101") B SURELY("100/101", "20*100"), "worse:*" },
+        { SURELY("1/1", "10") B SURELY("1/1", "10"), "neither: 10" },
+        { SURELY("1/1", "25") B SURELY("1/1", "10"), "b: 10 12 15 20 25" },
+        { SURELY("1/1", "10") B SURELY("1/1", "26"), "a: 10 15 20 30" },
+        { SURELY("1/1", "10") B SURELY("1/1", "26") "; [scenario]; deadline = 27 ns", "a: 10 15 20 27" },
+        { SURELY("1/1", "10") B SURELY("0/1", ""), "a: 10" },
+        { SURELY("1/1", "10") B "messages: 1", "*not comparable: 10" },
+        { SURELY("2/2", "40 90") B SURELY("1/2", "10"), "b up to 30 ns, then a: 10 20 50 100" },
+        { SURELY("1/2", "10") B SURELY("2/2", "41 90"), "a up to 40 ns, then b:*" },
+        { SURELY("2/2", "40 90") B SURELY("1/2", "10") "; remark(topic) VALUES ('end')", "not comparable:*" },
+        { SURELY("2/2", "10 10") B SURELY("1/2", "20") "; remark(topic) VALUES ('end')", "a:*" },
+        { SURELY("2/2", "10 10") B SURELY("1/2", "20") "; publications_skipped: 1", "not comparable:*" },
+        { SURELY("3/4", "20*3") B SURELY("4/4", "10 10 90 90"), "depends on the limit:*" },
+        { SURELY("100/100", "20*100") B SURELY("99/100", "10*99"), "b up to 15 ns, then a:*" },
+        { SURELY("101/101", "20*101") B SURELY("100/101", "10*100"), "b up to 15 ns, then unclear:*" }, /* 99.0 % */
+        { SURELY("110/110", "20*110") B SURELY("109/110", "10*109"), "b:*" },
+        { SURELY("101/101", "20*101") B SURELY("100/101", "20*100"), "a:*" },
         { GETS("1/1*2", "10 | 10") B GETS("1/1*2", "10 | 20"), "random, unclear:*" },
         { GETS("1/1*2", "10 | 20") B GETS("1/1*2", "10 | 10"), "random, unclear:*" },
         { AT(a, 5) SURELY("1/1", "10") AT(a, 9) SURELY("1/1", "20") AT(b, 5) SURELY("1/1", "12") AT(b, 9)
               SURELY("1/1", "12"),
-          "better: 10 12 15 20" },
+          "b: 10 12 15 20" },
+
+        /* The tests are at 20 ns and later.  A column before them counts if it is significant, and else raises a doubt. */
+        { SURELY("4/9", "10 20*3")
+              B SURELY("9/9", "20*9") "; row c;" SURELY("1/1", "10") "; row d;" SURELY("9/9", "20*9"),
+          "a up to 15 ns, then b:*" },
+        { GETS("4/9*5", "10 20*3 | 20*4 | 20*4 | 20*4 | 20*4")
+              B GETS("1/1*5", "10|10|10|10|10") "; row c;" GETS("1/1*5", "20|20|20|20|20"),
+          "random, unclear up to 15 ns, then b:*" },
+        { GETS("1/2*5", "20|20|20|20|20") B GETS("2/2 1/2*4", "10 40|10|10|10|10"), "random, b:*" },
+        { GETS("2/2 1/2*4", "20 40|20|20|20|20") B GETS("1/2*5", "10|10|10|10|10"),
+          "random, b up to 15 ns, then unclear:*" },
 
         /* With t = 3√3, p is 0.035.  That suffices at the end, but not earlier. */
-        { GETS("1/9*3", "10 | 10 | 10") B GETS("3/9 4/9 5/9", "10*3 | 10*4 | 10*5"), "random, better:*" },
+        { GETS("1/9*3", "10 | 10 | 10") B GETS("3/9 4/9 5/9", "10*3 | 10*4 | 10*5"), "random, b:*" },
         { GETS("9/9*3", "20*9 | 20*9 | 20*9") B GETS("9/9*3", "10*4 20*5 | 10*6 20*3 | 10*8 20"), "random, unclear:*" },
     };
     EACH_ROW (row, rows)
@@ -229,7 +313,7 @@ static void times_are_rounded_to_three_digits(void)
 
 static void describe_crossovers(Samples *samples, GString *out)
 {
-    g_autofree Finding *findings = comparison_findings(samples, 0, 0);
+    g_autofree Finding *findings = decided_findings(samples, (Baseline){ 0 }, 0);
     g_autoptr(GArray) found = crossover_find(samples, findings + samples->points->len);
     for (guint i = 0; i < found->len; i++) {
         g_autofree char *text = crossover_text(samples, &g_array_index(found, Crossover, i));
@@ -278,7 +362,6 @@ static void describe_findings(Samples *samples, GString *out)
 }
 
 #define GAP(ms) "delivery_gap_max_ms: " #ms "*4"
-#define TWICE(variant, results) AT(variant, 5) results AT(variant, 9) results
 
 /* Four equal differences have p = 1/8, which Holm's method multiplies by the number of tests. */
 static void each_distinct_pair_is_one_test(void)
@@ -309,6 +392,8 @@ int main(int argc, char **argv)
     CASE(a_winner_needs_a_significant_difference);
     CASE(an_unfair_comparison_has_an_obstacle);
     CASE(a_lead_that_may_shrink_is_provisional);
+    CASE(each_purpose_has_its_flaws);
+    CASE(two_intervals_on_one_side_make_a_winner_probable);
     CASE(a_lead_lasts_while_more_has_arrived);
     CASE(times_are_rounded_to_three_digits);
     CASE(a_crossover_lies_between_opposite_leads);

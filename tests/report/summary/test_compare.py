@@ -96,10 +96,11 @@ def check_screen(rows, screen, names, sweep):
     wanted = list(itertools.product(METRICS, *sweep.values(), names[1:]))
     if not sweep and set(stored_values(rows, names, {}, METRICS[0])) == {1}:
         wanted = [row for row in wanted if row[0] != METRICS[0]]    # a sentence has it
+
+    in_time, = (table for table in all_tables if is_in_time(table))
+    check_in_time(in_time, names, sweep)
+    all_tables.remove(in_time)
     if rows("SELECT 1 FROM summary WHERE metric = 'delivery_ratio' AND mean < 0.99"):
-        in_time, = (table for table in all_tables if is_in_time(table))
-        check_in_time(in_time, names, sweep)
-        all_tables.remove(in_time)
         wanted = [row for row in wanted if row[0] != METRICS[1]]
 
     shown = [row for table in all_tables for row in table.rows]

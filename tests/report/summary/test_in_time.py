@@ -148,7 +148,8 @@ def leads() -> None:
     study("[overlay] kind = star; nodes = 201; [variant slow] network.latency = 20 ms; "
           f"[variant fast] {cut_star} [variant cut] {cut_star} network.latency = 20 ms")
     equal(verdicts(), ["better", "worse"], "a lead of half a point counts only if the rival has no large one")
-    equal(lines(), [], "latencies without a star keep their table")
+    equal([is_in_time(table) for table in tables()], [False, False, True, False],
+          "after a failure, latencies without a star keep their table beside it")
 
     study(CRASH + "[variant a] network.latency = 51 ms; [variant b] network.latency = 58 ms; "
           "[variant c] network.latency = 5 s")
