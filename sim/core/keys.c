@@ -6,6 +6,7 @@
 #include "core/error.h"
 #include "core/fault.h"
 #include "core/key_note.h"
+#include "core/line_map.h"
 #include "core/warning.h"
 
 struct Faults {
@@ -17,6 +18,7 @@ struct Faults {
     unsigned reports;
     bool of_command;                /* `file` is a command, so lines and sections mean nothing to the user */
     const struct Layers *layers;    /* not owned; may be NULL */
+    LineMap *map;                   /* NULL unless the scenario is generated */
     Faults *warnings;               /* NULL until faults_warnings() is called */
     Faults *notes;                  /* NULL until faults_notes() is called */
 };
@@ -53,20 +55,43 @@ void faults_free(Faults *faults)
     g_hash_table_unref(faults->hints);
     g_array_unref(faults->list);
     g_string_chunk_free(faults->strings);
+    g_clear_pointer(&faults->map, line_map_unref);
     g_free(faults->file);
     g_free(faults);
 }
 
+void faults_set_line_map(Faults *faults, LineMap *map)
+{
+    faults->map = map ? line_map_ref(map) : NULL;
+}
+
+LineMap *faults_line_map(const Faults *faults)
+{
+    return faults->map;
+}
+
+int faults_written_line(const Faults *faults, int line)
+{
+    return faults->map && line ? line_map_find(faults->map, line, NULL, NULL).line : line;
+}
+
+static Faults *faults_new_like(const Faults *model)
+{
+    Faults *faults = faults_new(model->file);
+    faults_set_line_map(faults, model->map);
+    return faults;
+}
+
 Faults *faults_warnings(Faults *faults)
 {
-    if (!faults->warnings) faults->warnings = faults_new(faults->file);
+    if (!faults->warnings) faults->warnings = faults_new_like(faults);
     return faults->warnings;
 }
 
 Faults *faults_notes(Faults *faults)
 {
     if (!faults->notes)
-        faults->notes = faults_new(faults->file);
+        faults->notes = faults_new_like(faults);
     return faults->notes;
 }
 
@@ -105,12 +130,16 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     g_autofree char *what = g_strdup_vprintf(format, args);
     g_autoptr(GString) text = g_string_new(NULL);
     faults->reports++;
+
+    bool is_mapped = faults->map && line;
+    LineOrigin named = is_mapped ? line_map_find(faults->map, line, section, key) : (LineOrigin){ 0, line, section, key };
+    const char *file = is_mapped ? line_map_path(faults->map, named.variant) : faults->file;
     if (faults->of_command) g_string_printf(text, "%s: ", faults->file);
-    else if (line) g_string_printf(text, "%s:%d: ", faults->file, line);
+    else if (line) g_string_printf(text, "%s:%d: ", file, named.line);
     else g_string_assign(text, "--set: ");
     gsize place = text->len;
-    if (section && !faults->of_command) g_string_append_printf(text, "[%s] ", section);
-    if (key) g_string_append_printf(text, "%s: ", key);
+    if (named.section && !faults->of_command) g_string_append_printf(text, "[%s] ", named.section);
+    if (named.key) g_string_append_printf(text, "%s: ", named.key);
     g_autofree char *head = g_strdup_printf("%s%.*s", text->str + place, (int)strcspn(what, ";"), what);
     g_string_append(text, what);
     g_autofree char *shown = error_text(text->str);

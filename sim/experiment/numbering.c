@@ -6,6 +6,7 @@
 
 #include "core/error.h"
 #include "experiment/workers/budget.h"
+#include "scenario/place.h"
 #include "experiment/outputs.h"
 
 uint32_t numbering_replications(const Plan *plan)
@@ -94,7 +95,9 @@ void numbering_explain(const Experiment *experiment, uint64_t run, const char *w
     g_string_append_printf(text, "\n  %s, seed %" G_GUINT64_FORMAT ": %s", name, key.seed, why);
     if (experiment->adds_variants || outputs_are_temporary()) return;
     g_autofree char *only = g_strdup_printf("%s:%u:%u", key.variant, point, key.replication);
-    append_option(text, "\n    repeat: banyan run ", plan->path);
+    g_string_append(text, "\n    repeat: banyan run");
+    const char *const *joined = plan_joined_files(plan), *const one[] = { plan->path, NULL };
+    for (const char *const *file = joined ? joined : one; *file; file++) append_option(text, " ", *file);
     for (const char *const *set = experiment->overrides; set && *set; set++) append_option(text, " --set ", *set);
     append_option(text, " --only ", only);
     for (const char *const *file = experiment->plugins; file && *file; file++) append_option(text, " --plugin ", *file);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks of the sections [network] and [link] that need more than one key. */
 #include "network/node_files.h"
+#include "core/line_map.h"
 #include "scenario/make.h"
 #include "scenario/node_names.h"
 
@@ -36,7 +37,7 @@ static void check_links(Making *making, NetworkSettings *network)
             if (network->links[j].a == link->a && network->links[j].b == link->b)
                 faults_add(making->faults, link->line, title, NULL,
                            "line %d already describes the link between these nodes; remove one "
-                           "section", network->links[j].line);
+                           "section", faults_written_line(making->faults, network->links[j].line));
     }
     if (network->link_count) network_links_override(network);
 }

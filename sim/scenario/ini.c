@@ -5,6 +5,7 @@
 
 #include "core/spelling.h"
 #include "core/text.h"
+#include "scenario/ini_line.h"
 #include "scenario/normalize.h"
 
 typedef struct {
@@ -192,6 +193,17 @@ static char *find_equals(char *line)
 {
     char *equals = strchr(line, '='), *colon = strchr(line, ':');
     return colon && (!equals || colon + 1 < equals) ? colon : equals;
+}
+
+char *ini_line_value(const char *line)
+{
+    g_autofree char *copy = g_strchomp(g_strdup(line));
+    char *equals = find_equals(copy);
+    *equals = '\0';
+
+    char *value = g_strchug(equals + 1);
+    cut_comment(blanks_trim(copy), value);
+    return g_strdup(value);
 }
 
 static void read_entry(Reader *reader, char *line)

@@ -115,6 +115,9 @@ char *fits_overlays_with(unsigned abilities, const char *last);
 Expect *expect_read(const Section *section, const Plan *plan, Faults *faults);
 void expect_free(Expect *expect);
 
+/* If `of` names an object of the file, such as a queue, moves it into the name of the metric, and clears it. */
+void expect_resolve(const Ini *file, Expect *given);
+
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);
 void plot_check_charts(const Plan *plan, Faults *faults); /* needs the scenarios of the plan, without errors */

@@ -8,6 +8,7 @@
 #include "experiment/workers/machine.h"
 #include "experiment/workers/resume.h"
 #include "scenario/layers.h"
+#include "scenario/place.h"
 #include "world/estimate/burden.h"
 #include "world/world.h"
 
@@ -34,10 +35,13 @@ static char *place_of(const Plan *plan, uint32_t index, const Burden *burden)
             line = entry ? entry->line : section->line;
     }
 
-    g_autofree char *name = g_path_get_basename(plan->path), *file = error_text(name);
     if (!line)
         return g_strdup_printf("--set: [%s] %s", clean, burden->key);
-    return g_strdup_printf("%s:%d: [%s] %s", file, line, clean, burden->key);
+
+    g_autofree char *place = plan_place(plan, index / plan->point_count, line);
+    g_autofree char *name = plan_joined_files(plan) ? g_strdup(place) : g_path_get_basename(place);
+    g_autofree char *shown = error_text(name);
+    return g_strdup_printf("%s: [%s] %s", shown, clean, burden->key);
 }
 
 /* Names the variant and sweep point, if there are several. */

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/line_map.h"
+
+typedef struct {
+    const char *section; /* the generated one */
+    GArray *origins;     /* of LineOrigin; NULL if there are none */
+} MappedLine;
+
+struct LineMap {
+    GStringChunk *strings;
+    GArray *paths;          /* of const char *, ended by NULL */
+    GPtrArray *of_variants; /* the path of each variant */
+    GArray *lines;          /* of MappedLine, by the number of the line */
+    guint preferred;
+};
+
+static void mapped_line_clear(gpointer line)
+{
+    g_clear_pointer(&((MappedLine *)line)->origins, g_array_unref);
+}
+
+LineMap *line_map_new(void)
+{
+    LineMap *map = g_rc_box_new(LineMap);
+    *map = (LineMap){ .strings = g_string_chunk_new(1024),
+                      .paths = g_array_new(TRUE, FALSE, sizeof(const char *)),
+                      .of_variants = g_ptr_array_new(),
+                      .lines = g_array_new(FALSE, TRUE, sizeof(MappedLine)),
+                      .preferred = ANY_VARIANT };
+    g_array_set_clear_func(map->lines, mapped_line_clear);
+    return map;
+}
+
+LineMap *line_map_ref(LineMap *map)
+{
+    return g_rc_box_acquire(map);
+}
+
+static void line_map_clear(gpointer data)
+{
+    LineMap *map = data;
+    g_array_unref(map->lines);
+    g_ptr_array_unref(map->of_variants);
+    g_array_unref(map->paths);
+    g_string_chunk_free(map->strings);
+}
+
+void line_map_unref(LineMap *map)
+{
+    g_rc_box_release_full(map, line_map_clear);
+}
+
+static const char *intern(const LineMap *map, const char *text)
+{
+    return text ? g_string_chunk_insert_const(map->strings, text) : NULL;
+}
+
+void line_map_add_variant(LineMap *map, const char *path)
+{
+    const char *copy = intern(map, path);
+    guint count = map->of_variants->len;
+    if (!count || map->of_variants->pdata[count - 1] != copy)
+        g_array_append_val(map->paths, copy);
+    g_ptr_array_add(map->of_variants, (gpointer)copy);
+}
+
+void line_map_add(LineMap *map, int line, const char *section, LineOrigin origin)
+{
+    if (map->lines->len <= (guint)line)
+        g_array_set_size(map->lines, (guint)line + 1);
+
+    MappedLine *mapped = &g_array_index(map->lines, MappedLine, line);
+    mapped->section = intern(map, section);
+    if (!mapped->origins)
+        mapped->origins = g_array_new(FALSE, FALSE, sizeof(LineOrigin));
+
+    origin.section = intern(map, origin.section);
+    origin.key = intern(map, origin.key);
+    g_array_append_val(mapped->origins, origin);
+}
+
+void line_map_prefer(LineMap *map, guint variant)
+{
+    map->preferred = variant;
+}
+
+static LineOrigin preferred_origin(const LineMap *map, const GArray *origins)
+{
+    for (guint i = 0; i < origins->len; i++)
+        if (g_array_index(origins, LineOrigin, i).variant == map->preferred)
+            return g_array_index(origins, LineOrigin, i);
+    return g_array_index(origins, LineOrigin, 0);
+}
+
+LineOrigin line_map_find(const LineMap *map, int line, const char *section, const char *key)
+{
+    const MappedLine *mapped = (guint)line < map->lines->len ? &g_array_index(map->lines, MappedLine, line) : NULL;
+    if (!mapped || !mapped->origins)
+        return (LineOrigin){ map->preferred == ANY_VARIANT ? 0 : map->preferred, 1, section, key };
+
+    LineOrigin origin = preferred_origin(map, mapped->origins);
+    bool is_renamed = g_strcmp0(section, mapped->section) == 0 && g_strcmp0(section, origin.section) != 0;
+    if (!is_renamed)
+        origin.section = section;
+    if (!is_renamed || !key || !origin.key)
+        origin.key = key;
+    return origin;
+}
+
+const char *line_map_path(const LineMap *map, guint variant)
+{
+    return map->of_variants->pdata[variant];
+}
+
+const char *const *line_map_paths(const LineMap *map)
+{
+    return (const char *const *)(void *)map->paths->data;
+}

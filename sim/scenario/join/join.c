@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <string.h>
+
+#include "core/error.h"
+#include "core/fault.h"
+#include "core/file.h"
+#include "core/key_note.h"
+#include "core/path.h"
+#include "scenario/hint/hint.h"
+#include "scenario/join/join_private.h"
+
+/* ---- reading ---- */
+
+/* Like plan_file_read(): banyan.run() in Python passes the text of each file in a variable with its number. */
+static bool read_bytes(const char *path, guint number, char **bytes, gsize *length, GError **error)
+{
+    g_autofree char *variable = g_strdup_printf("BANYAN_SCENARIO_FROM_%u", number);
+    const char *from = g_getenv(variable);
+    return file_read(from && *from ? from : path, bytes, length, error);
+}
+
+static char **lines_of(const char *text)
+{
+    char **lines = g_strsplit(text, "\n", -1);
+    for (char **line = lines; *line; line++)
+        (*line)[strcspn(*line, "\r")] = '\0';
+    return lines;
+}
+
+/* Checks the titles, keys and kinds.  The values are checked in the joined text. */
+static bool file_parse(JoinFile *file, guint number, const char *const *overrides, GError **error)
+{
+    g_autofree char *absolute = path_absolute(file->path, NULL);
+    file->directory = g_path_get_dirname(absolute);
+    file->errors = faults_new(file->path);
+    file->notes = faults_new(file->path);
+
+    g_autofree char *bytes = NULL;
+    gsize length;
+    if (!read_bytes(file->path, number, &bytes, &length, error))
+        return false;
+
+    g_autofree char *text = ini_text(bytes, length, file->errors);
+    Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
+    if (!ini)
+        return true;
+
+    correct_file(ini, file->errors);
+    file->lines = lines_of(text);
+    file->layers = layers_read(ini, overrides, file->errors);
+    file->has_variants = ini_section(ini, section_kind("variant"), file->layers->variants[0]) != NULL;
+
+    g_autofree char *guess = faults_count(file->errors) ? model_guess_error(file->layers, file->path) : NULL;
+    return !guess || error_set(error, SIM_ERROR_SCENARIO, "%s", guess);
+}
+
+/* Appends the texts of the faults that `texts` does not have yet.  Each file repeats the errors of --set. */
+static void collect(GPtrArray *texts, GHashTable *seen, const Faults *faults)
+{
+    for (unsigned i = 0; i < faults_count(faults); i++)
+        if (g_hash_table_add(seen, (gpointer)faults_at(faults, i)->text))
+            g_ptr_array_add(texts, g_strdup(faults_at(faults, i)->text));
+}
+
+static bool has_no_errors(const Join *join, GError **error)
+{
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < join->file_count; i++)
+        collect(texts, seen, join->files[i].errors);
+    if (!texts->len)
+        return true;
+
+    g_ptr_array_add(texts, NULL);
+    g_autofree char *all = g_strjoinv("\n", (char **)texts->pdata);
+    return error_set(error, SIM_ERROR_SCENARIO, "%s", all);
+}
+
+/* ---- variants ---- */
+
+static void refuse_equal_name(const JoinVariant *variant, const JoinVariant *earlier)
+{
+    const JoinFile *file = variant->file;
+    if (path_is_same_file(file->path, earlier->file->path))
+        faults_add(file->errors, 1, NULL, NULL, "this file is named twice; name it once, or copy and edit it");
+    else
+        faults_add(file->errors, variant->own ? variant->own->line : 1, variant->own ? variant->own->title : NULL, NULL,
+                   "%s:%d also gives a variant '%s'; rename one of the files", earlier->file->path,
+                   earlier->own ? earlier->own->line : 1, variant->name);
+}
+
+static JoinVariant variant_new(const JoinFile *file, uint32_t index)
+{
+    const char *name = file->layers->variants[index];
+    JoinVariant variant = { .file = file,
+                            .own = ini_section(file->layers->file, section_kind("variant"), name),
+                            .name =
+                                file->has_variants ? g_strconcat(file->name, "-", name, NULL) : g_strdup(file->name),
+                            .setting = layers_merge_written(file->layers, index, file->notes) };
+    return variant;
+}
+
+static void make_variants(Join *join)
+{
+    for (guint i = 0; i < join->file_count; i++) {
+        join->files[i].first_variant = join->variant_count;
+        join->variant_count += g_strv_length(join->files[i].layers->variants);
+    }
+    join->variants = g_new0(JoinVariant, join->variant_count);
+
+    g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
+    for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
+        for (uint32_t v = 0; file->layers->variants[v]; v++) {
+            JoinVariant *variant = &join->variants[file->first_variant + v];
+            *variant = variant_new(file, v);
+            line_map_add_variant(join->map, file->path);
+
+            const JoinVariant *earlier = g_hash_table_lookup(by_name, variant->name);
+            if (earlier)
+                refuse_equal_name(variant, earlier);
+            g_hash_table_insert(by_name, variant->name, variant);
+        }
+    }
+}
+
+/* ---- the text ---- */
+
+/* Returns the lines before the first section.  Free the text. */
+static char *opening_comment(const JoinFile *file)
+{
+    const GPtrArray *sections = file->layers->file->sections;
+    int end = sections->len ? ((const Section *)sections->pdata[0])->line : 1;
+    GString *comment = g_string_new("");
+    for (int line = 1; line < end; line++)
+        g_string_append_printf(comment, "%s\n", file->lines[line - 1]);
+    return g_strstrip(g_string_free(comment, FALSE));
+}
+
+/* The report takes this comment as the question of the study, so it must be that of all files. */
+static void write_question(Join *join)
+{
+    g_autofree char *question = opening_comment(&join->files[0]);
+    for (guint i = 1; i < join->file_count; i++) {
+        g_autofree char *other = opening_comment(&join->files[i]);
+        if (!g_str_equal(question, other))
+            return;
+    }
+
+    if (*question)
+        join_write_line(join, question);
+}
+
+static void write_text(Join *join)
+{
+    write_question(join);
+    join_write_title(join, "scenario", "");
+    join_write_experiment(join);
+    join_write_shared(join);
+    join_write_metrics(join);
+    join_write_variants(join);
+    join_write_sweep(join);
+    join_write_plots(join);
+    join_write_goals(join);
+}
+
+static GPtrArray *notes_of(const Join *join)
+{
+    join_note_renamed_failures(join);
+    join_note_settling(join);
+
+    GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < join->file_count; i++) {
+        collect(notes, seen, join->files[i].notes);
+        collect(notes, seen, faults_notes(join->files[i].notes));
+    }
+    return notes;
+}
+
+static void join_clear(Join *join)
+{
+    ini_free(join->shared);
+    for (guint v = 0; v < join->variant_count; v++) {
+        g_free(join->variants[v].name);
+        ini_free(join->variants[v].setting);
+    }
+    g_free(join->variants);
+
+    for (JoinFile *file = join->files; file < join->files + join->file_count; file++) {
+        g_clear_pointer(&file->layers, layers_free);
+        faults_free(file->errors);
+        faults_free(file->notes);
+        g_strfreev(file->lines);
+        g_free(file->directory);
+    }
+    g_free(join->files);
+
+    g_free(join->directory);
+    g_free(join->section);
+    g_string_free(join->text, TRUE);
+    line_map_unref(join->map);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Join, join_clear)
+
+bool join_files(Joined *joined, char *const *paths, const char *const *overrides, const char *directory, GError **error)
+{
+    g_auto(GStrv) names = join_names(paths);
+    guint count = g_strv_length(names);
+    g_auto(Join) join = { .files = g_new0(JoinFile, count),
+                          .file_count = count,
+                          .shared = ini_new(),
+                          .text = g_string_new(""),
+                          .map = line_map_new() };
+    for (guint i = 0; i < count; i++) {
+        join.files[i] = (JoinFile){ .path = paths[i], .name = names[i] };
+        if (!file_parse(&join.files[i], i, overrides, error))
+            return false;
+    }
+    if (!has_no_errors(&join, error))
+        return false;
+
+    join.directory = directory ? path_absolute(directory, NULL) : g_strdup(join.files[0].directory);
+    make_variants(&join);
+    write_text(&join);
+    if (!has_no_errors(&join, error))
+        return false;
+
+    *joined = (Joined){ join_path(paths), g_strdup(join.text->str), line_map_ref(join.map), notes_of(&join) };
+    return true;
+}
+
+void joined_clear(Joined *joined)
+{
+    g_clear_pointer(&joined->path, g_free);
+    g_clear_pointer(&joined->text, g_free);
+    g_clear_pointer(&joined->map, line_map_unref);
+    g_clear_pointer(&joined->notes, g_ptr_array_unref);
+}
+
+Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *notes, GError **error)
+{
+    if (!paths[1])
+        return plan_read(paths[0], overrides, error);
+
+    g_auto(Joined) joined = { 0 };
+    if (!join_files(&joined, paths, overrides, NULL, error))
+        return NULL;
+    if (notes)
+        g_ptr_array_extend_and_steal(notes, g_steal_pointer(&joined.notes));
+
+    Faults *faults = faults_new(joined.path);
+    faults_set_line_map(faults, joined.map);
+    return plan_parse_with(faults, joined.text, strlen(joined.text), joined.path, overrides, error);
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Joins several scenario files to one ordinary scenario, whose variants are the files.
+ *
+ *     tree.ini                mesh.ini                  joined
+ *     [overlay]               [overlay]                 [overlay]
+ *     kind = kary-tree        kind = random-regular     nodes = 100
+ *     nodes = 100             nodes = 100               [variant tree]
+ *                                                       overlay.kind = kary-tree
+ *                                                       [variant mesh]
+ *                                                       overlay.kind = random-regular
+ *
+ * The plan has the path that this scenario would have next to the first file, such as tree+mesh.ini.  That file does not
+ * exist, so messages name the user's files and lines (scenario/place.h). */
+#pragma once
+#include "core/line_map.h"
+#include "scenario/plan.h"
+
+typedef struct {
+    char *path; /* as described above */
+    char *text;
+    LineMap *map;
+    GPtrArray *notes; /* of char *: how joining changes what a file says */
+} Joined;
+
+/* Joins two or more files.  `overrides` are the values of --set, and may be NULL; the text does not contain them.  Its
+ * relative paths start at `directory`; NULL: at that of the first file.  Errors are those of plan_read(). */
+bool join_files(Joined *joined, char *const *paths, const char *const *overrides, const char *directory,
+                GError **error);
+void joined_clear(Joined *joined);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Joined, joined_clear)
+
+/* Like plan_read(), for one or more files.  Appends Joined.notes to `notes`, which may be NULL. */
+Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *notes, GError **error);
+
+/* Returns Joined.path without reading a file, or the only path.  Free it. */
+char *join_path(char *const *paths);

@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#pragma once
+#include "scenario/join/join.h"
+#include "scenario/layers.h"
+
+typedef struct {
+    const char *path; /* as the user has typed it */
+    const char *name; /* of its variant, or the prefix of those of its variants */
+    char *directory;  /* absolute */
+    char **lines;
+    Layers *layers;
+    bool has_variants;
+    guint first_variant; /* index in Join.variants */
+    Faults *errors;
+    Faults *notes;
+} JoinFile;
+
+typedef struct {
+    const JoinFile *file;
+    const Section *own; /* its section [variant] in the file; NULL if the file has none */
+    char *name;
+    Ini *setting; /* from layers_merge_written() */
+} JoinVariant;
+
+typedef struct {
+    JoinFile *files;
+    guint file_count;
+    JoinVariant *variants;
+    guint variant_count;
+    char *directory; /* absolute; relative paths of the text start here */
+
+    Ini *shared; /* the sections that stand outside the variants, with those of their keys that stand there too */
+
+    GString *text;
+    int line;      /* the number of its last line */
+    char *section; /* the title of its last section */
+    LineMap *map;
+} Join;
+
+static inline const Entry *entry_at(const Section *section, guint i)
+{
+    return &g_array_index(section->entries, Entry, i);
+}
+
+/* ---- names.c ---- */
+
+/* Returns a name for each file, which is valid for a section.  Two are equal only if the paths leave no choice.  Free
+ * them with g_strfreev(). */
+char **join_names(char *const *paths);
+
+/* Returns the name of the joined variant for a variant of the file; NULL if the file has no such variant. */
+const char *join_variant_name(const Join *join, const JoinFile *file, const char *name);
+
+/* ---- paths.c ---- */
+
+/* Returns the value of an entry with its relative paths changed to start at Join.directory; NULL if it has none.
+ * `param` may be NULL.  The entry is an item of a list if it has LAYER_SWEEP.  Reports a path that cannot be written.
+ * Free the result. */
+char *join_moved_paths(const Join *join, const JoinFile *file, const char *section, const Entry *entry,
+                       const Param *param);
+
+/* ---- writer.c ---- */
+
+/* These append a line.  After each, call join_mark() for all places that the line stands for. */
+void join_write_title(Join *join, const char *title, const char *comment);
+void join_write_key(Join *join, const char *key, const char *value);
+void join_mark(Join *join, guint variant, const Section *section, const Entry *entry);
+
+/* Appends a line that stands for no line of a file. */
+void join_write_line(Join *join, const char *line);
+
+/* Returns the comment directly above a line of the file, with its line ends; "" if there is none.  Free it. */
+char *join_comment_above(const JoinFile *file, int line);
+
+/* Returns the value of an entry as it is typed, for the joined text; or in its usual spelling, for comparisons.  In
+ * both, relative paths start at Join.directory.  Free it. */
+char *join_typed_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry);
+char *join_usual_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry);
+
+/* True if two sections have the same keys and values. */
+bool join_sections_equal(const Join *join, const JoinFile *file, const Section *section, const JoinFile *other_file,
+                         const Section *other);
+
+/* ---- the parts of the text, in their order; each reports what it cannot join in JoinFile.errors ---- */
+
+void join_write_experiment(Join *join); /* experiment.c: the keys of [scenario] that all runs share */
+void join_write_shared(Join *join);     /* settings.c; continues that section */
+void join_write_metrics(Join *join);    /* requests.c */
+void join_write_variants(Join *join);   /* settings.c */
+void join_write_sweep(Join *join);      /* sweep.c */
+void join_write_plots(Join *join);      /* requests.c */
+void join_write_goals(Join *join);      /* requests.c */
+
+/* ---- notes.c ---- */
+
+/* Adds notes to the files whose runs differ from those that the user probably expects. */
+void join_note_renamed_failures(const Join *join);
+void join_note_settling(const Join *join);

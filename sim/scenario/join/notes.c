@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes on joined files whose runs differ from those that the user probably expects. */
+#include "scenario/defaults/supply.h"
+#include "scenario/hint/hint.h"
+#include "scenario/join/join_private.h"
+
+static bool is_failure_missing_in(const Section *section, const JoinVariant *variant)
+{
+    return g_str_equal(section->kind, "failure") && !ini_section(variant->setting, section->type, section->name);
+}
+
+static void note_if_renamed(const Join *join, const JoinVariant *variant, const Section *failure,
+                            const JoinVariant *earlier)
+{
+    const GPtrArray *sections = earlier->setting->sections;
+    guint compared = 0;
+    for (guint i = 0; i < sections->len && compared < HINT_MAX_SECTIONS; i++) {
+        const Section *other = sections->pdata[i];
+        if (!is_failure_missing_in(other, variant))
+            continue;
+
+        compared++;
+        if (join_sections_equal(join, variant->file, failure, earlier->file, other)) {
+            faults_add(variant->file->notes, failure->line, failure->title, NULL,
+                       "equals [%s] in %s:%d, but another name draws other random nodes and times; use one name to "
+                       "compare under the same failures",
+                       other->title, earlier->file->path, other->line);
+            return;
+        }
+    }
+}
+
+void join_note_renamed_failures(const Join *join)
+{
+    for (guint v = 0; v < join->variant_count; v++) {
+        const JoinVariant *variant = &join->variants[v];
+        for (const JoinFile *file = join->files; file < variant->file; file++) {
+            const JoinVariant *earlier = &join->variants[file->first_variant];
+            for (guint i = 0; i < variant->setting->sections->len; i++)
+                if (is_failure_missing_in(variant->setting->sections->pdata[i], earlier))
+                    note_if_renamed(join, variant, variant->setting->sections->pdata[i], earlier);
+        }
+    }
+}
+
+/* Returns why the file does not settle by default, even alone; NULL if it does. */
+static const char *settle_obstacle_of(const JoinFile *file)
+{
+    const char *obstacle = NULL;
+    for (uint32_t v = 0; !obstacle && file->layers->variants[v]; v++) {
+        g_autoptr(Ini) setting = layers_merge_first(file->layers, v);
+        obstacle = defaults_settle_obstacle(setting);
+    }
+    return obstacle;
+}
+
+/* Returns the line `defaults` of a file that leaves `settle` or `drain` to it; else NULL. */
+static const Entry *supplying_line(const Ini *setting)
+{
+    const Section *section = ini_section(setting, section_kind("scenario"), NULL);
+    const Entry *defaults = section ? section_entry(section, "defaults") : NULL;
+    if (!defaults || g_str_equal(defaults->value, "1"))
+        return NULL;
+
+    bool has_end = section_entry(section, "drain") || section_entry(section, "duration");
+    return has_end && section_entry(section, "settle") ? NULL : defaults;
+}
+
+void join_note_settling(const Join *join)
+{
+    const JoinFile *cause = join->files;
+    while (cause < join->files + join->file_count && !settle_obstacle_of(cause))
+        cause++;
+    if (cause == join->files + join->file_count)
+        return;
+
+    for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
+        g_autoptr(Ini) setting = layers_merge_first(file->layers, 0);
+        const Entry *line = settle_obstacle_of(file) ? NULL : supplying_line(setting);
+        if (line)
+            faults_add(file->notes, line->line, "scenario", line->key,
+                       "together with %s, no variant settles by default and 'drain' is not auto, because %s; so the "
+                       "runs can differ from those of %s alone, unless you set 'settle' and 'drain'",
+                       cause->path, settle_obstacle_of(cause), file->path);
+    }
+}

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks that all files have the same [sweep], and writes that of the first. */
+#include <string.h>
+
+#include "scenario/join/join_private.h"
+#include "scenario/point.h"
+
+#define REMEDY "all files need the same [sweep], so "
+
+static const Section *sweep_of(const JoinFile *file)
+{
+    return ini_section(file->layers->file, section_kind("sweep"), NULL);
+}
+
+/* Returns the number of the axis with this key, or -1. */
+static int axis_find(const JoinFile *file, const char *key)
+{
+    for (int i = 0; file->layers->axes[i].key; i++)
+        if (g_str_equal(file->layers->axes[i].key, key))
+            return i;
+    return -1;
+}
+
+static const Param *axis_param(const JoinFile *file, int axis)
+{
+    const Section *swept = file->layers->swept->sections->pdata[axis];
+    return vocabulary_find(&(Vocabulary){ .kind = swept->type }, entry_at(swept, 0)->key);
+}
+
+/* Returns the values of an axis, with paths that start at Join.directory.  *has_path tells whether one has changed. */
+static char **axis_values(const Join *join, const JoinFile *file, int axis, bool *has_path)
+{
+    const Axis *swept = &file->layers->axes[axis];
+    char **values = g_strdupv(swept->values);
+    *has_path = false;
+    for (char **value = values; *value; value++) {
+        Entry item = { swept->key, *value, swept->line, LAYER_SWEEP };
+        char *moved = join_moved_paths(join, file, "sweep", &item, axis_param(file, axis));
+        if (!moved)
+            continue;
+
+        g_free(*value);
+        *value = moved;
+        *has_path = true;
+    }
+    return values;
+}
+
+/* Returns a text that is equal for equal values, however they are written.  Free it. */
+static char *axis_identity(const Join *join, const JoinFile *file, int axis)
+{
+    g_auto(GStrv) values = axis_values(join, file, axis, &(bool){ false });
+    GString *identity = g_string_new("");
+    for (char **value = values; *value; value++) {
+        g_autofree char *stored = point_value(axis_param(file, axis), *value);
+        g_string_append_printf(identity, "%s\n", stored);
+    }
+    return g_string_free(identity, FALSE);
+}
+
+/* Reports the keys that `file` sweeps and `other` does not. */
+static void check_keys(const JoinFile *file, const JoinFile *other)
+{
+    g_autofree char *place = sweep_of(other) ? g_strdup_printf("%s:%d", other->path, sweep_of(other)->line) : NULL;
+    for (const Axis *axis = file->layers->axes; axis->key; axis++)
+        if (axis_find(other, axis->key) < 0)
+            faults_add(file->errors, axis->line, "sweep", axis->key,
+                       "is not swept in %s; " REMEDY "copy the %s to that file, or remove it",
+                       place ? place : other->path, place ? "line" : "section");
+}
+
+static void check_values(const Join *join, const JoinFile *file, const JoinFile *first)
+{
+    for (int i = 0; file->layers->axes[i].key; i++) {
+        const Axis *axis = &file->layers->axes[i];
+        int same_key = axis_find(first, axis->key);
+        if (same_key < 0)
+            continue;
+
+        const Axis *other = &first->layers->axes[same_key];
+        g_autofree char *values = axis_identity(join, file, i);
+        g_autofree char *other_values = axis_identity(join, first, same_key);
+        if (!g_str_equal(values, other_values))
+            faults_add(file->errors, axis->line, "sweep", axis->key,
+                       "the values differ from those in %s:%d; " REMEDY "make them equal", first->path, other->line);
+        else if (axis->zipped != other->zipped)
+            faults_add(
+                file->errors, axis->line, "sweep", axis->key, "is %s here, but %s in %s:%d; " REMEDY "make 'zip' equal",
+                axis->zipped ? "zipped" : "not zipped", other->zipped ? "zipped" : "not", first->path, other->line);
+    }
+}
+
+static char *written_values(const Join *join, const JoinFile *file, const Entry *entry)
+{
+    int axis = axis_find(file, entry->key);
+    bool has_path = false;
+    g_auto(GStrv) values = axis < 0 ? NULL : axis_values(join, file, axis, &has_path);
+    return has_path ? g_strjoinv(", ", values) : join_typed_value(join, file, sweep_of(file), entry);
+}
+
+/* `key` is NULL for the title. */
+static void mark_in_all_files(Join *join, const char *key)
+{
+    for (guint v = 0; v < join->variant_count; v++) {
+        const Section *sweep = sweep_of(join->variants[v].file);
+        if (sweep)
+            join_mark(join, v, sweep, key ? section_entry(sweep, key) : NULL);
+    }
+}
+
+void join_write_sweep(Join *join)
+{
+    const JoinFile *first = &join->files[0];
+    for (guint i = 1; i < join->file_count; i++) {
+        check_keys(first, &join->files[i]);
+        check_keys(&join->files[i], first);
+        check_values(join, &join->files[i], first);
+    }
+
+    const Section *sweep = sweep_of(first);
+    if (!sweep)
+        return;
+
+    join_write_title(join, "sweep", "");
+    mark_in_all_files(join, NULL);
+    for (guint i = 0; i < sweep->entries->len; i++) {
+        const Entry *entry = entry_at(sweep, i);
+        g_autofree char *values = written_values(join, first, entry);
+        join_write_key(join, entry->key, values);
+        mark_in_all_files(join, entry->key);
+    }
+}

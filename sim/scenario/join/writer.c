@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Appends lines to the joined text, and records where they come from. */
+#include <string.h>
+
+#include "scenario/ini_line.h"
+#include "scenario/join/join_private.h"
+
+void join_write_line(Join *join, const char *line)
+{
+    g_string_append_printf(join->text, "%s\n", line);
+    join->line++;
+    for (const char *at = line; *at; at++)
+        join->line += *at == '\n';
+}
+
+void join_write_title(Join *join, const char *title, const char *comment)
+{
+    g_autofree char *lines = g_strdup_printf("%s%s[%s]", join->line ? "\n" : "", comment, title);
+    join_write_line(join, lines);
+
+    g_free(join->section);
+    join->section = g_strdup(title);
+}
+
+void join_write_key(Join *join, const char *key, const char *value)
+{
+    g_autofree char *line = g_strconcat(key, " = ", value, NULL);
+    join_write_line(join, line);
+}
+
+void join_mark(Join *join, guint variant, const Section *section, const Entry *entry)
+{
+    LineOrigin origin = { variant, entry ? entry->line : section->line, section->title, entry ? entry->key : NULL };
+    line_map_add(join->map, join->line, join->section, origin);
+}
+
+char *join_comment_above(const JoinFile *file, int line)
+{
+    GString *comment = g_string_new("");
+    for (int above = line - 1; above > 0; above--) {
+        g_autofree char *text = g_strstrip(g_strdup(file->lines[above - 1]));
+        if (*text != '#')
+            break;
+
+        g_string_prepend_c(comment, '\n');
+        g_string_prepend(comment, text);
+    }
+    return g_string_free(comment, FALSE);
+}
+
+/* Returns NULL if the value has no path to change. */
+static char *moved_entry(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
+{
+    if (!section->type->affects_runs || g_str_equal(file->directory, join->directory))
+        return NULL;
+
+    Vocabulary words = section_vocabulary(section);
+    return join_moved_paths(join, file, section->title, entry, vocabulary_find(&words, entry->key));
+}
+
+char *join_typed_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
+{
+    char *moved = moved_entry(join, file, section, entry);
+    return moved ? moved : ini_line_value(file->lines[entry->line - 1]);
+}
+
+char *join_usual_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
+{
+    char *moved = moved_entry(join, file, section, entry);
+    return moved ? moved : g_strdup(entry->value);
+}
+
+bool join_sections_equal(const Join *join, const JoinFile *file, const Section *section, const JoinFile *other_file,
+                         const Section *other)
+{
+    if (section->entries->len != other->entries->len)
+        return false;
+
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *same_key = section_entry(other, entry_at(section, i)->key);
+        g_autofree char *value = join_usual_value(join, file, section, entry_at(section, i));
+        g_autofree char *other_value = same_key ? join_usual_value(join, other_file, other, same_key) : NULL;
+        if (g_strcmp0(value, other_value) != 0)
+            return false;
+    }
+    return true;
+}
