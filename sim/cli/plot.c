@@ -4,11 +4,13 @@
 #include <unistd.h>
 
 #include "analysis/sensitivity/sensitivity_picture.h"
+#include "cli/files.h"
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "cli/source.h"
 #include "experiment/outputs.h"
+#include "experiment/workers/budget.h"
 #include "figure/plot.h"
-#include "report/stored/source.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
 
@@ -30,7 +32,8 @@ static const GOptionEntry options[] = {
     { "columns", 0, 0, G_OPTION_ARG_INT, &columns,
       "width of the figures: 1 or 2 columns of a paper (default: chosen for each figure)", "N" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
-      "with a scenario: the directory of its results (default: results/<scenario>)", "DIR" },
+      "with a scenario: use the results in this directory, and simulate nothing", "DIR" },
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };
@@ -86,9 +89,9 @@ static bool has_table(const GArray *entries)
     return false;
 }
 
-static void add_next_commands(Document *document, const char *argument)
+static void add_next_commands(Document *document, char *const *arguments)
 {
-    g_autofree char *word = layout_shell(argument), *stored = results ? layout_shell(results) : NULL;
+    g_autofree char *word = files_arguments(arguments), *stored = results ? layout_shell(results) : NULL;
     g_autofree char *source = g_strjoin(" --results ", word, stored, NULL);
     if (!metric_lists)
         document_command(document, "draw any other metric", "banyan plot %s --metric NAME", source);
@@ -98,7 +101,7 @@ static void add_next_commands(Document *document, const char *argument)
 }
 
 /* A pipe gets only the paths of the listed figures, for scripts.  If there are more, the list goes to standard error. */
-static void print_figures(const GArray *entries, GPtrArray *paths, const char *argument)
+static void print_figures(const GArray *entries, GPtrArray *paths, char *const *arguments)
 {
     bool is_for_reader = isatty(STDOUT_FILENO) && !animate;
     for (guint i = 0; !is_for_reader && i < paths->len; i++)
@@ -117,7 +120,7 @@ static void print_figures(const GArray *entries, GPtrArray *paths, const char *a
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
 
     if (is_for_reader) {
-        add_next_commands(document, argument);
+        add_next_commands(document, arguments);
         print_screen(document);
     } else if (!has_all_figures(paths, entries)) {
         g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
@@ -133,7 +136,10 @@ static bool run(char **arguments, GError **error)
         return error_set(error, SIM_ERROR_SYNTAX, "--animate draws no metric; use either --animate or --metric");
 
     g_auto(ResultsSource) source = { 0 };
-    if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
+    if (!plugins_load(error) || !files_check(arguments, "plot", error) ||
+        !source_find(&source, arguments, results, error))
+        return false;
+
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(PlotEntry));
@@ -145,7 +151,7 @@ static bool run(char **arguments, GError **error)
     order.flags_by_name = outputs_are_temporary();
     bool done = plot_results(&order, drawn, error);
 
-    print_figures(entries, drawn, arguments[0]);
+    print_figures(entries, drawn, arguments);
     if (entries->len)
         note_image_as_directory(advice);
     for (guint i = 0; i < advice->len; i++) {
@@ -166,12 +172,12 @@ const Command command_plot = {
     .option_hint = "Set the title, labels and ranges of a figure in a [plot NAME] section of the scenario; see "
                    "'banyan explain plot'.",
     .example = "first.ini --format pdf",
-    .usage = "SCENARIO|RESULTS [--metric NAME] [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] "
+    .usage = "SCENARIO...|RESULTS [--metric NAME] [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] "
              "[--style FILE] [--animate]",
     .summary = "draw the figures of a scenario",
     .details =
-        "With a SCENARIO, the figures show its stored results with the file's current labels, colours and [plot] "
-        "sections; no run is repeated. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
+        "With a SCENARIO, missing runs are simulated first, and the figures have the file's current labels, colours "
+        "and [plot] sections. " FILES_HELP " RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
         "On a terminal, the command says what each figure shows, the main figure first. If a failure begins in "
         "mid-stream and nothing is swept, the main figure shows its effect over time; otherwise it is 'summary'. "
         "A pipe gets only the paths of the most important figures. --metric NAME "
@@ -201,5 +207,5 @@ const Command command_plot = {
         "The directory data/ next to the figures contains their data and scripts. To redraw a figure after a change:\n"
         "  gnuplot -c sweep.gp NAME.tsv NAME.pdf\n"
         "A tex figure has two files: NAME-tex.tex, which you load with \\input, and NAME-tex.pdf.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options, .least = 1, .most = -1, .run = run,
 };

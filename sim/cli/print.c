@@ -273,7 +273,7 @@ bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *o
 {
     if (!print_is_data(order) && !order->all && !order->metrics) {
         g_autoptr(Summary) summary = summary_new(samples);
-        g_autoptr(Document) document = summary_document(summary, verdicts, order->results);
+        g_autoptr(Document) document = summary_document(summary, verdicts, order->results, order->files);
         print_document(document, order, samples, FORM_TEXT);
         warnings_of_summary(summary);
         return true;

@@ -4,11 +4,13 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "cli/files.h"
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "report/format/layout.h"
 #include "report/stored/plugins.h"
+#include "scenario/place.h"
 
 QuestionOptions question_options;
 
@@ -44,14 +46,9 @@ static void key_excuse(Plan *plan, const char *key)
     plan->warnings = g_strv_builder_end(kept);
 }
 
-Plan *question_plan(Experiment *experiment, const char *path, GError **error)
+static Plan *read_plan(Experiment *experiment, char *const *paths, const char *key, GError **error)
 {
-    return question_plan_using(experiment, path, NULL, error);
-}
-
-Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
-{
-    g_autoptr(Plan) plan = plan_read(path, experiment->overrides, error);
+    g_autoptr(Plan) plan = files_plan(paths, experiment->overrides, error);
     if (plan && key)
         key_excuse(plan, key);
     if (!plan || !warnings_of_plan(plan, error))
@@ -63,18 +60,34 @@ Plan *question_plan_using(Experiment *experiment, const char *path, const char *
     return g_steal_pointer(&plan);
 }
 
+Plan *question_plan(Experiment *experiment, const char *path, GError **error)
+{
+    return question_plan_using(experiment, path, NULL, error);
+}
+
+Plan *question_plan_of_files(Experiment *experiment, char *const *paths, GError **error)
+{
+    return read_plan(experiment, paths, NULL, error);
+}
+
+Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
+{
+    return read_plan(experiment, (char *const[]){ (char *)path, NULL }, key, error);
+}
+
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error)
 {
+    g_autofree char *files = plan_files_text(plan);
     if (!scenario->workloads->len && !scenario_protocol(scenario)->publishes)
         return error_set(error, SIM_ERROR_RESULT,
                          "%s: the scenario has no publications, so no node can miss one; add "
                          "a [workload NAME] section",
-                         plan->path);
+                         files);
     return scenario->settings.run_on != RUN_ON_SOCKETS ||
            error_set(error, SIM_ERROR_RESULT,
                      "%s: a run on sockets cannot be repeated exactly; use a variant that "
                      "runs in the simulator",
-                     plan->path);
+                     files);
 }
 
 void question_notes(const GPtrArray *remarks, const char *variant)
@@ -86,8 +99,13 @@ void question_notes(const GPtrArray *remarks, const char *variant)
 
 char *question_arguments(const char *path, const char *const *overrides)
 {
-    g_autofree char *file = layout_shell_path(path);
-    GString *text = g_string_new(file);
+    return question_arguments_of_files((char *const[]){ (char *)path, NULL }, overrides);
+}
+
+char *question_arguments_of_files(char *const *paths, const char *const *overrides)
+{
+    g_autofree char *files = files_arguments(paths);
+    GString *text = g_string_new(files);
     for (const char *const *override = overrides; override && *override; override++) {
         g_autofree char *quoted = layout_shell(*override);
         g_string_append_printf(text, " --set %s", quoted);

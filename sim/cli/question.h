@@ -37,7 +37,10 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error);
 /* Reads the scenario into experiment->plan, and prints its notes and warnings.  Free the plan. */
 Plan *question_plan(Experiment *experiment, const char *path, GError **error);
 
-/* The same for a command that uses a key of [scenario], such as "seed", even where `run` warns that it has no effect. */
+/* The same for one or more files (files.h). */
+Plan *question_plan_of_files(Experiment *experiment, char *const *paths, GError **error);
+
+/* Like question_plan(), for a command that uses a key of [scenario], such as "seed", even where `run` warns that it has no effect. */
 Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error);
 
 /* Refuses a scenario without publications, and one that runs on sockets. */
@@ -48,6 +51,7 @@ void question_notes(const GPtrArray *remarks, const char *variant);
 
 /* Returns the scenario with its values of --set and its plug-ins, for a command to try next.  Free the text. */
 char *question_arguments(const char *path, const char *const *overrides);
+char *question_arguments_of_files(char *const *paths, const char *const *overrides);
 
 bool question_wants_json(void);
 

@@ -5,12 +5,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/files.h"
 #include "cli/plugin.h"
+#include "cli/source.h"
 #include "core/file_write.h"
 #include "core/path.h"
 #include "experiment/outputs.h"
+#include "experiment/workers/budget.h"
 #include "web/page/page.h"
-#include "report/stored/source.h"
 
 static char *file, *format, *results;
 
@@ -21,7 +23,8 @@ static const GOptionEntry options[] = {
       "html, md or markdown, tex or latex (default: from the extension of FILE, otherwise html)",
       "FORMAT" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
-      "with a scenario: the directory of its results (default: results/<scenario>)", "DIR" },
+      "with a scenario: use the results in this directory, and simulate nothing", "DIR" },
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };
@@ -64,7 +67,10 @@ static bool run(char **arguments, GError **error)
                          "next to it; name a regular file or a named pipe, or use --format html", file, endings[chosen]);
 
     g_auto(ResultsSource) source = { 0 };
-    if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
+    if (!plugins_load(error) || !files_check(arguments, "report", error) ||
+        !source_find(&source, arguments, results, error))
+        return false;
+
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);
     g_autofree char *beside = file ? g_path_get_dirname(file)
                               : g_file_test(source.results, G_FILE_TEST_IS_DIR) ? g_strdup(source.results)
@@ -89,15 +95,15 @@ const Command command_report = {
     .name = "report",
     .task = TASK_PRESENT,
     .example = "first.ini -o report.html",
-    .usage = "SCENARIO|RESULTS [-o FILE] [--format html|md|tex]",
+    .usage = "SCENARIO...|RESULTS [-o FILE] [--format html|md|tex]",
     .summary = "write a self-contained report: results, plots, replay, commands to reproduce it",
     .details =
-        "With a SCENARIO, the report shows its stored results with the file's current labels, colours and [plot] "
-        "sections. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
+        "With a SCENARIO, missing runs are simulated first, and the report has the file's current labels, colours and "
+        "[plot] sections. " FILES_HELP " RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
         "The HTML page is a single file and makes no network requests, so you can send, print and archive it. Use the "
         "slider or the arrow keys to choose the variant or sweep point that its replay shows. The first comment of the "
         "scenario appears as a question at the top.\n\n"
         "The formats md and tex are for the appendix of a paper. Their figures are written into plots/ next to the "
         "report. Compile report.tex with pdflatex or xelatex, or load it with \\input. For Word, convert report.md with pandoc.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options, .least = 1, .most = -1, .run = run,
 };

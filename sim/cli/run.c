@@ -4,8 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/files.h"
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "cli/source.h"
 #include "cli/warnings.h"
 #include "core/error.h"
 #include "experiment/workers/budget.h"
@@ -17,7 +19,6 @@
 #include "report/format/layout.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
-#include "report/stored/source.h"
 #include "scenario/nodes/selectors.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
@@ -152,8 +153,9 @@ static bool run(char **arguments, GError **error)
         .follows_edits = !sets && !seed && !replications && !directory && !only,
         .progress = isatty(STDERR_FILENO) && !(only && plugin_paths),       /* a debugger may need the terminal */
     };
-    bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
-    g_autoptr(Plan) plan = ready ? plan_read(arguments[0], experiment.overrides, &failure) : NULL;
+    bool ready = check_options(&experiment, &failure) && plugins_load(&failure) &&
+                 files_check(arguments, "run", &failure);
+    g_autoptr(Plan) plan = ready ? files_plan(arguments, experiment.overrides, &failure) : NULL;
     if (plan && (warnings_strict || ranks_number() == 0) && !warnings_of_plan(plan, &failure))
         g_clear_pointer(&plan, plan_free);
     if (plan && !has_trace_for_drops(plan, &failure)) g_clear_pointer(&plan, plan_free);
@@ -166,7 +168,7 @@ static bool run(char **arguments, GError **error)
         return true;
     }
     if (!plan) {
-        if (ready) hint_at_choose(arguments[0], experiment.overrides, failure);
+        if (ready && !arguments[1]) hint_at_choose(arguments[0], experiment.overrides, failure);
         g_propagate_error(error, g_steal_pointer(&failure));
         return false;
     }
@@ -174,12 +176,19 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
     for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
     if (!fresh) merge_keep_replications(plan, &experiment);
+    g_autofree char *joined = files_joined_text(arguments, &experiment);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) {
         if (outcome.disagrees) print_corrections(place);
         return false;
     }
-    order.results = source_is_default(arguments[0], place) ? arguments[0] : place;
+    if (!files_write_joined(joined, &experiment, error)) return false;
+
+    bool is_default = source_is_default(arguments, place);
+    g_autofree char *files = is_default ? files_arguments(arguments) : NULL;
+    g_autofree char *results = is_default ? source_default_results(arguments) : g_strdup(place);
+    order.files = files;
+    order.results = results;
     return conclude(plan, place, &outcome, error) && warnings_conclude(error);
 }
 
@@ -189,12 +198,14 @@ const Command command_run = {
     .leads = true,
     .synonyms = "simulate start exec",
     .example = "first.ini --set overlay.nodes=500",
-    .usage = "SCENARIO [--set section.key=value]... [options]",
+    .usage = "SCENARIO... [--set section.key=value]... [options]",
     .summary = "run a scenario: all variants, points and replications",
     .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv.  Prints "
                "the delivery ratio, latency and cost of each variant and sweep point; --all and --metric print other "
                "metrics.  `banyan compare` prints the differences between variants, and `banyan plot` writes the main "
                "table for LaTeX and Markdown.\n\n"
+               FILES_HELP "  The results are then in a directory such as results/tree+mesh, with the joined scenario "
+               "as joined.ini.\n\n"
                "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
                "and you can add replications later.  After you edit the scenario, the runs of all unchanged variants and "
                "sweep points are reused, and the previous results move to earlier/1, earlier/2 and so on.  Figures and "
@@ -209,5 +220,5 @@ const Command command_run = {
                "other rank executes one run at a time; -j has no effect.  The results are the same.\n\n"
                "Exit status: 0 success; 1 system error; 2 invalid input; 3 an expectation failed; 130 stopped by "
                "Ctrl-C, with all finished runs stored.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = options, .least = 1, .most = -1, .run = run,
 };

@@ -9,6 +9,7 @@
 #include "report/stored/account.h"
 #include "report/summary/messaging.h"
 #include "report/summary/blocks.h"
+#include "scenario/place.h"
 
 bool why_is_about_messaging(const Plan *plan, uint32_t variant)
 {
@@ -62,12 +63,13 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
 static bool answer(const MessagingQuestion *question, const Samples *samples, GError **error)
 {
     const Plan *plan = question->experiment->plan;
+    g_autofree char *files = plan_files_text(plan);
     if (!account_is_recorded(samples))
         return error_set(
             error, SIM_ERROR_RESULT,
             "%s: the runs have no publications, and no final states of calls or messages; add a [producer], "
             "[rpc-client] or [socket-client], and give no metric of your own the name of a state",
-            plan->path);
+            files);
 
     g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant, question->point);
     if (!shortfall_try(shortfall, question->trials, error))

@@ -50,8 +50,8 @@ figures=results/two/plots data=results/two/plots/data
 
 advice() {
     two "$tree" "$mesh"
-    refused "banyan run two.ini" plot two.ini && run two && cp results/two/results.db stored.db &&
-        two "$tree" "$mesh" 'network.loss = 5 %' && refused '+ .*network.loss = 5 %' plot two.ini &&
+    refused "has no results" plot two.ini --results results/two && run two && cp results/two/results.db stored.db &&
+        two "$tree" "$mesh" 'network.loss = 5 %' && refused '+ .*network.loss = 5 %' plot two.ini --results results/two &&
         two "$mesh" "$tree" && refused 'order' run two.ini -o results/two && ! grep 'input files' said && plot two &&
         [ "$(cut -f1 $data/nodes-reached.tsv | grep -m1 'tree\|mesh')" = mesh ]
 }

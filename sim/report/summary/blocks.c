@@ -10,7 +10,6 @@
 #include "report/stored/headline.h"
 #include "report/stored/plugins.h"
 #include "report/stored/settings.h"
-#include "report/stored/source.h"
 #include "report/summary/goals.h"
 #include "report/setup/setup.h"
 #include "report/summary/summary_private.h"
@@ -140,16 +139,15 @@ static bool has_incomplete_work(const Samples *samples)
     return choice_of_models(samples) && account_is_recorded(samples) && states->len > 1;
 }
 
-static void add_next_commands(Document *document, const Samples *samples, const char *results)
+static void add_next_commands(Document *document, const Samples *samples, const char *directory, const char *files)
 {
-    bool is_scenario = g_file_test(results, G_FILE_TEST_IS_REGULAR);
-    g_autofree char *directory = is_scenario ? source_default_results(results) : g_strdup(results);
     g_autofree char *stored = layout_shell_path(directory);
     g_autofree char *plugins = plugin_options_here(samples->db);
 
     /* Given a scenario file, `compare` would simulate it without the stored values of --set. */
     g_autofree char *overrides = database_meta(samples->db, "overrides");
-    g_autofree char *source = layout_shell_path(overrides && *overrides ? directory : results);
+    bool names_files = files && !(overrides && *overrides);
+    const char *source = names_files ? files : stored;
 
     document_closing(document, "The results are in %s.", directory);
     document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
@@ -161,12 +159,12 @@ static void add_next_commands(Document *document, const Samples *samples, const 
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
-    if (is_scenario && !(overrides && *overrides))
+    if (names_files)
         document_command(document, "show all metrics", "banyan run %s%s --all", source, plugins);
     document_command(document, "define the columns", "banyan explain summary");
 }
 
-Document *summary_document(const Summary *summary, const GArray *verdicts, const char *results)
+Document *summary_document(const Summary *summary, const GArray *verdicts, const char *directory, const char *files)
 {
     const Samples *samples = summary->samples;
     Document *document = document_new();
@@ -177,6 +175,6 @@ Document *summary_document(const Summary *summary, const GArray *verdicts, const
     summary_add_tables(document, summary, summary->tables->len > 1);
     traffic_add_to_document(document, samples);
     goals_add_sentence(document, samples, verdicts);
-    add_next_commands(document, samples, results);
+    add_next_commands(document, samples, directory, files);
     return document;
 }

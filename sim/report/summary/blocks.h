@@ -18,6 +18,6 @@ Table *summary_make_table(const Summary *summary, const GPtrArray *columns);
 void summary_add_table(Document *document, const Summary *summary, const SummaryTable *table, bool has_title);
 void summary_add_tables(Document *document, const Summary *summary, bool have_titles);
 
-/* Describes all of the summary but its notices.  `verdicts` may be NULL.  `results` is the directory, or the scenario
- * file if source_is_default(). */
-Document *summary_document(const Summary *summary, const GArray *verdicts, const char *results);
+/* Describes all of the summary but its notices.  `verdicts` may be NULL.  `files` names the scenario for a shell,
+ * if that is enough to find `directory`; otherwise it is NULL. */
+Document *summary_document(const Summary *summary, const GArray *verdicts, const char *directory, const char *files);

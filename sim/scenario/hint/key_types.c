@@ -5,6 +5,7 @@
 
 #include "core/fault.h"
 #include "core/path.h"
+#include "scenario/join/join.h"
 #include "scenario/make.h"
 #include "scenario/normalize.h"
 #include "scenario/own/own.h"
@@ -110,7 +111,29 @@ static KeyType type_of(const Draft *draft, const char *override)
     return type_at(draft, &(KeyPath){ section_kind(kind), name, last + 1 }, entry.value);
 }
 
-char *key_types_json(const char *path, const char *const *overrides, GError **error)
+/* Reads one file, or the joined text of several. */
+static bool read_text(char *const *paths, const char *const *overrides, char **bytes, gsize *length, GError **error)
+{
+    if (!paths[1])
+        return plan_file_read(paths[0], bytes, length, error);
+
+    /* Only these can settle a conflict between the files.  The others may be meant for the sweep. */
+    g_autoptr(GPtrArray) of_scenario = g_ptr_array_new();
+    for (const char *const *override = overrides; override && *override; override++)
+        if (g_str_has_prefix(*override, "scenario."))
+            g_ptr_array_add(of_scenario, (gpointer)*override);
+    g_ptr_array_add(of_scenario, NULL);
+
+    g_auto(Joined) joined = { 0 };
+    if (!join_files(&joined, paths, (const char *const *)of_scenario->pdata, NULL, error))
+        return false;
+
+    *length = strlen(joined.text);
+    *bytes = g_steal_pointer(&joined.text);
+    return true;
+}
+
+char *key_types_json(char *const *paths, const char *const *overrides, GError **error)
 {
     static const char *const units[] = {
         [UNIT_NONE] = "",           [UNIT_TIME] = "s",  [UNIT_SIZE] = "B",
@@ -118,9 +141,10 @@ char *key_types_json(const char *path, const char *const *overrides, GError **er
     };
     g_autofree char *bytes = NULL;
     gsize length;
-    if (!plan_file_read(path, &bytes, &length, error))
+    if (!read_text(paths, overrides, &bytes, &length, error))
         return NULL;
 
+    const char *path = paths[0];
     g_autoptr(Faults) ignored = faults_new(path); /* the command that follows reports them */
     Ini *file = ini_parse(bytes, length, ignored);
     Layers *layers = layers_read(file ? file : ini_new(), overrides, ignored);

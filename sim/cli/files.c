@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/files.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/plugin.h"
+#include "cli/print.h"
+#include "experiment/database/database.h"
+#include "experiment/merge.h"
+#include "experiment/outputs.h"
+#include "experiment/workers/ranks.h"
+#include "report/format/layout.h"
+#include "report/stored/plugins.h"
+#include "scenario/inputs.h"
+#include "scenario/join/join.h"
+
+#define JOINED_FILE "joined.ini"
+
+/* Returns the path of the scenario that has made these results; NULL if they cannot be read.  Appends the options for
+ * their plug-ins.  Free the path. */
+static char *scenario_of_results(const char *results, GString *options)
+{
+    sqlite3 *db = database_read(results, NULL);
+    if (!db)
+        return NULL;
+
+    g_autofree char *path = database_meta(db, "path");
+    g_autofree char *plugins = plugin_options_here(db);
+    sqlite3_close(db);
+    if (!strstr(options->str, plugins))
+        g_string_append(options, plugins);
+
+    g_autofree char *joined = g_build_filename(results, JOINED_FILE, NULL);
+    if (!path || !g_file_test(path, G_FILE_TEST_EXISTS))
+        return g_file_test(joined, G_FILE_TEST_EXISTS) ? g_steal_pointer(&joined) : NULL;
+
+    g_autofree char *current = g_get_current_dir();
+    return g_strdup(inputs_name(path, current));
+}
+
+bool files_check(char *const *arguments, const char *command, GError **error)
+{
+    char *const *results = arguments;
+    while (*results && !is_results(*results))
+        results++;
+    if (!*results || !arguments[1])
+        return true;
+
+    g_autoptr(GString) remedy = g_string_new("");
+    g_autoptr(GString) options = g_string_new("");
+    for (char *const *argument = arguments; *argument; argument++) {
+        g_autofree char *path = is_results(*argument) ? scenario_of_results(*argument, options) : g_strdup(*argument);
+        g_autofree char *quoted = layout_shell_path(path ? path : "SCENARIO");
+        g_string_append_printf(remedy, " %s", quoted);
+    }
+    return error_set(error, SIM_ERROR_SYNTAX,
+                     "%s: is not a scenario file, and stored results cannot be joined; name the scenario files:\n"
+                     "  banyan %s%s%s",
+                     *results, command, remedy->str, options->str);
+}
+
+Plan *files_plan(char *const *paths, const char *const *overrides, GError **error)
+{
+    g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
+    Plan *plan = join_plan(paths, overrides, notes, error);
+    for (guint i = 0; plan && ranks_number() == 0 && i < notes->len; i++)
+        g_printerr("note: %s\n", (char *)notes->pdata[i]);
+
+    for (char *const *path = paths; paths[1] && *path; path++)
+        outputs_protect(*path);
+    return plan;
+}
+
+char *files_arguments(char *const *paths)
+{
+    GString *text = g_string_new("");
+    for (char *const *path = paths; *path; path++) {
+        g_autofree char *quoted = layout_shell_path(*path);
+        g_string_append_printf(text, "%s%s", text->len ? " " : "", quoted);
+    }
+    return g_string_free(text, FALSE);
+}
+
+char *files_joined_text(char *const *paths, const Experiment *experiment)
+{
+    g_auto(Joined) joined = { 0 };
+    g_autoptr(GError) problem = NULL;
+    if (paths[1] && !join_files(&joined, paths, experiment->overrides, experiment->directory, &problem))
+        g_printerr("note: " JOINED_FILE " is not written: %s\n", problem->message);
+    return g_steal_pointer(&joined.text);
+}
+
+bool files_write_joined(const char *text, const Experiment *experiment, GError **error)
+{
+    return !text || output_write(experiment->directory, JOINED_FILE, OUTPUT_EXPORT, text, -1, error);
+}
+
+Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GError **error)
+{
+    g_autofree char *files = files_arguments(paths);
+    g_autofree char *plugins = plugin_options_here(NULL);
+    g_autofree char *directory = layout_shell(wanted.directory);
+    g_autofree char *update = g_strdup_printf("'banyan run %s%s -o %s --update'", files, plugins, directory);
+    wanted.plan = plan;
+    wanted.progress = isatty(STDERR_FILENO);
+    wanted.plugins = (const char *const *)plugin_paths;
+    wanted.update_hint = update;
+    merge_keep_replications(plan, &wanted);
+
+    g_autofree char *joined = files_joined_text(paths, &wanted);
+    g_autoptr(Samples) samples = run_to_samples(&wanted, error);
+    return samples && files_write_joined(joined, &wanted, error) ? g_steal_pointer(&samples) : NULL;
+}

@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The commands with several scenario files, and `plot` and `report` without a `run` before them."""
+import os
+import re
+import shlex
+import shutil
+import sys
+from pathlib import Path
+
+from lab import HERE, banyan, check, end, equal, query, text
+
+sys.path.append(f"{HERE}/../scenario/join")
+from files import COMMON, CRASHES, MESH, TREE, runs, runs_of, save, times  # noqa: E402
+
+FILES = save("my tree.ini", COMMON, TREE, CRASHES), save("other/mesh.ini", COMMON, MESH, CRASHES)
+RESULTS = "results/my-tree+mesh"
+ONE_FIGURE = "--metric", "hops_mean"
+
+
+def state():
+    return [(Path(path).read_bytes(), os.stat(path).st_mtime_ns) for path in FILES]
+
+
+before = state()
+screens = [text("compare", *FILES)]
+first = times(RESULTS)
+equal({name: len(rows) for name, rows in first.items()}, {"my-tree": 2, "mesh": 2}, "compare simulates both files")
+
+screens += [text(command, *FILES) for command in ("run", "check", "why", "compare")]
+screens.append(text("run", *FILES, "--set", "network.loss=1 %", "-o", "with loss"))
+check(text("plot", *FILES, *ONE_FIGURE) == f"{RESULTS}/plots/metric-hops_mean.svg\n"
+      and text("report", *FILES, "--format", "md") == f"{RESULTS}/report.md\n", "plot and report write next to the results")
+check(times(RESULTS) == first and not os.path.exists(f"{RESULTS}/earlier"), "no later command simulates a run again")
+
+steps = {re.split(r"\s{3}", line)[0] for screen in screens for line in re.findall(r"^  banyan (.*)", screen, re.M)}
+steps = sorted(step for step in steps if not step.startswith("explain"))
+check(len(steps) >= 8, "the screens have next steps", steps)
+for step in steps:
+    done = banyan(*shlex.split(step), *(ONE_FIGURE if step.startswith("plot") else ()))
+    check(done.returncode == 0, f"the next step works: banyan {step}", done.stderr)
+
+for path in FILES:
+    equal(banyan("report", *FILES, "--format", "html", "-o", path).returncode, 2, f"a report does not replace {path}")
+check(state() == before, "the files are unchanged")
+
+save(FILES[1], COMMON, MESH.replace("degree = 4", "degree = 6").replace("30", "40"), CRASHES, "[nodes few]\nmembers = 1..3\n")
+text("compare", *FILES)
+check(times(RESULTS)["my-tree"] == first["my-tree"] and runs(RESULTS)["mesh"] == runs_of(FILES[1])["default"],
+      "an edit repeats only the runs of its file")
+check("degree = 6" in Path(RESULTS, "joined.ini").read_text("utf-8"), "joined.ini follows the edit")
+
+# ---- plot and report simulate what is missing
+for command, *options in ("plot", *ONE_FIGURE), ("report", "--format", "md"):
+    shutil.rmtree("results")
+    one = save("one.ini", COMMON, TREE)
+    done = banyan(command, one, *options, "--results", "results/one")
+    check(done.returncode == 2 and not os.path.exists("results"), f"{command} --results simulates nothing", done.stderr)
+
+    written = text(command, one, *options)
+    check(os.path.isfile(written.strip()) and runs("results/one") == runs_of(one), f"{command} simulates a new scenario")
+
+    save(one, COMMON, MESH)
+    equal(banyan(command, one, *options, "--results", "results/one").returncode, 2, "an edit is refused with --results")
+    check(text(command, one, *options) == written and runs("results/one") == runs_of(one), f"{command} follows an edit")
+
+stored = times("results/one")["default"]
+save(one, COMMON, MESH, scenario="defaults = 3\nreplications = 3\n")
+text("plot", one, *ONE_FIGURE, "--results", "results/one")
+equal(times("results/one")["default"], stored, "--results adds no replication")
+text("plot", one, *ONE_FIGURE)
+check(times("results/one")["default"][:-1] == stored, "without it, only the missing one is simulated")
+
+text("run", one, "--fresh", "--set", "network.loss=5 %", "--replications", 2)
+stored = times("results/one")
+text("plot", one, *ONE_FIGURE)
+check(times("results/one") == stored and "loss" in query("results/one")("SELECT value FROM meta WHERE key = 'overrides'")[0][0],
+      "complete results keep the options of their run")
+
+save("other/one.ini", COMMON, TREE)
+done = banyan("plot", "other/one.ini")
+check(done.returncode == 2 and "--update" in done.stderr and times("results/one") == stored,
+      "the results of another file of that name are not replaced", done.stderr)
+
+end()

@@ -1,0 +1,185 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Joined files give the runs of each file alone, and so does joined.ini."""
+import os
+import re
+import shutil
+from pathlib import Path
+
+from lab import HERE, SLOW, banyan, check, end, equal, query, text, write
+from files import COMMON, CRASHES, MESH, TREE, line_of, runs, runs_of, save
+
+ROOT = Path(HERE, "../../..").resolve()
+
+
+def gives_runs_alone(what, names, *paths, options=()):
+    alone = [rows for path in paths for rows in runs_of(path, *options).values()]
+    joined = runs_of(*paths, *options)
+    equal(list(joined), names, f"{what}: the names of the variants")
+    check(all(alone) and list(joined.values()) == alone, f"{what}: the runs are those of the files alone")
+
+    text("run", "scratch/joined.ini", *options, "-o", "again", "--fresh", "--format", "none", "-j", 1)
+    check(runs("again") == joined, f"{what}: joined.ini gives them too")
+
+
+tree, mesh = save("tree.ini", COMMON, TREE, CRASHES), save("mesh.ini", COMMON, MESH, CRASHES)
+gives_runs_alone("two files", ["tree", "mesh"], tree, mesh)
+written = Path("scratch/joined.ini").read_text("utf-8")
+equal([written.count(line) for line in ("nodes = 30", "latency =", "fraction =", "[variant ")], [1, 1, 1, 2],
+      "what the files share stands once")
+gives_runs_alone("--set", ["mesh", "tree"], mesh, tree, options=("--set", "network.loss=5 %", "--seed", "7"))
+gives_runs_alone("other defaults", ["tree", "old"], tree, save("old.ini", COMMON, TREE, scenario="replications = 2\n"))
+
+# The later [nodes] wins.  If [nodes root] stood outside the variants, [nodes all] would follow it.
+ALL = "[nodes all]\nmembers = 0..29\nnetwork.upload = 100 kbit/s\n"
+ROOT_SET = "[nodes root]\nmembers = 0..3\nnetwork.upload = 100 Mbit/s\n"
+gives_runs_alone("the order of node sets", ["both", "root", "reversed"], save("both.ini", COMMON, TREE, ALL, ROOT_SET),
+                 save("root.ini", COMMON, TREE, ROOT_SET), save("reversed.ini", COMMON, TREE, ROOT_SET, ALL))
+
+VARIANTS = """[protocol]
+kind = gossip
+fanout = 2
+[overlay]
+kind = random-regular
+degree = 6
+nodes = 30
+[variant push]
+label = Push #2
+[variant flood]
+protocol.kind = flood
+network.loss = 10 %
+"""
+gives_runs_alone("a file with variants", ["tree", "two-push", "two-flood"], tree, save("two.ini", COMMON, VARIANTS))
+
+KINDS = "[sweep]\nprotocol.kind = gossip, flood\n"
+gives_runs_alone("a swept kind", ["a-push", "a-flood", "b"], save("a.ini", COMMON, VARIANTS, KINDS),
+                 save("b.ini", COMMON, MESH, KINDS))
+
+HOSTS = "duration = 8 s\nreplications = 2\n"
+PROCESSES = "[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n[process shop]\nnode = 0\n[process office]\nnode = 1\n"
+calls = save("calls.ini", PROCESSES, "[rpc desk]\nserver = office\n[rpc-client orders]\nprocesses = shop\nrpc = desk\n",
+             scenario=HOSTS)
+queue = save("queue.ini", PROCESSES, "[queue inbox]\nnode = 2\n[producer orders]\nprocesses = shop\nto = inbox\n",
+             "[consumer clerk]\nprocesses = office\nfrom = inbox\n", scenario=HOSTS)
+gives_runs_alone("calls and a queue", ["calls", "queue"], calls, queue)
+
+# ---- other directories.  Each has files of the same names, with other content.
+WITH_FILES = """[network]
+latency = matrix(data/delays.matrix, ms, rtt)   # a comment
+[overlay]
+kind = file
+path = data/my links.edgelist
+weights = data/weights.csv
+[protocol]
+kind = flood
+[workload news]
+kind = publish
+size = empirical(data/sizes.txt)
+interval = empirical(../gaps.csv, value = gap)
+"""
+write("gaps.csv", "number,gap\n1,100 ms\n2,300 ms\n")
+for number, directory in enumerate(["first try", "second (new) #2"], 1):
+    save(f"{directory}/study.ini", WITH_FILES)
+    os.mkdir(f"{directory}/data")
+    write(f"{directory}/data/delays.matrix", f"0 {number}0 30\n{number}0 0 40\n30 40 0\n")
+    write(f"{directory}/data/my links.edgelist", "0 1\n1 2\n" + "0 2\n" * (number - 1))
+    write(f"{directory}/data/weights.csv", f"node,weight\n0,1\n1,{number}\n2,5\n")
+    write(f"{directory}/data/sizes.txt", f"{number} kB\n5 kB\n")
+shutil.copytree("second (new) #2", "second try")
+gives_runs_alone("relative paths", ["first-try", "second-try"], "first try/study.ini", "second try/study.ini")
+gives_runs_alone("relative paths in one file", ["tree", "study"], tree, "second try/study.ini")
+gives_runs_alone("a directory with punctuation", ["first-try", "second-new-2"], "first try/study.ini",
+                 "second (new) #2/study.ini")
+
+os.mkdir("elsewhere")
+os.symlink(os.path.abspath("elsewhere"), "first try/linked")
+text("run", "first try/study.ini", "second try/study.ini", "-o", "first try/linked/out", "--format", "none")
+check(banyan("check", "first try/linked/out/joined.ini").returncode == 0, "joined.ini finds its files behind a link")
+
+for path in "x/one/s.ini", "y/one/s.ini", "y/two/s.ini", "y/t.ini":
+    save(path, COMMON, TREE)
+equal(list(runs_of("x/one/s.ini", "y/one/s.ini", "y/two/s.ini", "y/t.ini")), ["x-one-s", "y-one-s", "two", "t"],
+      "equal names get as many directories as they need")
+
+Path("from windows.ini").write_bytes(b"\xef\xbb\xbf" + Path(mesh).read_bytes().replace(b"\n", b"\r\n"))
+gives_runs_alone("CRLF, and a blank in the name", ["tree", "from-windows"], tree, "from windows.ini")
+
+# ---- a plug-in
+write("mine.py", """import banyan
+class Mine(banyan.Protocol):
+    def publish(self, publication):
+        for neighbor in self.neighbors:
+            self.send(neighbor, publication)
+    def receive(self, sender, message):
+        if self.deliver(message):
+            self.publish(message)
+""")
+own = save("own/mine.ini", COMMON, MESH.replace("flood", "mine"), CRASHES)
+if "without Python" in banyan("check", own, "--plugin", "mine.py").stderr:
+    check(True, "a plug-in # SKIP this program has no bridge to Python")
+else:
+    notes = banyan("check", tree, own, "--plugin", "mine.py").stderr
+    check(line_of(tree, "defaults") in notes and own in notes and "settle" in notes,
+          "a note says that a plug-in changes the defaults of the other file", notes)
+
+    fixed = save("fixed.ini", COMMON, TREE, CRASHES, scenario="defaults = 3\nreplications = 2\nsettle = 0 s\ndrain = 5 s\n")
+    equal(banyan("check", fixed, own, "--plugin", "mine.py").stderr, "", "but not if that file sets these keys")
+    gives_runs_alone("a plug-in", ["fixed", "mine"], fixed, own, options=("--plugin", "mine.py"))
+
+# ---- the keys that all runs share
+one = save("one.ini", COMMON, TREE, scenario="title = Tree #1\nseed = 5\nreplications = 2\nanswer = hops_mean\n")
+other = save("other.ini", COMMON, MESH, scenario="title = A mesh\nreplications = 3\nanswer = duplicates, hops_mean\n")
+joined = runs_of(one, other)
+equal(dict(query("scratch")("SELECT key, value FROM meta WHERE key IN ('title', 'seed')")),
+      {"title": "Tree #1 / A mesh", "seed": "5"}, "the titles are joined, and the only seed holds")
+check("answer = hops_mean, duplicates\n" in Path("scratch/joined.ini").read_text("utf-8"), "the answers are joined")
+check(joined["one"] == runs_of(one, "--replications", 3)["default"]
+      and joined["other"] == runs_of(other, "--seed", 5)["default"], "the largest number of replications holds")
+
+
+# ---- shipped scenarios, split without Banyan's help
+def sections_of(path):
+    sections = {}
+    for line in Path(path).read_text("utf-8").splitlines():
+        if line.startswith("["):
+            keys = sections[line[1:line.index("]")]] = {}
+        elif re.match(r"[^#\s].*=", line):
+            key, value = line.split("=", 1)
+            keys[key.strip()] = value.strip()
+    return sections
+
+
+def split(path):
+    sections = sections_of(path)
+    for title in (title for title in sections if title.startswith("variant ")):
+        own = {name: dict(keys) for name, keys in sections.items() if not name.startswith(("variant ", "expect "))}
+        for key, value in sections[title].items():
+            parts = re.fullmatch(r"(nodes)\.([^.]+)\.(.+)|([^.]+)(?:\.(.+))?\.([^.]+)", key)
+            if parts:
+                kind, name, last = parts.groups()[:3] if parts[1] else parts.groups()[3:]
+                own.setdefault(f"{kind} {name}" if name else kind, {})[last] = value
+
+        lines = [line for name, keys in own.items() for line in [f"[{name}]", *map(" = ".join, keys.items())]]
+        part = write(f"{os.path.dirname(path)}/{title.split()[1]}.ini", "\n".join(lines))
+
+        # A variant that changes a kind drops the keys of the other kind.
+        foreign = re.findall(r":(\d+): .*: unknown key", banyan("check", part).stderr)
+        yield write(part, "\n".join(line for number, line in enumerate(lines, 1) if str(number) not in foreign))
+
+
+shutil.copytree(ROOT / "topologies", "topologies")
+SAMPLE = ["real-topology", "latency-matrix", "same-graph", "multicast-group"]
+QUICK = re.compile(r"^Variants.*^Time +about [\d.]+ s", re.M | re.S)
+shipped = [path.relative_to(ROOT) for path in sorted(ROOT.glob("scenarios/**/*.ini")) if SLOW or path.stem in SAMPLE]
+once = ("--set", "scenario.replications=1")
+for path in shipped:
+    # A part may have the name of another scenario, and replace it.
+    shutil.copytree(ROOT / "scenarios", "scenarios", ignore=shutil.ignore_patterns("results"), dirs_exist_ok=True)
+    if SLOW and ("papers" in path.parts or "verify" in path.parts or not QUICK.search(banyan("check", path).stdout)):
+        continue
+    banyan("run", path, *once, "-o", "original", "--fresh", "--format", "none")
+    original = list(runs("original").values())
+    check(len(original) > 1 and list(runs_of(*split(str(path)), *once).values()) == original,
+          f"{path}, split and joined, gives the runs of the original")
+
+end()
