@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Attempts, their timeouts and their servers.  A round trip takes 20 ms, and call number n begins at n seconds."""
+import itertools
+
 from lab import check, end, equal, says, write
 from rows import notes_on, run, scenario, values
 
@@ -39,8 +41,8 @@ def failover():
           "unless all servers are down")
     equal(measure("rpc_ok", REFUSING, FAILOVER, "failure f: target = replica[2]", "rpc-client c: calls = 3"), [3],
           "the first server follows the last")
-    equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, "rpc-client c: wait-for-ready = yes"), [3 * 20],
-          "a call does not wait for a server that has refused it")
+    equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, "rpc-client c: wait-for-ready = yes"), [2 * 20],
+          "a call that waits for any server connects to all at once")
     equal(measure("rpc_latency_mean_ms", STREAM, REFUSING, FAILOVER, SLOW_SERVER, "rpc r: idempotent = yes",
                   "failure f: at = 1.1 s"), [100 + 10 + 2 * 20 + 400], "nor for one that has crashed during the call")
     equal(measure("rpc_interrupted", BOTH, SILENT, FAILOVER, TIMEOUT,
@@ -60,10 +62,27 @@ def returning_server() -> None:
     equal(measure("rpc_ok", *waiting, *down, "rpc-client c: failover = no; calls = 30; loop = open"), [10],
           "without failover, they wait for their own")
 
-    # A refusal takes 4 s, so the first server's backoff has ended before the call has tried the last.
-    equal(measure("rpc_latency_mean_ms", *waiting, *down, "network: latency = 2 s", "rpc-client c: deadline = off",
-                  "failure f0: until = 9 s", "failure f2: until = 59 s"), [5 * 4000],
-          "a server that has returned meanwhile is tried at once")
+    calls = "rpc-client c: calls = 30; loop = open"
+    for kinds in itertools.product(("process-crash", "host-crash"), repeat=3):
+        failures = [f"failure f{i}: kind = {kind}" for i, kind in enumerate(kinds)]
+        equal(measure("rpc_ok", *waiting, *down, calls, *failures), [30], f"no call stays at a dead server: {kinds}")
+
+    # The first server takes all calls, and crashes before it has finished one.
+    again = ("rpc r: threads = 30; service-time = 5 s", "rpc-client c: deadline = 50 s", "failure f0: until = 4.5 s",
+             "failure f2: until = 10 s", "failure g: kind = process-crash; target = replica[0]; at = 9 s")
+    equal(measure("rpc_ok rpc_retries", *waiting, *down, calls, *again, "sweep: rpc-client.c.max-attempts = 1, 2"),
+          [(0, 0), (30, 30)], "waiting costs no attempt")
+
+
+def idle_server_beside_silent_one() -> None:
+    waiting = (SECTIONS, STREAM, "rpc other: transport = stream",
+               "rpc-client c: failover = yes; wait-for-ready = yes; calls = 30; loop = open; deadline = 100 ms")
+    equal(measure("rpc_ok rpc_latency_mean_ms", *waiting, SILENT), [(30, round(20 + 20 / 30, 6))],
+          "only the first call waits, for the connection to the other server")
+    equal(measure("rpc_executions[r] rpc_executions[other]", *waiting, "rpc-client c: arrivals = 0 s"), [(15, 15)],
+          "servers that connect at the same instant share a burst")
+    equal(measure("rpc_ok", *waiting, SILENT, "rpc other: transport = datagram"), [30],
+          "a server of datagrams is always available")
 
 
 def closed_ports():
@@ -164,6 +183,7 @@ def unrepeated_calls():
 
 failover()
 returning_server()
+idle_server_beside_silent_one()
 closed_ports()
 timeouts()
 restarts()

@@ -95,7 +95,6 @@ void call_send(RpcFuture *future)
     RpcPdu *pdu = call_pdu(future, PDU_CALL);
     if (future->request.request) pdu->message = ipc_message_hold(future->request.request);
     future->sent = true;
-    future->awaits_any = false;
     channel->totals->calls.transmissions++;
     channel_post(channel, pdu);
 }
@@ -108,6 +107,15 @@ static void send_again(void *subject)
     tell(future, "rpc.retransmit", channel->totals->calls.transmissions, NULL);
     future->again = ipc_after(channel->rpc->ipc, channel->host, channel->policy.retry_interval, send_again, future);
     call_send(future);
+}
+
+/* Sends the call for the first time in its attempt. */
+static void transmit(RpcFuture *future)
+{
+    RpcChannel *channel = future->channel;
+    call_send(future);
+    if (channel->policy.transport == RPC_DATAGRAM && channel->policy.retry_interval > 0)
+        future->again = ipc_after(channel->rpc->ipc, channel->host, channel->policy.retry_interval, send_again, future);
 }
 
 /* ---- retry policy ---- */
@@ -162,28 +170,27 @@ bool call_skip_server(RpcFuture *future)
     return true;
 }
 
-void call_send_over(RpcFuture *future, const RpcChannel *channel)
+/* A server of datagrams needs no connection. */
+static bool is_ready(const RpcChannel *channel)
 {
-    while (future->channel != channel)
-        move_to_next_server(future);
-    future->first = channel;
-    call_send(future);
+    return channel->state == CHANNEL_READY || channel->policy.transport == RPC_DATAGRAM;
 }
 
 void call_await_any_server(RpcFuture *future)
 {
-    const RpcChannel *own = future->channel;
-    if (!own->failover || future->awaits_any)
-        return;
-
-    /* While the call went round, a channel may have connected, or ended its backoff. */
-    future->awaits_any = true;
-    for (RpcChannel *other = own->failover; other != own && !future->sent; other = other->failover) {
-        if (other->state == CHANNEL_READY)
-            call_send_over(future, other);
-        else if (other->state == CHANNEL_IDLE)
+    RpcChannel *own = future->channel, *other = own;
+    while (!is_ready(other)) {
+        if (other->state == CHANNEL_IDLE)
             channel_connect(other);
+
+        other = other->failover;
+        if (other == own)
+            return;
     }
+
+    while (future->channel != other)
+        move_to_next_server(future);
+    transmit(future);
 }
 
 static void retry(void *subject)
@@ -202,7 +209,6 @@ static void back_off(RpcFuture *future)
     ipc_cancel(channel->rpc->ipc, &future->timeout);
     ipc_cancel(channel->rpc->ipc, &future->again);
     future->sent = false;
-    future->awaits_any = false;
     future->backoff = ipc_after(channel->rpc->ipc, channel->host, backoff_of(channel, future->attempt), retry, future);
 }
 
@@ -232,15 +238,14 @@ static void attempt_timed_out(void *subject)
 static void send_when_connected(RpcFuture *future)
 {
     RpcChannel *channel = future->channel;
-    bool waits = channel->policy.wait_for_ready && !call_can_fail_over(future);
-    if (channel->state == CHANNEL_READY) call_send(future);
-    else if (channel->state == CHANNEL_IDLE) channel_connect(channel);
-    else if (channel->state == CHANNEL_FAILED && !call_skip_server(future)) {
-        if (waits)
-            call_await_any_server(future);
-        else
-            call_attempt_failed(future, RPC_UNAVAILABLE);
-    }
+    if (channel_awaits_any(channel))
+        call_await_any_server(future);
+    else if (channel->state == CHANNEL_READY)
+        call_send(future);
+    else if (channel->state == CHANNEL_IDLE)
+        channel_connect(channel);
+    else if (channel->state == CHANNEL_FAILED && !channel->policy.wait_for_ready && !call_skip_server(future))
+        call_attempt_failed(future, RPC_UNAVAILABLE);
 }
 
 /* Starts the next attempt. */
@@ -253,14 +258,10 @@ static void attempt(RpcFuture *future)
     if (policy->attempt_timeout > 0)
         future->timeout = ipc_after(channel->rpc->ipc, channel->host, policy->attempt_timeout, attempt_timed_out, future);
 
-    if (policy->transport == RPC_DATAGRAM) {
-        call_send(future);
-        if (policy->retry_interval > 0)
-            future->again = ipc_after(channel->rpc->ipc, channel->host, policy->retry_interval, send_again, future);
-        return;
-    }
-
-    send_when_connected(future);
+    if (policy->transport == RPC_DATAGRAM)
+        transmit(future);
+    else
+        send_when_connected(future);
 }
 
 static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, NULL); }

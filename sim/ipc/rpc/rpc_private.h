@@ -68,7 +68,7 @@ struct RpcChannel {
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
-    IpcTimer reconnect;
+    IpcTimer reconnect, take_over;
     bool was_broken;
     unsigned incarnation;       /* of the server that first answered on this channel; 0: unknown */
     GQueue calls;               /* pending calls */
@@ -85,7 +85,6 @@ typedef struct {
     unsigned attempt;           /* number of the current attempt, from 1 */
     unsigned abandoned;         /* answers to this many attempts, from the first on, are ignored */
     bool sent;                  /* true if the call was sent in the current attempt */
-    bool awaits_any;            /* all servers have refused this attempt, so it goes to the first that connects */
     RpcStatus status;
     IpcMessage *reply;
     WaitList waiting;
@@ -159,7 +158,7 @@ void channel_close(RpcChannel *channel, bool host_down);
 /* rpc_call.c */
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
-bool call_can_fail_over(const RpcFuture *future);       /* then it does not wait for a server that is unavailable */
+bool call_can_fail_over(const RpcFuture *future);       /* then a broken connection ends its attempt */
 /* Moves an unsent call to the next server, within its attempt.  Returns false without failover, or if the attempt has
  * tried all servers. */
 bool call_skip_server(RpcFuture *future);
@@ -187,8 +186,11 @@ void server_tell(const RpcServer *server, const char *event, uint64_t call, uint
 void execution_free(RpcExecution *execution);
 void orphans_message(RpcServer *server, NodeId from, const RpcPdu *pdu);   /* handles PDU_EPOCH, PDU_KILL, PDU_RENEW */
 
-/* With failover, lets a call that all servers have refused wait for any of them.  Without, it does nothing. */
-void call_await_any_server(RpcFuture *future);
+/* True if the calls of this channel wait for whichever server is available first. */
+static inline bool channel_awaits_any(const RpcChannel *channel)
+{
+    return channel->failover && channel->policy.wait_for_ready;
+}
 
-/* Sends such a call over a connected channel of its ring. */
-void call_send_over(RpcFuture *future, const RpcChannel *channel);
+/* Sends such a call to the first connected server, from its own on, and connects the idle channels on the way. */
+void call_await_any_server(RpcFuture *future);

@@ -2,8 +2,10 @@
 """gRPC and Banyan complete equally many calls if servers crash, and spread them alike.
 
 usage: compare.py BANYAN DIRECTORY"""
+import errno
 import json
 import queue
+import socket
 import subprocess
 import sys
 import time
@@ -46,11 +48,39 @@ class Server:
         self.process.wait()
 
 
+def closed_port(stack):
+    """Returns a socket that refuses connections, and keeps its port from other programs."""
+    holder = stack.enter_context(socket.socket())
+    holder.bind(("127.0.0.1", 0))
+    return holder
+
+
+def silent_port(stack):
+    """Linux ignores a SYN while the queue of a listening socket is full, as if the host were down."""
+    holder = closed_port(stack)
+    holder.listen(0)
+    stack.enter_context(socket.create_connection(holder.getsockname()))
+    with socket.socket() as probe:
+        probe.settimeout(0.5)
+        assert probe.connect_ex(holder.getsockname()) == errno.EWOULDBLOCK, "the port answers"
+    return holder
+
+
+def take_port(server, holder):
+    port = holder.getsockname()[1]
+    holder.close()
+    return server.listen(port)
+
+
+def open_channel(stack, ports, config):
+    target = "ipv4:" + ",".join(f"127.0.0.1:{port}" for port in ports)
+    options = [("grpc.service_config", json.dumps(config)), ("grpc.enable_http_proxy", 0)]
+    return stack.enter_context(grpc.insecure_channel(target, options))
+
+
 def connect(stack, servers, config, on_state=None):
     """Returns the method to call, as soon as each server has answered."""
-    target = "ipv4:" + ",".join(f"127.0.0.1:{server.port}" for server in servers)
-    options = [("grpc.service_config", json.dumps(config)), ("grpc.enable_http_proxy", 0)]
-    channel = stack.enter_context(grpc.insecure_channel(target, options))
+    channel = open_channel(stack, [server.port for server in servers], config)
     put = channel.unary_unary("/store/put")
 
     answered = set()
@@ -133,6 +163,35 @@ def return_during_calls() -> int:
         return sum(call.code() == grpc.StatusCode.OK for call in calls)
 
 
+def waiting_calls(stack, holders, config, request=0):
+    """Starts the calls while no server listens."""
+    put = open_channel(stack, [holder.getsockname()[1] for holder in holders], config).unary_unary("/store/put")
+    calls = [put.future(str(request).encode(), timeout=60, wait_for_ready=True) for _ in range(CALLS)]
+    time.sleep(1)
+    return calls
+
+
+def return_beside_silent_host():
+    with ExitStack() as stack:
+        server = Server(stack)
+        holders = [silent_port(stack), closed_port(stack), closed_port(stack)]
+        calls = waiting_calls(stack, holders, {"loadBalancingConfig": FAILOVER["loadBalancingConfig"]})
+        take_port(server, holders[1])
+        return sum(call.code() == grpc.StatusCode.OK for call in calls)
+
+
+def return_and_crash_again():
+    """The first server returns, and crashes at the calls.  Then the second returns."""
+    with ExitStack() as stack:
+        first, second = Server(stack), Server(stack)
+        holders = [closed_port(stack) for _ in range(3)]
+        calls = waiting_calls(stack, holders, FAILOVER, holders[0].getsockname()[1])
+        assert take_port(first, holders[0]).process.wait(30) == 1
+        time.sleep(1)
+        take_port(second, holders[1])
+        return sum(call.code() == grpc.StatusCode.OK for call in calls)
+
+
 def shares_after_crash():
     """Returns the number of calls that each of the three live servers answers."""
     with ExitStack() as stack:
@@ -154,12 +213,12 @@ def means(sections):
     return {name: metric["mean"] for name, metric in metrics.items()}
 
 
-def simulated(servers, client_keys, crashes, times):
-    """Call number n begins at n seconds, and takes 100 ms."""
+def simulated(servers, client_keys, crashes, times, server_keys="service-time = 100 ms"):
+    """Call number n begins at n seconds, and takes 100 ms by default."""
     failures = "".join(f"[failure f{i}]\nkind = process-crash\ntarget = replica[{i}]\n{times}\n"
                        for i in range(crashes))
     return means(f"[process replica]\ncount = {servers}\nnode = 1..{servers}\n"
-                 "[rpc store]\nserver = replica\ntransport = stream\nservice-time = 100 ms\n"
+                 f"[rpc store]\nserver = replica\ntransport = stream\n{server_keys}\n"
                  f"[rpc-client puts]\nprocesses = client\nrpc = store\ncalls = {CALLS}\nloop = open\n{client_keys}\n"
                  + failures)["rpc_ok"]
 
@@ -187,6 +246,16 @@ rows.append(("the only server restarts; no retries", restart_between_calls(),
 rows.append(("1 of 3 dead servers returns; wait-for-ready = yes", return_during_calls(),
              simulated(3, "failover = yes\nwait-for-ready = yes\narrivals = 10 ms\ndeadline = 40 s\n"
                        "[failure others]\nkind = process-crash\ntarget = replica[1..2]", 1, "until = 1.3 s")))
+
+WAITING = ("wait-for-ready = yes\narrivals = 10 ms\ndeadline = 40 s\n[failure third]\nkind = process-crash\n"
+           "target = replica[2]\n[failure second]\nkind = process-crash\ntarget = replica[1]\n")
+rows.append(("1 of 3 dead servers returns beside a silent host; wait-for-ready = yes", return_beside_silent_host(),
+             simulated(3, f"failover = yes\n{WAITING}until = 1.3 s\n"
+                       "[failure silent]\nkind = host-crash\ntarget = replica[0]", 0, "")))
+rows.append(("a server returns and crashes again, then another returns; 3 attempts", return_and_crash_again(),
+             simulated(3, f"{FAILOVER_KEYS}\n{WAITING}until = 7 s\n"
+                       "[failure again]\nkind = process-crash\ntarget = replica[0]\nat = 6 s", 1, "until = 1.3 s",
+                       "threads = 30\nservice-time = 5 s")))
 
 for what, real, model in rows:
     print(f"{what}: gRPC completes {real} of {CALLS} calls, Banyan {model:g}")

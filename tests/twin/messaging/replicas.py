@@ -16,18 +16,22 @@ def draw_replicas(r):
     c.tags += ["stream" if c.stream else "datagram", f"{len(c.dead)} of {len(servers)} servers dead"]
     for name in servers:
         c.text += section(f"rpc {name}", server=name, transport="stream" if c.stream else None)
+    c.waits = c.stream and r.random() < 0.5  # all clients wait for any server, and some dead hosts are silent
+    c.silent = [name for name in c.dead if c.waits and r.random() < 0.5]
+    c.tags += [f"calls wait, {len(c.silent)} silent"] * c.waits
     for name in c.dead:
-        c.text += section(f"failure {name}", kind="process-crash", target=name, at="1 ms")
+        c.text += section(f"failure {name}", kind="host-crash" if name in c.silent else "process-crash", target=name,
+                          at="1 ms")
 
     c.sections = []
     for name in r.sample(["a", "b", "c"], r.randint(1, 3)):
         k = Record(name=name, count=r.randint(1, 3), servers=r.choice([servers, servers, servers[::-1]]),
                    calls=r.randint(1, 10), gap=span(r, 10, 50), attempts=r.randint(1, 3), backoff=span(r, 1, 30),
-                   failover=r.random() < 0.7)
+                   failover=c.waits or r.random() < 0.7)
         c.text += section(f"process {name}", node=0, count=k.count)
         c.text += section(f"rpc-client {name}", processes=name, rpc=", ".join(k.servers), calls=k.calls, loop="open",
                           arrivals=us(k.gap), max_attempts=k.attempts, initial_backoff=us(k.backoff), jitter="none",
-                          failover="yes" if k.failover else "no")
+                          failover="yes" if k.failover else "no", wait_for_ready="yes" if c.waits else None)
         c.sections.append(k)
     return c
 
@@ -38,6 +42,17 @@ def model_replicas(c, _):
 
     def has_refused(k, server):
         return server in c.dead and server in k.answers_at and k.answers_at[server] <= clock.now
+
+    def make_waiting_call(k):
+        """The first call connects to all servers.  Once some have accepted, only these take turns."""
+        connected_at = k.answers_at.setdefault("all", clock.now + round_trip)
+        alive = [server for server in k.ring if server not in c.dead]
+        if alive:
+            count[f"rpc_executions[{alive[0]}]"] += 1
+            latencies.append(max(0, connected_at - clock.now) + round_trip)
+            if connected_at <= clock.now:
+                k.ring.rotate(-k.ring.index(alive[0]))
+        k.ring.rotate(-1)
 
     def make_call(k):
         if k.failover and not all(has_refused(k, server) for server in k.servers):
@@ -70,7 +85,7 @@ def model_replicas(c, _):
             k.ring.rotate(-clients_of[tuple(k.servers)])
             clients_of[tuple(k.servers)] += 1
             for number in range(1, k.calls + 1):
-                clock.after(number * k.gap, make_call, k)
+                clock.after(number * k.gap, make_waiting_call if c.waits else make_call, k)
 
     clock.run(c.end)
     names = ["rpc_unavailable", "rpc_retries", *(f"rpc_executions[{server}]" for server in c.servers)]
