@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
 
+#include <string.h>
+
 #include "core/declared.h"
 
 void kind_phrase_add(const Variant *kind, const char *const *texts, size_t count)
@@ -39,4 +41,17 @@ const KeyPhrase *key_contrast(const Param *param, unsigned i)
 char **phrase_split(const char *text)
 {
     return g_strsplit_set(text, "{}", -1);
+}
+
+char *placeholder_key(const char *placeholder)
+{
+    return g_strndup(placeholder, strcspn(placeholder, "<>*"));
+}
+
+char *range_words(const char *low, const char *high)
+{
+    const char *unit = low + strcspn(low, " ");
+    if (g_str_equal(unit, high + strcspn(high, " ")) || g_str_has_prefix(low, "0 "))
+        return g_strdup_printf("%.*s-%s", (int)(unit - low), low, high);
+    return g_strdup_printf("%s to %s", low, high);
 }

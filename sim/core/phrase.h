@@ -12,7 +12,8 @@
  * That of a network continues the word "latency".  A key gets the first of its phrases whose condition holds, and none
  * if it has no effect (core/condition.h).  A phrase has no semicolon, and those of a section are in the order of its
  * table.  A written key without a phrase is described by the start of its help.
- * After a value, "[child/children]" stands for the form that fits it.
+ * After a value, "[child/children]" stands for the form that fits it.  If the model draws or scales a duration,
+ * {KEY*0.5..1.5} stands for the range between these multiples, and {KEY<LIMIT*0..1} first caps it at another key.
  *
  * scenario/effect/phrases.h evaluates them.  They are not part of the contract for plug-ins. */
 #pragma once
@@ -27,8 +28,8 @@ typedef struct {
 #define KIND_PHRASE(kind, text) FACTS_DECLARE(char *const, kind_phrase_add, &(kind).variant, text)
 #define KEY_PHRASES(params, ...) FACTS_DECLARE(KeyPhrase, key_phrases_add, params, __VA_ARGS__)
 
-/* Like KEY_PHRASES, but printed only if the variants in which a key of this name has an effect differ in its phrase.
- * Give each value a row. */
+/* Like KEY_PHRASES, but printed only if the key is written, or if the variants in which a key of this name has an effect
+ * differ in its phrase.  Give each value a row. */
 #define KEY_CONTRASTS(params, ...) FACTS_DECLARE(KeyPhrase, key_contrasts_add, params, __VA_ARGS__)
 
 /* Called by the macros. */
@@ -45,3 +46,9 @@ const KeyPhrase *key_contrast(const Param *param, unsigned i);
 
 /* Splits the text of a phrase.  The elements with an odd index are the names of keys.  Free it with g_strfreev(). */
 char **phrase_split(const char *text);
+
+/* Returns the key that a placeholder tells.  Free it. */
+char *placeholder_key(const char *placeholder);
+
+/* Returns "1-9 ms", or "500 ms to 2 s".  Free it. */
+char *range_words(const char *low, const char *high);

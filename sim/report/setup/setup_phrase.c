@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/defaults.h"
+#include "core/phrase.h"
 #include "registry.h"
 #include "report/format/layout.h"
 #include "report/stored/sweep.h"

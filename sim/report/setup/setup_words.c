@@ -160,14 +160,6 @@ static char *with_spaced_units(const char *value)
     return g_regex_replace(quantity, value, -1, 0, "\\1 \\2", 0, NULL);
 }
 
-char *range_words(const char *low, const char *high)
-{
-    const char *unit = low + strcspn(low, " ");
-    if (g_str_equal(unit, high + strcspn(high, " ")))
-        return g_strdup_printf("%.*s-%s", (int)(unit - low), low, high);
-    return g_strdup_printf("%s to %s", low, high);
-}
-
 /* An argument is written with its name, or at the position of its key. */
 static char *network_argument(const Param *params, char **arguments, const char *key)
 {

@@ -18,8 +18,5 @@ char *value_meaning(const Param *param, const char *value);
 /* Writes "uniform(1ms, 9ms)" as "1-9 ms".  Returns NULL if `written` is NULL. */
 char *value_words(const char *written);
 
-/* Returns "1-9 ms", or "500 ms to 2 s". */
-char *range_words(const char *low, const char *high);
-
 /* Returns, for example, "bytes added to each message: 40 B".  `value` is printed as it is. */
 char *setting_words(const Ini *settings, const Section *section, const char *key, const char *value);
