@@ -246,6 +246,7 @@ KEY_FACTS(gossipsub_params, { "mcache-len mcache-gossip", KEY_COUNTS_PERIODS, "h
 
 KEY_FACTS(gossipsub_params,
     { "forget-after", KEY_FORGETS, "60 s if preset = rust" },
+    { "forget-after", KEY_FORGETS, "768 s if preset = ethereum" }, /* seen_ttl: two epochs */
     { "forget-after", KEY_FORGETS, "120 s" })
 
 KEY_FACTS(gossipsub_params,
