@@ -41,6 +41,7 @@ typedef enum {
     DECLARED_DEFAULT,
     DECLARED_PHRASE,
     DECLARED_CONTRAST,
+    DECLARED_REAL_TIMEOUT,
     DECLARED_SORTS
 } DeclarationKind;
 

@@ -178,8 +178,10 @@ FailureRecord *failure_records_new(const World *world)
 
 void failure_records_free(const World *world, FailureRecord *records)
 {
-    for (guint i = 0; i < world->scenario->failures->len; i++)
+    for (guint i = 0; i <= world->scenario->failures->len; i++) {
         g_free(records[i].candidates);
+        g_clear_pointer(&records[i].outages, g_array_unref);
+    }
     g_free(records);
 }
 
@@ -192,8 +194,9 @@ void failure_record_add(FailureRecord *record, FailurePeriod failure, bool hits)
 
     record->hits = true;
     record->first_hit = MIN(record->first_hit, failure.begin);
-    if (failure.end != SIM_NEVER)
-        record->longest = MAX(record->longest, failure.end - failure.begin);
+    if (!record->outages)
+        record->outages = g_array_new(FALSE, FALSE, sizeof(FailurePeriod));
+    g_array_append_val(record->outages, failure);
 }
 
 /* A replay has ended when it has been quiet for longer than ever before. */

@@ -6,6 +6,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
+#include "scenario/sets/sets.h"
 #include "world/why/restoring.h"
 
 enum { LIMITS_MOST = 8 };
@@ -169,6 +170,22 @@ static StoreDemand largest_demand(const MissColumn *column)
     return largest;
 }
 
+/* A node set may have a store of its own.  No node gets a smaller store than it has. */
+static Edit store_edit(const Scenario *scenario, const Param *store, const char *advised)
+{
+    Edit edit = { .section = "protocol", .key = store->name, .value = g_intern_string(advised) };
+    const Part *protocol;
+    for (guint i = 0; (protocol = scenario_protocol_part(scenario, i)); i++) {
+        edit.in_sets |= scenario_set_of_key(scenario, i, store) >= 0;
+        if (store_size_of(protocol, store) <= store_size_read(edit.value))
+            continue;
+
+        g_autofree char *larger = setting_text((Setting){ store, (const char *)protocol->config + store->offset });
+        edit.value = larger ? g_intern_string(larger) : edit.value;
+    }
+    return edit;
+}
+
 static void add_stores(GArray *candidates, const Scenario *scenario, const MissColumn *column)
 {
     Subject protocol;
@@ -176,8 +193,7 @@ static void add_stores(GArray *candidates, const Scenario *scenario, const MissC
     for (const Param *param = protocol.part->variant->params; param && param->type; param++) {
         g_autofree char *value = store_size_advise(scenario, param, largest_demand(column));
         if (value && key_is(param, KEY_CAPACITY) && setting_applies(&protocol, param))
-            candidate_add(candidates, "raise", KEY_CAPACITY,
-                          (Edit){ .section = "protocol", .key = param->name, .value = value },
+            candidate_add(candidates, "raise", KEY_CAPACITY, store_edit(scenario, param, value),
                           "a node stores publications for longer");
     }
 }
@@ -288,8 +304,7 @@ guint remedy_longer_stores(const Scenario *scenario, const MissColumn *column, R
         if (!value || !key_is(param, KEY_COUNTS_PERIODS))
             continue;
 
-        pair[count++] = (RemedyCandidate){ .edit = { "protocol", NULL, param->name, g_intern_string(value), false },
-                                           .fact = KEY_COUNTS_PERIODS };
+        pair[count++] = (RemedyCandidate){ .edit = store_edit(scenario, param, value), .fact = KEY_COUNTS_PERIODS };
     }
     return count;
 }

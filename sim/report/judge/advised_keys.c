@@ -6,7 +6,7 @@
 #include "report/stored/settings.h"
 #include "scenario/advice.h"
 #include "scenario/layers.h"
-#include "world/features/store_topic.h"
+#include "world/features/note_topics.h"
 
 enum { PLACES_MOST = 8 };
 
@@ -120,11 +120,8 @@ void advised_keys_of_run(const Plan *plan, uint32_t variant, const RunResult *re
     g_array_append_val(variants, variant);
 
     g_autoptr(GString) text = g_string_new("");
-    for (guint i = 0; i < result->remarks->len; i++) {
-        double size;
-        const char *topic = topic_without_size(g_array_index(result->remarks, RemarkRow, i).topic, &size);
-        append_topic(text, plan->layers, variants, topic);
-    }
+    for (guint i = 0; i < result->remarks->len; i++)
+        append_topic(text, plan->layers, variants, g_array_index(result->remarks, RemarkRow, i).topic);
 
     if (text->len)
         g_ptr_array_add(texts, error_text(text->str + 1));

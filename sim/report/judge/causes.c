@@ -10,7 +10,8 @@
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/sweep.h"
-#include "world/features/store_topic.h"
+#include "world/features/note_topics.h"
+#include "world/observe/store_needed.h"
 
 enum { MAX_CAUSES = 40, MAX_VARIANTS_NAMED = 8 };
 
@@ -23,7 +24,7 @@ enum { LOAD_TOPICS = G_N_ELEMENTS(load_topics), ADVICE_TOPIC = LOAD_TOPICS - 1 }
 typedef struct {
     const char *topic, *text;
     const char *reason; /* remarks on one topic are merged only if they agree in this; may be NULL */
-    double store_size;  /* see store_topic.h */
+    double store_size;  /* see store_needed.h */
     gint64 run;
     guint variant, point;
     bool row_overloaded, variant_overloaded;
@@ -228,6 +229,17 @@ static const char *reason_of(const Remark *remark, GHashTable *firsts)
     return g_hash_table_lookup(firsts, key);
 }
 
+/* Returns the size that the note of a run on a small store advises; 0 if the run has not recorded it. */
+static double store_size_of_run(sqlite3_stmt *query, gint64 run)
+{
+    if (!query)
+        return 0;
+
+    sqlite3_reset(query);
+    sqlite3_bind_int64(query, 1, run);
+    return sql_next(query) ? sqlite3_column_double(query, 0) : 0;
+}
+
 static void read_remarks(const Samples *samples, const char *except, Causes *causes)
 {
     guint points = samples->points->len;
@@ -239,10 +251,17 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
     }
 
     g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(sqlite3_stmt) sizes = sql_prepare_optional(
+        samples->db, "SELECT max(low) FROM histogram WHERE run = ?1 AND name = '" HISTOGRAM_STORE_NEEDED "'");
     g_autoptr(sqlite3_stmt) row = query_of_runs(samples, remarks_query, REMARK_CHANCE);
     while (sql_next(row)) {
         Remark remark = { .text = query_text(row, 1), .run = sqlite3_column_int64(row, 2) };
-        remark.topic = topic_without_size(query_text(row, 0), &remark.store_size);
+        remark.topic = query_text(row, 0);
+        if (g_str_has_prefix(remark.topic, REMARK_NOTE REMARK_STORE)) {
+            g_autofree char *plain = g_strndup(remark.topic, strcspn(remark.topic, "=")); /* 1.5.0 appended "=SIZE" */
+            remark.topic = g_intern_string(plain);
+            remark.store_size = store_size_of_run(sizes, remark.run);
+        }
 
         int variant = samples_find(samples->variants, query_text(row, 3));
         int point = samples_find(samples->points, query_text(row, 4));

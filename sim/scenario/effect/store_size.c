@@ -5,6 +5,8 @@
 
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
+#include "scenario/look.h"
+#include "scenario/sets/sets.h"
 
 /* Returns the first value of KEY_FORGETS whose condition holds, or -1. */
 static SimTime real_memory(const Subject *protocol, const Param *param)
@@ -94,15 +96,37 @@ static char *advised_duration(Setting store, StoreDemand demand)
     return present >= 0 && time > present ? g_strdup_printf("%.0f s", ceil(time / SIM_S)) : NULL;
 }
 
+double store_size_of(const Part *protocol, const Param *store)
+{
+    const void *field = (const char *)protocol->config + store->offset;
+    if (store->type == PARAM_COUNT)
+        return *(const uint32_t *)field;
+    return *(const SimTime *)field < 0 ? INFINITY : (double)*(const SimTime *)field;
+}
+
+double store_size_read(const char *advised)
+{
+    double size;
+    Unit unit;
+    return look_value(advised, &size, &unit) ? size : 0;
+}
+
 char *store_size_advise(const Scenario *scenario, const Param *store, StoreDemand demand)
 {
+    bool is_duration = store->type == PARAM_DURATION && key_is(store, KEY_CAPACITY);
+    if (!is_duration && store->type != PARAM_COUNT)
+        return NULL;
+
     Subject protocol;
     (void)subject_unnamed(scenario, "protocol", &protocol);
+    const Part *other;
+    for (guint i = 1; (other = scenario_protocol_part(scenario, i)); i++)
+        if (store_size_of(other, store) < store_size_of(protocol.part, store))
+            protocol.part = other;
+
     Setting setting = subject_setting(&protocol, store->name);
-    if (store->type == PARAM_DURATION && key_is(store, KEY_CAPACITY))
+    if (is_duration)
         return advised_duration(setting, demand);
-    if (store->type != PARAM_COUNT)
-        return NULL;
 
     double count = advised_count(&protocol, setting, demand);
     return count > *(const uint32_t *)setting.field ? g_strdup_printf("%.0f", count) : NULL;

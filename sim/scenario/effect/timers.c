@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "registry/plugins.h"
+#include "core/real_timeout.h"
 #include "scenario/effect/effects.h"
 
 SimTime timer_duration(const Subject *subject, const char *key)
@@ -52,4 +53,17 @@ SimTime timers_reaction_time(const Scenario *scenario)
 {
     double sum = sum_timers(scenario, "protocol", KEY_WAIT) + sum_timers(scenario, "overlay", KEY_FORMING_PERIOD);
     return (SimTime)fmin(sum, (double)SIM_NEVER / 4);
+}
+
+SimTime timers_connection_timeout(const Scenario *scenario)
+{
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+
+    SimTime timeout = scenario->network.connection_timeout;
+    const RealTimeout *row;
+    for (unsigned i = 0; (row = declared_row(DECLARED_REAL_TIMEOUT, protocol.part->variant, i)); i++)
+        if (condition_holds(&protocol, row->when))
+            timeout = MIN(timeout, row->timeout);
+    return timeout;
 }

@@ -18,3 +18,6 @@ SimTime timer_duration(const Subject *subject, const char *key);
 
 /* Returns about how long the nodes need to notice a failure and to act on it: the sum of their declared timers. */
 SimTime timers_reaction_time(const Scenario *scenario);
+
+/* Returns [network] connection-timeout, or the shorter time of the protocol's real system (core/real_timeout.h). */
+SimTime timers_connection_timeout(const Scenario *scenario);

@@ -69,7 +69,7 @@ def sized_by_the_failure() -> None:
     equal(advised_buffer(longer + unequal), "buffer = 165", "also if another variant has a larger store")
 
     in_set = "40; [protocol] buffer = 500; [nodes hub] members = 0..0; protocol.buffer = 8"
-    check(re.search(r"only the last 8\. Raise protocol.buffer", screen(longer + in_set)), "no advice lowers a store")
+    check("set protocol.buffer = 40 in [nodes hub];" in screen(longer + in_set), "no advice lowers a store")
 
     slow = ("[overlay] kind = chain; [protocol] kind = tree; repair = grandparent; recover = yes; timeout = 60 s; "
             "heartbeat = 1 s; retry = 1 s; [workload w] publications = 1200; interval = 100 ms; "
@@ -86,12 +86,20 @@ def real_memory() -> None:
                                 ("preset = rust", 60, "mcache-len = 29 and mcache-gossip = 29"),
                                 ("preset = go; forget-after = 40 s; mcache-len = 200", 40, "mcache-gossip = 19")):
         shown = screen(mesh + keys)
-        check(re.search(f"set {lines} in .* forgets .* over = connection", shown), f"{keys}: {lines}", shown)
+        check(re.search(f"set {lines} in .* forgets ", shown), f"{keys}: {lines}", shown)
         screen(f"{mesh}{keys}; forget-after = {memory} s; {lines.replace(' and', ';')}")
         equal(query("out")("SELECT value FROM metric WHERE name = 'repeated_deliveries'"), [(0,)], "nothing repeats")
 
     shown = screen(mesh + "preset = go; [sweep] failure.f.until = 78 s, 120 s")
     check("forgets" in shown, "a shorter failure with the same advice does not hide that it is not enough", shown)
+
+
+def ethereum_memory() -> None:
+    """100 s are 143 heartbeats of 700 ms, and less than half of 768 s."""
+    shown = screen("[overlay] kind = complete; nodes = 20; [workload w] publications = 70; interval = 2 s; "
+                   "[failure f] kind = partition; nodes = 6..11; at = 20 s; until = 120 s; [protocol] "
+                   "kind = gossipsub; preset = ethereum")
+    check("mcache-len = 148 and mcache-gossip = 146" in shown and "forgets" not in shown, "Ethereum's cache", shown)
 
 
 def small_window():
@@ -197,6 +205,7 @@ def timeouts():
 small_buffer()
 sized_by_the_failure()
 real_memory()
+ethereum_memory()
 small_window()
 short_announcements()
 settling_time()

@@ -2,18 +2,18 @@
 /* The note that a store for recovery was too small.  A node gives the finding, and the end of the run adds the advice. */
 #include "world/observe/remark/stores.h"
 
-#include <math.h>
-
 #include "protocol/built_in.h"
 #include "protocol/note.h"
 #include "protocol/store_note.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/look.h"
+#include "scenario/sets/sets.h"
 #include "world/availability.h"
 #include "world/changes.h"
-#include "world/features/store_topic.h"
+#include "world/features/note_topics.h"
 #include "world/observe/remark/remarks.h"
+#include "world/observe/store_needed.h"
 #include "world/origin.h"
 #include "world/publications.h"
 
@@ -46,23 +46,11 @@ static bool is_worth_recovering(const Node *self, NodeId receiver, SimTime since
     return deadline < 0 || world->now - since <= deadline / 2;
 }
 
-static bool is_lowered_by_set(const World *world, Setting store)
-{
-    const void *common = (const char *)world->scenario->protocol.config + store.param->offset;
-    if (store.param->type == PARAM_COUNT)
-        return *(const uint32_t *)store.field < *(const uint32_t *)common;
-    return *(const SimTime *)store.field < *(const SimTime *)common;
-}
-
-/* `limit` continues "because a node".  A line in [protocol] would not reach a node set, so that gets another topic. */
+/* `limit` continues "because a node". */
 static void note_finding(Node *self, Setting store, const char *limit)
 {
-    const char *key = store.param->name;
-    bool is_of_set = is_lowered_by_set(self->world, store);
-    g_autofree char *topic = g_strconcat(REMARK_STORE, is_of_set ? "of a set " : "", key, NULL);
-    g_autofree char *advice = g_strdup_printf("  Raise protocol.%s in its section [nodes].", key);
-    node_note(self, topic, "some publications could not be recovered, because a node %s.%s", limit,
-              is_of_set ? advice : "");
+    g_autofree char *topic = g_strconcat(REMARK_STORE, store.param->name, NULL);
+    node_note(self, topic, "some publications could not be recovered, because a node %s.", limit);
 }
 
 void node_note_small_store(Node *self, const char *key, NodeId receiver, uint32_t publication)
@@ -142,55 +130,63 @@ void node_note_short_announcements(Node *self, const char *key, SimTime announce
 
 /* ---- the advice ---- */
 
-/* Returns the most packets that are published within `span`.  A store counts publication numbers, and a coded
- * publication takes one besides those of its packets. */
-static uint32_t most_packets_within(const World *world, SimTime span)
+/* Adds the line of a key to the text of each section that gives some node a smaller store.  `lines` has a GString for
+ * [protocol], and then one for each node set. */
+static void add_lines(GPtrArray *lines, const Scenario *scenario, const Param *store, const char *value)
 {
-    uint32_t most = 0, within = 0;
-    for (guint first = 0, last = 0; last < world->publishing->due->len; last++) {
-        const PublicationState *newest = publication_due(world, last);
-        within += 1 + newest->packets;
-        for (; newest->public.published - publication_due(world, first)->public.published > span; first++)
-            within -= 1 + publication_due(world, first)->packets;
-        most = MAX(most, within);
+    g_autofree bool *is_too_small = g_new0(bool, lines->len);
+    const Part *protocol;
+    for (guint i = 0; (protocol = scenario_protocol_part(scenario, i)); i++)
+        if (store_size_of(protocol, store) < store_size_read(value))
+            is_too_small[scenario_set_of_key(scenario, i, store) + 1] = true;
+
+    for (guint i = 0; i < lines->len; i++) {
+        GString *text = lines->pdata[i];
+        if (is_too_small[i])
+            g_string_append_printf(text, "%s%s%s = %s", text->len ? " and " : "", i ? "protocol." : "", store->name,
+                                   value);
     }
-    return most;
-}
-
-StoreDemand stores_demand(const World *world)
-{
-    StoreDemand demand = { .all_packets = most_packets_within(world, SIM_NEVER) };
-    for (guint i = 0; i < world->scenario->failures->len; i++)
-        demand.outage = MAX(demand.outage, MIN(failure_record(world, i)->longest, world_duration(world)));
-
-    demand.span = demand.outage + timers_reaction_time(world->scenario);
-    demand.packets = most_packets_within(world, demand.span);
-    return demand;
 }
 
 /* All stores that count periods grow together.  Returns NULL if none can grow.  Free the text. */
 static char *advised_lines(const Scenario *scenario, const Param *store, StoreDemand demand)
 {
-    GString *lines = g_string_new(NULL);
+    g_autoptr(GPtrArray) lines = g_ptr_array_new();
+    for (guint i = 0; i <= (scenario->sets ? scenario->sets->count : 0); i++)
+        g_ptr_array_add(lines, g_string_new(NULL));
+
     for (const Param *param = scenario->protocol.variant->params; param->type; param++) {
         bool grows = param == store || (key_is(store, KEY_COUNTS_PERIODS) && key_is(param, KEY_COUNTS_PERIODS));
         g_autofree char *value = grows ? store_size_advise(scenario, param, demand) : NULL;
         if (value)
-            g_string_append_printf(lines, "%s%s = %s", lines->len ? " and " : "", param->name, value);
+            add_lines(lines, scenario, param, value);
     }
-    return g_string_free(lines, lines->len == 0);
+
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < lines->len; i++) {
+        g_autoptr(GString) own = lines->pdata[i];
+        if (own->len)
+            g_string_append_printf(text, "%s%s in [%s%s]", text->len ? ", and " : "", own->str,
+                                   i ? "nodes " : "protocol", i ? scenario->sets->list[i - 1].name : "");
+    }
+    return g_string_free(text, text->len == 0);
 }
 
-/* Returns the advised size as a number.  It is infinite if no safe one is enough, and 0 if the store cannot grow. */
-static double needed_size(const Scenario *scenario, const Param *store, StoreDemand demand)
+static void append_connections(GString *text, const World *world, StoreDemand demand)
 {
-    if (demand.outage >= store_safe_time(scenario))
-        return INFINITY;
+    const Scenario *scenario = world->scenario;
+    SimTime timeout = timers_connection_timeout(scenario);
+    if (world->connections || demand.outage >= timeout ||
+        !part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS))
+        return;
 
-    g_autofree char *advised = store_size_advise(scenario, store, demand);
-    double size;
-    Unit unit;
-    return advised && look_value(advised, &size, &unit) ? size : 0;
+    g_string_append(
+        text, "  The real system uses connections, which outlast a short failure, so first try over = connection");
+    if (timeout < scenario->network.connection_timeout) {
+        g_autofree char *time = format_duration(timeout);
+        g_string_append_printf(text, ", with connection-timeout = %s in [network]", time);
+    }
+    g_string_append_c(text, '.');
 }
 
 static void append_advice(GString *text, const World *world, const Param *store, StoreDemand demand)
@@ -198,7 +194,7 @@ static void append_advice(GString *text, const World *world, const Param *store,
     const Scenario *scenario = world->scenario;
     g_autofree char *lines = advised_lines(scenario, store, demand);
     if (lines)
-        g_string_append_printf(text, "  To reach further back, set %s in [protocol]; this costs bandwidth.", lines);
+        g_string_append_printf(text, "  To reach further back, set %s; this costs bandwidth.", lines);
 
     if (demand.outage >= store_safe_time(scenario)) {
         g_autofree char *memory = format_duration(store_memory(scenario));
@@ -208,9 +204,18 @@ static void append_advice(GString *text, const World *world, const Param *store,
             "request it again.",
             memory);
     }
-    if (!world->connections && part_has_trait(scenario, &scenario->protocol, TRAIT_REAL_ONE_CONNECTS))
-        g_string_append(
-            text, "  The real system uses connections, which outlast a short failure, so first try over = connection.");
+    append_connections(text, world, demand);
+}
+
+static void record_needed_size(World *world, const Param *store, StoreDemand demand)
+{
+    g_autofree char *advised = store_size_advise(world->scenario, store, demand);
+    uint64_t size = advised ? (uint64_t)store_size_read(advised) : 0;
+    if (demand.outage >= store_safe_time(world->scenario))
+        size = STORE_NEEDED_UNSAFE;
+
+    HistogramRow row = { HISTOGRAM_STORE_NEEDED, size, size + 1, 1 };
+    g_array_append_val(world->result->histograms, row);
 }
 
 static void complete_note(World *world, RemarkRow *row, const Param *store)
@@ -218,9 +223,8 @@ static void complete_note(World *world, RemarkRow *row, const Param *store)
     StoreDemand demand = stores_demand(world);
     g_autoptr(GString) text = g_string_new(row->text);
     append_advice(text, world, store, demand);
-
-    g_autofree char *topic = topic_with_size(row->topic, needed_size(world->scenario, store, demand));
-    *row = (RemarkRow){ result_text(world->result, topic), result_text(world->result, text->str) };
+    row->text = result_text(world->result, text->str);
+    record_needed_size(world, store, demand);
 }
 
 void remarks_of_stores(World *world)
