@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The deliveries in time of random studies: against a count of single deliveries, and between equal variants."""
 import os
+from collections import Counter
 from collections.abc import Callable
 from statistics import fmean
 from unittest import mock
 
 from by_hand import scenario
+from document_reader import is_in_time, markdown_tables
 from lab import SLOW, ask, check, end, equal, run, text
 
 BUCKET_WIDTH = 1 / 128
@@ -65,21 +67,31 @@ def paths_agree() -> None:
         equal(outputs(), usual, "so does the plain path")
 
 
-def has_winner(seed: int, runs: int) -> bool:
-    """The name of a failure selects its random stream, so the two trees lose different nodes."""
+def chance_winners(seed: int, runs: int, sweep: str) -> set[tuple[str, bool]]:
+    """Returns the tables that name a winner, and whether it has no "probably".  The name of a failure selects its random
+    stream, so the two trees lose different nodes."""
     variants = "".join(f"[variant {name}] failure.{name}.kind = crash; failure.{name}.fraction = 20 %; "
-                       f"failure.{name}.at = 0.5 s; " for name in "ab")
+                       f"failure.{name}.at = 0.5 s; " for name in ("variant-a", "variant-b"))
     run(scenario(MESH + variants + "[protocol] kind = tree; [workload w] publications = 3; [record] series = no; "
-                 f"[scenario] seed = {seed}; replications = {runs}"), "-j", 1)
-    row = ask("compare", "out", "--metric", "delivery_ratio")["in_time"]["rows"][1]
-    return row["verdict"] != "unclear"
+                 f"[scenario] seed = {seed}; replications = {runs}; " + sweep), "-j", 1)
+
+    found = set()
+    tables = markdown_tables(text("compare", "out", "--format", "markdown"))
+    for place, table in enumerate(tables):
+        for verdict in (row[-1] for row in table.rows if "variant-" in row[-1]):
+            name = "in time" if is_in_time(table) else f"number {place + 1}"
+            found |= {(name, False), (name, not verdict.startswith("probably"))}
+    return found
 
 
-def false_winners(runs: int) -> None:
-    """The levels of the tests add up to 7.5 %.  At that rate, chance exceeds either bound in under 1 % of the tries."""
-    tables, bound = (1000, 100) if SLOW else (20, 5)
-    winners = sum(has_winner(seed, runs) for seed in range(1, tables + 1))
-    check(winners <= bound, f"with {runs} runs, equal variants get a winner in {winners} of {tables} tables")
+def false_winners(runs: int, sweep: str = "") -> None:
+    """The levels of the tests in time add up to 7.5 %.  At that rate, chance exceeds a bound in under 1 % of the tries."""
+    tables, plain_bound, bound = (1000, 100, 150) if SLOW else (20, 5, 7)
+    counts = Counter(table for seed in range(1, tables + 1) for table in chance_winners(seed, runs, sweep))
+    check(all(count <= (plain_bound if is_plain else bound) for (_, is_plain), count in counts.items()),
+          f"with {runs} runs{' and a sweep' * bool(sweep)}, equal variants rarely get a winner in {tables} tables",
+          counts)
+    print("#", sorted(counts.items()))
 
 
 for name, (keys, failure_end) in FAILURES.items():
@@ -87,4 +99,5 @@ for name, (keys, failure_end) in FAILURES.items():
 paths_agree()
 false_winners(5)
 false_winners(10)
+false_winners(5, "[sweep] overlay.nodes = 20, 24, 28, 32, 36, 40")
 end()
