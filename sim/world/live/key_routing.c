@@ -5,30 +5,41 @@
 
 #include "graph/tree.h"
 #include "protocol/fail.h"
+#include "world/live/live_overlay.h"
 #include "world/modules.h"
 
-/* Sends a message to the next hop.  Inserts the key before the data of the message. */
-static void forward(Node *self, NodeId next, uint64_t key, const Message *message)
+/* A node gives up a message that has come back so often.  The first limit is for a node that has no other neighbor to
+ * try, the second for an overlay that keeps learning unreachable neighbors. */
+enum { RETURNS_WITHOUT_ROUTE = 3, RETURNS_MOST = 64 };
+
+/* It precedes the data of a routed message, and adds nothing to its simulated size. */
+typedef struct {
+    uint64_t key;
+    uint64_t returns;           /* how often the message has come back to its present sender */
+} RouteHeader;
+
+/* Sends a message to the next hop.  Inserts the header before the data of the message. */
+static void forward(Node *self, NodeId next, RouteHeader header, const Message *message)
 {
-    g_autofree char *data = message->data_size ? g_malloc(sizeof key + message->data_size) : NULL;
+    g_autofree char *data = message->data_size ? g_malloc(sizeof header + message->data_size) : NULL;
     if (data) {
-        memcpy(data, &key, sizeof key);
-        memcpy(data + sizeof key, message->data, message->data_size);
+        memcpy(data, &header, sizeof header);
+        memcpy(data + sizeof header, message->data, message->data_size);
     }
     Message wrapped = *message;
-    wrapped.data = data ? (const void *)data : &key;
-    wrapped.data_size += (uint32_t)sizeof key;
+    wrapped.data = data ? (const void *)data : &header;
+    wrapped.data_size += (uint32_t)sizeof header;
     wrapped.flags = (message->flags & MESSAGE_PAYLOAD) | MESSAGE_ROUTED;
     node_send(self, next, &wrapped);
 }
 
-/* Removes the routing key from a message and stores it in *key.  Returns the original message of the protocol. */
-static Message unwrap(const Message *message, uint64_t *key)
+/* Moves the header of a message to *header.  Returns the original message of the protocol. */
+static Message unwrap(const Message *message, RouteHeader *header)
 {
     Message inner = *message;
-    memcpy(key, message->data, sizeof *key);
-    inner.data_size -= (uint32_t)sizeof *key;
-    inner.data = inner.data_size ? (const char *)message->data + sizeof *key : NULL;
+    memcpy(header, message->data, sizeof *header);
+    inner.data_size -= (uint32_t)sizeof *header;
+    inner.data = inner.data_size ? (const char *)message->data + sizeof *header : NULL;
     inner.flags &= MESSAGE_PAYLOAD;
     return inner;
 }
@@ -46,7 +57,7 @@ bool node_route(Node *self, uint64_t key, const Message *message)
     if (!self->world->live || !self->world->live->route) return refuse(self, "node_route", "routed"), false;
     NodeId next = self->world->live->route(self, key);
     if (next == self->id) return false;
-    forward(self, next, key, message);
+    forward(self, next, (RouteHeader){ key, 0 }, message);
     return true;
 }
 
@@ -64,23 +75,29 @@ uint64_t node_key(Node *self, NodeId node)
 
 void key_routing_arrive(World *world, NodeId node, NodeId from, const Message *message)
 {
-    uint64_t key;
-    Message inner = unwrap(message, &key);
+    RouteHeader header;
+    Message inner = unwrap(message, &header);
     const Protocol *protocol = world->protocol;
-    NodeId next = world->live->route(world_node(world, node), key);
+    NodeId next = world->live->route(world_node(world, node), header.key);
     if (next == node) protocol->receive(world_node(world, node), from, &inner);
     else if (!protocol->forward || protocol->forward(world_node(world, node), from, &inner))
-        forward(world_node(world, node), next, key, &inner);
+        forward(world_node(world, node), next, (RouteHeader){ header.key, 0 }, &inner);
 }
 
-void key_routing_retry(World *world, NodeId node, const Message *message)
+void key_routing_retry(World *world, NodeId node, NodeId failed, const Message *message)
 {
-    uint64_t key;
-    Message inner = unwrap(message, &key);
+    RouteHeader header;
+    Message inner = unwrap(message, &header);
     inner.hops -= RESET_HOPS;
-    NodeId next = world->live->route(world_node(world, node), key);
-    if (next == node) world->protocol->receive(world_node(world, node), node, &inner);
-    else forward(world_node(world, node), next, key, &inner);
+    NodeId next = world->live->route(world_node(world, node), header.key);
+    if (next == node) {
+        world->protocol->receive(world_node(world, node), node, &inner);
+        return;
+    }
+
+    bool has_route = next != failed && live_is_neighbor(world, node, next);
+    if (++header.returns < (has_route ? RETURNS_MOST : RETURNS_WITHOUT_ROUTE))
+        forward(world_node(world, node), next, header, &inner);
 }
 
 /* Returns an array with the next hop of every node on its shortest path to `to`. */

@@ -87,15 +87,6 @@ for threads in (1, 2) if SLOW else (2,):
           f"a try stops at the limit on events, and the last complete one counts ({threads} threads)",
           (lengths(), endless.notices))
 
-# Each node adds a join per second, and routes all of them again whenever a connection breaks.  None is an arrival.
-# With a break every 30 s, 20 nodes get t² / 3 copies back: 9 million in 5120 s, and 35 million in 10240 s.
-CUT_OFF = "overlay.kind = pastry; overlay.nodes = 20; protocol.kind = scribe; network.loss = 100 %"
-for threads in (1, 2) if SLOW else ():
-    cut_off = Result(scenario(ONE, CUT_OFF, "network.latency = 10 ms"), "--threads", threads)
-    check(cut_off.mean(DELIVERY) == 0 and lengths()[0][1] == 5120 and "ended too early" in cut_off.notices,
-          f"copies that return to their sender count toward that limit ({threads} threads)",
-          (lengths(), cut_off.notices))
-
 done = banyan("check", scenario(PLAIN, "scenario.drain = auto; scenario.run-on = sockets"))
 check(done.returncode == 2 and "drain: 'auto' is not supported with run-on" in done.stderr, "sockets", done.stderr)
 check("use a duration or auto" in banyan("check", scenario(PLAIN, "scenario.drain = automatic")).stderr, "a wrong word")
