@@ -33,6 +33,7 @@ static const char *const hints[][2] = {
     { "network/site-download", "network.sites=3" },
     { "network/site-queue", "network.sites=3;network.site-upload=100 kbit/s" },
     { "overlay/by-site", "network.sites=3" },
+    { "gossip/other-sites", "network.sites=3" },
     { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"

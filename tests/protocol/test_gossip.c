@@ -56,7 +56,8 @@ static void the_hop_limit_ends_the_spread(void)
 {
     static const char *const modes[] = { "mode = push", "infect = forever", "mode = pull", "mode = push-pull",
                                          "infect = forever\nround-bytes = 5 kB", "mode = pull\nround-bytes = 5 kB",
-                                         "forget-after = 1 min" };
+                                         "forget-after = 1 min", "mode = anti-entropy",
+                                         "mode = anti-entropy\nround-bytes = 5 kB" };
     static const struct { const char *limit; double reached; } rows[] = { { "1", 1 }, { "3", 3 }, { "unlimited", 7 } };
     for (size_t m = 0; m < G_N_ELEMENTS(modes); m++)
         for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

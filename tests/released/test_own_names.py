@@ -77,7 +77,7 @@ def beside_built_in_kinds() -> None:
 
 
 def beside_trees() -> None:
-    """The built-in keys of these names would refuse both values."""
+    """The built-in keys of these names would refuse these values."""
     plugin = "--plugin", write("mine.py", """import banyan
 class Fan(banyan.Graph):
     parents: int = 1
@@ -85,8 +85,9 @@ class Fan(banyan.Graph):
         return [(max(node - self.parents, 0), node) for node in range(1, self.nodes)]
 class Direct(banyan.Protocol):
     failback: int = 0
+    other_sites: int = 0
     def publish(self, publication):
-        for node in range(1, self.failback + 1):
+        for node in range(1, self.failback + self.other_sites + 1):
             self.send(node, publication)
     def receive(self, sender, publication):
         self.deliver(publication)
@@ -101,6 +102,9 @@ class Direct(banyan.Protocol):
 
     run(f"{BASE}{RING}[protocol]\nfailback = 3\n[sweep]\nprotocol.kind = direct, tree, tree-mesh\n", *plugin)
     equal(values("deliveries"), [3, 9, 9], "failback is not for the built-in trees")
+
+    run(f"{BASE}{RING}[protocol]\nother-sites = 3\n[sweep]\nprotocol.kind = direct, gossip\n", *plugin)
+    equal(values("deliveries"), [3, 9], "other-sites is not for gossip")
 
 
 def built_in_kinds_keep_their_keys() -> None:

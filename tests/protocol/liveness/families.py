@@ -213,14 +213,14 @@ def nice(case):
 def pull_gossip(case):
     """Only a node that pulls is sure to get everything.  So a node that only pushes must be the only source."""
     case.graph(trees=False)
-    case.protocol = {"kind": "gossip", "mode": case.pick(["pull", "push-pull"]), "fanout": case.pick([1, 2])}
+    case.protocol = {"kind": "gossip", "mode": case.pick(["pull", "push-pull", "anti-entropy"]), "fanout": case.pick([1, 2])}
     case.vary(case.protocol, clock="poisson|synchronous", interval="500 ms", round_bytes="1 kB")
     case.promises.add("catches")
     if case.chance(.3):
         case.sources = [0]
         case.set_keys = {"members": "0..0", "protocol.mode": "push"}
     else:
-        case.differ(mode="pull|push-pull", fanout="3", interval="700 ms")
+        case.differ(mode="pull|push-pull|anti-entropy", fanout="3", interval="700 ms")
     case.connections()
 
 

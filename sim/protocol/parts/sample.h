@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A few random numbers from a range. */
+#pragma once
+#include "core/random.h"
+
+/* Writes `count` numbers below `range` to `out`.  With `distinct`, Floyd's sampling algorithm draws no number twice,
+ * so `count` must not exceed `range`. */
+static inline void sample_draw(Random *random, uint32_t range, uint32_t count, bool distinct, uint32_t *out)
+{
+    for (uint32_t n = 0; n < count; n++) {
+        uint32_t bound = distinct ? range - count + n + 1 : range;
+        uint32_t pick = (uint32_t)random_below(random, bound);
+        bool taken = false;
+        for (uint32_t i = 0; distinct && i < n; i++)
+            taken |= out[i] == pick;
+        out[n] = taken ? bound - 1 : pick;
+    }
+}
