@@ -21,6 +21,7 @@
 #include "protocol/charge.h"
 #include "protocol/parts/answers.h"
 #include "protocol/built_in.h"
+#include "protocol/contacts.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
 typedef enum { INTEREST_FEEDBACK, INTEREST_BLIND } Interest;
@@ -306,6 +307,24 @@ const Protocol protocol_rumour = {
     .copies = copies, .idle = idle, .state_size = sizeof(State),
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
+
+static bool find_piece(Node *self, uint32_t publication, Piece *piece)
+{
+    const Hot *hot = find(node_state(self), publication);
+    if (hot) *piece = (Piece){ .publication = publication, .hops = hot->hops };
+    return hot != NULL;
+}
+
+static Transfer transfer(const Encounter *encounter)
+{
+    const Config *sender = node_config(encounter->sender), *receiver = node_config(encounter->receiver);
+    const Publication *publication = node_publication(encounter->receiver, encounter->piece->publication);
+    if (publication->source == node_id(encounter->receiver)) return TRANSFER_NEVER;
+    if (sender->mode == MODE_PUSH && encounter->sender_knows) return TRANSFER_UNASKED;
+    return receiver->mode == MODE_PULL && encounter->receiver_knows ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
+}
+
+const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, transfer };
 
 KIND_PHRASE(protocol_rumour, "")
 

@@ -40,6 +40,17 @@ static inline bool delays_at_sender(const Disturbance *what)
     return what->delay && what->forwarded_only && what->ends == ENDS_FROM;
 }
 
+static inline bool loss_is_total(const Loss *loss)
+{
+    return loss->good >= 1 && (!loss_bursts(loss) || loss->bad >= 1);
+}
+
+/* True if no affected message comes through. */
+static inline bool disturbance_blocks(const Disturbance *what)
+{
+    return what->withheld >= 1 || (what->loss && loss_is_total(what->loss));
+}
+
 void disturbances_prepare(World *world);
 void disturbances_free(World *world);
 

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A node that contacts one of d neighbors per round tries a given link only every d rounds.  So a long silence does not
+ * show that such a protocol has finished.  Here it tells `drain = auto` what later rounds can still deliver
+ * (world/observe/slow_contacts.h).
+ *
+ * The functions are called after the run, and change nothing.  This header is not installed. */
+#pragma once
+#include "protocol/window.h"
+
+/* Two nodes, of which at least one has the other as a neighbor. */
+typedef struct {
+    Node *sender;
+    Node *receiver; /* it lacks the publication, and can be down until a later restart */
+    const Piece *piece;
+    bool is_new;         /* the sender has yet to get the piece */
+    bool sender_knows;   /* the receiver is a neighbor of the sender */
+    bool receiver_knows; /* the sender is a neighbor of the receiver */
+} Encounter;
+
+typedef enum {
+    TRANSFER_NEVER,
+    TRANSFER_ON_REQUEST, /* it also needs a message from the receiver */
+    TRANSFER_UNASKED,
+} Transfer;
+
+typedef struct {
+    const Protocol *protocol;
+
+    /* Fills *piece, if a node with a state stores the publication. */
+    bool (*find)(Node *self, uint32_t publication, Piece *piece);
+
+    /* (optional) False if a node would pass this piece to no other node. */
+    bool (*offers)(Node *self, const Piece *piece);
+
+    /* How an offered piece can get from the sender to the receiver in some later round, if no message is lost. */
+    Transfer (*transfer)(const Encounter *encounter);
+} ContactRules;
+
+extern const ContactRules gossip_contact_rules;
+extern const ContactRules rumour_contact_rules;

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/lasting_failures.h"
+
+#include "world/features/participants.h"
+#include "world/transport/link_rules.h"
+#include "world/transport/pair_table.h"
+#include "world/transport/pause.h"
+
+struct LastingFailures {
+    const World *world;
+    GHashTable *healing;   /* the names of the sections of which a failure ends after the run */
+    GHashTable *cuts;      /* for a pair of nodes, lower number first: how many lasting failures cut it, as int */
+    GPtrArray *partitions; /* of Partition */
+    uint64_t *spared;
+};
+
+static bool heals(const LastingFailures *lasting, const char *section)
+{
+    return g_hash_table_contains(lasting->healing, section);
+}
+
+static void healings_read(LastingFailures *lasting, SimTime patience)
+{
+    const World *world = lasting->world;
+    const GArray *healings = world->changes->healings;
+    g_autofree uint64_t *churned = g_new0(uint64_t, world->words);
+
+    for (guint i = 0; i < healings->len; i++) {
+        const Healing *healing = &g_array_index(healings, Healing, i);
+        if (healing->begin > world->end)
+            continue;
+
+        bool is_pending = healing->end > world->end;
+        if (healing->node == NODE_NONE && is_pending)
+            g_hash_table_add(lasting->healing, (gpointer)healing->failure);
+        else if (healing->node != NODE_NONE && healing->recurs && healing->end > world->end - patience)
+            bit_set(churned, healing->node);
+        else if (healing->node != NODE_NONE && is_pending && takes_part(world, healing->node))
+            bit_set(lasting->spared, healing->node);
+    }
+
+    for (uint32_t word = 0; word < world->words; word++)
+        lasting->spared[word] &= ~churned[word];
+}
+
+static void pauses_read(LastingFailures *lasting)
+{
+    const World *world = lasting->world;
+    const Disturbances *all = world->disturbances;
+    for (guint i = 0; world->pauses && i < all->active->len; i++) {
+        const ActiveDisturbance *active =
+            &g_array_index(all->list, ActiveDisturbance, g_array_index(all->active, uint32_t, i));
+        if (g_strcmp0(active->what.kind, PAUSE_KIND) != 0 || heals(lasting, active->failure))
+            continue;
+
+        for (uint32_t word = 0; word < world->words; word++)
+            lasting->spared[word] &= active->nodes ? ~active->nodes[word] : 0;
+    }
+}
+
+static void cuts_read(LastingFailures *lasting)
+{
+    const World *world = lasting->world;
+    const GArray *changes = world->changes->list;
+    for (guint i = 0; i < changes->len; i++) {
+        const Change *change = &g_array_index(changes, Change, i);
+        bool separates = change->type == CHANGE_LINK || (change->type == CHANGE_PARTITION && !change->up);
+        if (!separates || heals(lasting, change->failure))
+            continue;
+
+        if (change->type == CHANGE_PARTITION) {
+            g_ptr_array_add(lasting->partitions, &g_array_index(world->cuts.partitions, Partition, change->index));
+            continue;
+        }
+
+        NodeId low = MIN(change->node, change->other);
+        NodeId high = MAX(change->node, change->other);
+        int *cuts = pair_table_get(lasting->cuts, low, high, sizeof *cuts);
+        *cuts += change->up ? -1 : 1;
+    }
+}
+
+LastingFailures *lasting_failures_new(const World *world, SimTime patience)
+{
+    LastingFailures *lasting = g_new(LastingFailures, 1);
+    *lasting = (LastingFailures){ .world = world,
+                                  .healing = g_hash_table_new(g_str_hash, g_str_equal),
+                                  .cuts = pair_table_new(),
+                                  .partitions = g_ptr_array_new(),
+                                  .spared = g_memdup2(world->up, world->words * sizeof(uint64_t)) };
+
+    healings_read(lasting, patience);
+    pauses_read(lasting);
+    cuts_read(lasting);
+    return lasting;
+}
+
+void lasting_failures_free(LastingFailures *lasting)
+{
+    g_hash_table_unref(lasting->healing);
+    g_hash_table_unref(lasting->cuts);
+    g_ptr_array_unref(lasting->partitions);
+    g_free(lasting->spared);
+    g_free(lasting);
+}
+
+const uint64_t *lasting_failures_spared(const LastingFailures *lasting)
+{
+    return lasting->spared;
+}
+
+static bool is_partitioned(const LastingFailures *lasting, NodeId from, NodeId to)
+{
+    for (guint i = 0; i < lasting->partitions->len; i++)
+        if (partition_holds(lasting->partitions->pdata[i], from, to))
+            return true;
+    return false;
+}
+
+bool lasting_failures_block(const LastingFailures *lasting, NodeId from, NodeId to, const Message *message)
+{
+    const World *world = lasting->world;
+    if (is_partitioned(lasting, from, to) || loss_is_total(link_rule_loss(world, from, to)))
+        return true;
+
+    const ActiveDisturbance *active;
+    for (guint next = 0; (active = disturbance_next(world, &(Hop){ .from = from, .to = to }, message, &next));)
+        if (disturbance_blocks(&active->what) && !heals(lasting, active->failure))
+            return true;
+
+    const int *cuts = pair_table_find(lasting->cuts, MIN(from, to), MAX(from, to));
+    return cuts && *cuts > 0;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The failures that hold at the end of a run, and that a longer run would not outlast. */
+#pragma once
+#include "world/world_private.h"
+
+typedef struct LastingFailures LastingFailures;
+
+/* A node that churn has taken down within the last `patience` counts as lost, because no run waits for churn. */
+LastingFailures *lasting_failures_new(const World *world, SimTime patience);
+void lasting_failures_free(LastingFailures *lasting);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(LastingFailures, lasting_failures_free)
+
+/* One bit per node: it is up or will restart, and is not paused for ever. */
+const uint64_t *lasting_failures_spared(const LastingFailures *lasting);
+
+/* True if such a message will never get from one node to the other. */
+bool lasting_failures_block(const LastingFailures *lasting, NodeId from, NodeId to, const Message *message);

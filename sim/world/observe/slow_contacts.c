@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/slow_contacts.h"
+
+#include <string.h>
+
+#include "protocol/built_in.h"
+#include "protocol/contacts.h"
+#include "world/availability.h"
+#include "world/kept.h"
+#include "world/live/live_overlay.h"
+#include "world/observe/lasting_failures.h"
+#include "world/observe/patience.h"
+#include "world/publications.h"
+#include "world/transport/disturbance.h"
+
+/* A complete overlay that has fallen apart has too many pairs to try them all.  So the search tries only so many in
+ * vain, and per publication so many more for each node. */
+enum { FUTILE_PAIRS = 1000000, FUTILE_PAIRS_PER_NODE = 4 };
+
+/* A node that has the publication, or would get it. */
+typedef struct {
+    NodeId node;
+    Piece piece;
+    bool is_new;
+} Sender;
+
+typedef struct {
+    World *world;
+    const ContactRules *rules;
+    LastingFailures *failures;
+    const Graph *graph; /* NULL for a complete overlay */
+    int64_t futile_pairs_left;
+
+    /* The search for one publication, or one of its packets. */
+    GArray *senders;   /* of Sender; the queue of the search */
+    GArray *lacking;   /* of NodeId; in a complete overlay, only those that the search has not reached */
+    uint64_t *unseen;  /* one bit per node: it lacks the publication, and the search has not reached it */
+    uint64_t *awaited; /* one bit per node: a member that counts, and that the search has not reached */
+    uint64_t awaited_count;
+} Search;
+
+static const ContactRules *rules_of(const World *world)
+{
+    static const ContactRules *const all[] = { &gossip_contact_rules, &rumour_contact_rules };
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
+        if (&all[i]->protocol->variant == world->scenario->protocol.variant)
+            return all[i];
+    return NULL;
+}
+
+/* Returns the present links of a dynamic overlay, each in both directions. */
+static Graph *views_as_graph(const World *world)
+{
+    g_autoptr(GArray) from = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autoptr(GArray) to = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (NodeId v = 0; v < world->nodes; v++) {
+        const View *view = &world->live_nodes->views[v];
+        for (uint32_t i = 0; i < view->count; i++) {
+            g_array_append_val(from, v);
+            g_array_append_val(to, view->links[i].to);
+        }
+    }
+    return graph_new(world->nodes, (const void *)from->data, (const void *)to->data, from->len);
+}
+
+/* ---- one link ---- */
+
+static bool can_pass(const Search *search, const Sender *sender, NodeId to)
+{
+    World *world = search->world;
+    NodeId from = sender->node;
+    Node sending = { world, from };
+    Node receiving = { world, to };
+    Message payload = node_message(&sending, sender->piece.publication, sender->piece.hops, 0);
+    if (lasting_failures_block(search->failures, from, to, &payload) || !node_link_leads(&sending, from, to))
+        return false;
+
+    Encounter encounter = { .sender = &sending,
+                            .receiver = &receiving,
+                            .piece = &sender->piece,
+                            .is_new = sender->is_new,
+                            .sender_knows = !world->live || live_is_neighbor(world, from, to),
+                            .receiver_knows = !world->live || live_is_neighbor(world, to, from) };
+    Transfer transfer = search->rules->transfer(&encounter);
+    if (transfer == TRANSFER_ON_REQUEST)
+        return !lasting_failures_block(search->failures, to, from, &bare_packet);
+    return transfer == TRANSFER_UNASKED;
+}
+
+static void sender_add(Search *search, const Sender *sender)
+{
+    if (!search->rules->offers || search->rules->offers(&(Node){ search->world, sender->node }, &sender->piece))
+        g_array_append_vals(search->senders, sender, 1);
+}
+
+/* Returns true if the sender reaches the node. */
+static bool visit(Search *search, const Sender *sender, NodeId node)
+{
+    if (!can_pass(search, sender, node))
+        return false;
+
+    bit_clear(search->unseen, node);
+    search->awaited_count -= bit_get(search->awaited, node);
+    bit_clear(search->awaited, node);
+
+    Piece piece = { .publication = sender->piece.publication, .hops = (uint16_t)(sender->piece.hops + 1) };
+    sender_add(search, &(Sender){ node, piece, .is_new = true });
+    return true;
+}
+
+/* ---- one publication ---- */
+
+static void neighbors_visit(Search *search, const Sender *sender)
+{
+    const Graph *graph = search->graph;
+    for (uint32_t link = graph->first[sender->node]; link < graph->first[sender->node + 1]; link++)
+        if (bit_get(search->unseen, graph->links[link].to))
+            (void)visit(search, sender, graph->links[link].to);
+}
+
+static void all_visit(Search *search, const Sender *sender)
+{
+    for (guint i = search->lacking->len; search->futile_pairs_left > 0 && i-- > 0;) {
+        if (visit(search, sender, g_array_index(search->lacking, NodeId, i)))
+            g_array_remove_index_fast(search->lacking, i);
+        else
+            search->futile_pairs_left--;
+    }
+}
+
+/* Divides the nodes into those that offer a publication, and those that lack it.  The others have had it, and would
+ * ignore another copy. */
+static void search_begin(Search *search, uint32_t index)
+{
+    World *world = search->world;
+    const PublicationState *publication = &world->publications[index];
+    const uint64_t *spared = lasting_failures_spared(search->failures);
+    g_array_set_size(search->senders, 0);
+    g_array_set_size(search->lacking, 0);
+    memset(search->unseen, 0, world->words * sizeof *search->unseen);
+
+    for (NodeId v = 0; v < world->nodes; v++) {
+        if (!bit_get(spared, v))
+            continue;
+
+        Sender sender = { .node = v };
+        bool has_had = bit_get(publication->had, v);
+        bool has_state = bit_get(world->up, v) || kept_is_stored(world, v);
+        if (has_had && has_state && search->rules->find(&(Node){ world, v }, index, &sender.piece)) {
+            sender_add(search, &sender);
+        } else if (!has_had || !up_during(world, v, publication->public.published, world->end)) {
+            bit_set(search->unseen, v);
+            g_array_append_val(search->lacking, v);
+        }
+    }
+}
+
+static void search_run(Search *search, uint32_t index)
+{
+    if (!search->world->publications[index].had)
+        return;
+
+    search_begin(search, index);
+    search->futile_pairs_left += (int64_t)FUTILE_PAIRS_PER_NODE * search->world->nodes;
+    for (guint next = 0; next < search->senders->len && search->awaited_count; next++) {
+        Sender sender = g_array_index(search->senders, Sender, next); /* a copy, because the queue grows */
+        if (search->graph)
+            neighbors_visit(search, &sender);
+        else
+            all_visit(search, &sender);
+    }
+}
+
+/* Returns the number of members that would get the publication, or a packet of it that they lack. */
+static uint64_t members_reached(Search *search, const PublicationState *publication)
+{
+    const World *world = search->world;
+    uint64_t open = members_open(world, publication, lasting_failures_spared(search->failures), search->awaited);
+    uint32_t first = publication->packets ? publication->first : (uint32_t)(publication - world->publications);
+
+    search->awaited_count = open;
+    for (uint32_t i = 0; i < MAX(publication->packets, 1) && search->awaited_count; i++)
+        search_run(search, first + i);
+    return open - search->awaited_count;
+}
+
+Awaited slow_contacts_find(World *world, const Outstanding *left,
+                           bool (*is_enough)(const Outstanding *left, const Awaited *found))
+{
+    Awaited found = { 0 };
+    const ContactRules *rules = rules_of(world);
+    if (!rules || !world->protocol->state_size || !left->open.members)
+        return found;
+
+    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
+    g_autoptr(GArray) senders = g_array_new(FALSE, FALSE, sizeof(Sender));
+    g_autoptr(GArray) lacking = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree uint64_t *unseen = g_new(uint64_t, world->words);
+    g_autofree uint64_t *awaited = g_new(uint64_t, world->words);
+    Search search = { .world = world,
+                      .rules = rules,
+                      .failures = lasting,
+                      .graph = views ? views : world->graph,
+                      .futile_pairs_left = FUTILE_PAIRS,
+                      .senders = senders,
+                      .lacking = lacking,
+                      .unseen = unseen,
+                      .awaited = awaited };
+
+    for (guint i = 0; i < world->publishing->due->len && !is_enough(left, &found); i++) {
+        const PublicationState *publication = publication_due(world, i);
+        if (may_gain_deliveries(world, publication))
+            awaited_add(&found, publication, members_reached(&search, publication));
+    }
+    return found;
+}

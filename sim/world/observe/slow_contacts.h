@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the members that later random contacts would still reach (protocol/contacts.h).
+ *
+ * For each publication, a breadth-first search begins at the nodes that store it.  It follows the links on which the
+ * protocol would send it, unless a failure blocks them for good.  On a dynamic overlay, it uses the present links. */
+#pragma once
+#include "world/observe/outstanding.h"
+
+/* Counts the members of Outstanding.open that a longer run would reach; nothing for a protocol without ContactRules.
+ * Stops counting when `is_enough` returns true.  Call it after outstanding_find(), which has given `left`. */
+Awaited slow_contacts_find(World *world, const Outstanding *left,
+                           bool (*is_enough)(const Outstanding *left, const Awaited *found));

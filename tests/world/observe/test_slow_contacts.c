@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* drain = auto waits for random contacts that can still deliver, and for no others. */
+#include "variant_text.h"
+
+#define ADD(name) g_test_add_func("/slow-contacts/" #name, name)
+
+/* The hub 0 of a star contacts a given leaf once in 69 rounds, and the source is a leaf. */
+#define COMMON \
+    "[scenario];defaults = 3;[network];latency = 10 ms;[overlay];kind = star;nodes = 70;[protocol];kind = gossip;" \
+    "[workload w];kind = publish;publications = 1;source = 1"
+#define PULL "protocol.mode = pull;protocol.fanout = 1;"
+#define PUSH "protocol.infect = forever;protocol.fanout = 1;"
+#define EXCHANGE "protocol.mode = anti-entropy;protocol.fanout = 1;"
+#define TWO_SITES "overlay.kind = complete;network.sites = 2;network.access = 1 ms;"
+#define FAILURE "[failure f];kind = "
+
+static bool has_note_on_end(const RunResult *result)
+{
+    for (guint i = 0; i < result->remarks->len; i++)
+        if (strstr(g_array_index(result->remarks, RemarkRow, i).text, "too early"))
+            return true;
+    return false;
+}
+
+static RunLengthRow length_of(const RunResult *result)
+{
+    return g_array_index(result->run_lengths, RunLengthRow, 0);
+}
+
+static void a_run_waits_until_all_are_reached(void)
+{
+    static const char *const rows[] = {
+        PULL,
+        PULL "protocol.hop-limit = 2",
+        PULL "protocol.round-bytes = 1 kB;workload.w.packets = 4;workload.w.needed = 3",
+        PULL "workload.w.group = g;[group g];members = 2..9", /* the hub only relays */
+        PULL "[nodes source];members = 1..1;protocol.mode = push;protocol.fanout = 0",
+        TWO_SITES "overlay.by-site = yes;protocol.mode = pull;protocol.fanout = 0.2",
+        PULL "overlay.kind = complete;protocol.hop-limit = 1",
+        PUSH,
+        PUSH "protocol.rounds = 5000;protocol.round-bytes = 1 kB",
+        EXCHANGE TWO_SITES "protocol.other-sites = 0.02 %",
+        EXCHANGE "[nodes leaves];members = 1..69;protocol.fanout = 0",
+        "overlay.kind = cyclon;protocol.mode = anti-entropy;protocol.fanout = 0.05",
+        "protocol.kind = rumour;protocol.mode = pull;protocol.k = 1000",
+
+        /* These failures begin in the silence, and hold at the end of a try. */
+        PULL FAILURE "crash;nodes = 0;at = 9 s;recover-after = 100 s",
+        PULL FAILURE "crash;nodes = 1;at = 9 s;recover-after = 100 s;keep-state = yes",
+        PULL FAILURE "partition;nodes = 0;at = 9 s;until = 100 s",
+        PULL FAILURE "link-cut;links = 0-1;at = 9 s;until = 100 s",
+        PULL FAILURE "pause;nodes = 0;at = 9 s;until = 100 s",
+        PULL FAILURE "mute;nodes = 0;at = 9 s;until = 100 s",
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(RunResult) result = run_variant(COMMON, rows[i]);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+        g_assert_cmpint(length_of(result).drain, >, 10 * SIM_S);
+        g_assert_false(has_note_on_end(result));
+    }
+
+    assert_threads_agree(COMMON, PULL "workload.w.packets = 2");
+}
+
+/* In each row, the deliveries end within two seconds, and some members lack a publication that another node stores. */
+static void a_run_does_not_wait_in_vain(void)
+{
+    static const char *const rows[] = {
+        "protocol.mode = pull;protocol.fanout = 99;protocol.hop-limit = 1",
+        "protocol.mode = anti-entropy;protocol.fanout = 99;protocol.hop-limit = 1",
+        "protocol.infect = forever;protocol.fanout = 99;protocol.hop-limit = 1",
+        "protocol.infect = forever;protocol.fanout = 1;protocol.rounds = 1",
+        "protocol.mode = pull;protocol.fanout = 0",
+        "protocol.mode = anti-entropy;protocol.fanout = 34;protocol.other-sites = 0 %;" TWO_SITES,
+        PULL "network.loss = 100 %",
+        PULL "[link 0-1];loss = 100 %",
+        PULL "[nodes hub];members = 0..0;protocol.mode = push",
+        PULL FAILURE "crash;nodes = 0;at = 1 ms",
+        PULL FAILURE "partition;nodes = 1;at = 0 s",
+        PULL FAILURE "link-cut;links = 0-1;at = 0 s",
+        PULL FAILURE "pause;nodes = 0;at = 0 s",
+        "protocol.mode = pull;protocol.fanout = 99;" FAILURE "mute;nodes = 0;at = 0 s",
+        "protocol.mode = pull;protocol.fanout = 99;overlay.kind = complete;" FAILURE
+        "partition;fraction = 30 %;at = 0 s",
+        "protocol.mode = pull;protocol.fanout = 99;overlay.kind = cyclon;" FAILURE "partition;nodes = 5;at = 0 s",
+        "protocol.kind = rumour;protocol.mode = pull;" FAILURE "partition;nodes = 1;at = 0 s",
+
+        /* The hub has a newer publication, and no room for the one of the leaf. */
+        PULL "protocol.keep = 1;[workload newer];kind = publish;publications = 1;start = 1 ms",
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(RunResult) result = run_variant(COMMON, rows[i]);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), <, 1);
+        g_assert_cmpuint(length_of(result).tries, <=, 2);
+        g_assert_false(has_note_on_end(result));
+    }
+}
+
+/* A request gets through, but its answer does not; or the other way round, which does not stop a push. */
+static void a_pull_needs_both_directions(void)
+{
+    static const char *const directions[] = { "from", "to" };
+    for (size_t i = 0; i < G_N_ELEMENTS(directions); i++) {
+        g_autofree char *changes = g_strconcat(PULL FAILURE "loss;nodes = 1;loss = 100 %;ends = ", directions[i], NULL);
+        g_autoptr(RunResult) result = run_variant(COMMON, changes);
+        g_assert_cmpuint(length_of(result).tries, ==, 1);
+    }
+
+    g_autoptr(RunResult) pushed = run_variant(COMMON, PUSH FAILURE "loss;nodes = 1;loss = 100 %;ends = to");
+    g_assert_cmpfloat(metric_value(pushed, "delivery_ratio"), ==, 1);
+}
+
+/* One contact in 10^9 rounds. */
+static void a_wait_beyond_the_limit_gets_a_note(void)
+{
+    g_autoptr(RunResult) result = run_variant(COMMON, "overlay.nodes = 2;protocol.mode = pull;protocol.fanout = 1e-9");
+    g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 0);
+    g_assert_true(has_note_on_end(result));
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    ADD(a_run_waits_until_all_are_reached);
+    ADD(a_run_does_not_wait_in_vain);
+    ADD(a_pull_needs_both_directions);
+    ADD(a_wait_beyond_the_limit_gets_a_note);
+    return g_test_run();
+}
