@@ -5,7 +5,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from lab import check, end, equal, query, says, text, write
+from lab import ask, check, end, equal, query, says, text, write
 from rows import STATES, Row, cells_of, run, scenario, values
 from setups import AMQP, HOSTS, MANAGER, PIPE, QUEUE, RPC, SOCKETS, failure
 
@@ -14,6 +14,7 @@ OPEN = RPC + "; loop = open"
 NO_LATENCY = "network: latency = 0 ms"
 OVERLOAD = (QUEUE, NO_LATENCY, "scenario: duration = 10 s", "producer p: count = 1000000; arrivals = 8 ms",
             "consumer c: service-time = 10 ms")
+TWO_CONSUMERS = (*OVERLOAD, "process spare: node = 1", "consumer d: processes = spare; from = q; service-time = 10 ms")
 
 
 def file(*lines: str) -> str:
@@ -144,6 +145,9 @@ def growing_times() -> None:
             ("a slight rise", 0, (*calls, "network: latency = 400 ms", "rpc-client k: arrivals = 9.9 ms")),
             ("an outage of the sender", 0, (*OVERLOAD, "producer p: arrivals = 20 ms",
                                             failure("process-crash", "a", 4, 6))),
+            ("the crash of a consumer after half of the run", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 5))),
+            ("and after four fifths", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 16), "scenario: duration = 20 s")),
+            ("a consumer that returns", 0, (*TWO_CONSUMERS, failure("process-crash", "spare", 5, 6))),
             ("calls", 1, calls),
             ("calls with a deadline", 0, (*calls, "rpc-client k: deadline = 1 s"))):
         equal(simulate(*lines)["completion_growing"], wanted, f"{what}: the time {'grows' if wanted else 'is limited'}")
@@ -155,6 +159,13 @@ def growing_times() -> None:
                      replications=6)[0]
         equal("not proven" not in output, is_proven, f"a goal keeps its exit status: {goal}")
     check("fast" in cells_of("compare", "out", "--metric", "completion_mean_ms")[0][-1][-1], "a growing time loses")
+
+    search = file(*pair, "expect e: metric = completion_p50_ms; op = le; value = 5 s",
+                  "expect done: metric = completed_ratio; op = ge; value = 50 %")
+    found = ask("tune", search, "--minimize", "work_planned", "--fresh", "-j", 1)
+    equal([one["verdict"] for one in found["settings"]], ["meets", "not_proven"], "tune proves no growing time")
+    says(3, "Not proven", "nor with --strict", "tune", search, "--minimize", "work_planned", "--strict", "--fresh",
+         "--set", "producer.p.arrivals=8ms")
 
 
 def notes_on_growth() -> None:

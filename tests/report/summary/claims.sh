@@ -83,7 +83,7 @@ lacks replications "is no chance"
 says steady-winner 'banyan compare ' "the summary leaves 16 wins to 0 to compare"
 shows 0 '\+1\.9[0-9]? \+0\.3[0-9]? to \+(4\.0|3\.9[0-9]) ' "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
-shows 0 '−4[01][.0-9]* −7[5-7][.0-9]* to −[56][.0-9]* unclear' "among many tests, an interval without 0 can be chance" \
+shows 0 '−4[01][.0-9]* −7[5-7][.0-9]* to −[56][.0-9]* probably wan' "among many tests, an interval without 0 is no proof" \
     joined compare results/chance --all
 
 # ---- errors ----

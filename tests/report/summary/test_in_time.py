@@ -117,6 +117,10 @@ def no_deliveries() -> None:
     equal(lines()[1], "source source down - - - not comparable", "a dead source has the words of the delivery ratio")
     equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
 
+    study(CRASH + "[variant relay]; [variant source] failure.g.kind = crash; failure.g.nodes = 0; failure.g.at = 6.5 s; "
+          "failure.f.nodes = 4")
+    equal(verdicts(), ["not_comparable"], "a ratio that leaves out publications does not win")
+
     study(CRASH + "[failure f] nodes = 1; [variant a]; [variant b] network.latency = 20 ms")
     equal(lines(), [f"a 0.0 {BASELINE}", "b 0.0 neither"], "without any delivery, one column remains")
 
@@ -160,6 +164,17 @@ def leads() -> None:
         equal(verdicts(), [verdict], f"the same lead in {runs} random runs")
 
 
+def columns_take_part() -> None:
+    """Both medians are at least 50 ms, so only the columns of a third variant show that the chain starts first."""
+    study("[overlay] nodes = 10; [variant chain]; [variant star] overlay.kind = star; network.latency = 50 ms; "
+          "[variant fast] overlay.kind = star; [failure f] kind = crash; nodes = 9; at = 0 s; [network] latency = 20 ms")
+    equal(verdicts()[0], "worse_then_better", "a lead before the first test counts")
+
+    study("[overlay] nodes = 4; [failure f] kind = pause; nodes = 3; at = 4.5 s; until = 5.5 s; [variant chain]; "
+          "[variant star] overlay.kind = star")
+    equal(lines()[1].split()[-1], "star", "a pause that decides both percentiles does not hide the faster variant")
+
+
 def significance_level() -> None:
     """Two early tests share 2.5 %, so five pairs need t > 4.31.  Leads of 1 to 5 points have t = 4.24."""
     early, late = 2 ** 23, 2 ** 24
@@ -191,6 +206,7 @@ no_deliveries()
 unequal_periods()
 sweeps()
 leads()
+columns_take_part()
 significance_level()
 unfinished_runs()
 end()

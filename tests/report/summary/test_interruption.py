@@ -101,6 +101,13 @@ def a_shorter_stream_gains_nothing():
         document(RELAY + "[overlay] nodes = 5 [variant a] label = a [variant b] " + keys)
         equal(verdicts()[0], [wanted], what)
 
+    status = "[scenario] replications = 5 [group g] members = 1 " \
+             "[workload status] kind = publish; group = g; publications = 12 "
+    for keys, wanted in ("publications = 7", "not comparable"), ("interval = 600 ms", "not comparable"), ("size = 1 B", "b"):
+        document(RELAY + "; nodes = 2 [overlay] nodes = 6 " + status +
+                 f"[variant a] label = a [variant b] failure.f.nodes = 4; workload.w.{keys}")
+        equal(verdicts()[0], [wanted], f"a second workload does not hide the end of the damaged one: {keys}")
+
 
 def without_final_losses_an_open_run_decides():
     """The results of 1.4.0 lack them too."""
@@ -170,6 +177,10 @@ def a_slower_winner_must_deliver_more():
                  "[variant far] network.latency = 100 ms; failure.f.nodes = 2")
         equal(verdicts()[0], ["far"], what)
 
+    document(RELAY + "; recover-after = 5 s [variant near] label = near "
+             "[variant far] network.latency = 12 ms; failure.f.recover-after = 1 s")
+    equal(verdicts()[0], ["far"], "and if its failure is shorter, although the share during the failure is equal")
+
 
 def the_source_has_one_overall_ratio():
     shown = document(RELAY + "; recover-after = 3 s [variant source] failure.f.nodes = 0 [variant relay] label = relay")
@@ -187,6 +198,15 @@ def an_empty_cell_names_its_cause():
           "each row says why it has no interruption")
     check("no receiver" in markdown_tables(shown)[1].rows[-1], "the last row says it once, in an earlier column", shown)
     check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
+
+
+def an_undefined_interruption_has_one_cause():
+    causes = "too soon after the first", "under half", "run ended"
+    for keys, cause in ((RELAY + "; at = 30 ms", 0),
+                        (RELAY + "; at = 5.5 s [overlay] nodes = 6 [scenario] deadline = 15 ms", 1),
+                        (RELAY + "; at = 8.5 s [scenario] duration = 9015 ms", 2)):
+        shown = document(keys)
+        equal([one for one in causes if one in shown], [causes[cause]], f"the note names one cause: {causes[cause]}")
 
 
 def the_column_stays_without_a_value():
@@ -210,7 +230,7 @@ def a_winner_outside_the_failure_has_a_note() -> None:
     for nodes, wanted in ("0", ["the source"]), ("1, 2", ["all receivers"]), ("2", []):
         document(f"{RELAY}; nodes = {nodes} [variant near] label = near [variant far] network.latency = 20 ms")
         shown = text("compare", "out", "--format", "md")
-        equal(re.findall(r"(the source|all receivers)[^.]*latency and cost", shown), wanted, f"a crash of {nodes}")
+        equal(re.findall(r"(the source|all receivers)[^.]*the cost counts", shown), wanted, f"a crash of {nodes}")
 
 
 def a_detected_warmup_can_hide_the_failure():
@@ -296,6 +316,7 @@ an_own_metric_that_hides_open_runs_is_named()
 loss_hides_no_lasting_outage()
 the_runs_together_show_a_lasting_loss()
 a_slower_winner_must_deliver_more()
+an_undefined_interruption_has_one_cause()
 the_column_stays_without_a_value()
 a_total_failure_has_no_overall_ratio()
 a_generous_limit_never_wins()

@@ -3,7 +3,7 @@
 import os
 
 from by_hand import scenario
-from document_reader import markdown_tables
+from document_reader import is_in_time, markdown_tables
 from lab import ask, check, end, equal, run, text
 
 P99, MAXIMUM, MEDIAN = "latency_p99_ms", "latency_max_ms", "latency_p50_ms"
@@ -71,6 +71,52 @@ def one_miss_hides_the_maximum():
           "dropping does not win the search of tune")
 
 
+def a_percentile_gains_nothing_from_misses():
+    """Of 1,000 deliveries, the cut costs node 2 eight.  Three more wait for a paused node, so the tenth slowest is late
+    only with `recover`."""
+    keys = ("[workload w] publications = 500; [failure f] kind = link-cut; links = 1-2; at = 0.5 s; until = 8.5 s; "
+            "[failure g] kind = pause; nodes = 2; at = 99.5 s; until = 102.5 s; [protocol] kind = tree; "
+            "repair = grandparent; timeout = 20 s; [variant drops]; [variant recovers] protocol.recover = yes")
+    study(keys)
+    shown = markdown_tables(text("compare", "out", "--format", "markdown", "--metric", P99))
+    equal((shown[0].rows[0][0], shown[0].rows[0][-1]), ("20.0", NONE), "losing the late deliveries wins no percentile")
+    check(is_in_time(shown[1]) and shown[1].rows[1][-1] == "recovers", "the deliveries in time follow", shown)
+    equal(ask("compare", "out", "--metric", P99)["comparisons"][0]["significant"], "yes", "JSON keeps its test")
+
+    study(ONE_MISS + "[variant drops]; [variant recovers] protocol.recover = yes; network.latency = 50 ms")
+    equal(row_of(P99)[-1], "drops", "a lead that does not come from the miss still wins")
+
+
+def a_growing_latency_is_a_lower_bound():
+    """An uplink needs 200 ms for each publication."""
+    keys = ("[overlay] nodes = 2; [network] upload = 40 kbit/s; [workload w] interval = 100 ms; publications = 100; "
+            "[variant slow]; [variant slower] network.upload = 32 kbit/s; ")
+    goal = f"[expect e] metric = {P99}; op = lt; value = 60 s; "
+    study(keys + goal + f"[expect f] metric = {P99}; of = slow; against = slower; op = lt; ")
+    check(all(cell.startswith(">") for cell in row_of(P99)[:2]) and row_of(P99)[-1] == NONE,
+          "overloaded latencies have the mark, and goals on them hold", row_of(P99))
+    check(ask("compare", "out", "--metric", P99)["comparisons"][0]["difference"] > 0, "JSON keeps their difference")
+
+    accepted = scenario(keys + goal + "[expect accept] metric = overloaded_nodes; op = le; value = 2")
+    check(ask("tune", accepted, "--strict", "--fresh", "-j", 1)["proven"], "tune can accept the overload")
+
+    study(keys + "[network] queue = 5 kB")
+    check(">" not in "".join(row_of(P99)), "a full queue stops the growth", row_of(P99))
+
+
+def late_copies_are_no_missing_copies():
+    study("[scenario] deadline = 5 ms; [variant late]; [variant lost] network.loss = 100 %")
+    notes = text("compare", "out", "--format", "markdown", "--metric", P99)
+    check(notes.count("deadline=off") == 1 and "no delivery" not in notes, "a note tells late copies from lost ones", notes)
+
+
+def a_note_names_only_its_own_table():
+    study("[failure f] kind = crash; nodes = 0; at = 2.5 s; recover-after = 2 s; [variant a]; "
+          "[variant b] overlay.kind = ring")
+    notes = text("compare", "out", "--format", "markdown", "--metric", "bytes_per_byte").partition("\n|")[2]
+    check("cost counts" in notes and "latency" not in notes, "the note on a cost does not speak of the latency", notes)
+
+
 def report_names_the_mean_of_maxima():
     study("[failure f] kind = crash; nodes = 2; at = 2.5 s; [variant a]; [variant b] overlay.kind = ring; "
           "[sweep] failure.f.recover-after = 2 s, 4 s")
@@ -122,6 +168,10 @@ def gossip_serves_restarted_nodes():
 starred_tails_can_lose()
 lower_bounds_can_lose()
 one_miss_hides_the_maximum()
+a_percentile_gains_nothing_from_misses()
+a_growing_latency_is_a_lower_bound()
+late_copies_are_no_missing_copies()
+a_note_names_only_its_own_table()
 report_names_the_mean_of_maxima()
 own_crash_earns_no_star()
 catching_up_is_not_punished()
