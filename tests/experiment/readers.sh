@@ -63,6 +63,7 @@ outcome $? "its query ends with the old rows, and the results have the new ones"
 
 mkdir earlier
 gzip -dc "$here/../released/0.2.0/sweep/results.db.gz" > earlier/results.db
+sqlite3 earlier/results.db < "$here/../released/corrected.sql"
 notebook earlier "db.execute('SELECT * FROM summary').fetchall()"
 shows 0 '' "nor does a notebook on results of 0.2.0" \
     "$BANYAN" run "$here/../released/0.2.0/sweep.ini" -o earlier --replications 3

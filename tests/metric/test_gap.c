@@ -77,7 +77,8 @@ static void publications_in_flight_at_the_end_are_no_outage(void)
     g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT, "outage_ms"), ==, drained);
     g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT, "recovered_share"), ==, 1);
     g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT "deadline = 1 s\n", "outage_ms"), ==, drained);
-    g_assert_cmpfloat(value_of(TREE CUT_SHORT, "outage_ms"), ==, 50000);
+    /* The publication at 59.96 s has had less than the latency of 60 ms, so that at 59.92 s is the last. */
+    g_assert_cmpfloat(value_of(TREE CUT_SHORT, "outage_ms"), ==, 59920 - 10000);
 }
 
 enum { NODES = 130, GROUP_LAST = 69 };

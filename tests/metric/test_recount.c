@@ -352,7 +352,7 @@ static void recovery(void)
                 first = pub->at;
                 if (isnan(back) && !incomplete) {
                     incomplete = i + 1 == all.pub_count;
-                    back = incomplete ? 25 : all.pubs[i + 1].at;
+                    back = incomplete ? pub->at : all.pubs[i + 1].at;
                 }
             }
             outages += isnan(first) ? 0 : back - first;

@@ -49,7 +49,7 @@ static void failures_without_recovery(void)
     g_autoptr(RunResult) result = run(CHAIN, "[failure f]\nkind = crash\nnodes = 1\nat = 4500 ms\n");
     g_assert_null(metric_row(result, "recovery_ms"));
     g_assert_cmpfloat(metric_value(result, "recovered_share"), ==, 0);
-    g_assert_cmpfloat(metric_value(result, "outage_ms"), ==, 15000);
+    g_assert_cmpfloat(metric_value(result, "outage_ms"), ==, 14000);        /* 5 to 19, the last publication */
     g_autoptr(RunResult) leaf = run(CHAIN, "[failure f]\nkind = crash\nnodes = 3\nat = 4500 ms\n");
     g_assert_cmpfloat(metric_value(leaf, "recovery_ms"), ==, 0);            /* members that are down are not expected */
     g_autoptr(RunResult) two = run(CHAIN, SPLIT "[failure f]\nkind = crash\nnodes = 1\nat = 14500 ms\n");

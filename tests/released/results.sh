@@ -68,6 +68,8 @@ opens() {
 continues() {
     local what="$version $1" runs
     unpack "$1"
+    sqlite3 old/results.db < "$here/corrected.sql"
+    cp old/results.db use/
     runs=$(old 'SELECT count(*) FROM run')
     sqlite3 use/results.db "CREATE VIEW mine AS SELECT count(*) FROM metric WHERE name = 'events'"
     shows 0 "Version $version of Banyan computed $runs of these $((runs * 3 / 2)) runs" "$what: run adds a replication" \
@@ -102,6 +104,8 @@ for release in "$here"/[0-9]*; do
         shows 2 'redundancy: .* then, .* now' "0.1.0: runs with another redundancy are not mixed" \
             "$BANYAN" run "$release/sweep.ini" -o use --replications 3
     else
+        [ "$version" != 1.5.0 ] || shows 2 'outage_ms: 12000 then, 2000 now' "1.5.0: runs with another outage are not mixed" \
+            "$BANYAN" run "$release/sweep.ini" -o use --replications 3
         continues sweep
         continues calls
         unpack sweep

@@ -26,6 +26,7 @@ def releases():
         old, new = f"{what}-old-dir", f"{what}-new-dir"
         os.mkdir(old)
         Path(old, "results.db").write_bytes(gzip.decompress((scenario.with_suffix("") / "results.db.gz").read_bytes()))
+        alter(old, (RELEASED / "corrected.sql").read_text(encoding="utf-8"))
 
         screens = [table(text("run", scenario, "-j", 1, "-o", place, "--replications", 3)) for place in (old, new)]
         equal(screens[0], screens[1], f"{what}: the screen")
