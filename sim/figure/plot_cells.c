@@ -25,9 +25,45 @@ static char *words_shared(char **labels, const char *label, bool shared)
     return g_string_free(kept, FALSE);
 }
 
-static char *noun_of(const char *metric)
+/* A series has its own label if that of its metric, such as "messages queued at the end", does not fit it. */
+static char *noun_of(const PlotAsk *ask, const char *metric)
 {
-    return quantity_is_only_series(metric) ? g_strdup(quantity_series(metric).label) : measure_noun(metric);
+    if (ask->y_axis.is_complement)
+        return axis_misses_noun(metric);
+
+    g_autofree char *base = measure_base(metric);
+    g_autofree char *object = measure_object(metric);
+    const char *label = ask->make == plot_time ? quantity_series(base).label : NULL;
+    return label ? g_strjoin(", ", label, object, NULL) : measure_noun(metric);
+}
+
+/* Returns the labels as a list that has each of them once.  Free it. */
+static char *list_of_distinct(char **labels)
+{
+    g_autoptr(GPtrArray) distinct = g_ptr_array_new();
+    for (char **label = labels; *label; label++)
+        if (!g_strv_contains((const char *const *)label + 1, *label))
+            g_ptr_array_add(distinct, *label);
+
+    const char *separator = distinct->len > 2 ? ", " : " and ";
+    g_ptr_array_add(distinct, NULL);
+    return g_strjoinv(separator, (char **)distinct->pdata);
+}
+
+/* Metrics can share a label, as the counters of two communication models do.  Then only their names tell them apart. */
+static void name_namesakes(char **labels, char **metrics)
+{
+    g_auto(GStrv) plain = g_strdupv(labels);
+    for (guint i = 0; plain[i]; i++) {
+        guint equal = 0;
+        for (char **other = plain; *other; other++)
+            equal += g_str_equal(*other, plain[i]);
+        if (equal == 1)
+            continue;
+
+        g_free(labels[i]);
+        labels[i] = g_strjoin(", ", plain[i], metrics[i], NULL);
+    }
 }
 
 /* Removes the words with which all labels begin, and returns them; `fallback` if there are none.  Free the text. */
@@ -51,14 +87,16 @@ static char *take_common_start(char **labels, const char *fallback)
     return start;
 }
 
-char **plot_metric_names(char **metrics, bool of_misses, char **subject)
+char **plot_metric_names(const PlotAsk *ask, char **metrics, char **subject)
 {
     guint count = g_strv_length(metrics);
     g_assert(count > 1);
 
     g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
     for (guint i = 0; i < count; i++)
-        labels[i] = of_misses ? axis_misses_noun(metrics[i]) : noun_of(metrics[i]);
+        labels[i] = noun_of(ask, metrics[i]);
+    g_autofree char *list = list_of_distinct(labels);
+    name_namesakes(labels, metrics);
 
     *subject = words_shared(labels, labels[0], true);
     bool has_subject = **subject;
@@ -72,7 +110,7 @@ char **plot_metric_names(char **metrics, bool of_misses, char **subject)
         return has_rests ? g_steal_pointer(&rests) : g_steal_pointer(&labels);
 
     g_free(*subject);
-    *subject = of_misses ? take_common_start(labels, "misses") : g_strjoinv(count > 2 ? ", " : " and ", labels);
+    *subject = ask->y_axis.is_complement ? take_common_start(labels, "misses") : g_steal_pointer(&list);
     return g_steal_pointer(&labels);
 }
 

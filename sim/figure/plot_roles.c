@@ -713,9 +713,8 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_autofree Role *of_keys = g_new0(Role, samples->keys->len + 1);
     g_autoptr(GPtrArray) sets = g_ptr_array_new();
     g_ptr_array_add(sets, "");
-    g_auto(GStrv) names = g_strv_length(roles->metrics) > 1
-                              ? plot_metric_names(roles->metrics, ask->y_axis.is_complement, &roles->subject)
-                              : NULL;
+    g_auto(GStrv) names =
+        g_strv_length(roles->metrics) > 1 ? plot_metric_names(ask, roles->metrics, &roles->subject) : NULL;
     if (names && !g_str_has_prefix(roles->subject, names[0]))
         roles->listed = g_strjoinv(", ", names);
 

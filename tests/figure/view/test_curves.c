@@ -63,6 +63,8 @@ static const FigureCase names[] = {
     { "two latencies name it too",
       "x = variant; y = latency_p50_ms, latency_p99_ms; latency_p50_ms: 1; latency_p99_ms: 2; delivery_ratio: 1/2;" DEADLINE,
       "draws within 2 s; says (median p50 and" },
+    { "equal labels stand once", "x = variant; y = zmq_queued, queue_queued; zmq_queued: 1; queue_queued: 2",
+      "draws zmq_queued; draws queue_queued; omits end and messages" },
     { "a median", ONE(delivery_drop_ms, "-", "1 2 9") "delivery_recovered: 1*3",
       "mean: 2; draws , median; says Medians of 3; omits is missing" },
     { "a fixed value", "x = variant; y = messages; at = 10;" PAIR(a, messages, "1", "2"),
