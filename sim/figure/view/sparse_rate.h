@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Joins the steps of a rate that hold so few completions that a steady rate would jump up and down. */
+/* Decides which steps of a rate are averaged.  With few completions per step, a steady rate would jump up and down.
+ * But a mean across a gap would show completions at a time at which no run has any. */
 #pragma once
 #include <stdbool.h>
 
 typedef struct {
     double count;    /* of the completions, as a mean over the runs */
     bool has_change; /* a failure starts or ends in this step */
-    bool begins;     /* the result: this step is not averaged with the previous one */
+    bool in_gap;     /* a result: this step is averaged only with others of its gap */
+    bool begins;     /* a result: this step is not averaged with the previous one */
 } RateStep;
 
+/* Sets `in_gap` where no run has a completion for over three times the usual gap before the first failure. */
+void sparse_rate_mark_gaps(RateStep *steps, int count);
+
 /* Sets `begins`, and returns the most steps with completions that are averaged.  Returns 0 if the steps need no joining.
- * An outage and a burst keep their own steps. */
+ * A gap, an outage and a burst keep their own steps. */
 int sparse_rate_join(RateStep *steps, int count);

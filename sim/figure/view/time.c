@@ -30,7 +30,7 @@ typedef struct {
     bool uneven;    /* some steps have no value of some runs */
     bool trimmed;   /* some curves end before their longest run */
     bool of_work;   /* the readings of a run end with its work */
-    bool has_idle;  /* some are left out for this reason */
+    bool has_idle;  /* some readings are left out, because the work or the stream has ended */
     int joined;     /* so many steps are averaged */
     double sparse;  /* the longest average of steps with few completions, s; 0: none */
     double length;  /* of the steps of the current curve, s */
@@ -254,10 +254,14 @@ static int find_due(const PlotCurves *chart, const PlotCurve *curve, Binning *bi
 }
 
 /* True if the step `next` is not averaged with those from `first` on. */
-static bool is_apart(const PlotCurve *curve, const Binning *binning, int first, int next)
+static bool is_apart(const PlotCurve *curve, const Binning *binning, const RateStep *steps, int first, int next)
 {
     if (next == first)
         return false;
+
+    for (int step = MAX(first, 1); step < next; step++)
+        if (steps[step].in_gap != steps[step - 1].in_gap)
+            return true;
 
     /* In a rate, the step in which a failure starts or ends mixes both states, so it stands alone. */
     double from = (is_rate(binning) ? first - 1 : first) * binning->length;
@@ -280,11 +284,12 @@ static void add_silence(PlotCurves *chart, Binning *binning, PlotCurve *curve, i
     add_steps(curve, binning, step, step, &none);
 }
 
-/* Fills `steps`, whose first has the number 1.  Returns false unless they hold so few completions that they are joined. */
-static bool join_sparse(const PlotCurve *curve, Binning *binning, const GArray *all, RateStep steps[STEPS])
+/* Fills `steps`, whose first has the number 1, and returns their number.  Only a rate or a share can have a gap. */
+static int count_steps(const PlotCurve *curve, const Binning *binning, const GArray *all, RateStep steps[STEPS])
 {
-    if (binning->series.kind != SERIES_RATE || !all->len)
-        return false;
+    bool is_share = binning->series.kind == SERIES_BY_SENDING && measure_is_share(binning->series.like);
+    if (!(is_rate(binning) || is_share) || !all->len)
+        return 0;
 
     const Reading *reading = (const Reading *)(void *)all->data;
     double length = binning->length;
@@ -292,14 +297,38 @@ static bool join_sparse(const PlotCurve *curve, Binning *binning, const GArray *
         int step = reading[first].step;
         while (end < all->len && reading[end].step == step)
             end++;
-        steps[MAX(step, 1) - 1] =
-            (RateStep){ .count = mean_of(reading + first, end - first, false).value * length,
-                        .has_change = !isnan(first_change(curve, (step - 1) * length, step * length)) };
+        steps[MAX(step, 1) - 1].count = mean_of(reading + first, end - first, false).value * (is_share ? 1 : length);
     }
 
-    int longest = sparse_rate_join(steps, reading[all->len - 1].step);
-    binning->sparse = fmax(binning->sparse, longest * length);
+    int count = reading[all->len - 1].step;
+    for (int i = 0; i < count; i++)
+        steps[i].has_change = !isnan(first_change(curve, i * length, (i + 1) * length));
+    sparse_rate_mark_gaps(steps, count);
+    return count;
+}
+
+/* Returns false unless the steps hold so few completions that they are joined. */
+static bool join_sparse(Binning *binning, RateStep *steps, int count)
+{
+    int longest = binning->series.kind == SERIES_RATE ? sparse_rate_join(steps, count) : 0;
+    binning->sparse = fmax(binning->sparse, longest * binning->length);
     return longest > 0;
+}
+
+/* The last step in which a run has a publication or a count above 0.  The idle rest would look like an outage. */
+static int last_step_of_stream(const PlotCurves *chart, const PlotCurve *curve, Binning *binning, const GArray *all)
+{
+    double due = row_facts(chart->samples, curve->cell->variant, curve->cell->point)->stream.last;
+    if (isnan(due) || !all->len)
+        return STEPS;
+
+    int last = (int)fmin(fmax(due / binning->length + TOLERANCE, 0) + 1, STEPS);
+    for (guint i = 0; i < all->len; i++)
+        if (g_array_index(all, Reading, i).value > 0)
+            last = MAX(last, g_array_index(all, Reading, i).step);
+
+    binning->has_idle |= g_array_index(all, Reading, all->len - 1).step > last;
+    return last;
 }
 
 static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
@@ -309,6 +338,8 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     g_autoptr(GArray) all = readings_of(chart->samples, curve, plot_cell_metric(chart->roles, curve->cell), binning);
     if (binning->of_work && binning->has_idle)
         last = last_step(curve, binning, all);
+    if (binning->series.ends_with_stream && !chart->ask->x_axis.range_key)
+        last = last_step_of_stream(chart, curve, binning, all);
 
     const Reading *reading = (const Reading *)(void *)all->data;
     while (all->len && reading[all->len - 1].step > last)
@@ -318,7 +349,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     run_count_include(&chart->runs, runs_among(all));
 
     RateStep steps[STEPS] = { 0 };
-    bool is_sparse = join_sparse(curve, binning, all, steps);
+    bool is_sparse = join_sparse(binning, steps, count_steps(curve, binning, all, steps));
 
     g_array_set_size(curve->points, 0);
     Extent runs = EXTENT_EMPTY;
@@ -328,7 +359,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
             gap++;
         for (; end < all->len && reading[end].step < gap; end++) {
             int from = reading[first].step, next = reading[end].step;
-            if (is_sparse ? next > from && steps[next - 1].begins : is_apart(curve, binning, from, next))
+            if (is_sparse ? next > from && steps[next - 1].begins : is_apart(curve, binning, steps, from, next))
                 break;
         }
 
@@ -479,7 +510,9 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_printf(steps, " Each step covers %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
     if (binning->uneven)
         g_string_append(steps, " A step averages the runs that have a value in it.");
-    if (binning->has_idle)
+    if (binning->has_idle && series->ends_with_stream)
+        g_string_append(steps, " A curve ends with the stream, or with its last delivery.");
+    else if (binning->has_idle)
         g_string_append_printf(steps, " A curve ends when no more work is due or completed%s.",
                                binning->trimmed ? " in most of its runs" : "");
     else if (binning->trimmed)

@@ -42,7 +42,16 @@ static const FigureCase steps[] = {
     { "and to the right", RATIO "-*16 1*50", "xmin: 15; xmax: 70" },
 };
 
+#define DELIVERIES "x = time; y = deliveries; series deliveries: "
+
 static const FigureCase ends[] = {
+    { "deliveries end with the stream", DELIVERIES "6 6 0*8" STREAM(4, 0, 3.5),
+      "x: 0 1 1 2 2 3 3 4; mean: 6*4 0*4; says ends with the stream" },
+    { "or with the last one of any run", DELIVERIES "6 0*9 | 4 0 2 0*7" STREAM(1, 0, 0.5), "mean: 5*2 0*2 1*2" },
+    { "but not within a written range", DELIVERIES "6 0 0" STREAM(1, 0, 0.5) "; x-range = 0 s .. 3 s",
+      "mean: 6*2 0*4; omits ends with" },
+    { "a run without an idle end", DELIVERIES "6 6" STREAM(2, 0, 1.5), "x: 0 1 1 2; omits ends with" },
+    { "messages go on", "x = time; y = messages; series messages: 6 0" STREAM(1, 0, 0.5), "mean: 6*2 0*2" },
     { "a curve ends with the median run", RATIO "1 | 1 1 | 1*3", "x: 0 1 1 2; says most of its runs" },
     { "half of the runs are enough", RATIO "1 | 1 1", "x: 0 1 1 2; omits most of its runs" },
     { "an earlier failure changes nothing", RATIO "1 1 | 1 1 | 1*3" CRASH(0.5), "x: 0 1 1 2" },
@@ -74,11 +83,17 @@ static const FigureCase noise[] = {
     { "also near 100 %", ZIGZAG("delivery_ratio", "1 - n % 2 * 0.1", 48) LONGER, "mean: 95*48; says up to 4 s" },
     { "not across a failure", ZIGZAG("delivery_ratio", "n % 2", 47) CRASH(1), "mean: 100*2 50*46" },
     { "a rate isolates that step", ZIGZAG("messages", "n % 2", 48) CRASH(1.5), "mean: 1*2 0*2 0.5*46" },
+    { "not across a gap", ZIGZAG("deliveries", "(n NOT BETWEEN 31 AND 33) * (10 + n % 2 * 20)", 48),
+      "mean: 20*30 0*4 20*14 10*2" },
+    { "nor across one of a ratio", ZIGZAG("delivery_ratio", "(n NOT BETWEEN 31 AND 33) * (0.5 + n % 2 * 0.5)", 48),
+      "mean: 75*30 0*4 75*14 50*2" },
     { "not in few steps", ZIGZAG("delivery_ratio", "n % 2", 24), "omits up to" },
     { "not in samples", ZIGZAG("available", "n % 2", 48), "omits up to" },
     { "not if it is small", ZIGZAG("messages", "100 + n % 2", 48), "omits up to" },
     { "five swings are no noise", RATIO "1 0 1 0 1 0*40", "omits up to" },
     { "six are", RATIO "1 0 1 0 1 0 1*40", "says up to 2 s" },
+    { "one call in five steps is flat", ZIGZAG("completed_per_s", "n % 5 = 1 AND n > 1", 51),
+      "x: 0 26 26 51; mean: 0.19231*2 0.2*2" },
     { "few completions are joined", "x = time; y = completed_per_s; series completed_per_s: 2 1 2 2" LONGER,
       "x: 0 4 4 8; mean: 1.5*2 2*2; says up to 4 s" },
 };
@@ -132,11 +147,51 @@ static const FigureCase several[] = {
     { "nor of two metrics",
       "x = time; y = delivery_ratio, delivery_ratio_all; series delivery_ratio: 0.5; series delivery_ratio_all: 0.4",
       "extremes:" },
+    { "two queues have the label of their series",
+      "x = time; y = zmq_queued, queue_queued; series zmq_queued: 1; series queue_queued: 2",
+      "draws \tmessages waiting; draws zmq_queued; draws queue_queued; omits at the end; omits waiting and" },
+    { "so has a queue of a section",
+      "x = time; y = zmq_queued, amqp_queued[q]; series zmq_queued: 1; series amqp_queued[q]: 2",
+      "draws messages waiting, q; omits at the end" },
     { "a hidden curve gets a panel", TEN OTHER THIRD, "has 3 panels; mean: 100*20 50*20 100*20" },
     { "dashes show an equal one", TEN THIRD, "has 1 panel" },
     { "a solid line does not", TEN THIRD "; variants = c, a", "has 2 panels" },
     { "a curve at 0 stays off the axis", RATIO "0*10" THIRD, "ymin: -110/42" },
 };
+
+/* A gap of n empty steps lasts less than n + 2 steps.  An x stands at each step of a gap. */
+static void a_gap_is_over_three_times_the_usual_one(void)
+{
+    static const struct {
+        const char *counts;
+        int change; /* the step in which a failure starts, from 1 */
+        const char *gaps;
+    } rows[] = {
+        { "9*4 0 9", 5, "....x." },               /* the usual gap is 4 / 3 / 9 */
+        { "1*4 0 0 1", 5, "......." },            /* 4 / 3 */
+        { "1*4 0*3 1", 5, "....xxx." },           /* the same */
+        { "0.5*4 0*6 1", 5, "..........." },      /* 8 / 3: only every second run has a completion in a step */
+        { "0.5*4 0*7 1", 5, "....xxxxxxx." },     /* the same */
+        { "9 0 9 0 9 0*5 9", 6, "..........." },  /* 5 / 2: these completions may be simultaneous */
+        { "9 0 9 0 9 0*6 9", 6, ".....xxxxxx." }, /* the same */
+        { "9*3 0 1 0 1 0 1", 4, "...x.x.x." },    /* only the time before the failure is usual */
+        { "9*3 0 1 0 1 0 1", 1, "........." },    /* unless there is none */
+        { "0*3 9*2 0*2", 6, "xxx..xx" },          /* the ends count */
+        { "0 9 0*8", 0, ".........." },           /* one step has no usual gap */
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(GArray) counts = invent_values(row->counts);
+        RateStep rate[12] = { 0 };
+        for (int i = 0; i < (int)counts->len; i++)
+            rate[i] = (RateStep){ .count = g_array_index(counts, Sample, i).value, .has_change = i + 1 == row->change };
+        sparse_rate_mark_gaps(rate, (int)counts->len);
+
+        char marked[13] = "";
+        for (guint i = 0; i < counts->len; i++)
+            marked[i] = rate[i].in_gap ? 'x' : '.';
+        g_assert_cmpstr(marked, ==, row->gaps);
+    }
+}
 
 /* A joined step should have 8 completions.  A bar stands at each step that begins one. */
 static void sparse_steps_are_joined_around_outages_and_bursts(void)
@@ -190,6 +245,7 @@ int main(int argc, char **argv)
     ADD_FIGURES(noise);
     ADD_FIGURES(failures);
     ADD_FIGURES(several);
+    CASE(a_gap_is_over_three_times_the_usual_one);
     CASE(sparse_steps_are_joined_around_outages_and_bursts);
     return g_test_run();
 }
