@@ -7,7 +7,6 @@
 #include "report/stored/row_facts.h"
 
 #define TOLERANCE 1e-6 /* of a step; stored times are rounded to nanoseconds */
-#define INFLATED 1.02  /* a ratio of two areas */
 
 enum { STEPS = 100 };
 enum { RESOLVED_STEPS = 3 }; /* the width of a narrower peak says more about the steps than about the failure */
@@ -75,8 +74,6 @@ AffectedSteps affected_read(Samples *samples, PlotCurve *curve)
     };
     read_steps(samples, cell, SERIES_LATE, late);
 
-    double drawn_area = 0;
-    double area_of_runs = 0;
     for (int i = 0; i < STEPS; i++) {
         const Step *step = &missed[i];
         if (step->covered == 0)
@@ -90,11 +87,8 @@ AffectedSteps affected_read(Samples *samples, PlotCurve *curve)
         g_array_append_val(curve->points, point);
 
         found.uneven |= round(step->covered / (step->until - step->from)) < found.runs;
-        drawn_area += point.value * (step->until - step->from);
-        area_of_runs += point.value * step->covered;
+        found.area += point.value * (step->until - step->from);
     }
-
-    found.is_inflated = drawn_area * found.runs > INFLATED * area_of_runs;
     return found;
 }
 

@@ -6,8 +6,8 @@
 typedef struct {
     double step; /* s */
     guint runs;
-    bool uneven;      /* some steps lack a value of some runs */
-    bool is_inflated; /* this makes the area clearly larger than that of the mean run */
+    double area; /* below the curve, s */
+    bool uneven; /* some steps lack a value of some runs */
 } AffectedSteps;
 
 /* True if each run of the row that has an interruption has its series too. */

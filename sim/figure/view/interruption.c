@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws the figure `interruption`: a strip for each row, whose area is the row's interruption per receiver. */
+/* Draws the figure `interruption`: a strip for each row, whose area shows the row's interruption per receiver. */
 #include "core/duration.h"
 #include "figure/frame/strips.h"
 #include "figure/view/affected.h"
@@ -11,7 +11,8 @@
 #define LIMIT "interruption_limit_ms"
 #define FINAL_LOSS "interruption_final_loss"
 
-#define NEAR_END 0.98 /* of the x axis */
+#define NEAR_END 0.98       /* of the x axis */
+#define AREA_TOLERANCE 0.05 /* of the interruption; an area within it is called the interruption */
 
 enum { MOST_BY_DEFAULT = 8 };                        /* strips */
 enum { MISSED_RGB = 0x8a2b2b, LATE_RGB = 0xf0b85a }; /* dark and light, for print in greyscale */
@@ -21,7 +22,7 @@ typedef struct {
     PlotSheet *sheet;
     Extent steps;        /* their lengths, s */
     bool uneven;         /* some lack a value of some runs */
-    bool is_inflated;    /* the area of a strip, for this reason */
+    bool areas_differ;   /* the area of some strip is not the value beside it */
     guint with_deadline; /* strips */
 } Figure;
 
@@ -174,7 +175,9 @@ static void read_curves(Figure *figure)
         extent_add(&figure->steps, steps.step);
         run_count_include(&chart->runs, steps.runs);
         figure->uneven |= steps.uneven;
-        figure->is_inflated |= steps.is_inflated;
+
+        double value = mean_of(chart->samples, curve->cell, HEADLINE_INTERRUPTION) / 1e3;
+        figure->areas_differ |= curve->points->len && fabs(steps.area - value) > AREA_TOLERANCE * value;
 
         PlotExtreme peak = affected_peak(curve, steps.step);
         peak.name = name_of(chart, curve->cell);
@@ -235,13 +238,10 @@ static void describe(const Figure *figure)
     const PlotCurves *chart = figure->chart;
     PlotSheet *sheet = figure->sheet;
     view_describe(sheet, "share of the receivers that miss a publication or get it late", NULL, chart->roles, NULL);
-    if (figure->is_inflated)
-        plot_sheet_explain(sheet,
-                           "The stream is shorter in some runs, so an area can exceed the interruption beside it.");
+    if (figure->areas_differ)
+        plot_sheet_explain(sheet, "The areas differ from the interruptions beside them, so compare the numbers.");
     else if (shows_true_areas(chart))
-        plot_sheet_explain(sheet,
-                           "The interruption per receiver is the coloured area, less what is missed or late without "
-                           "the failure.");
+        plot_sheet_explain(sheet, "The coloured area is the interruption per receiver.");
     plot_sheet_explain(sheet, "A failure can hit a publication that is still on its way, so the damage can begin just "
                               "before it.");
     view_caveat(sheet, chart->roles, HEADLINE_INTERRUPTION);
