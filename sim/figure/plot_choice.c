@@ -7,6 +7,7 @@
 
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "figure/plot_resolve.h"
 #include "report/answer/answer.h"
 #include "report/judge/interruption.h"
 #include "report/stored/comment.h"
@@ -107,7 +108,7 @@ static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *sect
         ask->make = form == LOOK_BOX ? plot_box : form == LOOK_RANK ? plot_rank : plot_distribution;
         ask->x = g_intern_string(inner);
         ask->form = form;
-        return true;
+        return spread_quantity(samples, inner).per != PER_RUN || plot_resolve_x(ask, samples, section);
     }
     char *known[] = { "cdf(latency)", "ccdf(latency)", "histogram(hops)", "box(latency)", NULL };
     return unknown(samples, section, "x", ask->x, known);
@@ -153,7 +154,6 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
 {
     g_autofree char *inner = NULL, *function = parse_call(ask->x, &inner);
     if (function) return choose_distribution(ask, samples, section, function, inner);
-    g_auto(GStrv) measured = plot_names(samples, "metric");
     const char *table = "metric";
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
         if (strcmp(kinds[i].x, ask->x) == 0) table = kinds[i].table, ask->make = kinds[i].make;
@@ -163,16 +163,22 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     }
     if (!ask->make && sweep_find(samples, ask->x) >= 0) ask->make = plot_sweep;
     if (!ask->make && is_grid(samples, ask->x)) ask->make = plot_heat;
-    if (!ask->make && plot_has(measured, ask->x)) ask->make = plot_tradeoff;
+    if (!ask->make && !plot_resolve_x(ask, samples, section)) return false;
+    if (!ask->make && samples_find(samples->metrics, ask->x) >= 0) ask->make = plot_tradeoff;
     if (!ask->make) {
-        g_auto(GStrv) all = possible(samples, measured);
+        g_auto(GStrv) measured = plot_names(samples, "metric"), all = possible(samples, measured);
         return unknown(samples, section, "x", ask->x, all);
     }
-    g_auto(GStrv) known = table ? plot_names(samples, table) : NULL, metrics = parse_list(ask->y);
-    for (char **metric = metrics; known && *metric; metric++) {
-        if (plot_has(known, *metric)) continue;
+    if (!table) return true;
+    if (ask->make != plot_time) plot_resolve_y(ask, samples);
+
+    g_auto(GStrv) known = plot_names(samples, table), metrics = parse_list(ask->y);
+    for (char **metric = metrics; *metric; metric++) {
+        g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
+        bool is_measured = choice_add_named(samples, *metric, found);
+        if (ask->make == plot_time ? plot_has(known, *metric) : is_measured) continue;
         if (ask->make == plot_time) keep_informative(samples, known);
-        return lacks(samples, section, *metric, known, plot_has(measured, *metric));
+        return lacks(samples, section, *metric, known, is_measured);
     }
     return true;
 }
@@ -245,13 +251,21 @@ static const char *ascii_advice(const char *section)
     return g_intern_string(advice);
 }
 
+/* Returns the first name of `answer` that has a value, as it is written; NULL if there is none.  Free it. */
+static char *first_answer(Samples *samples)
+{
+    g_auto(GStrv) written = plot_answer(samples);
+    const char *metric = choice_first_answer(samples);
+    return !metric || plot_has(written, metric) ? g_strdup(metric) : measure_base(metric);
+}
+
 static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
 {
-    g_auto(GStrv) answer = plot_answer(samples);
+    g_autofree char *answer = first_answer(samples);
     const char *x = value_of(samples, section, "x", NULL), *title = value_of(samples, section, "title", "");
-    bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, *answer) != 0;
+    bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, answer) != 0;
     const char *ratio = exchange_leads_with_work(samples) ? *work_metrics(samples) : "delivery_ratio";
-    const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : ratio);
+    const char *y = value_of(samples, section, "y", answer && of_metric ? answer : ratio);
     g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
     bool bars;
     g_auto(GStrv) metrics = look_metrics(y, &bars);

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/answer/answer.h"
+#include "report/answer/look_up.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
@@ -48,11 +48,10 @@ static void add_all(GPtrArray *requests, Samples *samples)
     }
 }
 
-/* A metric that only sections have stands for that of each section, as in `run --metric`. */
 static void add_named(GPtrArray *requests, Samples *samples, const char *name)
 {
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
-    if (!choice_add_named(samples, name, found))
+    if (!look_up_metric(samples, name, found))
         add_figure(requests, samples, name);
 
     for (guint i = 0; i < found->len; i++)

@@ -188,10 +188,22 @@ static void search_words(const char *typed, const GPtrArray *names, GPtrArray *m
 
 /* ---- hints ---- */
 
+/* Adds the first few metrics of sections, such as rpc_utilisation[api] for rpc_utilisation. */
+static void search_sections(const char *word, const GPtrArray *names, GPtrArray *meant)
+{
+    enum { MOST_SECTIONS = 4 };
+    g_autofree char *start = g_strconcat(word, "[", NULL);
+    for (guint i = 0; i < names->len && meant->len < MOST_SECTIONS; i++)
+        if (g_str_has_prefix(names->pdata[i], start))
+            g_ptr_array_add(meant, names->pdata[i]);
+}
+
 char *metric_hint(const char *word, const GPtrArray *names)
 {
     g_autoptr(GPtrArray) meant = g_ptr_array_new();
-    search_phrase(word, names, meant);
+    search_sections(word, names, meant);
+    if (!meant->len)
+        search_phrase(word, names, meant);
     if (!meant->len && !suggest_nearest(word, (char *const *)names->pdata, names->len))
         search_words(word, names, meant);
 
