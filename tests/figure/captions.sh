@@ -94,7 +94,7 @@ has "$plots/f.caption.md" 'front leaves out.* 99 %' "a front says why it lacks a
 
 draw calls 'kind = complete' '[process s]' '[process c]' 'node = 1' '[rpc r]' 'server = s' \
     '[rpc-client c]' 'processes = c' 'rpc = r' '[plot l]' 'x = variant' 'y = rpc_latency_p99_ms[c]'
-has "$plots/l.caption.md" 'percentile of the call latency' "a percentile keeps the name of its quantity whole"
+has "$plots/l.caption.md" '^Call latency p99.* 99th percentile' "a caption has the label of the axis, and explains it"
 
 # down NAME LINE...: node 0 of a ring is down from the start; these lines may add a workload
 down() {

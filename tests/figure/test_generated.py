@@ -30,9 +30,9 @@ RUNS = """SELECT id FROM run WHERE variant = ?1 AND round(100 * json_extract(poi
 CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss"')) AS INTEGER),
            json_extract(point, '$."overlay.nodes"') FROM run GROUP BY variant, point ORDER BY variant, min(id)"""
 LABELS = {  # the first match counts
-    "latency during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
+    "latency p99 during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
     "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
-    "99th": "latency_p99_ms", "median latency": "latency_p50_ms", "longest dip": "delivery_drop_ms",
+    "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms", "longest dip": "delivery_drop_ms",
     "interruption": "interruption_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
     "payload messages per": "messages_per_delivery", "control messages per node": "control_per_node_s",

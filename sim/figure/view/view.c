@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/metric_text.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -332,19 +333,16 @@ static void define_metric(PlotSheet *sheet, GString *sentence, const char *metri
         g_string_append_printf(sentence, ". %s", whole);
 }
 
-static void replace_matches(GString *text, const char *pattern, const char *replacement)
+/* Labels such as "latency p99" abbreviate the percentiles. */
+static void explain_percentiles(PlotSheet *sheet, const PlotRoles *roles)
 {
-    g_autoptr(GRegex) regex = g_regex_new(pattern, G_REGEX_RAW, 0, NULL);
-    g_autofree char *replaced = g_regex_replace(regex, text->str, -1, 0, replacement, 0, NULL);
-    g_string_assign(text, replaced);
-}
-
-/* The axes abbreviate them. */
-void view_spell_percentiles(GString *text)
-{
-    g_string_replace(text, "(p50, p99)", "(median p50 and 99th percentile p99)", 0);
-    replace_matches(text, "((call |message )?latency) p50", "median \\1");
-    replace_matches(text, "((call |message )?latency) p99(?![^ ,])", "99th percentile of the \\1");
+    for (char **metric = roles->metrics; *metric; metric++) {
+        const Quantity *quantity = quantity_of_metric(*metric);
+        if (quantity && g_strcmp0(quantity->median, *metric) == 0)
+            plot_sheet_explain(sheet, "The p50 is the median.");
+        if (g_strcmp0(metric_text(measure_find(*metric), METRIC_TAIL), TAIL_P99) == 0)
+            plot_sheet_explain(sheet, "The p99 is the 99th percentile.");
+    }
 }
 
 /* The label of a variant keeps its case. */
@@ -374,7 +372,6 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
         g_string_append(text, ", for each node set");
-    view_spell_percentiles(text);
     define_metric(sheet, text, metric, !by && !*roles->by && !roles->has_sets);
     append_fixed_parameters(text, roles);
 
@@ -383,6 +380,8 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     if (sheet->key_start)
         g_string_prepend_c(text, ' ');
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
+    if (!metric)
+        explain_percentiles(sheet, roles);
     plot_roles_tell(roles, sheet);
     view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
 }

@@ -54,9 +54,6 @@ const char *view_quantity(const char *metric, const Estimate *estimate);
  * defined after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
 
-/* Writes out a label such as "latency p99", for a sentence. */
-void view_spell_percentiles(GString *text);
-
 /* The metric of the roles if there is only one; else NULL. */
 const char *view_only_metric(const PlotRoles *roles);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Puts the figures into the sections of a report, and introduces them. */
 #include "figure/plot_parts.h"
-#include "figure/view/view.h"
 #include "report/answer/answer.h"
 #include "scenario/quantity.h"
 #include "web/page/page_private.h"
@@ -101,14 +100,13 @@ static void introduce(Passage *passage, const ReportFigure *figure, guint first,
     passage_cite(passage, FLOAT_FIGURE, first, last);
     passage_text(passage, first == last ? " shows " : " each show ");
 
-    g_autoptr(GString) topic = g_string_new(figure->sheet->topic);
-    view_spell_percentiles(topic);
+    const char *topic = figure->sheet->topic;
     if (figure->entry->make == page_why_figure)
         passage_text(passage, "the missed deliveries by cause.");
     else if (figure->entry->make == plot_overlay)
         passage_text(passage, "the overlay in one run.");
-    else if (topic->len)
-        passage_text(passage, "the %s.", topic->str);
+    else if (topic && *topic)
+        passage_text(passage, "the %s.", topic);
     else
         passage_text(passage, "further results.");
 }
