@@ -12,6 +12,7 @@
 #include "core/suggest.h"
 #include "experiment/workers/ranks.h"
 #include "report/answer/answer.h"
+#include "report/answer/look_up.h"
 #include "report/export.h"
 #include "report/format/layout.h"
 #include "report/stored/unmeasured.h"
@@ -165,7 +166,7 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 
     g_auto(GStrv) names = asked_names(samples, order);
     for (char **name = names; !all && *name; name++) {
-        if (choice_add_named(samples, *name, chosen)) continue;
+        if (look_up_metric(samples, *name, chosen)) continue;
         if (could_have(samples, *name)) {
             guint empty = samples_add_empty(samples, *name);
             g_array_append_val(chosen, empty);
