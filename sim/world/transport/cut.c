@@ -84,8 +84,7 @@ bool partition_foresee(World *world, NodeId from, NodeId to, uint32_t body, SimT
             continue;
 
         /* A queue lets a message go after the failures of that instant.  A node can also send before them. */
-        bool is_planned = partition->period.begin <= leaves && leaves < partition->period.end;
-        if (leaves == world->now ? partition->active : is_planned) {
+        if (leaves == world->now ? partition->active : partition_is_planned(partition, leaves)) {
             channel_foresee_drop(world, from, to, body, leaves, DROP_PARTITION);
             return true;
         }

@@ -32,13 +32,10 @@ bool uplinks_foresee(World *world, bool steady, SimTime horizon)
     return true;
 }
 
-bool uplinks_are_ahead(const World *world)
+bool uplink_is_ahead(const World *world, NodeId node)
 {
     const Access *access = world->access;
-    for (NodeId v = 0; access && access->foresees && v < world->nodes; v++)
-        if (access->stages[STAGE_UPLOAD].stations[v].event_time > world->now)
-            return true;
-    return false;
+    return access && access->foresees && access->stages[STAGE_UPLOAD].stations[node].event_time > world->now;
 }
 
 void uplink_node_down(World *world, NodeId node)

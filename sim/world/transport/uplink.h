@@ -13,8 +13,8 @@
  * queues.  A message that would leave after `horizon` stays in its queue. */
 bool uplinks_foresee(World *world, bool steady, SimTime horizon);
 
-/* True if the fate of a message has been computed that has not left its uplink yet. */
-bool uplinks_are_ahead(const World *world);
+/* True if the fate of a message has been computed that has not left the uplink of this node yet. */
+bool uplink_is_ahead(const World *world, NodeId node);
 
 /* Sends one copy through the uplink and the network.  Needs Access.foresees.  Counts the copy in Body.copies. */
 void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body);

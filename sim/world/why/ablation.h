@@ -31,8 +31,8 @@ typedef struct {
     World world;
     bool ran;
     RunResult *result; /* owns World.result; NULL once the answer has taken it */
-    MissCount count;
-    Ending ending; /* of the real run, for world_conclude() */
+    MissCount count;   /* of the real run */
+    Ending ending;     /* of the real run, for world_conclude() */
 } AblationRun;
 
 /* The misses of some mechanisms, each like WhyTrial.missed. */

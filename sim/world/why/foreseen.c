@@ -1,64 +1,79 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/why/foreseen.h"
 
-static ForeseenLoss *loss_at(const GArray *losses, guint index)
+#include "world/transport/signal.h"
+#include "world/transport/uplink.h"
+
+typedef struct {
+    SimTime time;
+    Message message; /* owns its data, which only a batch has */
+    NodeId from, to;
+    int reason;
+} ForeseenDrop;
+
+static void foreseen_clear(gpointer data)
 {
-    return &g_array_index(losses, ForeseenLoss, index);
+    ForeseenDrop *drop = data;
+    g_free((void *)drop->message.data);
 }
 
-static void list_free(gpointer losses)
-{
-    if (losses)
-        g_array_unref(losses);
-}
-
-/* The list stays sorted by time. */
-void foreseen_add(Tracer *tracer, uint32_t nodes, NodeId to, const ForeseenLoss *loss)
-{
-    if (!tracer->foreseen) {
-        tracer->foreseen = g_ptr_array_new_with_free_func(list_free);
-        g_ptr_array_set_size(tracer->foreseen, (gint)nodes);
-    }
-    if (!tracer->foreseen->pdata[to])
-        tracer->foreseen->pdata[to] = g_array_new(FALSE, FALSE, sizeof *loss);
-
-    GArray *losses = tracer->foreseen->pdata[to];
-    guint place = losses->len;
-    while (place && loss_at(losses, place - 1)->drop.time > loss->drop.time)
-        place--;
-    g_array_insert_vals(losses, place, loss, 1);
-}
-
-static void loss_enter(World *world, NodeId to, const ForeseenLoss *loss)
+void foreseen_add(World *world, const Hop *hop, const Message *message, int reason, SimTime time)
 {
     Tracer *tracer = world->observers.tracer;
-    if (loss->publication == PUBLICATION_NONE) {
-        suspect_at(tracer->suspects, loss->drop.by)->drops++;
-        return;
+    if (!tracer->foreseen) {
+        tracer->foreseen = g_array_new(FALSE, FALSE, sizeof(ForeseenDrop));
+        g_array_set_clear_func(tracer->foreseen, foreseen_clear);
     }
 
-    PublicationTrace *watched = tracer_watched(world, loss->publication);
-    watched->receptions[to].flying -= watched->receptions[to].flying > 0;
-    tracer_record_drop(tracer, watched, to, &loss->drop);
+    ForeseenDrop drop = { time, *message, hop->from, hop->to, reason };
+    drop.message.data_size = may_be_batch(message) ? message->data_size : 0;
+    drop.message.data = g_memdup2(message->data, drop.message.data_size);
+    g_array_append_val(tracer->foreseen, drop);
 }
 
-void foreseen_enter(World *world, NodeId to, SimTime time)
+void foreseen_enter(World *world, SimTime time)
 {
-    GPtrArray *lists = world->observers.tracer->foreseen;
-    GArray *losses = lists->pdata[to];
-    guint due = 0;
-    for (; due < losses->len && loss_at(losses, due)->drop.time <= time; due++)
-        loss_enter(world, to, loss_at(losses, due));
+    GArray *drops = world->observers.tracer->foreseen;
+    for (guint i = drops ? drops->len : 0; i-- > 0;) {
+        const ForeseenDrop *drop = &g_array_index(drops, ForeseenDrop, i);
+        if (drop->time > time)
+            continue;
 
-    g_array_remove_range(losses, 0, due);
-    if (!losses->len)
-        g_clear_pointer(&lists->pdata[to], list_free);
+        tracer_enter_foreseen(world, &(Hop){ .from = drop->from, .to = drop->to }, &drop->message, drop->reason,
+                              drop->time);
+        g_array_remove_index_fast(drops, i);
+    }
 }
 
-void foreseen_enter_all(World *world, SimTime time)
+typedef struct {
+    const World *world;
+    bool is_found;
+} PayloadSearch;
+
+static void find_early_payload(void *data, const Event *event)
 {
-    const GPtrArray *lists = world->observers.tracer->foreseen;
-    for (NodeId v = 0; lists && v < world->nodes; v++)
-        if (lists->pdata[v])
-            foreseen_enter(world, v, time);
+    PayloadSearch *search = data;
+    if (event->class != EVENT_MESSAGE || event->to == event->from || !uplink_is_ahead(search->world, event->from))
+        return;
+
+    const Body *body = word_body(search->world, event->word);
+    search->is_found |= body && body->message.flags & MESSAGE_PAYLOAD;
+}
+
+/* A control message counts as in flight, whether it waits in its uplink or has an event already.  A payload with an
+ * event no longer counts as outstanding if its receiver has the publication (observe/outstanding.c). */
+bool foreseen_changes_result(const World *world)
+{
+    const GArray *drops = world->observers.tracer->foreseen;
+    if (drops && drops->len)
+        return true;
+
+    /* The tracer sees neither the losses nor the content of a communication model's packets. */
+    for (NodeId v = 0; world->models && v < world->nodes; v++)
+        if (uplink_is_ahead(world, v))
+            return true;
+
+    PayloadSearch search = { world, false };
+    (void)engine_pending(world->engine, find_early_payload, &search);
+    return search.is_found;
 }

@@ -1,24 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* An uplink without events (transport/uplink.h) reports a loss as soon as the copy enters its queue.  For the real run,
- * the copy is in flight until it leaves the uplink.  So such losses wait here, in a list for each receiver. */
+/* An uplink without events (transport/uplink.h) reports a drop as soon as the copy enters its queue.  The real run may
+ * stop at any time after its end, and the copy is then still in flight.  So drops after the end wait here. */
 #pragma once
 #include "world/why/tracer.h"
 
-typedef struct {
-    DropRecord drop;      /* its `time` is when the copy leaves the uplink */
-    uint32_t publication; /* PUBLICATION_NONE: this entry stands for the message, which Suspect.drops counts */
-} ForeseenLoss;
+/* Takes the arguments of tracer_drop_foreseen(). */
+void foreseen_add(World *world, const Hop *hop, const Message *message, int reason, SimTime time);
 
-void foreseen_add(Tracer *tracer, uint32_t nodes, NodeId to, const ForeseenLoss *loss);
+/* Enters the drops that are due by `time` into the trace. */
+void foreseen_enter(World *world, SimTime time);
 
-/* Enters the losses that are due by `time` into the trace: those of one receiver, or those of all. */
-void foreseen_enter(World *world, NodeId to, SimTime time);
-void foreseen_enter_all(World *world, SimTime time);
-
-/* Call it before a drop or a first arrival is recorded for a node. */
-static inline void foreseen_catch_up(World *world, NodeId to)
-{
-    const GPtrArray *lists = world->observers.tracer->foreseen;
-    if (lists && lists->pdata[to])
-        foreseen_enter(world, to, world->now);
-}
+/* At the end of the real run: true if its uplinks have foreseen something that the metrics of a run would count, or that
+ * would change its drain.  An untraced run foresees nothing beyond its end. */
+bool foreseen_changes_result(const World *world);

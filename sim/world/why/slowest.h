@@ -35,7 +35,8 @@ void slowest_details_clear(SlowestDetails *details);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SlowestDetails, slowest_details_clear)
 
 /* `world` is the real run or a trial, after its last event.  Only the publications count that the question
- * is about.  The result has `all` = 0 if the run was not timed.  `details` may be NULL. */
+ * is about.  The result has `all` = 0 if the run was not timed, and no parts if its hops were not.  `details` may be
+ * NULL. */
 Slowest slowest_of(const Ablation *ablation, const World *world, Selection selection, const SlowestDetails *details);
 
 /* Sets blame->node and blame->part if a delivery of the real run has spent a third of its time in one place. */
