@@ -135,15 +135,20 @@ typedef struct { uint64_t distance; NodeId node; } Near;
 static void collect(Node *self, uint32_t i, uint64_t key, Near *near, uint32_t *count)
 {
     const Bucket *bucket = bucket_at(overlay_state(self), i);
-    uint32_t first = *count;
+    Near found[KADEMLIA_MOST];
+    uint32_t found_count = 0;
     for (uint32_t c = 0; c < bucket->count; c++) {
-        if (is_silent(&bucket->list[c])) continue;
         NodeId node = bucket->list[c].node;
-        uint64_t distance = identifiers_of(self, node) ^ key;
-        uint32_t at = (*count)++;
-        for (; at > first && near[at - 1].distance > distance; at--) near[at] = near[at - 1];
-        near[at] = (Near){ distance, node };
+        if (!is_silent(&bucket->list[c])) found[found_count++] = (Near){ identifiers_of(self, node) ^ key, node };
     }
+
+    /* Sorts by counting the closer contacts, which needs no branch.  No two have the same identifier. */
+    for (uint32_t c = 0; c < found_count; c++) {
+        uint32_t closer = 0;
+        for (uint32_t other = 0; other < found_count; other++) closer += found[other].distance < found[c].distance;
+        near[*count + closer] = found[c];
+    }
+    *count += found_count;
 }
 
 /* First searches the buckets whose nodes are closer to the key than this node, then the other buckets. */
