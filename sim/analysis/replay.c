@@ -12,6 +12,8 @@
 #include "report/stored/plugins.h"
 #include "report/stored/query.h"
 #include "scenario/defaults/stored.h"
+#include "world/estimate/burden.h"
+#include "world/observe/settle_messages.h"
 
 /* Tells the plan which drains `auto` has chosen, so that no run has to search again. */
 static void drains_read(Samples *samples, Plan *plan)
@@ -86,6 +88,34 @@ double replay_seconds(const WhyRun *run)
     return world_seconds(&fixed);
 }
 
+static gint64 stored_id(const WhyRun *run)
+{
+    return (gint64)(run->replication * numbering_groups(run->plan)) + (gint64)run->variant * run->plan->point_count +
+           run->point + 1;
+}
+
+/* Returns the first value of a query about a run; 0 if there is none. */
+static double stored_amount(Samples *samples, const char *sql, const WhyRun *run)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "i", stored_id(run));
+    return query_next(samples, row) ? fmax(query_number(row, 0), 0) : 0;
+}
+
+double replay_events(Samples *samples, const WhyRun *run, double counted)
+{
+    const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
+    double warmup_s = (double)scenario->settings.warmup / SIM_S;
+    if (scenario->settings.warmup == WARMUP_AUTO)
+        warmup_s = stored_amount(samples, "SELECT value FROM metric WHERE run = ? AND name = 'warmup_s'", run);
+
+    /* The warm-up is taken to be as busy as the rest. */
+    double rest_s = burden_duration_s(scenario) - warmup_s;
+    double warming = rest_s > 0 ? counted * warmup_s / rest_s : 0;
+    double settling = stored_amount(
+        samples, "SELECT low FROM histogram WHERE run = ? AND name = '" HISTOGRAM_SETTLE_MESSAGES "'", run);
+    return settling + warming + counted;
+}
+
 static void field_read(sqlite3_stmt *row, int index, ColumnType type, RunResult *result, void *field)
 {
     bool is_null = sqlite3_column_type(row, index) == SQLITE_NULL;
@@ -130,8 +160,7 @@ static void table_recall(Samples *samples, const char *name, gint64 id, RunResul
 
 void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
 {
-    gint64 id = (gint64)(run->replication * numbering_groups(run->plan)) +
-                (gint64)run->variant * run->plan->point_count + run->point + 1;
+    gint64 id = stored_id(run);
     g_autofree char *version = database_version(samples->db);
     if (g_strcmp0(version, BANYAN_VERSION) != 0 || isnan(replay_stored_misses(samples, run)))
         return;
@@ -308,6 +337,7 @@ bool replay_choose(const Plan *plan, uint32_t variant, uint32_t point, Trials *t
     *out = first_run(plan, groups[0]);
     if (count == 1)
         return true;
+
     if (!first_runs_do(plan, groups, count, trials, memo, error))
         return false;
 

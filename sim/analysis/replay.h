@@ -12,6 +12,10 @@ Plan *replay_plan(Samples *samples, GError **error);
 /* Estimates the CPU time for repeating a run.  With a stored drain, that needs only one try. */
 double replay_seconds(const WhyRun *run);
 
+/* Estimates the events of repeating a stored run that has `counted` events.  That metric leaves out settling and the
+ * warm-up. */
+double replay_events(Samples *samples, const WhyRun *run, double counted);
+
 /* Chooses a stored run: of the variant and sweep point with the lowest delivery ratio, the replication that figures
  * show; if that one has no miss, the one with the most.  If all reach every node, the largest p99 decides.
  * `variant` and `point` restrict the choice, unless they are VARIANT_ALL and POINT_ALL. */

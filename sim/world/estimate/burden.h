@@ -48,3 +48,6 @@ GraftRepeats estimate_graft_repeats(const Scenario *scenario, const RunSize *run
 /* Returns the value of a key, or 0 if the key is missing.  Times are in ns, sizes in bytes.  For a distribution,
  * returns its mean. */
 double estimate_value(const Part *part, const char *key);
+
+/* Estimates the length of a run from time 0 on. */
+double burden_duration_s(const Scenario *scenario);
