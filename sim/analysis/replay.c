@@ -338,6 +338,7 @@ bool replay_choose(const Plan *plan, uint32_t variant, uint32_t point, Trials *t
     if (count == 1)
         return true;
 
+    trials_step(trials, STEP_CHOICE, count);
     if (!first_runs_do(plan, groups, count, trials, memo, error))
         return false;
 

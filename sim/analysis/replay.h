@@ -5,6 +5,12 @@
 #include "analysis/why/why_text.h"
 #include "report/stored/samples.h"
 
+/* The steps that the progress bar names. */
+#define STEP_CHOICE "choosing a run"
+#define STEP_TABLE "tracing"
+#define STEP_CAUSES "testing causes"
+#define STEP_REMEDIES "testing remedies"
+
 /* Returns the plan with which the results were made.  Returns NULL and sets *error if its input files or plug-ins are
  * missing or have changed. */
 Plan *replay_plan(Samples *samples, GError **error);

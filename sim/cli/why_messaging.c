@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/why_messaging.h"
 
+#include "analysis/replay.h"
 #include "analysis/why/shortfall.h"
 #include "cli/question.h"
 #include "core/temporary.h"
@@ -72,6 +73,7 @@ static bool answer(const MessagingQuestion *question, const Samples *samples, GE
             files);
 
     g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant, question->point);
+    trials_step(question->trials, STEP_CAUSES, 0);
     if (!shortfall_try(shortfall, question->trials, error))
         return false;
 

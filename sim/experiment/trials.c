@@ -9,6 +9,7 @@
 #include "experiment/trial_store.h"
 #include "experiment/workers/wire.h"
 #include "registry/quiet.h"
+#include "world/observe/run_progress.h"
 
 enum { COMMIT_US = 500000 };
 
@@ -16,6 +17,7 @@ struct Trials {
     unsigned workers;
     TrialStore *store; /* NULL until a trial has a name */
     Progress progress;
+    RunProgress own; /* of the run that this process does */
     uint64_t asked;
     gint64 commit_due; /* monotonic time, µs */
     bool store_failed;
@@ -37,7 +39,7 @@ Trials *trials_new(unsigned workers, bool shows_progress)
 
 void trials_free(Trials *trials)
 {
-    progress_wipe(&trials->progress);
+    trials_wipe(trials);
     g_clear_pointer(&trials->store, trial_store_close);
     g_ptr_array_unref(trials->open);
     g_free(trials);
@@ -56,8 +58,45 @@ void trials_expect(Trials *trials, uint64_t count)
     progress_draw(&trials->progress);
 }
 
+static void own_run_advanced(void *data)
+{
+    Trials *trials = data;
+    trials->progress.under_way = trials->own.share;
+    trials->progress.total = MAX(trials->progress.total, trials->progress.finished + 1);
+    progress_draw(&trials->progress);
+}
+
+/* Counts the run that this process has done outside the lists, if there was one. */
+static void own_run_count(Trials *trials)
+{
+    if (trials->own.share == 0)
+        return;
+
+    trials->own.share = 0;
+    trials->asked++;
+    trials->progress.finished++;
+    trials->progress.total = MAX(trials->progress.total, trials->asked);
+}
+
+void trials_step(Trials *trials, const char *name, uint64_t count)
+{
+    progress_wipe(&trials->progress);
+    trials->progress = progress_start(count, 0, trials->progress.shown);
+    trials->progress.step = name;
+    trials->progress.may_grow = !count;
+    trials->asked = 0;
+    if (!trials->progress.shown)
+        return;
+
+    trials->own = (RunProgress){ .wants_share = true, .advanced = own_run_advanced, .data = trials };
+    run_progress_report_to(&trials->own);
+}
+
 void trials_wipe(Trials *trials)
 {
+    if (trials->own.advanced)
+        run_progress_report_to(NULL);
+    trials->own = (RunProgress){ 0 };
     progress_wipe(&trials->progress);
 }
 
@@ -155,8 +194,9 @@ static void tick(void *data)
 
 static void meanwhile(void *data)
 {
-    const Trials *trials = data;
+    Trials *trials = data;
     trials->own_work(trials->own_data);
+    own_run_count(trials);
 }
 
 static bool run_open(Trials *trials, GError **error)
@@ -181,6 +221,8 @@ static bool run_open(Trials *trials, GError **error)
         Trial *trial = trials->open->pdata[job];
         trial->result = work(trials, job, &trial->problem);
         trial_finish(trials, trial);
+        trials->own.share = 0;
+        trials->progress.under_way = 0;
     }
     return true;
 }
@@ -209,6 +251,7 @@ static bool recall(Trials *trials, Trial *list, size_t count, GError **error)
 
 bool trials_run(Trials *trials, Trial *list, size_t count, GError **error)
 {
+    own_run_count(trials);
     trials->asked += count;
     trials->progress.total = MAX(trials->progress.total, trials->asked);
 

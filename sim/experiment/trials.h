@@ -30,5 +30,9 @@ bool trials_run_beside(Trials *trials, Trial *list, size_t count, void (*own_wor
 /* For the progress: about this many trials will follow.  Otherwise it counts only those of the present list. */
 void trials_expect(Trials *trials, uint64_t count);
 
+/* Starts the progress anew, for a step with this short name and about `count` runs; 0: their number is not known.
+ * Until trials_wipe(), the progress also follows the runs that this process does outside trials_run(). */
+void trials_step(Trials *trials, const char *name, uint64_t count);
+
 /* Removes the progress from the terminal until the next trial, so that a message can be printed. */
 void trials_wipe(Trials *trials);

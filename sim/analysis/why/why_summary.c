@@ -18,6 +18,7 @@ void why_add_example(Document *document, const MissTable *table, Samples *sample
 
     WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .scope = WHY_EXAMPLE, .untimed = true, .memo = memo };
     replay_recall(samples, &run, memo);
+    trials_step(trials, STEP_CAUSES, 0);
     g_autoptr(Why) why = replay_why(&run, &question, trials, NULL);
     trials_wipe(trials);
 

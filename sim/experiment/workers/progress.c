@@ -43,8 +43,10 @@ char *progress_text(const Progress *progress, double elapsed_s)
     for (int i = 0; i < BAR; i++) g_string_append_c(text, i < full ? '#' : '.');
     g_string_append_printf(text, "] %3d %%  %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT " runs", (int)(share * 100),
                            progress->finished, progress->total);
-    if (progress->events && elapsed_s > 0) append_speed(text, (double)progress->events / elapsed_s);
-    if (now >= LEAST_FOR_GUESS && elapsed_s > 0) append_left(text, elapsed_s / now * ((double)progress->total - done));
+    if (progress->step) g_string_append_printf(text, "  %s", progress->step);
+    else if (progress->events && elapsed_s > 0) append_speed(text, (double)progress->events / elapsed_s);
+    if (now >= LEAST_FOR_GUESS && elapsed_s > 0 && !progress->may_grow)
+        append_left(text, elapsed_s / now * ((double)progress->total - done));
     return g_string_free(text, FALSE);
 }
 

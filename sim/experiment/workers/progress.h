@@ -13,6 +13,8 @@ typedef struct {
     int64_t started;                /* time at which the experiment started, us */
     int64_t drawn;                  /* time at which the progress line was last drawn, us */
     int width;                      /* number of characters of the progress line; 0: no line is on the terminal */
+    const char *step;               /* what the runs are for, in place of their speed; may be NULL */
+    bool may_grow;                  /* `total` has only the runs that are known so far */
     bool shown, colored;
 } Progress;
 

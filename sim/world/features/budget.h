@@ -18,6 +18,7 @@ bool budget_is_exceeded(const World *world);
 
 /* From now on, world_advance() handles no more events once the budget is exceeded. */
 void budget_enforce(World *world);
+bool budget_is_enforced(const World *world); /* false if that function has no effect on this run */
 
 /* Returns false and sets *error (SIM_ERROR_TOO_LARGE) if the budget is exceeded. */
 bool budget_was_kept(const World *world, GError **error);

@@ -9,7 +9,9 @@ enum { RUN_PROGRESS_TEXT_BYTES = 240 };
 
 typedef struct {
     bool wants_share;
-    _Atomic float share; /* of the simulated time that has passed, from 0 to 1 */
+    _Atomic float share;          /* of the simulated time that has passed, from 0 to 1 */
+    void (*advanced)(void *data); /* (optional) called whenever `share` has been set */
+    void *data;
     char overload
         [RUN_PROGRESS_TEXT_BYTES]; /* names the queue that fills the memory, or is empty; read it after the run */
 } RunProgress;
@@ -20,7 +22,7 @@ void run_progress_report_to(RunProgress *progress);
 /* Called before each job of a worker. */
 void run_progress_forget_overload(void);
 
-/* Called by a run when it is set up. */
+/* Called by a run when it is set up, after budget_enforce(). */
 struct World;
 void run_progress_watch(struct World *world);
 
