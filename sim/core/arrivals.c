@@ -35,7 +35,16 @@ bool arrivals_parse(const char *text, const char *directory, Distribution *out, 
     return distribution_parse(text, UNIT_TIME, directory, out, error);
 }
 
+bool arrivals_parse_steady(const char *text, Distribution *out, GError **error)
+{
+    if (!read_rate(text, out, error))
+        return false;
+
+    *out = (Distribution){ .kind = LAW_CONSTANT, .b = out->b };
+    return true;
+}
+
 double arrivals_rate(const Distribution *gap)
 {
-    return gap->kind == LAW_EXPONENTIAL ? gap->b : 0;
+    return gap->kind == LAW_EXPONENTIAL || gap->kind == LAW_CONSTANT ? gap->b : 0;
 }

@@ -21,16 +21,19 @@ static char *without_noun(const char *text)
 /* Returns the error message for a rate such as poisson(20 /s) or 20 calls/s, or for a bare number; else NULL. */
 static char *rate_hint(const Param *param, const char *text)
 {
+    bool is_interval = param->type == PARAM_DURATION_LAW;
     Numeral numeral;
     if (*text != '-' && numeral_read(text, &numeral) && !*numeral.rest)
-        return g_strdup_printf("unit missing in '%s'; write a rate such as '%s /s', or an interval such as '%s ms'",
-                               text, text, text);
+        return g_strdup_printf("unit missing in '%s'; write a rate such as '%s /s', or %s such as '%s %s'", text, text,
+                               is_interval ? "an interval" : "a bandwidth", text, is_interval ? "ms" : "kbit/s");
 
     g_autofree char *inner = NULL;
     g_autofree char *function = parse_call(text, &inner);
     g_autofree char *rate = without_noun(function ? inner : text);
     if (!rate || !arrivals_text_is_rate(rate) || g_str_equal(rate, text))
         return NULL;
+    if (!is_interval)
+        return g_strdup_printf("'%s' is not supported; write '%s = %s'", text, param->name, rate);
 
     return g_strdup_printf("'%s' is not supported; write '%s = %s' for random times (a Poisson process), or a duration "
                            "for a constant interval",

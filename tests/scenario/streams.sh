@@ -21,6 +21,13 @@ stream 'rate = 2 Mbit/s' 'duration = 60 s' "${minute[@]}"; has '^publications=15
 shows 0 'w: 15,000 publications, from 0 s to 59.996 s' "check prints the schedule" "$program" check s.ini
 stream 'rate = 3 Mbit/s' 'duration = 8 s'; has '^publications=3000$'    # the interval is rounded up
 stream 'rate = 6 Mbit/s' 'duration = 4 s'; has '^publications=3000$'    # and down
+stream 'rate = 20 /s' 'duration = 3 s' 'size = uniform(1 B, 5 kB)'; has '^publications=60$'
+shows 0 'w: 60 publications, from 0 s to 2.95 s' "a rate gives a constant interval" "$program" check s.ini
+stream 'rate = 3 per second' 'duration = 10 s'; has '^publications=30$'
+stream 'rate = 90/min' 'duration = 10 s' 'size = 0 B'; has '^publications=15$'
+stream 'rate = 0 /s'; has 'status 2' 'use a rate above 0'
+stream 'rate = 20'; has 'status 2' "'20 /s'" "'20 kbit/s'"
+stream 'rate = 20 /s' 'interval = 1 s'; has 'status 2' "'rate' and 'interval' both"
 stream 'interval = 3 s' 'duration = 10 s' 'start = 1 min'; has '^publications=4$'
 stream 'duration = 1 ms'; has '^publications=1$'
 stream 'interval = exponential(100 ms)' 'duration = 5 s'; has '^publications=50$'

@@ -100,9 +100,10 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     if (g_str_equal(section->kind, "failure") && (has_own_heading || is_built_in_share))
         return;
 
-    if (key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(value))
+    bool is_rate = key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(value);
+    if (is_rate && param->type == PARAM_DURATION_LAW)
         add_line(lines, heading, g_strdup("mean rate of random arrivals (a Poisson process)"));
-    else if (!is_kind && !has_own_phrase(param, value))
+    else if (!is_rate && !is_kind && !has_own_phrase(param, value))
         add_meaning(lines, heading, param);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);

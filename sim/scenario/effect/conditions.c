@@ -59,7 +59,7 @@ static bool is_random(Setting setting)
 
 static bool is_rate(Setting setting)
 {
-    return setting.param->type == PARAM_DURATION_LAW && arrivals_rate(setting.field) > 0;
+    return setting.param->type >= PARAM_DURATION_LAW && arrivals_rate(setting.field) > 0;
 }
 
 /* Returns the value of a key that is a number, in its smallest unit.  NaN if it has no value or is not a number. */
