@@ -341,6 +341,21 @@ banyan.run(CHAIN + "[failure f]\nkind = crash\n[sweep]\nfailure.f.fraction = 0 %
 names = list(pandas.read_csv("from-zero/runs.csv").columns)
 check(names.index("connected_mean") > names.index("failure_f_crashed_share"), "nor in a sweep from 0 %", names)
 
+PAIR = {"chain": CHAIN, "ring": write("circle.ini", CHAIN.replace("chain", "ring"))}
+table = banyan.run(PAIR, set={"overlay.nodes": [4, 6], "network.latency": 0.02})
+equal(table[["variant", "overlay.nodes", "latency_max_ms"]].round().values.tolist(),
+      [["chain", 4, 60], ["chain", 6, 100], ["ring", 4, 40], ["ring", 6, 60]], "a dict of scenarios gives named variants")
+equal(list(banyan.run([pathlib.Path("circle.ini"), CHAIN], output="pair")["variant"]), ["circle", "notebook2"],
+      "in a list, they have the names of their files")
+table = banyan.run({"flood": FLOOD, "tree": FLOOD.replace("flood", "tree") + "[overlay]\nkind = spanning-tree\n"},
+                   graph=networkx.cycle_graph(5))
+equal(list(table["messages"]), [6, 4], "each of them uses the graph")
+if shutil.which("gnuplot"):
+    svg = banyan.figures([write("line.ini", CHAIN), pathlib.Path("circle.ini")])["summary"].svg
+    check(">line<" in svg and ">circle<" in svg, "figures() draws a list of files")
+check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
+      and "no scenario" in refused([]), "errors name the file")
+
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")
 source, = pathlib.Path("source").iterdir()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from typing import Any, List
+from typing import Any, List, Sequence
 
 from .results import Error, _absolute, _connect, call
 
@@ -11,11 +11,11 @@ from .results import Error, _absolute, _connect, call
 class Figure:
     """One figure of `banyan plot`."""
 
-    def __init__(self, name: str, svg: str, caption: str, results: str = "") -> None:
+    def __init__(self, name: str, svg: str, caption: str, results: str | Sequence[str] = "") -> None:
         self.name = name        # that of its [plot] section
         self.svg = svg
         self.caption = caption  # in Markdown
-        self._results = results
+        self._results = [results] if isinstance(results, str) else results    # or their scenario files
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write the figure to a file that ends with .svg, .pdf or .png, or its data to one that ends with .tsv."""
@@ -34,7 +34,7 @@ class Figure:
             _draw(self._results, scratch, "svg" if ending == ".tsv" else f"svg,{ending[1:]}")
             again = pathlib.Path(scratch, f"{self.name}.svg")
             if not again.exists() or again.read_text("utf-8") != self.svg:
-                raise Error(f"the results in {self._results} have changed; call figures() again")
+                raise Error(f"the results of {', '.join(self._results)} have changed; call figures() again")
             drawn = pathlib.Path(scratch, "data" if ending == ".tsv" else "", self.name + ending)
             file.write_bytes(drawn.read_bytes())
 
@@ -74,9 +74,9 @@ class Figures(List[Figure]):
         return "".join(f'<img src="data:image/svg+xml;base64,{image}">' for image in images)
 
 
-def _draw(results: str, directory: str, ending: str) -> tuple[str, str]:
+def _draw(results: Sequence[str], directory: str, ending: str) -> tuple[str, str]:
     """Run `banyan plot`, and return its list of files and its notes."""
-    done = call(["plot", f"--output={directory}", f"--format={ending}", "--", results], BANYAN_TEMPORARY="1")
+    done = call(["plot", f"--output={directory}", f"--format={ending}", "--", *results], BANYAN_TEMPORARY="1")
     if done.returncode:
         raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
     return done.stdout, done.stderr
@@ -97,26 +97,28 @@ def _asks_for_summary(results: str) -> bool:
     return re.search(r"^\s*\[\s*plot\s+summary\s*\]", text, re.M | re.I) is not None
 
 
-def figures(directory: str | os.PathLike[str]) -> Figures:
-    """Draw the figures of stored results, such as those of run(…, output=directory).
+def figures(directory: str | os.PathLike[str] | Sequence[str | os.PathLike[str]]) -> Figures:
+    """Draw the figures of stored results, such as those of run(…, output=directory), or of a list of scenario files.
 
     The [plot] sections of the scenario choose them.  For a paper, a figure has save("NAME.pdf").
     """
     import pathlib
     import sys
     import tempfile
-    if not isinstance(directory, (str, os.PathLike)):
+    given = directory if isinstance(directory, (list, tuple)) else [directory]
+    paths = [os.fspath(one) for one in given if isinstance(one, (str, os.PathLike))]
+    if not paths or len(paths) < len(given):
         raise Error('figures() needs the directory of the results; use run(…, output="results"), and then '
                     'figures("results")')
 
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
-        listed, notes = _draw(os.fspath(directory), scratch, "svg")
+        listed, notes = _draw(paths, scratch, "svg")
         sys.stderr.write(notes)
         found = Figures()
         for path in sorted(pathlib.Path(scratch).glob("*.svg"), key=lambda path: (listed.find(str(path)), path)):
             caption = path.with_suffix(".caption.md")
             text = caption.read_text("utf-8") if caption.exists() else ""
-            figure = Figure(path.stem, path.read_text("utf-8"), text, _absolute(directory))
+            figure = Figure(path.stem, path.read_text("utf-8"), text, [_absolute(one) for one in paths])
             if str(path) in listed:
                 found.append(figure)
             elif path.with_suffix(".by-name").exists():
@@ -125,7 +127,7 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
                 found._appended += (figure,)
 
     # With [plot] sections the list has exactly their figures, so that `a, b = figures(…)` works.
-    if len(found) > 1 and found[-1].name == "summary" and not _asks_for_summary(_absolute(directory)):
+    if len(found) > 1 and found[-1].name == "summary" and not any(_asks_for_summary(_absolute(one)) for one in paths):
         found._unlisted += (found.pop(),)
     found.extend(found._appended)
     return found

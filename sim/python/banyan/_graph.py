@@ -81,10 +81,12 @@ def graphml(graph: Any) -> str:
     return ElementTree.tostring(root, "unicode") + "\n"
 
 
-def use_graph(graph: Any, path: str, scenario: str, changed: set[str], has_mesh: bool) -> tuple[str, list[str]]:
+def use_graph(graph: Any, path: str, scenario: str, changed: set[str], has_mesh: bool,
+              is_alone: bool) -> tuple[str, list[str]]:
     """Return the scenario and the options that use the graph in the file `path`.  `changed` has the keys of `set`.
 
     `has_mesh`: the kind in [overlay] is built on a mesh, as a spanning tree is.  The graph is then that mesh.
+    `is_alone`: the experiment has no other scenario, to which the options would apply too.
     """
     keys = {"kind": "file", "path": path}
     if _is_numbered(graph) and max(map(int, graph.nodes)) >= len(graph):
@@ -96,7 +98,9 @@ def use_graph(graph: Any, path: str, scenario: str, changed: set[str], has_mesh:
 
     has_other_overlays = re.search(r"^\s*overlay\.(kind|mesh)\b", scenario, re.M | re.I)
     if not (has_other_overlays or "mesh" in written or changed & {"overlay.kind", "overlay.mesh"}):
-        return scenario, [f"--set=overlay.{key}={value}" for key, value in keys.items()]
+        if is_alone:
+            return scenario, [f"--set=overlay.{key}={value}" for key, value in keys.items()]
+        return with_keys(scenario, "overlay", keys), []
 
     # --set would replace these overlays.  They keep their kinds, and get the nodes of the graph.
     if "node-table" not in written:

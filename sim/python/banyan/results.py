@@ -13,14 +13,12 @@ if TYPE_CHECKING:
 
     import pandas
 
-    from ._inputs import Inputs
+    from ._request import Scenario
     from ._settings import Settings
 
 # The simulator imports this file for each protocol, so the functions import what only they need.
 
-# Exit statuses of the program.
-_INVALID_INPUT = 2
-_EXPECTATION_FAILED = 3
+_EXPECTATION_FAILED = 3     # an exit status of the program
 
 _SCHEMA_WITH_ZEROS = 12
 
@@ -94,44 +92,14 @@ def call(arguments: list[str], **variables: str) -> subprocess.CompletedProcess[
                           encoding="utf-8", errors="replace", check=False)
 
 
-def _plugin_files(plugins: Any, inputs: Inputs) -> list[str]:
-    """Return the paths of the plug-ins.  Classes that have no file of their own are written to one of `inputs`."""
-    from ._cells import is_local, plugin_text
-    from ._source import BASES, OURS
-
-    files, classes = [], []
-    for one in plugins if isinstance(plugins, Iterable) and not isinstance(plugins, str) else [plugins]:
-        if isinstance(one, (str, os.PathLike)):
-            files.append(os.fspath(one))
-        elif not isinstance(one, type) or not issubclass(one, tuple(BASES.values())) or one in OURS:
-            raise Error(f"plugins: {one!r} is not a plug-in; give the name of a file, or your own subclass of "
-                        "banyan.Protocol, banyan.Overlay or banyan.Graph")
-        elif is_local(one):
-            classes.append(one)
-        else:
-            files.append(str(sys.modules[one.__module__].__file__))
-
-    if classes:
-        files.append(inputs.add("notebook.py", plugin_text(classes)))
-    return list({os.path.realpath(path): path for path in files}.values())
-
-
-def _scenario_text(scenario: str | os.PathLike[str]) -> str:
-    try:
-        with open(scenario, "rb") as start:
-            encoding = "utf-16" if start.read(2) in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig"
-        with open(scenario, encoding=encoding, errors="surrogateescape") as file:
-            return file.read()
-    except OSError as error:
-        raise Error(f"{os.fspath(scenario)}: {error.strerror}") from None
-
-
-def run(scenario: str | os.PathLike[str],
+def run(scenario: Scenario | Iterable[Scenario] | Mapping[str, Scenario],
         plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
         set: Mapping[str, object] | Iterable[str] = (), *, output: str | os.PathLike[str] | None = None,
         table: str = "runs", jobs: int | None = None, fresh: bool = False, force: bool = False,
         update: bool = False, graph: Any = None, parameters: bool = False) -> pandas.DataFrame:
     """Run a scenario, which is a file or a text of several lines, and return a table of its results; see load().
+
+    A list of scenarios is one experiment, in which each is a variant.  A dict also names the variants.
 
     `plugins` are files or classes.  `set` changes keys, as in {"network.loss": "1 %", "protocol.timeout": 0.2}; a
     quantity may be a number of seconds, bytes or bit/s, and a list is a sweep.  `graph` is a NetworkX graph for the
@@ -189,65 +157,20 @@ def _options(directory: str, jobs: int | None, fresh: bool, force: bool) -> list
     return [f"--output={directory}", *workers] + ["--fresh"] * fresh + ["--force"] * force
 
 
-class _Request:
-    """A scenario with its plug-ins and its graph."""
-
-    def __init__(self, scenario: str | os.PathLike[str], plugins: Any, inputs: Inputs, scratch: str) -> None:
-        import textwrap
-        self.text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
-        self.path = os.fspath(scenario) if self.text is None else "notebook.ini"    # other files are next to it
-        self.options = [f"--plugin={file}" for file in _plugin_files(plugins, inputs)]
-        self.inputs, self.scratch = inputs, scratch
-
-    def add_graph(self, graph: Any, settings: Settings) -> None:
-        from ._graph import graphml, use_graph
-        file = self.inputs.add("graph.graphml", graphml(graph))
-        file = file.removeprefix(f"{os.path.dirname(_absolute(self.path))}/")     # so the project can move
-        text = self.text or _scenario_text(self.path)
-        has_mesh = self.key_types(["--set=overlay.mesh=file"])[0]["of_file"]
-        self.text, options = use_graph(graph, file, text, settings.keys(), has_mesh)
-        self.options += options
-
-    def send(self, words: list[str], **variables: str) -> subprocess.CompletedProcess[str]:
-        source = "" if self.text is None else f"{self.scratch}/scenario.ini"
-        if self.text is not None:
-            with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
-                file.write(self.text)
-
-        if source or any(self.scratch in word for word in words):
-            variables["BANYAN_TEMPORARY"] = "1"
-
-        done = call([*words, *self.options, "--", self.path], BANYAN_SCENARIO_FROM=source, **variables)
-        if done.returncode == _INVALID_INPUT:
-            self.inputs.discard()
-        if done.returncode not in (0, _EXPECTATION_FAILED):
-            sys.stdout.write(done.stdout)
-            errors = _for_notebook(done.stderr, self.scratch, forced="--force" in words)
-            raise Error(errors or f"banyan ended with status {done.returncode}")
-        return done
-
-    def key_types(self, options: list[str]) -> list[dict[str, Any]]:
-        import json
-        _, found, answer = self.send(["check", *options], BANYAN_KEY_TYPES="1").stdout.rpartition("BANYAN_KEY_TYPES=")
-        if not found:
-            raise Error("the program banyan is older than this module; install both from the same version")
-        return list(json.loads(answer.partition("\n")[0]))
-
-
-def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any, settings: Settings, graph: Any,
-         directory: str, scratch: str) -> str:
+def _ask(words: list[str], scenario: Any, plugins: Any, settings: Settings, graph: Any, directory: str,
+         scratch: str) -> str:
     """Give a scenario to a command, and return its standard output.  Pass on its notes, warnings and errors."""
     import warnings
 
     from ._inputs import Inputs
-    from ._settings import with_keys
+    from ._request import Request
 
-    request = _Request(scenario, plugins, Inputs(directory), scratch)
+    request = Request(scenario, plugins, Inputs(directory), scratch)
     if graph is not None:
         request.add_graph(graph, settings)
     settings.resolve(request.key_types)
     if settings.sweep():
-        request.text = with_keys(request.text or _scenario_text(request.path), "sweep", settings.sweep())
+        request.add_sweep(settings.sweep())
 
     done = request.send([*words, *settings.options()])
     if done.returncode == _EXPECTATION_FAILED:
@@ -255,16 +178,6 @@ def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any, setti
     else:
         sys.stderr.write(done.stderr)
     return done.stdout
-
-
-def _for_notebook(errors: str, scratch: str, forced: bool) -> str:
-    """Name arguments in place of options, and files without their temporary directory."""
-    import re
-    text = re.sub(rf"{re.escape(scratch)}/(results/inputs/\w+/)?", "", errors)
-
-    # Once it is given, --force appears only in a command for the shell.
-    options = "fresh|update" if forced else "fresh|update|force"
-    return re.sub(rf"(?<!\S)--({options})\b", r"\1=True", text).strip()
 
 
 def _extended_metrics(database: Any, names: list[str]) -> set[str]:
