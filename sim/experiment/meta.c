@@ -2,6 +2,7 @@
 /* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
  * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/verdict.h).
+ * - files: the scenario files that were joined, if there are several.
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
@@ -20,6 +21,7 @@
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
+#include "scenario/place.h"
 
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
 {
@@ -40,6 +42,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *supplied = plan_supplied_json(plan);
     g_autofree char *phrases = phrases_json(plan);
     g_autofree char *later_metrics = columns_later_json();
+    g_autofree char *files = plan_joined_files(plan) ? plan_files_text(plan) : NULL;
     const char *const rows[][2] = {
         { "scenario", plan->text },
         { "hash", plan->hash },
@@ -58,6 +61,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { "defaults", supplied },
         { META_PHRASES, phrases },
         { "later_metrics", later_metrics },
+        { "files", files },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)

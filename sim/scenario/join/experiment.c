@@ -138,8 +138,19 @@ static void check_values(const Param *param, const GArray *lines)
     }
 }
 
+static void write_title(Join *join)
+{
+    join_write_title(join, "scenario", "");
+    for (guint v = 0; v < join->variant_count; v++) {
+        const Section *section = ini_section(join->variants[v].setting, section_kind("scenario"), NULL);
+        if (section)
+            join_mark(join, v, section, NULL);
+    }
+}
+
 void join_write_experiment(Join *join)
 {
+    write_title(join);
     for (const Param *param = settings_params; param->type; param++) {
         g_autoptr(GArray) lines = lines_of(join, param->name);
         if (!settings_are_common(param->name) || !lines->len)

@@ -153,7 +153,6 @@ static void write_question(Join *join)
 static void write_text(Join *join)
 {
     write_question(join);
-    join_write_title(join, "scenario", "");
     join_write_experiment(join);
     join_write_shared(join);
     join_write_metrics(join);
