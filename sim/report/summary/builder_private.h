@@ -46,6 +46,11 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
 
 void multicast_add_tables(TableBuilder *builder);
 
+/* ---- plotted.c ---- */
+
+/* Call it after all other tables.  Adds nothing if the scenario has an `answer`. */
+void plotted_add_table(TableBuilder *builder);
+
 /* ---- failure_columns.c; `legend` gets the footnotes that explain the columns ---- */
 
 /* Adds the ratios before, during and after the failure, and at the end. */

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The table of the metrics that the [plot] sections draw, as far as no other table has them. */
+#include "core/units.h"
+#include "report/answer/answer.h"
+#include "report/stored/settings.h"
+#include "report/summary/builder_private.h"
+#include "scenario/ini.h"
+#include "scenario/look.h"
+
+/* Appends the indices (guint) of the metrics on the axes.  Other values, such as `time`, name no metric. */
+static void add_metrics_of_plot(const Samples *samples, const Section *plot, GArray *plotted)
+{
+    const Entry *y = section_entry(plot, "y");
+    g_auto(GStrv) names = look_metrics(y ? y->value : "", &(bool){ false });
+    for (char **name = names; *name; name++)
+        (void)choice_add_named(samples, *name, plotted);
+
+    const Entry *x = section_entry(plot, "x");
+    if (!x)
+        return;
+
+    g_autofree char *argument = NULL;
+    g_autofree char *function = parse_call(x->value, &argument);
+    g_autofree char *of_runs = function ? look_metric_of_runs(argument, &(bool){ false }) : NULL;
+    (void)choice_add_named(samples, of_runs ? of_runs : x->value, plotted);
+}
+
+static bool is_in_a_table(const Summary *summary, const char *metric)
+{
+    for (guint i = 0; i < summary->tables->len; i++)
+        if (columns_have(((const SummaryTable *)summary->tables->pdata[i])->columns, metric))
+            return true;
+    return false;
+}
+
+void plotted_add_table(TableBuilder *builder)
+{
+    const Samples *samples = builder->samples;
+    if (settings_of_experiment(samples, "answer"))
+        return;
+
+    g_autoptr(GArray) plotted = g_array_new(FALSE, FALSE, sizeof(guint));
+    const GPtrArray *sections = settings_file(samples)->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (g_str_equal(((const Section *)sections->pdata[i])->kind, "plot"))
+            add_metrics_of_plot(samples, sections->pdata[i], plotted);
+
+    bool omits = false;
+    for (guint i = 0; i < plotted->len; i++) {
+        const char *metric = samples_metric(samples, g_array_index(plotted, guint, i));
+        if (is_in_a_table(builder->summary, metric) || g_hash_table_contains(builder->shown, metric))
+            continue;
+
+        omits = builder->columns->len == MAX_PARTS;
+        if (!omits)
+            builder_add(builder, metric, COLUMN_INTERVALS);
+    }
+
+    SummaryTable *table = builder_end_table(builder, "plotted", "The metrics of the scenario's figures");
+    if (omits)
+        notes_on_omission(table->footnotes, "Some metrics are omitted.");
+}
