@@ -49,14 +49,14 @@ static void note_image_as_directory(GPtrArray *advice)
                                                 directory, ending + 1));
 }
 
-typedef enum { GROUP_MAIN, GROUP_OWN, GROUP_LISTED, GROUP_UNLISTED } FigureGroup;
+typedef enum { GROUP_OWN, GROUP_MAIN, GROUP_LISTED, GROUP_UNLISTED } FigureGroup;
 
 static FigureGroup group_of(const PlotEntry *entry)
 {
-    if (entry->rank == PLOT_MAIN)
-        return GROUP_MAIN;
     if (!entry->is_default)
         return GROUP_OWN;
+    if (entry->rank == PLOT_MAIN)
+        return GROUP_MAIN;
     return entry->unlisted ? GROUP_UNLISTED : GROUP_LISTED;
 }
 
@@ -69,7 +69,7 @@ static void describe_figures(Document *document, const GArray *entries, FigureGr
             continue;
 
         g_autofree char *file = g_path_get_basename(entry->path);
-        document_field(document, file, "%s%s", group == GROUP_MAIN ? "the main figure: " : "", entry->topic);
+        document_field(document, file, "%s%s", entry->rank == PLOT_MAIN ? "the main figure: " : "", entry->topic);
     }
 }
 
@@ -113,7 +113,7 @@ static void print_figures(const GArray *entries, GPtrArray *paths, char *const *
     g_autoptr(Document) document = document_new();
     g_autofree char *place = g_path_get_dirname(g_array_index(entries, PlotEntry, 0).path);
     document_title(document, "Figures in %s", place);
-    for (FigureGroup group = GROUP_MAIN; group <= GROUP_UNLISTED; group++)
+    for (FigureGroup group = GROUP_OWN; group <= GROUP_UNLISTED; group++)
         describe_figures(document, entries, group);
     document_closing(document, "Each has its caption in NAME.caption.md.");
     if (has_table(entries))
@@ -178,7 +178,8 @@ const Command command_plot = {
     .details =
         "With a SCENARIO, missing runs are simulated first, and the figures have the file's current labels, colours "
         "and [plot] sections. " FILES_HELP " RESULTS is the directory that 'banyan run' wrote, or its results.db.\n\n"
-        "On a terminal, the command says what each figure shows, the main figure first. If a failure begins in "
+        "On a terminal, the command says what each figure shows: first those of the [plot] sections, then the main "
+        "figure. If a failure begins in "
         "mid-stream and nothing is swept, the main figure shows its effect over time; otherwise it is 'summary'. "
         "A pipe gets only the paths of the most important figures. --metric NAME "
         "draws the same as a [plot] section with 'y = NAME'; 'banyan run --all' shows the names.\n\n"

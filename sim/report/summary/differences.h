@@ -28,7 +28,5 @@ GArray *differences_decisions(const Comparison *comparison);
 
 enum { ALL_VARIANTS = -1 };
 
-/* Adds only the tables of the main metrics, for one variant or ALL_VARIANTS against the variant `against`.  Results
- * with a single variant compare their sweep.  Adds nothing if there is nothing to compare.  `stated` has the names of the
- * metrics whose values the text has given for all rows; if these are equal, they get no further sentence. */
-void differences_add_tables(Document *document, const Samples *samples, guint against, int variant, GHashTable *stated);
+/* Adds only the tables, for one variant or ALL_VARIANTS, to a document that has those of `run`. */
+void differences_add_tables(Document *document, const Comparison *comparison, int variant);

@@ -15,7 +15,7 @@ static GArray *further_metrics(const Page *page)
     GArray *further = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < page->chosen->len; i++) {
         guint metric = g_array_index(page->chosen, guint, i);
-        if (!page_find_column(page->summary, samples_metric(page->samples, metric), NULL))
+        if (!page_find_column(page->summary, samples_metric(page->samples, metric)))
             g_array_append_val(further, metric);
     }
     return further;

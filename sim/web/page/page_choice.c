@@ -63,6 +63,17 @@ static void use_stand_ins(Samples *samples, GArray *chosen)
     }
 }
 
+const SummaryColumn *page_find_column(const Summary *summary, const char *metric)
+{
+    for (guint t = 0; t < summary->tables->len; t++) {
+        const GPtrArray *columns = ((const SummaryTable *)summary->tables->pdata[t])->columns;
+        for (guint c = 0; c < columns->len; c++)
+            if (g_strcmp0(((const SummaryColumn *)columns->pdata[c])->metric, metric) == 0)
+                return columns->pdata[c];
+    }
+    return NULL;
+}
+
 GArray *page_choose_metrics(Samples *samples, guint *start)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples);

@@ -13,24 +13,24 @@ enum {
 static void write_width(Passage *passage, double width)
 {
     if (isinf(width)) {
-        passage_text(passage, " (at least half of that until the end)");
+        passage_text(passage, " (at least half as many until the end)");
     } else if (width > 0) {
         double digit = pow(10, floor(log10(width)) - 1); /* the steps allow no more than two */
         g_autofree char *time = duration_text(digit * round(width / digit));
-        passage_text(passage, " (at least half of that for about %s)", time);
+        passage_text(passage, " (at least half as many for about %s)", time);
     }
 }
 
 void page_state_extremes(Passage *passage, const ReportFigure *figure)
 {
     const GArray *extremes = figure->sheet->extremes;
-    if (!extremes->len || extremes->len > MAX_VALUES)
+    if (figure->entry->rank == PLOT_FURTHER || !extremes->len || extremes->len > MAX_VALUES)
         return;
 
     bool are_peaks = figure->entry->make == plot_interruption;
     passage_next_sentence(passage);
-    passage_text(passage, "As a mean over one step of the figure, the %s of ",
-                 are_peaks ? "affected share has a maximum" : "delivery ratio has a minimum");
+    passage_text(passage, are_peaks ? "At its peak, the share of affected receivers is "
+                                    : "At its lowest, the delivery ratio is ");
 
     for (guint i = 0; i < extremes->len; i++) {
         const PlotExtreme *extreme = &g_array_index(extremes, PlotExtreme, i);

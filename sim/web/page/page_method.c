@@ -40,12 +40,11 @@ static bool is_below_a_table(const Summary *summary, const ResultNotice *note)
 /* The tables omit the bytes if they equal the messages, but the figure and the comparison have them. */
 static void define_cost(Passage *passage, const Page *page)
 {
-    if (!headline_has(page->samples, "bytes_per_byte") ||
-        !page_find_column(page->summary, "all_messages_per_delivery", NULL))
+    if (!headline_has(page->samples, "bytes_per_byte") || !page_find_column(page->summary, "all_messages_per_delivery"))
         return;
 
     define(passage, "The ", "cost", "is counted in messages sent per delivery, and in bytes sent per byte delivered");
-    if (!page_find_column(page->summary, "bytes_per_byte", NULL))
+    if (!page_find_column(page->summary, "bytes_per_byte"))
         say(passage, "Here, the two are equal.");
 }
 

@@ -8,14 +8,6 @@
 
 typedef struct PageFigures PageFigures;
 
-/* What the sentences of a report have said so far. */
-typedef struct {
-    GHashTable *stated; /* the SummaryCell * that they have restated */
-    guint last_cited;   /* the number of a table; 0: none */
-    guint latency_cdf;  /* the number of the figure with the distribution of the latency; 0: none */
-    guint covered;      /* all tables up to this number have been cited */
-} PageText;
-
 typedef struct {
     Document *document;
     Samples *samples;
@@ -25,7 +17,7 @@ typedef struct {
     guint start;            /* the sweep point that the replay shows first */
     struct PageWhy *why;    /* repeats runs to explain their misses */
     PageFigures *figures;
-    PageText *text;
+    guint *latency_cdf; /* the number of the figure with the distribution of the latency; 0: none so far */
     const char *replay; /* its HTML, or NULL */
 } Page;
 
@@ -49,26 +41,11 @@ typedef struct {
     const char *caption;
 } ReportFigure;
 
-/* Adds sentences with the values that a figure shows, as far as the tables of the summary have them. */
-void page_describe_figure(const Page *page, Passage *passage, const ReportFigure *figure);
+/* Adds sentences on whether the rate of completed work returns to its level before the failure, if the figure shows that. */
+void page_state_recovery(const Page *page, Passage *passage, const ReportFigure *figure);
 
-/* Adds sentences on the main metrics that have none so far. */
-void page_state_other_findings(const Page *page, Passage *passage);
-
-/* Returns the set of the names of the metrics whose values the sentences have given for all rows.  Free it. */
-GHashTable *page_stated_metrics(const Page *page);
-
-/* Adds sentences on whether the rate of completed work returns to its level before the failure, in these rows (RowId). */
-void page_state_recovery(const Page *page, Passage *passage, const GArray *rows);
-
-/* Adds the tables of the summary, which must be the first of the document. */
-void page_add_tables(const Page *page);
-
-/* Appends " (Table 2)" for the table of the summary with this index, unless it was cited last, or is left out. */
-void page_cite_table(const Page *page, Passage *passage, guint index);
-
-/* Returns the first column with this metric, or NULL.  Sets *table to the index of its table, unless that is NULL. */
-const SummaryColumn *page_find_column(const Summary *summary, const char *metric, guint *table);
+/* Returns the first column with this metric, or NULL. */
+const SummaryColumn *page_find_column(const Summary *summary, const char *metric);
 
 void page_add_definitions(const Page *page);
 void page_add_method(const Page *page, bool has_comparison);
@@ -97,10 +74,11 @@ void page_state_extremes(Passage *passage, const ReportFigure *figure);
 /* ---- their places in the report (page_subjects.c) ---- */
 
 typedef enum {
+    SUBJECT_OWN, /* the figures of the scenario's [plot] sections */
     SUBJECT_MAIN,
     SUBJECT_AFTER_MAIN,
     SUBJECT_SUMMARY, /* unless it is the main figure */
-    SUBJECT_RESULTS, /* the user's figures, and those of further metrics */
+    SUBJECT_RESULTS, /* further metrics */
     SUBJECT_MISSES,
     SUBJECT_LATENCY,
     SUBJECT_LOAD,

@@ -2,6 +2,7 @@
 /* The sentences on how the rate of completed calls or messages ends after a failure.  No table has this. */
 #include <math.h>
 
+#include "figure/plot_parts.h"
 #include "figure/plot_setting.h"
 #include "report/stored/query.h"
 #include "report/stored/row_pair.h"
@@ -68,19 +69,28 @@ static void write_names(Passage *passage, const GPtrArray *names)
     }
 }
 
-void page_state_recovery(const Page *page, Passage *passage, const GArray *rows)
+static bool shows_variant(const PlotSheet *sheet, guint variant)
+{
+    for (guint i = 0; i < sheet->cells->len; i++)
+        if (g_array_index(sheet->cells, PlotCell, i).variant == variant)
+            return true;
+    return false;
+}
+
+void page_state_recovery(const Page *page, Passage *passage, const ReportFigure *figure)
 {
     Samples *samples = page->samples;
-    if (samples->points->len > 1 || rows->len > MAX_NAMES)
+    const PlotEntry *entry = figure->entry;
+    bool shows_rate = entry->rank == PLOT_MAIN && entry->make == plot_time && g_str_equal(entry->y, WORK_RATE);
+    if (!shows_rate || samples->points->len > 1 || samples->variants->len > MAX_NAMES)
         return;
 
     g_autoptr(GPtrArray) high = g_ptr_array_new();
     g_autoptr(GPtrArray) low = g_ptr_array_new();
-    for (guint i = 0; i < rows->len; i++) {
-        RowId row = g_array_index(rows, RowId, i);
-        double share = last_share(samples, row);
+    for (guint v = 0; v < samples->variants->len; v++) {
+        double share = shows_variant(figure->sheet, v) ? last_share(samples, (RowId){ .variant = v }) : NAN;
         if (!isnan(share))
-            g_ptr_array_add(share >= RECOVERED ? high : low, (gpointer)samples_label(samples, row.variant));
+            g_ptr_array_add(share >= RECOVERED ? high : low, (gpointer)samples_label(samples, v));
     }
     if (!high->len && !low->len)
         return;

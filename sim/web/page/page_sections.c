@@ -2,6 +2,8 @@
 /* The sections of a report, in their order.  The document leaves out those that stay empty. */
 #include "experiment/database/history.h"
 #include "experiment/database/inventory.h"
+#include "report/answer/answer.h"
+#include "report/answer/sentence.h"
 #include "report/judge/expectation.h"
 #include "report/stored/headline.h"
 #include "report/summary/blocks.h"
@@ -80,18 +82,21 @@ static void add_goals(const Page *page)
                      " These runs come from a search, so an expectation fails if any tried setting misses it.");
 }
 
-static void add_results(const Page *page)
+/* `comparison` may be NULL. */
+static void add_results(const Page *page, const Comparison *comparison)
 {
     document_section(page->document, "Results", false);
-    for (FigureSubject subject = SUBJECT_MAIN; subject <= SUBJECT_SUMMARY; subject++)
+    if (comparison)
+        answer_add_sentences(page->document, comparison);
+
+    for (FigureSubject subject = SUBJECT_OWN; subject <= SUBJECT_SUMMARY; subject++)
         page_add_figures(page, subject, document_passage(page->document));
 
     Passage *passage = document_passage(page->document);
-    page_state_other_findings(page, passage);
-    guint covered = page->text->covered;
-    page_add_tables(page);
-    if (introduce_tables(page, passage, covered + 1, "list"))
-        passage_text(passage, covered ? "further results." : "the results.");
+    guint first = next_table(page);
+    summary_add_tables(page->document, page->summary, true);
+    if (introduce_tables(page, passage, first, "list"))
+        passage_text(passage, "the results.");
 
     page_add_figures(page, SUBJECT_RESULTS, document_passage(page->document));
     if (page_figures_fault(page->figures))
@@ -102,13 +107,12 @@ static void add_results(const Page *page)
 /* ---- comparison ---- */
 
 /* `variant` may be ALL_VARIANTS. */
-static void add_differences(const Page *page, guint against, int variant)
+static void add_differences(const Page *page, const Comparison *comparison, int variant)
 {
     const Samples *samples = page->samples;
     Passage *passage = document_passage(page->document);
     guint first = next_table(page);
-    g_autoptr(GHashTable) stated = page_stated_metrics(page);
-    differences_add_tables(page->document, samples, against, variant, stated);
+    differences_add_tables(page->document, comparison, variant);
     if (!introduce_tables(page, passage, first, "compare"))
         return;
 
@@ -126,33 +130,32 @@ static void add_differences(const Page *page, guint against, int variant)
         passage_text(passage, "each variant");
 
     passage_text(passage, " with ");
-    passage_emphasis(passage, samples_label(samples, against));
+    passage_emphasis(passage, samples_label(samples, comparison->baseline.variant));
     passage_text(passage, ", run by run.");
 }
 
-/* Returns a passage below the tables; NULL if there is none.  The runs of a search are no complete sweep. */
-static Passage *add_comparison(const Page *page)
+/* Returns a passage below the tables; NULL if there is none. */
+static Passage *add_comparison(const Page *page, Comparison comparison)
 {
-    if (inventory_is_of_search(page->samples->db))
-        return NULL;
-
     guint first = next_table(page);
     document_section(page->document, "Comparison", false);
-    add_differences(page, 0, ALL_VARIANTS);
-    if (page->samples->variants->len == 3)
-        add_differences(page, 1, 2);
+    add_differences(page, &comparison, ALL_VARIANTS);
+    if (page->samples->variants->len == 3) {
+        comparison.baseline.variant = 1;
+        add_differences(page, &comparison, 2);
+    }
     return next_table(page) > first ? document_passage(page->document) : NULL;
 }
 
 /* This figure shows the deliveries in time for all limits at once. */
 static void cite_latency_cdf(const Page *page, Passage *passage)
 {
-    const SummaryColumn *latency = page_find_column(page->summary, headline_latency(page->samples), NULL);
-    if (!page->text->latency_cdf || !latency || !(latency->marks & 1U << MARK_DELIVERED_ONLY))
+    const SummaryColumn *latency = page_find_column(page->summary, headline_latency(page->samples));
+    if (!*page->latency_cdf || !latency || !(latency->marks & 1U << MARK_DELIVERED_ONLY))
         return;
 
     passage_text(passage, "The distribution of the latency is in ");
-    passage_cite(passage, FLOAT_FIGURE, page->text->latency_cdf, page->text->latency_cdf);
+    passage_cite(passage, FLOAT_FIGURE, *page->latency_cdf, *page->latency_cdf);
     passage_text(passage, ".");
 }
 
@@ -180,15 +183,24 @@ static void add_subject(const Page *page, const char *title, FigureSubject subje
 
 void page_add_sections(const Page *page)
 {
+    g_autoptr(GArray) compared = summary_metrics(page->samples);
+    if (!compared)
+        compared = choice_key_metrics(page->samples);
+
+    /* The runs of a search are no complete sweep. */
+    Comparison comparison = { .samples = page->samples, .metrics = compared };
+    bool compares =
+        !inventory_is_of_search(page->samples->db) && baseline_find(page->samples, NULL, &comparison.baseline, NULL);
+
     page_add_question(page);
     add_setup(page);
-    add_results(page);
+    add_results(page, compares ? &comparison : NULL);
     if (page->replay) {
         document_section(page->document, "Replay", false);
         document_html(page->document, page->replay);
     }
 
-    Passage *below_comparison = add_comparison(page);
+    Passage *below_comparison = compares ? add_comparison(page, comparison) : NULL;
     add_misses(page);
     add_subject(page, "Final states", SUBJECT_STATES);
     add_subject(page, "Latency", SUBJECT_LATENCY);

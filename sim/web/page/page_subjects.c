@@ -21,12 +21,12 @@ static FigureSubject subject_of_series(const Samples *samples, const char *list)
 
 static FigureSubject subject_of(const Samples *samples, const PlotEntry *figure)
 {
+    if (!figure->is_default)
+        return SUBJECT_OWN;
     if (figure->rank != PLOT_FURTHER)
         return figure->rank == PLOT_MAIN ? SUBJECT_MAIN : SUBJECT_AFTER_MAIN;
     if (g_str_equal(figure->name, "summary"))
         return SUBJECT_SUMMARY;
-    if (!figure->is_default)
-        return SUBJECT_RESULTS;
 
     if (figure->make == page_why_figure || figure->make == plot_interruption)
         return SUBJECT_MISSES;
@@ -125,7 +125,7 @@ static void add_figure(const Page *page, const ReportFigure *figure)
     document_figure(page->document, (DocumentFigure){ entry->name, figure->caption, html, is_wide });
 
     if (entry->is_default && entry->make == plot_distribution && g_str_equal(entry->name, "spread"))
-        page->text->latency_cdf = number;
+        *page->latency_cdf = number;
 }
 
 /* Adds consecutive figures (const ReportFigure *) with one topic, and empties the array. */
@@ -137,7 +137,8 @@ static void add_group(const Page *page, GPtrArray *group, Passage *introduction)
     guint first = document_count(page->document, FLOAT_FIGURE) + 1;
     introduce(introduction, group->pdata[0], first, first + group->len - 1);
     for (guint i = 0; i < group->len; i++) {
-        page_describe_figure(page, introduction, group->pdata[i]);
+        page_state_recovery(page, introduction, group->pdata[i]);
+        page_state_extremes(introduction, group->pdata[i]);
         add_figure(page, group->pdata[i]);
     }
     g_ptr_array_set_size(group, 0);

@@ -163,29 +163,20 @@ def late_failure():
     title = re.search("<h1>(.*?)</h1>", made.html)[1]
     check("tree" in title and "mesh" in title, "a study without a title is named after its variants", title)
 
-    paragraphs = re.findall("<p>(?:Figure.*?\\. )?(.*?)</p>", made.sections["results"])
-    equal([bool(re.search("failure|from 2", words)) for words in paragraphs[:2]], [False, True],
-          "no period is named where nothing fails")
-
     notes = re.findall(r'<p class="note">(\w.*?)</p>', made.sections["comparison"])
     check(notes and len(notes) == len(set(notes)), "a section has each unmarked note once", notes)
 
 
 def source_down():
     run(write("s.ini", (MULTICAST + "[failure f];kind = crash;nodes = 0;at = 2 s;").replace(";", "\n")), "-j", 1)
-    opening = re.search(r"\n(Figure\s2 .*)", report("md"))[1]
-    check("source down" in one_line(opening), "the text says why there is no delivery ratio", opening)
+    first = markdown_tables(report("md"))[0]
+    check("source down" in first.rows[0], "the table says why there is no delivery ratio", first)
 
 
 def senders():
     made = Report(SENDERS)
     made.check_formats()
     check("comparison" not in made.sections and "latency" not in made.sections, "empty sections are left out")
-
-    time = made.rows("results")[1][4]
-    unit = re.search(r"\((\w+)\)", markdown_tables(made.markdown)[0].headings[4])[1]
-    check("66.7 % for direct and 100.0 % for queued" in html_text(made.sections["results"]), "senders stay apart")
-    check(f"{time} {unit} " in html_text(made.sections["results"]), "a sentence has the unit of the heading")
 
     captions = [html_text(caption) for caption in re.findall("<figcaption[^>]*><b>Figure.*?</b>(.*)", made.html)]
     check(captions and all(f": {caption} </div>" in markdown_text(made.markdown) for caption in captions),

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The results of a report open with the main figure.  Sentences have the cells that their figure shows."""
+"""The order of the figures in a report, and the sentences on what no table shows."""
 import re
 import shutil
 import sys
 from pathlib import Path
 
 from by_hand import scenario
-from document_reader import markdown_tables, markdown_text
-from lab import check, end, equal, run, text, write
+from document_reader import markdown_text
+from lab import banyan, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
@@ -28,7 +28,6 @@ class Report:
         run(scenario(lines) if lines else "s.ini", "-j", 1)
         self.markdown = self.read("md")
         self.figures = re.findall(r"\]\(plots/(.*)\.svg\)", self.markdown)
-        self.tables = markdown_tables(self.markdown)
 
     def read(self, form):
         return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
@@ -37,41 +36,12 @@ class Report:
         """Returns the text between a figure and the preceding heading or caption."""
         return markdown_text(re.split(r"\n## .*|</div>", self.markdown.partition(f"](plots/{figure}.svg)")[0])[-1])
 
-    def caption(self, figure):
-        return markdown_text(self.markdown.partition(f"](plots/{figure}.svg)")[2].partition("</div>")[0])
-
-    def column(self, *words):
-        """Returns the cells below the first heading with these words, by the first two cells of their row."""
-        for table in self.tables:
-            for c, heading in enumerate(table.headings):
-                if all(word in heading for word in words):
-                    return {(row[0], row[1]): row[c] for row in table.rows}
-        return {}
-
-
-def stated(words):
-    """Returns each value with its mark, and the name that follows it."""
-    found = re.findall(r"(>?\d[\d.,]*)(?: (?:%|m?s))?(\*?)(?: [a-z]+){0,5}? for (\w+)", words)
-    return [(number + mark, name) for number, mark, name in found]
-
 
 def sweep():
     made = Report(BASE + TREE + MESH + CRASHES)
     equal(made.figures[0], "summary", "a sweep opens with the summary")
 
-    ratio, latency, cost = made.column("ratio"), made.column("99th"), made.column("messages")
-    wanted = [("100.0", "both")] + [(column[point, name], name)
-                                    for point, columns in (("0 %", (latency, cost)), ("40 %", (ratio, latency, cost)))
-                                    for column in columns for name in ("tree", "mesh")]
-    opening = made.above("summary")
-    equal(stated(opening), wanted, "the sentences have both ends of each curve")
-
-    reason = markdown_text(re.search(r"^\\\* (.*)", made.markdown, re.M)[1])
-    check("*" in latency["40 %", "tree"] and reason in opening, "a marked value comes with its note", opening)
-
-    point = re.search(r": (\d+ %)", made.caption("spread"))[1]
-    medians = [(made.column("median")[point, name], name) for name in ("tree", "mesh")]
-    equal(stated(made.above("spread")), medians, f"the medians belong to the point of their figure: {point}")
+    check(not re.search(r"\d\.\d", made.above("summary")), "no sentence recites a table", made.above("summary"))
 
     prose = re.sub(r"\]\(plots/.*", "", made.markdown.partition("## Appendix")[0])
     check(not re.search(r'"spread"|\.(svg|csv)', prose), "the text names no file", prose)
@@ -82,17 +52,8 @@ def failure():
     equal((made.figures[0], len(set(made.figures))), ("interruption", len(made.figures)),
           "a crash opens with the strips, once")
 
-    for word, figure in ("ratio", "time"), ("at the end", "time"), ("interruption", "interruption"):
-        cells = [(cell, name) for (name, _), cell in made.column(word).items()]
-        check(len(cells) == 2 and set(cells) <= set(stated(made.above(figure))), f"the text has {word}", cells)
-
     first = re.search(r"\\subsection\{Results.*?\\begin\{(figure\*?|table\*?)\}", made.read("tex"), re.S)[1]
     equal(first, "figure*", "it spans both columns of a paper")
-
-    early = Report(BASE + TREE + MID_STREAM.replace("at = 2.05 s", "at = 2.001 s"))
-    before, = set(early.column("before").values())    # no repair helps this publication
-    check(float(before) < 100 and (before, "both") in stated(early.above("time")),
-          "the text has the misses of a publication that the crash met on its way", before)
 
     slow = MID_STREAM + "[failure s] kind = slow; nodes = 2; at = 2.05 s; delay = 1 s"
     equal(Report(BASE + TREE + slow).figures[:3], ["interruption", "time", "latency-over-time"],
@@ -104,8 +65,7 @@ def failure():
                  "publications = 240; interval = 250 ms; [failure f] kind = crash; nodes = 1; at = 10 s")
     check(re.search(r"48\.3 %.* 3\.\d+ s", dip.above("interruption")), "a dip has its depth and its length",
           dip.above("interruption"))
-    check(re.search(r"from 10 s on is 96.*minimum of 51\.7 %", dip.above("time"), re.S),
-          "and the mean beside it names its period", dip.above("time"))
+    check("51.7 %" in dip.above("time"), "and so has the curve of the delivery ratio", dip.above("time"))
 
 
 def one_row():
@@ -124,46 +84,21 @@ def repeated_panel():
           "a figure of `plot` that repeats a panel is left out, and the summary has its label", made.figures)
 
 
-def constant_table():
-    """The source is the center of the star, so it reaches each node that stays up."""
-    made = Report(BASE + "[network] latency = 300 ms; [overlay] kind = star; [workload w] publications = 20; "
-                  "interval = 200 ms; [failure c] kind = churn; downtime = 1 s; "
-                  "[sweep] failure.c.session = exponential(5 s), exponential(10 s)")
-    results = markdown_text(made.markdown.partition("## Results")[2].partition("## Comparison")[0])
-    check(not made.column("stayed up") and re.search(r'stayed up" is 100.0 % at all points', results),
-          "a further table of one number becomes a sentence", results)
+def own_figures():
+    """The main figure of a failure in mid-stream would otherwise lead."""
+    made = Report(BASE + TREE + MID_STREAM + "[plot mine] y = hops_mean; [plot also] x = cdf(latency)")
+    equal(made.figures[:3], ["mine", "also", "interruption"], "the figures of the scenario come first")
+    check(re.search(r'<figcaption[^>]*><b>Figure.1\b[^<]*</b>[^<]*hops', made.read("html")), "also in HTML")
 
-    first = made.read("tex").partition(r"\label{tab:s-1}")[2].partition(r"\end{table")[0]
-    check(r"\label{tab:s-further}" in first, "the first table has its label", first)
-
-
-def many_variants():
-    made = Report(BASE + "".join(f"[variant d{d}] overlay.kind = random-regular; overlay.degree = {d}; "
-                                 for d in range(3, 11)))
-    cost = {name: cell for (name, _), cell in made.column("messages").items()}
-    equal(stated(made.above("summary"))[-2:], [(cost["d3"], "d3"), (cost["d10"], "d10")],
-          "of eight variants, the text has the extremes")
+    done = banyan("plot", "out")
+    equal(re.findall(r"^(\S+)\.svg", done.stderr, re.M)[:3], made.figures[:3], "and in the list of `plot`")
 
 
 def flat_curves():
-    """A wider tree has fewer levels, but its nodes need longer to send their copies."""
-    made = Report("[scenario] defaults = 3; replications = 2; [network] latency = 10 ms; upload = 1 Mbit/s; "
-                  "[overlay] kind = kary-tree; nodes = 40; [workload w] publications = 1; "
-                  "[sweep] overlay.arity = 1, 3, 39")
-    results = made.markdown.partition("## Results")[2].partition("## Method")[0]
-    sentences = markdown_text(re.sub(r"<div.*?</div>|\n\|[^\n]*", "", results, flags=re.S))
-    equal((sentences.count("100.0 %"), sentences.count(" 1.00 ")), (1, 1),
-          "a metric that is equal in all rows is stated once, though it is compared too")
-    check(r"\label{tab:s-compare-delivery-ratio}" in made.read("tex"), "the label of its comparison remains")
-
-    latency = list(made.column("99th").values())
-    check(all(f" {cell} " in made.above("summary") for cell in latency), "the minimum is stated too", latency)
-
-
-def short_curves():
-    made = Report(BASE + TREE + MESH + "[sweep] network.loss = 0 %, 10 %, 100 %")
-    ends = [(made.column("99th")["10 %", name], name) for name in ("tree", "mesh")]
-    check(set(ends) <= set(stated(made.above("summary"))), "a latency ends at the last point with a delivery", ends)
+    made = Report("[scenario] defaults = 3; replications = 2; [overlay] kind = kary-tree; nodes = 40; "
+                  "[sweep] overlay.arity = 1, 3")
+    check(r"\label{tab:s-compare-delivery-ratio}" in made.read("tex"),
+          "a metric that is equal in all rows keeps the label of its comparison")
 
 
 def recovery():
@@ -190,7 +125,6 @@ def opening_comment():
         equal(markdown_text(markdown.split("\n\n")[1]), wanted, "the report begins with the user's question")
 
 
-for test in (sweep, failure, one_row, repeated_panel, constant_table, many_variants, flat_curves, short_curves,
-             recovery, opening_comment):
+for test in sweep, failure, one_row, repeated_panel, own_figures, flat_curves, recovery, opening_comment:
     test()
 end()
