@@ -10,13 +10,17 @@
 #define FLOOD "[overlay]\nkind = random-regular\ndegree = 6\nnodes = 40\n[protocol]\nkind = flood\n"
 #define STREAM(drain) \
     "[scenario]\ndrain = " drain "\n[workload w]\nkind = publish\nsize = 2 kB\npublications = 6\ninterval = 100 ms\n"
+/* So many events that a time bucket has several for one receiver. */
+#define BUSY_FLOOD \
+    "[scenario]\ndrain = 1 s\n[overlay]\nkind = random-regular\ndegree = 20\nnodes = 100\n[protocol]\nkind = flood\n" \
+    "[workload w]\nkind = publish\npublications = 8\ninterval = 1 ms\n"
 #define SPLIT(name, at, until) "[failure " name "]\nkind = partition\nfraction = 40 %\nat = " at "\nuntil = " until "\n"
 
 static const struct {
     const char *name, *text;
 } cases[] = {
-    { "partition", NETWORK("") FLOOD STREAM("1 s") SPLIT("f", "0 s", "1 h") },
-    { "cut-links", NETWORK("") FLOOD STREAM("1 s") "[failure f]\nkind = link-cut\nfraction = 75 %\n" },
+    { "partition", NETWORK("") BUSY_FLOOD SPLIT("f", "0 s", "1 h") },
+    { "cut-links", NETWORK("") BUSY_FLOOD "[failure f]\nkind = link-cut\nfraction = 90 %\n" },
     { "overlapping-partitions",
       SLOW_UPLINKS FLOOD STREAM("3 s") SPLIT("f", "0.1 s", "2 s") SPLIT("g", "0.3 s", "1 s") },
     { "drops-after-the-end", SLOW_UPLINKS FLOOD STREAM("10 ms") SPLIT("f", "0.3 s", "0.8 s") },
