@@ -145,8 +145,9 @@ def growing_times() -> None:
             ("a slight rise", 0, (*calls, "network: latency = 400 ms", "rpc-client k: arrivals = 9.9 ms")),
             ("an outage of the sender", 0, (*OVERLOAD, "producer p: arrivals = 20 ms",
                                             failure("process-crash", "a", 4, 6))),
-            ("the crash of a consumer after half of the run", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 5))),
-            ("and after four fifths", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 16), "scenario: duration = 20 s")),
+            ("the crash of a consumer halfway", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 5))),
+            ("and after four fifths", 1, (*TWO_CONSUMERS, failure("process-crash", "spare", 16),
+                                          "scenario: duration = 20 s")),
             ("a consumer that returns", 0, (*TWO_CONSUMERS, failure("process-crash", "spare", 5, 6))),
             ("calls", 1, calls),
             ("calls with a deadline", 0, (*calls, "rpc-client k: deadline = 1 s"))):

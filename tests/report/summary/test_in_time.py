@@ -117,8 +117,8 @@ def no_deliveries() -> None:
     equal(lines()[1], "source source down - - - not comparable", "a dead source has the words of the delivery ratio")
     equal(exported()["rows"][1]["shares"], [None] * 4, "and no shares")
 
-    study(CRASH + "[variant relay]; [variant source] failure.g.kind = crash; failure.g.nodes = 0; failure.g.at = 6.5 s; "
-          "failure.f.nodes = 4")
+    study(CRASH + "[variant relay]; [variant source] failure.g.kind = crash; failure.g.nodes = 0; "
+          "failure.g.at = 6.5 s; failure.f.nodes = 4")
     equal(verdicts(), ["not_comparable"], "a ratio that leaves out publications does not win")
 
     study(CRASH + "[failure f] nodes = 1; [variant a]; [variant b] network.latency = 20 ms")
@@ -167,7 +167,8 @@ def leads() -> None:
 def columns_take_part() -> None:
     """Both medians are at least 50 ms, so only the columns of a third variant show that the chain starts first."""
     study("[overlay] nodes = 10; [variant chain]; [variant star] overlay.kind = star; network.latency = 50 ms; "
-          "[variant fast] overlay.kind = star; [failure f] kind = crash; nodes = 9; at = 0 s; [network] latency = 20 ms")
+          "[variant fast] overlay.kind = star; [failure f] kind = crash; nodes = 9; at = 0 s; "
+          "[network] latency = 20 ms")
     equal(verdicts()[0], "worse_then_better", "a lead before the first test counts")
 
     study("[overlay] nodes = 4; [failure f] kind = pause; nodes = 3; at = 4.5 s; until = 5.5 s; [variant chain]; "

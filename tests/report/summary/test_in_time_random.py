@@ -68,8 +68,8 @@ def paths_agree() -> None:
 
 
 def chance_winners(seed: int, runs: int, sweep: str) -> set[tuple[str, bool]]:
-    """Returns the tables that name a winner, and whether it has no "probably".  The name of a failure selects its random
-    stream, so the two trees lose different nodes."""
+    """Returns the tables that name a winner, and whether it has no "probably".  The name of a failure selects its
+    random stream, so the two trees lose different nodes."""
     variants = "".join(f"[variant {name}] failure.{name}.kind = crash; failure.{name}.fraction = 20 %; "
                        f"failure.{name}.at = 0.5 s; " for name in ("variant-a", "variant-b"))
     run(scenario(MESH + variants + "[protocol] kind = tree; [workload w] publications = 3; [record] series = no; "
@@ -85,7 +85,7 @@ def chance_winners(seed: int, runs: int, sweep: str) -> set[tuple[str, bool]]:
 
 
 def false_winners(runs: int, sweep: str = "") -> None:
-    """The levels of the tests in time add up to 7.5 %.  At that rate, chance exceeds a bound in under 1 % of the tries."""
+    """The levels of the tests in time add up to 7.5 %.  Then chance exceeds a bound in under 1 % of the tries."""
     tables, plain_bound, bound = (1000, 100, 150) if SLOW else (20, 5, 7)
     counts = Counter(table for seed in range(1, tables + 1) for table in chance_winners(seed, runs, sweep))
     check(all(count <= (plain_bound if is_plain else bound) for (_, is_plain), count in counts.items()),

@@ -103,7 +103,8 @@ def a_shorter_stream_gains_nothing():
 
     status = "[scenario] replications = 5 [group g] members = 1 " \
              "[workload status] kind = publish; group = g; publications = 12 "
-    for keys, wanted in ("publications = 7", "not comparable"), ("interval = 600 ms", "not comparable"), ("size = 1 B", "b"):
+    for keys, wanted in (("publications = 7", "not comparable"), ("interval = 600 ms", "not comparable"),
+                         ("size = 1 B", "b")):
         document(RELAY + "; nodes = 2 [overlay] nodes = 6 " + status +
                  f"[variant a] label = a [variant b] failure.f.nodes = 4; workload.w.{keys}")
         equal(verdicts()[0], [wanted], f"a second workload does not hide the end of the damaged one: {keys}")
