@@ -86,7 +86,7 @@ says "$publish;chunk = 4" "mean 'packets'"
 says "$publish;subscribers = g;[group g];members = 3" "mean 'group'"
 says "$publish;group = 20 %" '[group NAME] with members = 20 %'
 says "$publish;deadline = 1 s" "mean '[scenario] deadline'"
-says "$publish;rate = 10 msg/s;duration = 10 s" "write 'rate = 10.*/s'"
+says "$publish;rate = 10 msg/s;duration = 10 s" "write 'rate = 10 /s'"
 says "$publish;frequency = 4 msg/s" "mean 'interval'" "mean 'interval = 250 ms'"
 says "$publish;frame_size = 1 kB" "mean 'size'"
 says '[workload];kind = publish;size = 3' '[workload NAME]' 'unit missing'
