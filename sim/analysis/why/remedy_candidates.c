@@ -11,6 +11,8 @@
 
 enum { LIMITS_MOST = 8 };
 
+static const Edit over_connections = { .section = "protocol", .key = "over", .value = "connection" };
+
 static void candidate_add(GArray *candidates, const char *verb, KeyFactKind fact, Edit edit, const char *effect)
 {
     edit.value = g_intern_string(edit.value);
@@ -210,11 +212,22 @@ static void add_connections(GArray *candidates, const Scenario *scenario, const 
         return;
 
     const char *effect = "lost data is sent again";
-    if (is_realistic)
-        effect = "lost data is sent again, as in the real system";
-    else if (scenario->failures->len && part_has_trait(scenario, &scenario->protocol, TRAIT_OWN_LINKS))
+    if (scenario->failures->len && part_has_trait(scenario, &scenario->protocol, TRAIT_OWN_LINKS))
         effect = "lost data is sent again, and a broken connection reveals a crash before the timeout";
-    candidate_add(candidates, NULL, 0, (Edit){ .section = "protocol", .key = "over", .value = "connection" }, effect);
+    candidate_add(candidates, NULL, 0, over_connections, effect);
+}
+
+bool remedy_real_timeout(const Scenario *scenario, const Edit *edit, RemedyCandidate *timeout)
+{
+    SimTime real = timers_connection_timeout(scenario);
+    if (real == scenario->network.connection_timeout || !edits_have_same_key(edit, &over_connections) ||
+        !g_str_equal(edit->value, over_connections.value))
+        return false;
+
+    g_autofree char *value = format_duration(real);
+    *timeout = (RemedyCandidate){ .edit = { "network", NULL, "connection-timeout", g_intern_string(value), false },
+                                  .effect = "a silent connection breaks about as soon as in the real system" };
+    return true;
 }
 
 static bool waits_for_timers(const MissColumn *column)
