@@ -103,6 +103,7 @@ KEY_CONTRASTS(zmq_params,
     { "rcvbuf", "receive buffer {rcvbuf}", NULL },
     { "relaxed", "may send the next request without a reply", "relaxed = yes" },
     { "relaxed", "needs a reply before the next request", NULL },
+    { "reconnect-ivl", "reconnects after {reconnect-ivl*1..2} (random)", "reconnect-ivl != 0" },
     { "heartbeat", "no heartbeats", "heartbeat is not set" },
     { "heartbeat", "heartbeat interval/timeout {heartbeat}", NULL })
 

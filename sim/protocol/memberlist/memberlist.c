@@ -55,7 +55,7 @@ static const Param params[] = {
       "forgotten",
       NULL },
     { "push-pull-interval", PARAM_DURATION, FIELD(push_pull_interval), "30 s", 0, DAY,
-      "time between two exchanges of the member list over TCP; longer with more than 32 members; 0 s: none", NULL },
+      "time between two exchanges of the member list over TCP (longer with more than 32 members); 0 s: none", NULL },
     { "tcp-timeout", PARAM_DURATION, FIELD(tcp_timeout), "10 s", 1e6, DAY, "timeout of a push/pull exchange over TCP",
       NULL },
     { "rejoin-interval", PARAM_DURATION, FIELD(rejoin_interval), "off", 0, DAY,
