@@ -537,14 +537,8 @@ static GPtrArray *failures_of_variant(const Description *setup, guint place, GHa
     if (!g_hash_table_size(differing))
         return texts;
 
-    g_autoptr(GArray) variant = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_array_append_val(variant, description_row(setup, place)->variant);
-    for (guint i = place; i < setup->rows->len; i += setup->variants)
-        g_array_append_val(points, description_row(setup, i)->point);
-
     g_autoptr(GPtrArray) sections = g_ptr_array_new();
-    g_auto(Description) own = description_new(setup->samples, variant, points);
+    g_auto(Description) own = description_of_variant(setup, place);
     bool has_failures = false;
     for (guint i = 0; i < own.sections->len; i++) {
         Section *section = own.sections->pdata[i];

@@ -4,7 +4,7 @@
 
 #include "registry.h"
 #include "report/stored/row_facts.h"
-#include "report/setup/setup_private.h"
+#include "report/setup/sentences.h"
 
 void setup_tell_stored_phrases(Description *setup)
 {
@@ -16,7 +16,7 @@ void setup_tell_stored_phrases(Description *setup)
             g_autofree char *title =
                 dot ? g_strdup_printf("%s %.*s", phrase->section, (int)(dot - phrase->keys), phrase->keys)
                     : g_strdup(phrase->section);
-            if (!*phrase->contrast)
+            if (!*phrase->contrast || contrast_is_written(description_settings(setup, v), phrase))
                 description_tell(setup, title, dot ? dot + 1 : phrase->keys);
         }
     }
@@ -205,10 +205,16 @@ static void add_written_count(Description *setup, const char *section, const Var
 static void add_packets(Description *setup, const char *section)
 {
     const char *packets = description_shared(setup, section, "packets");
-    if (!packets || g_str_equal(packets, "1") || description_values(setup, section, "packet-groups").text)
+    KeyValues parts = description_values(setup, section, "packet-groups");
+    if (!packets || g_str_equal(packets, "1") || parts.varies)
         return;
 
-    phrase_shared(setup, "; each is split into ", section, "packets");
+    g_string_append(setup->text, "; each is split into ");
+    if (parts.text && !g_str_equal(parts.text, "1")) {
+        phrase_shared(setup, "", section, "packet-groups");
+        g_string_append(setup->text, " parts of ");
+    }
+    phrase_shared(setup, "", section, "packets");
     g_string_append(setup->text, " packets");
     phrase_shared(setup, ", of which a receiver needs any ", section, "needed");
 }
@@ -249,6 +255,16 @@ bool setup_has_constant_interval(const Description *setup)
            parse_duration(interval, &(SimTime){ 0 }, NULL);
 }
 
+static void add_sessions(Description *setup, const Section *section, const char *only)
+{
+    static const char *const words[][2] = { { "join", ", members join at " },
+                                            { "session", ", a member leaves after " },
+                                            { "downtime", ", it returns after " } };
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
+        if (!only || (i == 0) == g_str_equal(only, "join")) /* "it returns" needs the words before it */
+            (void)phrase_known(setup, words[i][1], section->title, words[i][0]);
+}
+
 static void add_membership(Description *setup, const Section *section)
 {
     gsize start = setup->text->len;
@@ -256,9 +272,7 @@ static void add_membership(Description *setup, const Section *section)
     phrase_value(setup, "; ", section->title);
 
     gsize without_keys = setup->text->len;
-    (void)phrase_known(setup, ", members join at ", section->title, "join");
-    (void)phrase_known(setup, ", a member leaves after ", section->title, "session");
-    (void)phrase_known(setup, ", it returns after ", section->title, "downtime");
+    add_sessions(setup, section, NULL);
     phrase_section_end(setup, section, start, without_keys);
 }
 
@@ -292,3 +306,100 @@ void setup_add_planned_workloads(Description *setup)
     }
     setup_add_pace(setup);
 }
+
+/* ---- the keys of a variant ---- */
+
+static void add_workload_name(Description *setup, const Section *section)
+{
+    if (only_workload(setup))
+        return;
+
+    phrase_value(setup, "\"", section->name);
+    g_string_append(setup->text, "\": ");
+}
+
+static void count_clause(Description *setup, const Section *section, const char *key)
+{
+    const Variant *kind = publishing_kind(setup, section);
+    if (!kind)
+        return;
+
+    g_string_append(setup->text, "; ");
+    add_workload_name(setup, section);
+    g_string_truncate(setup->text, setup->text->len - 1); /* the count begins with a blank */
+    add_written_count(setup, section->title, kind);
+}
+
+const SectionWording count_wording = { "workload", NULL, (const Clause[]){ { "publications", count_clause }, { 0 } } };
+
+static bool add_workload_subject(Description *setup, const Section *section)
+{
+    add_workload_name(setup, section);
+    g_string_append(setup->text, "publications");
+    return publishing_kind(setup, section) != NULL;
+}
+
+static void size_clause(Description *setup, const Section *section, const char *key)
+{
+    add_size(setup, section->title, publishing_kind(setup, section));
+}
+
+static void source_clause(Description *setup, const Section *section, const char *key)
+{
+    add_sources(setup, section->title);
+}
+
+static void group_clause(Description *setup, const Section *section, const char *key)
+{
+    add_group(setup, section->title);
+}
+
+static void pace_clause(Description *setup, const Section *section, const char *key)
+{
+    add_pace(setup, section->title, publishing_kind(setup, section));
+}
+
+static void span_clause(Description *setup, const Section *section, const char *key)
+{
+    add_span(setup, section->title);
+}
+
+static void packets_clause(Description *setup, const Section *section, const char *key)
+{
+    add_packets(setup, section->title);
+}
+
+const SectionWording workload_wording = { "workload", add_workload_subject,
+                                          (const Clause[]){ { "size", size_clause },
+                                                            { "source", source_clause },
+                                                            { "group", group_clause },
+                                                            { "interval rate burst burst-every", pace_clause },
+                                                            { "start duration", span_clause },
+                                                            { "packets needed packet-groups", packets_clause },
+                                                            { 0 } } };
+
+/* The set-up counts the members of a group where it describes the workload. */
+static bool add_audience_subject(Description *setup, const Section *group)
+{
+    const Section *workload = only_workload(setup);
+    return workload && g_strcmp0(description_shared(setup, workload->title, "group"), group->name) == 0 &&
+           add_workload_subject(setup, workload);
+}
+
+static void audience_clause(Description *setup, const Section *group, const char *key)
+{
+    add_group(setup, only_workload(setup)->title);
+}
+
+const SectionWording audience_wording = { "group", add_audience_subject,
+                                          (const Clause[]){ { "members", audience_clause }, { 0 } } };
+
+static bool add_group_subject(Description *setup, const Section *section)
+{
+    phrase_value(setup, "", section->title);
+    return true;
+}
+
+const SectionWording group_wording = { "group", add_group_subject,
+                                       (const Clause[]){
+                                           { "join", add_sessions }, { "session downtime", add_sessions }, { 0 } } };

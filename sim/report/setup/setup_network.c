@@ -4,7 +4,7 @@
 
 #include "registry.h"
 #include "report/answer/answer.h"
-#include "report/setup/setup_private.h"
+#include "report/setup/sentences.h"
 
 /* True if a row has one of these keys, separated by blanks, in a section of this type. */
 static bool any_is_set(const Description *setup, const char *type, const char *keys)
@@ -46,7 +46,7 @@ static void add_property(Description *setup, const char *name, const char *key, 
         g_string_append(setup->text, scope);
 }
 
-static void add_latency(Description *setup)
+static void add_latency(Description *setup, const Section *section, const char *key)
 {
     const char *text = description_shared(setup, "network", "latency");
     g_autofree char *inner = NULL;
@@ -57,21 +57,38 @@ static void add_latency(Description *setup)
         is_drawn |= g_str_equal(form->name, function);
 
     add_property(setup, "latency", "latency", is_drawn ? " per link" : "");
-    add_property(setup, "extra latency", "access", " at each end");
-    add_property(setup, "jitter", "jitter", " per message");
 }
 
-static void add_bandwidth(Description *setup)
+static void add_rate_limit(Description *setup, const Section *section, const char *key)
 {
     bool shapes_sources = g_strcmp0(description_shared(setup, "network", "shaped"), "sources") == 0;
     if (shapes_sources)
         description_tell(setup, "network", "shaped");
 
-    add_property(setup, "upload", "upload", " per node");
-    add_property(setup, "download", "download", " per node");
-    add_property(setup, "link bandwidth", "link-bandwidth", "");
     add_property(setup, "rate limit", "rate", shapes_sources ? " per source" : " per node");
-    add_property(setup, "bandwidth by the classes in", "classes", "");
+}
+
+static void add_plain_property(Description *setup, const Section *section, const char *key)
+{
+    static const struct {
+        const char *key, *name, *scope;
+    } properties[] = {
+        { "access", "extra latency", " at each end" }, { "jitter", "jitter", " per message" },
+        { "upload", "upload", " per node" },           { "download", "download", " per node" },
+        { "link-bandwidth", "link bandwidth", "" },    { "classes", "bandwidth by the classes in", "" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(properties); i++)
+        if (g_str_equal(properties[i].key, key))
+            add_property(setup, properties[i].name, key, properties[i].scope);
+}
+
+static void add_bandwidth(Description *setup)
+{
+    add_plain_property(setup, NULL, "upload");
+    add_plain_property(setup, NULL, "download");
+    add_plain_property(setup, NULL, "link-bandwidth");
+    add_rate_limit(setup, NULL, "rate");
+    add_plain_property(setup, NULL, "classes");
 
     bool is_limited =
         any_is_set(setup, "network", "upload download link-bandwidth rate classes site-upload site-download") ||
@@ -91,7 +108,7 @@ static bool loses_packets(const Description *setup)
     return over && !g_str_equal(over, "datagram");
 }
 
-static void add_loss(Description *setup)
+static void add_loss(Description *setup, const Section *section, const char *key)
 {
     if (!any_is_set(setup, "network", "loss")) {
         if (is_simulated(setup))
@@ -112,7 +129,7 @@ static void add_loss(Description *setup)
     description_tell(setup, "network", "loss");
 }
 
-static void add_sites(Description *setup)
+static void add_sites(Description *setup, const Section *section, const char *key)
 {
     const char *sites = description_shared(setup, "network", "sites");
     if (!sites)
@@ -128,12 +145,15 @@ static void add_sites(Description *setup)
     phrase_shared(setup, ", site downlink ", "network", "site-download");
 }
 
-static void add_node_set(Description *setup, const Section *section)
+static bool add_node_set_subject(Description *setup, const Section *section)
 {
-    phrase_new_line(setup);
-    phrase_value(setup, "; node set \"", section->name);
+    phrase_value(setup, "node set \"", section->name);
     g_string_append_c(setup->text, '"');
+    return true;
+}
 
+static void add_members(Description *setup, const Section *section, const char *key)
+{
     const char *members = description_shared(setup, section->title, "members");
     if (members && (g_str_has_suffix(members, "%") || parse_number(members, &(double){ 0 }, NULL))) {
         phrase_distribution(setup, ": ", members);
@@ -146,31 +166,75 @@ static void add_node_set(Description *setup, const Section *section)
 
     if (members)
         description_tell(setup, section->title, "members");
+}
+
+static void add_node_set(Description *setup, const Section *section)
+{
+    phrase_new_line(setup);
+    g_string_append(setup->text, "; ");
+    (void)add_node_set_subject(setup, section);
+    add_members(setup, section, "members");
     phrase_other_keys(setup, section);
 }
+
+static bool add_link_subject(Description *setup, const Section *section)
+{
+    phrase_value(setup, "the link ", section->name);
+    g_string_append(setup->text, " differs");
+    return true;
+}
+
+static void add_link_property(Description *setup, const Section *section, const char *key)
+{
+    g_autofree char *words = g_strconcat(", ", key, " ", NULL);
+    phrase_key(setup, words, section->title, key);
+}
+
+static const Clause link_clauses[] = {
+    { "latency", add_link_property }, { "bandwidth", add_link_property }, { "loss", add_link_property }, { 0 }
+};
 
 static void add_link(Description *setup, const Section *section)
 {
     phrase_new_line(setup);
-    phrase_value(setup, "; the link ", section->name);
-    g_string_append(setup->text, " differs");
+    g_string_append(setup->text, "; ");
+    (void)add_link_subject(setup, section);
 
     gsize without_keys = setup->text->len;
-    phrase_key(setup, ", latency ", section->title, "latency");
-    phrase_key(setup, ", bandwidth ", section->title, "bandwidth");
-    phrase_key(setup, ", loss ", section->title, "loss");
+    for (const Clause *clause = link_clauses; clause->keys; clause++)
+        clause->add(setup, section, clause->keys);
     phrase_section_end(setup, section, without_keys, without_keys);
 }
 
 void setup_add_network(Description *setup, const char *stored)
 {
-    add_latency(setup);
+    add_latency(setup, NULL, "latency");
+    add_plain_property(setup, NULL, "access");
+    add_plain_property(setup, NULL, "jitter");
     add_bandwidth(setup);
-    add_loss(setup);
-    add_sites(setup);
+    add_loss(setup, NULL, "loss");
+    add_sites(setup, NULL, "sites");
     g_string_append(setup->text, stored);
 
     phrase_sections(setup, "network", "networks", phrase_other_keys);
     phrase_sections(setup, "nodes", "node sets", add_node_set);
     phrase_sections(setup, "link", "special links", add_link);
 }
+
+const SectionWording network_wording = { "network", NULL,
+                                         (const Clause[]){ { "latency", add_latency },
+                                                           { "access", add_plain_property },
+                                                           { "jitter", add_plain_property },
+                                                           { "upload", add_plain_property },
+                                                           { "download", add_plain_property },
+                                                           { "link-bandwidth", add_plain_property },
+                                                           { "rate shaped", add_rate_limit },
+                                                           { "classes", add_plain_property },
+                                                           { "loss", add_loss },
+                                                           { "sites site-upload site-download", add_sites },
+                                                           { 0 } } };
+
+const SectionWording node_set_wording = { "nodes", add_node_set_subject,
+                                          (const Clause[]){ { "members", add_members }, { 0 } } };
+
+const SectionWording link_wording = { "link", add_link_subject, link_clauses };

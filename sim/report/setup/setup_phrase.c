@@ -34,6 +34,16 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     return setup;
 }
 
+Description description_of_variant(const Description *setup, guint place)
+{
+    g_autoptr(GArray) variant = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_val(variant, description_row(setup, place)->variant);
+    for (guint i = place; i < setup->rows->len; i += setup->variants)
+        g_array_append_val(points, description_row(setup, i)->point);
+    return description_new(setup->samples, variant, points);
+}
+
 void description_clear(Description *setup)
 {
     g_array_unref(setup->rows);
@@ -250,6 +260,12 @@ void description_tell(Description *setup, const char *section, const char *keys)
         g_hash_table_add(setup->told, g_strconcat(section, "\n", *name, NULL));
 }
 
+bool description_has_told(const Description *setup, const char *section, const char *key)
+{
+    g_autofree char *id = g_strconcat(section, "\n", key, NULL);
+    return g_hash_table_contains(setup->told, id);
+}
+
 /* Returns the settings of the first row that has a key, which must exist. */
 static const Ini *settings_with(const Description *setup, const char *section, const char *key)
 {
@@ -298,8 +314,7 @@ void phrase_other_keys(Description *setup, const Section *section)
 {
     for (guint i = 0; section && i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        g_autofree char *id = g_strconcat(section->title, "\n", entry->key, NULL);
-        if (entry->layer != LAYER_SUPPLIED && !g_hash_table_contains(setup->told, id))
+        if (entry->layer != LAYER_SUPPLIED && !description_has_told(setup, section->title, entry->key))
             phrase_setting(setup, section->title, entry->key);
     }
 }

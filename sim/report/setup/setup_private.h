@@ -53,6 +53,10 @@ typedef struct {
 
 /* For `variants` and `points`, see setup_caption(). */
 Description description_new(const Samples *samples, const GArray *variants, const GArray *points);
+
+/* Describes only the variant of row number `place`, at the same sweep points. */
+Description description_of_variant(const Description *setup, guint place);
+
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
 
@@ -133,6 +137,7 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
 
 /* Records that the text covers these keys, separated by blanks.  phrase_known() and phrase_key() do so themselves. */
 void description_tell(Description *setup, const char *section, const char *keys);
+bool description_has_told(const Description *setup, const char *section, const char *key);
 
 /* Appends a phrase for each other written key of a section, unless it has its default or no effect. */
 void phrase_other_keys(Description *setup, const Section *section);
@@ -183,6 +188,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)
 
 /* Returns NULL if the results have stored none. */
 const VariantPhrases *variant_phrases(const Samples *samples, guint variant);
+
+/* True if a phrase is from KEY_CONTRASTS, and describes a key that the variant has written. */
+bool contrast_is_written(const Ini *settings, const Phrase *phrase);
 
 /* True if a written key has no effect in a variant.  Results before 1.3.0 have not stored this. */
 bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);

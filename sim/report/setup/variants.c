@@ -8,7 +8,7 @@
 
 #include "experiment/database/database.h"
 #include "report/answer/answer.h"
-#include "report/setup/setup_private.h"
+#include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
 
 /* A part of a line. */
@@ -31,6 +31,7 @@ typedef struct {
     const Description *setup;
     const PhraseUsage *usage;
     const GArray *variants; /* guint: all that are described */
+    guint place;            /* of its first row */
     guint variant;
     const Ini *settings; /* of all its sweep points */
     GArray *items;       /* Item */
@@ -51,6 +52,12 @@ bool variant_ignores(const Samples *samples, guint variant, const char *section,
     const VariantPhrases *all = variant_phrases(samples, variant);
     g_autofree char *path = g_strconcat(section, ".", key, NULL);
     return all && g_hash_table_contains(all->idle, path);
+}
+
+bool contrast_is_written(const Ini *settings, const Phrase *phrase)
+{
+    const Entry *entry = settings_entry(settings, phrase->section, phrase->contrast);
+    return *phrase->text && entry && entry->layer != LAYER_SUPPLIED;
 }
 
 /* Returns phrase number i of a variant; NULL after the last. */
@@ -181,7 +188,8 @@ static bool add_phrases(Line *line, const char *section, SetupTopic topic)
         has_kind |= g_strv_contains((const char *const *)keys, "kind");
         mark_told(line, phrase);
 
-        bool is_wanted = !*phrase->contrast || g_hash_table_contains(line->usage->contrasts, phrase->contrast);
+        bool is_wanted = !*phrase->contrast || g_hash_table_contains(line->usage->contrasts, phrase->contrast) ||
+                         contrast_is_written(line->settings, phrase);
         if (!is_wanted || !*phrase->text)
             continue;
 
@@ -240,7 +248,8 @@ static void add_setting(GArray *items, const Samples *samples, guint variant, co
     const Section *section = settings_section(settings, title);
     const char *value = settings_value(settings, title, key);
     g_autofree char *excerpt = value_excerpt(value, others);
-    g_autofree char *words = setting_words(settings, section, key, excerpt);
+    g_autofree char *whole = g_str_equal(excerpt, value) ? value_words(value) : NULL;
+    g_autofree char *words = setting_words(settings, section, key, whole ? whole : excerpt);
 
     g_autoptr(GString) text = g_string_new(words);
     if (needs_name(settings, section))
@@ -253,30 +262,61 @@ static void add_setting(GArray *items, const Samples *samples, guint variant, co
     g_array_append_val(items, item);
 }
 
-static void add_key(Line *line, const Section *section, const Entry *entry)
+/* True if the variant sets a key that the set-up and the items so far leave open. */
+static bool is_own_key(const Line *line, const Section *section, const Entry *entry)
 {
+    const Ini *shared = settings_shared(line->setup->samples, NULL);
+    if (!entry || !entry->value || entry->layer != LAYER_VARIANT || settings_value(shared, section->title, entry->key))
+        return false;
+
     g_autofree char *prefix = g_strdelimit(g_strdup(section->title), " ", '.');
     g_autofree char *path = g_strconcat(prefix, ".", entry->key, NULL);
-    if (g_hash_table_contains(line->told, path))
+    return !g_hash_table_contains(line->told, path);
+}
+
+/* Two sentences are the same item only if the values of their keys are equal. */
+static void add_sentence(Line *line, const Section *section, const Sentence *sentence)
+{
+    g_autoptr(GString) keys = g_string_new("");
+    GString *identity = g_string_new(section->title);
+    for (guint i = 0; i < sentence->keys->len; i++) {
+        const char *key = sentence->keys->pdata[i];
+        g_string_append_printf(keys, " %s", key);
+        g_string_append_printf(identity, "\n%s\n%s", key, section_entry(section, key)->value);
+    }
+
+    Item item = { g_strdup(sentence->text), g_string_free(identity, FALSE), TOPIC_COUNT, false,
+                  slot_of(section->title, keys->str + 1) };
+    g_array_append_val(line->items, item);
+}
+
+static void add_section_keys(Line *line, const Section *section)
+{
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (is_own_key(line, section, entry))
+            g_ptr_array_add(keys, (gpointer)entry->key);
+    }
+    if (!keys->len)
         return;
 
-    g_autoptr(GPtrArray) others = values_of(line->setup->samples, line->variants, section, entry->key);
-    add_setting(line->items, line->setup->samples, line->variant, section->title, entry->key, others);
+    g_autoptr(GPtrArray) sentences = sentences_take_keys(line->setup, line->place, section, keys);
+    for (guint i = 0; i < sentences->len; i++)
+        add_sentence(line, section, sentences->pdata[i]);
+
+    for (guint i = 0; i < keys->len; i++) {
+        g_autoptr(GPtrArray) others = values_of(line->setup->samples, line->variants, section, keys->pdata[i]);
+        add_setting(line->items, line->setup->samples, line->variant, section->title, keys->pdata[i], others);
+    }
 }
 
 static void add_differing_keys(Line *line)
 {
-    const Ini *shared = settings_shared(line->setup->samples, NULL);
     for (guint s = 0; s < line->settings->sections->len; s++) {
         const Section *section = line->settings->sections->pdata[s];
-        if (section_role(section->kind) || g_str_equal(section->kind, "failure"))
-            continue;
-
-        for (guint i = 0; i < section->entries->len; i++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, i);
-            if (entry->value && entry->layer == LAYER_VARIANT && !settings_value(shared, section->title, entry->key))
-                add_key(line, section, entry);
-        }
+        if (!section_role(section->kind) && !g_str_equal(section->kind, "failure"))
+            add_section_keys(line, section);
     }
 }
 
@@ -294,6 +334,7 @@ static GArray *items_of(const Description *setup, const PhraseUsage *usage, cons
     Line line = { setup,
                   usage,
                   variants,
+                  place,
                   variant,
                   settings_of_variant(setup->samples, variant),
                   g_array_new(FALSE, FALSE, sizeof(Item)),

@@ -93,7 +93,7 @@ same = {"overlay.kind": "ring", "protocol.kind": "flood", "network.latency": "1 
 check(lines_of([same, same]) == ["no changes"] * 2, "equal variants have equal lines")
 
 # A second difference must not hide the first.  Some values are defaults, so that both variants have the same phrase.
-SECOND = "network jitter: 1 ms"
+SECOND = "jitter 1 ms per message"
 for protocol in "gossip", "tree":
     base = {**same, "protocol.kind": protocol}
     for key, values in PROTOCOLS[protocol].items():
