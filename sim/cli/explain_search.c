@@ -66,6 +66,20 @@ static void find_kind(const Finder *finder, const char *section, const Variant *
     find_keys(finder, section, kind->name, kind->params);
 }
 
+static void find_section(const Finder *finder, const SectionKind *kind)
+{
+    GPtrArray *list = list_for(finder, kind->name, synonyms_contain(kind->synonyms, finder->word), NULL, kind->summary);
+    if (list) {
+        g_ptr_array_add(list, g_strdup_printf("[%s]: %s", kind->name, kind->summary));
+        return;
+    }
+
+    const Variant *of_model = NULL;
+    list = model_of(kind->name, &of_model) ? list_for(finder, kind->name, false, NULL, of_model->omits) : NULL;
+    if (list)
+        g_ptr_array_add(list, g_strdup_printf("[%s]: not simulated: %s", kind->name, of_model->omits));
+}
+
 static void find_metric(const Finder *finder, const MetricName *metric)
 {
     bool synonym = metric_has_synonym(metric->name, finder->word);
@@ -75,13 +89,27 @@ static void find_metric(const Finder *finder, const MetricName *metric)
                         g_strdup_printf("%s, a metric: %s", metric->name, metric->help));
 }
 
+/* Only a word that nothing else declares gets the advice that it would get as an unknown key. */
+static void find_advice(const Finder *finder)
+{
+    if (finder->by_synonym->len || finder->by_name->len)
+        return;
+
+    const char *previous = "";
+    for (const WordAdvice *row = word_advice; row->words; row++) {
+        if (!synonyms_contain(row->words, finder->word) || g_str_equal(row->advice, previous))
+            continue;
+
+        g_ptr_array_add(finder->by_synonym, g_strdup_printf("in [%s]%s%s: %s", row->section, row->kinds ? " for " : "",
+                                                            row->kinds ? row->kinds : "", row->advice));
+        previous = row->advice;
+    }
+}
+
 static void find_all(const Finder *finder)
 {
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
-        GPtrArray *list =
-            list_for(finder, kind->name, synonyms_contain(kind->synonyms, finder->word), NULL, kind->summary);
-        if (list)
-            g_ptr_array_add(list, g_strdup_printf("[%s]: %s", kind->name, kind->summary));
+        find_section(finder, kind);
         find_keys(finder, kind->name, NULL, kind->params);
     }
 
@@ -113,6 +141,7 @@ GPtrArray *explain_search(const char *word)
                       .by_name = g_ptr_array_new_with_free_func(g_free),
                       .by_text = g_ptr_array_new_with_free_func(g_free) };
     find_all(&finder);
+    find_advice(&finder);
     if (!lines->len && !finder.by_name->len && !finder.by_text->len && length >= SHORTEST_INSIDE) {
         finder.inside = true;
         find_all(&finder);

@@ -241,10 +241,16 @@ const MetricSynonyms metric_synonyms[] = {
     { "messages_per_delivery", "overhead cost" },
     { "bytes", "traffic bandwidth upload" },
     { "redundancy", "rmr" },
+    { "stress_mean", "link-transmissions transmissions link-cost" },
     { "stretch_mean", "rdp relative-delay-penalty" },
     { "upload_use_max", "utilization utilisation upload" },
     { 0 }
 };
+
+#define NO_VISIBILITY_TIMEOUT \
+    "a visibility timeout is not simulated: a message stays with its consumer until that one rejects it or " \
+    "disconnects.  In [broker], 'ack-timeout' closes the consumer's channel instead", \
+    "visibility-timeout visibility ack-deadline ack-wait lock-duration"
 
 const WordAdvice word_advice[] = {
     { "network", NULL, "for loss in bursts, write for example loss = gilbert-elliott(1 %, 25 %, 0, 100 %)",
@@ -297,6 +303,19 @@ const WordAdvice word_advice[] = {
     { "failure", "slow",
       "this failure only adds latency; for less bandwidth, add a section [nodes NAME] with 'members' and "
       "network.upload or network.download", "upload download bandwidth uplink rate speed" },
+
+    { "protocol", "tree", "a wait before a request is not simulated: with 'recover', a node asks as soon as it notices "
+      "a gap", "nack-delay nack-wait request-delay request-wait recover-delay reorder-delay" },
+
+    { "rpc-client", NULL, "a choice of servers by load is not simulated; a client calls them in turn (spread = turns), "
+      "or all at once (spread = all)",
+      "least-request least-requests least-busy least-loaded least-connections least-conn least-outstanding p2c "
+      "power-of-two two-choices load-balancing load-balancer balance balancer" },
+    { "rpc-client", NULL, "hedged calls are not simulated; the closest are spread = all with quorum = 1, and "
+      "'attempt-timeout' with 'failover'", "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
+    { "queue", NULL, NO_VISIBILITY_TIMEOUT },
+    { "amqp-queue", NULL, NO_VISIBILITY_TIMEOUT },
+    { "consumer", NULL, NO_VISIBILITY_TIMEOUT },
 
     { "socket-client", NULL, "for several messages on a connection, write for example send = 20 * 100 B; for several "
       "connections, set 'connections'", "count messages" },

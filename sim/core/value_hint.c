@@ -138,9 +138,11 @@ char *value_hint(const Keys *keys, const Param *params, const Param *param, cons
     g_autofree char *section_type = g_strndup(title, strcspn(title, " "));
     const char *kind = keys_value(keys, "kind");
 
-    const char *advice = param->type == PARAM_NODES ? key_advice(section_type, kind, text) : NULL;
-    if (advice)
+    const char *advice = key_advice(section_type, kind, text);
+    if (advice && param->type == PARAM_NODES)
         return g_strdup_printf("'%s' is not a node; %s", text, advice);
+    if (advice && param->type == PARAM_CHOICE && !kind)
+        return g_strdup_printf("unknown value '%s'; %s", text, advice);
 
     if (is_sweep(param, text) && keys_section(keys)) {
         g_autofree char *section = g_strdelimit(g_strdup(keys_section(keys)), " ", '.');

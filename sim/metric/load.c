@@ -23,7 +23,8 @@ static const MetricName names[] = {
     { "out_degree_mean", "copies", "copies per forwarding node", BETTER_NEITHER, 0,
       "payload messages that a node sends per publication, averaged over the nodes that send any" },
     { "out_degree_max", "copies", "busiest sender's copies per publication", BETTER_LOWER, 0,
-      "payload messages that a node sends per publication, maximum over all nodes" },
+      "payload messages that a node sends per publication, maximum over all nodes; a mean over the stream, with "
+      "recovered copies; for the state after a repair, set `warmup` to a later time" },
     METRIC_END
 };
 

@@ -5,7 +5,8 @@
 
 static const MetricName names[] = {
     { "stress_mean", "copies", "mean link stress", BETTER_LOWER, 0,
-      "mean number of copies of a publication on a physical link; links without a copy do not count" },
+      "mean number of copies of a publication on a physical link; links without a copy do not count; Banyan has no "
+      "count of link transmissions, which would be this value times the number of the links used" },
     { "stress_max", "copies", "maximum link stress", BETTER_LOWER, 0,
       "maximum number of copies of one publication on one physical link" },
     METRIC_END

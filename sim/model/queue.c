@@ -143,6 +143,8 @@ static void report(void *port, ModelScope *scope)
 
 static const ModelKind queue = {
     .variant = { .name = "queue", .summary = "a message queue on a node",
+                 .omits = "a visibility timeout, after which an unacknowledged message is handed out again while its "
+                          "consumer goes on",
                  .params = params, .config_size = sizeof(Config), .check = check_config },
     .check = check, .build = build, .report = report,
 };

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A mechanism that Banyan lacks is named where a user would look for it: in `explain`, and in the error for its key."""
+from by_hand import scenario
+from lab import banyan, check, end
+
+CALLS = "[process a] node = 0; [rpc r] server = a; [rpc-client c] processes = a; rpc = r; "
+
+
+def output(*words):
+    done = banyan(*words)
+    return " ".join((done.stdout + done.stderr).split())
+
+
+for mechanism, names, keys in (
+        ("choice of servers by load", ("rpc-client", "spread", "least-request", "load balancing"),
+         CALLS + "spread = least-request"),
+        ("hedged calls", ("rpc-client", "hedging", "hedge"), CALLS + "hedging-delay = 1 s"),
+        ("visibility timeout", ("queue", "visibility-timeout", "visibility timeout"),
+         "[queue q] node = 0; visibility-timeout = 1 min"),
+        ("wait before a request", ("tree", "nack-delay"), "[protocol] kind = tree; recover = yes; nack-delay = 33 ms"),
+        ("count of link transmissions", ("messages", "unicast", "stress_mean", "link transmissions"), None),
+        ("Nagle's algorithm", ("socket-client", "socket-server", "nagle", "TCP_NODELAY"), None)):
+    for name in names:
+        shown = output("explain", name)
+        check(mechanism in shown, f"explain {name}: {mechanism}", shown)
+    if keys:
+        shown = output("check", scenario(keys))
+        check(mechanism in shown and "not simulated" in shown, f"the error names {mechanism}", shown)
+end()
