@@ -20,10 +20,12 @@ static bool offers(Node *self, const Piece *piece)
 
 static bool may_draw(Node *self, const Node *neighbor)
 {
-    uint32_t most = (uint32_t)ceil(((const Config *)node_config(self))->fanout);
+    const Config *config = node_config(self);
+    uint32_t most = (uint32_t)ceil(config->fanout);
     SitePreference preference;
-    return preference_of(self, &preference) ? site_neighbors_may_draw(self, &preference, most, node_id(neighbor))
-                                            : most > 0;
+    if (preference_of(self, config, &preference))
+        return site_neighbors_may_draw(self, &preference, most, node_id(neighbor));
+    return most > 0;
 }
 
 static bool will_push(const Encounter *encounter)

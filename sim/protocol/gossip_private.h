@@ -102,9 +102,8 @@ static inline bool is_too_old(Node *self, uint32_t publication)
 }
 
 /* Returns false if all neighbors are equally likely. */
-static inline bool preference_of(Node *self, SitePreference *preference)
+static inline bool preference_of(Node *self, const Config *config, SitePreference *preference)
 {
-    const Config *config = node_config(self);
     if (G_LIKELY(isnan(config->other_sites)))
         return false;
 

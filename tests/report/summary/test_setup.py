@@ -53,6 +53,10 @@ check(setup(kind="gossipsub", protocol="preset = go; flood-publish = yes")
       != setup(kind="gossipsub", protocol="preset = go"), "and so is one that undoes a preset")
 check("round" not in setup(kind="gossip", more="[sweep]; protocol.mode = push, pull").split('"pull"')[0],
       "swept gossip that pushes once has no rounds")
+check("at once" in setup(kind="gossip", protocol="mode = push-pull"), "push-pull does not wait for a round")
+for keys in "mode = anti-entropy", "mode = push-pull; infect = forever":
+    check("at once" not in setup(kind="gossip", protocol=keys), f"{keys} does")
+check("sites" not in setup(kind="gossip"), "gossip without a preference names no sites")
 check("more than once" not in setup(kind="gossip", protocol="infect = forever; rounds = 1"),
       "one round repeats nothing")
 check("every 0 s" not in setup("--set", "overlay.kind=complete", kind="memberlist",

@@ -103,6 +103,7 @@ static const struct { const char *name, *text; } scenarios[] = {
       "[workload news]\nkind = publish\npublications = 10\ninterval = 100 ms\n" },
     { "pull", GOSSIP("mode = pull\nfanout = 1\n") },
     { "push-pull", GOSSIP("mode = push-pull\ninfect = forever\nfanout = 1\n") },
+    { "anti-entropy", GOSSIP("mode = anti-entropy\nfanout = 1\n") },
     { "push in 5 rounds", GOSSIP("infect = forever\nrounds = 5\n") },
     { "small fanout", GOSSIP("fanout = 1.3\n") },
     { "rumour",

@@ -16,7 +16,7 @@ CASES = [
     ("bucket-broadcast", "kademlia"), ("flood", "cyclon"), ("flood", MESH + "; network.upload = 2 Mbit/s"),
     ("flood", MESH + "; overlay.detector = swim"), ("flood", "hyparview; overlay.detector = heartbeat"),
     ("flood", MESH + "; overlay.detector = heartbeat"), ("gossip", "scamp"),
-    ("gossip; protocol.mode = pull", MESH), ("gossipsub", MESH),
+    ("gossip; protocol.mode = pull", MESH), ("gossip; protocol.mode = anti-entropy", MESH), ("gossipsub", MESH),
     ("gossipsub; protocol.over = connection; protocol.idontwant = yes", MESH + QUEUES),
     ("lookup", "chord"), ("memberlist", "complete"), ("mesh-pull", MESH + QUEUES), ("mesh-pull", "hyparview"),
     ("managed-flood; protocol.push = sqrt; protocol.batch = 1500 ms; protocol.send-window = 2", MESH),
