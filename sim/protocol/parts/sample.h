@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A few random numbers from a range. */
 #pragma once
+#include <stdbool.h>
+
 #include "core/random.h"
 
 /* Writes `count` numbers below `range` to `out`.  With `distinct`, Floyd's sampling algorithm draws no number twice,

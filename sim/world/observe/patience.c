@@ -3,6 +3,8 @@
 
 #include <math.h>
 
+#include "protocol/search_time.h"
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
 
@@ -79,4 +81,20 @@ SimTime repair_patience(const World *world)
     if (world->connections || world->connected)
         patience = MAX(patience, patience_for((double)world->scenario->network.connection_timeout));
     return patience;
+}
+
+SimTime orphans_patience(World *world)
+{
+    enum { PASSES = 2 };
+    const Scenario *scenario = world->scenario;
+    if (!condition_holds(&(Subject){ .scenario = scenario },
+                         "protocol.kind = tree and protocol.repair != none and protocol.recover = yes") ||
+        registry_is_added(scenario->protocol.variant))
+        return 0;
+
+    double longest = 0;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (bit_get(world->up, v))
+            longest = fmax(longest, tree_search_time(&(Node){ world, v }));
+    return (SimTime)fmin(PASSES * longest, PATIENCE_MAX);
 }

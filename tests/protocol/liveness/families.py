@@ -213,7 +213,8 @@ def nice(case):
 def pull_gossip(case):
     """Only a node that pulls is sure to get everything.  So a node that only pushes must be the only source."""
     case.graph(trees=False)
-    case.protocol = {"kind": "gossip", "mode": case.pick(["pull", "push-pull", "anti-entropy"]), "fanout": case.pick([1, 2])}
+    mode = case.pick(["pull", "push-pull", "anti-entropy"])
+    case.protocol = {"kind": "gossip", "mode": mode, "fanout": case.pick([1, 2])}
     case.vary(case.protocol, clock="poisson|synchronous", interval="500 ms", round_bytes="1 kB")
     case.promises.add("catches")
     if case.chance(.3):

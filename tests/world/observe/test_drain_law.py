@@ -9,7 +9,7 @@ TOLERANCE = 0.005  # the automatic end ignores 0.25 % of the deliveries
 MESHES = ["kind = random-regular\ndegree = 4", "kind = barabasi-albert\nedges = 1", "kind = complete", "kind = ring",
           "kind = complete\nby-site = yes", "kind = random-regular\ndegree = 6\nby-site = yes", "kind = star",
           "kind = kary-tree\narity = 16", "kind = hyparview", "kind = cyclon"]
-TREES = ["kind = kary-tree\narity = 3", "kind = random-tree", "kind = random-regular\ndegree = 4"]
+TREES = ["kind = kary-tree\narity = 3", "kind = random-tree", "kind = chain", "kind = random-regular\ndegree = 4"]
 TREE_PROTOCOLS = ["kind = tree\nrecover = yes", "kind = tree\nrepair = grandparent\nrecover = yes", "kind = tree-mesh"]
 MESH_PROTOCOLS = ["kind = flood", "kind = mesh-pull", "kind = plumtree", "kind = gossipsub", "kind = managed-flood",
                   "kind = rumour", "kind = rumour\nmode = pull", "kind = rumour\nmode = pull\nk = 100"]
@@ -34,7 +34,8 @@ def draw(rng):
 
     failure = rng.choice(FAILURES).format(at=rng.choice([1, 8]))
     return ("[scenario]\ndefaults = 3\nreplications = 1\n[record]\nseries = no\n"
-            f"[network]\nlatency = uniform(10 ms, 100 ms)\naccess = 1 ms\nsites = 2\nloss = {rng.choice([0, 0, 10])} %\n"
+            f"[network]\nlatency = uniform(10 ms, 100 ms)\naccess = 1 ms\nsites = 2\n"
+            f"loss = {rng.choice([0, 0, 10])} %\n"
             f"[overlay]\nnodes = {rng.choice([20, 40, 60])}\n{rng.choice(TREES if family == 'tree' else MESHES)}\n"
             f"[protocol]\n{protocol}\n"
             f"[workload w]\nkind = publish\npublications = {rng.choice([1, 1, 5])}\ninterval = 200 ms\n"
@@ -64,7 +65,8 @@ for number in range(count):
     tried += 1
     ratio, has_note = found
     longer = ratio if ratio == 1 or has_note else outcome(scenario, "--set=scenario.drain=1000s")[0]
-    check(longer - ratio <= TOLERANCE, f"scenario {number}", f"{ratio} with drain = auto, {longer} with 1000 s\n{scenario}")
+    check(longer - ratio <= TOLERANCE, f"scenario {number}",
+          f"{ratio} with drain = auto, {longer} with 1000 s\n{scenario}")
 
 check(tried >= 0.6 * count, "most scenarios are valid", tried)
 end()

@@ -112,6 +112,17 @@ static void a_pull_needs_both_directions(void)
     g_assert_cmpfloat(metric_value(pushed, "delivery_ratio"), ==, 1);
 }
 
+/* The 60 nodes above node 62 have crashed.  It asks each of them for a second, and then the root. */
+static void a_run_waits_for_an_orphan_with_many_ancestors(void)
+{
+    g_autoptr(RunResult) result = run_variant(
+        COMMON, "overlay.kind = chain;protocol.kind = tree;protocol.repair = grandparent;"
+                "protocol.recover = yes;protocol.retry = 1 s;workload.w.source = 0;workload.w.start = 2 s;" FAILURE
+                "crash;nodes = 2..61;at = 1 s");
+    g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+    g_assert_cmpfloat(metric_value(result, "latency_max_ms"), >, 59000);
+}
+
 /* One contact in 10^9 rounds. */
 static void a_wait_beyond_the_limit_gets_a_note(void)
 {
@@ -127,6 +138,7 @@ int main(int argc, char **argv)
     ADD(a_run_waits_until_all_are_reached);
     ADD(a_run_does_not_wait_in_vain);
     ADD(a_pull_needs_both_directions);
+    ADD(a_run_waits_for_an_orphan_with_many_ancestors);
     ADD(a_wait_beyond_the_limit_gets_a_note);
     return g_test_run();
 }
