@@ -231,7 +231,7 @@ def a_winner_outside_the_failure_has_a_note() -> None:
     for nodes, wanted in ("0", ["the source"]), ("1, 2", ["all receivers"]), ("2", []):
         document(f"{RELAY}; nodes = {nodes} [variant near] label = near [variant far] network.latency = 20 ms")
         shown = text("compare", "out", "--format", "md")
-        equal(re.findall(r"(the source|all receivers)[^.]*the cost counts", shown), wanted, f"a crash of {nodes}")
+        equal(re.findall(r"(the source|all receivers)[^.]*the latency counts", shown), wanted, f"a crash of {nodes}")
 
 
 def a_detected_warmup_can_hide_the_failure():
