@@ -315,20 +315,55 @@ static bool join_sparse(Binning *binning, RateStep *steps, int count)
     return longest > 0;
 }
 
-/* The last step in which a run has a publication or a count above 0.  The idle rest would look like an outage. */
-static int last_step_of_stream(const PlotCurves *chart, const PlotCurve *curve, Binning *binning, const GArray *all)
+static int step_at(const Binning *binning, double time)
 {
-    double due = row_facts(chart->samples, curve->cell->variant, curve->cell->point)->stream.last;
-    if (isnan(due) || !all->len)
-        return STEPS;
+    return (int)fmin(fmax(time / binning->length + TOLERANCE, 0) + 1, STEPS);
+}
 
-    int last = (int)fmin(fmax(due / binning->length + TOLERANCE, 0) + 1, STEPS);
+/* Maps the id of each run to the last step in which it has a publication or a count above 0. */
+static GHashTable *ends_of_runs(Samples *samples, const PlotCell *cell, const Binning *binning, const GArray *all)
+{
+    GHashTable *ends = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+    g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point,
+                                                   "SELECT id, last_due_s FROM run JOIN run_facts ON run = id "
+                                                   "WHERE variant = ?1 AND point = ?2 AND last_due_s NOT NULL",
+                                                   "");
+    while (query_next(samples, rows)) {
+        gint64 run = sqlite3_column_int64(rows, 0);
+        int step = step_at(binning, query_number(rows, 1));
+        g_hash_table_insert(ends, g_memdup2(&run, sizeof run), g_memdup2(&step, sizeof step));
+    }
+
+    for (guint i = 0; i < all->len; i++) {
+        const Reading *reading = &g_array_index(all, Reading, i);
+        int *end = g_hash_table_lookup(ends, &reading->run);
+        if (end && reading->value > 0)
+            *end = MAX(*end, reading->step);
+    }
+    return ends;
+}
+
+/* Removes the idle end of the runs, which would look like an outage.  After the longest stream all runs count, so that
+ * the late deliveries of one run do not stand for all. */
+static void end_with_stream(Samples *samples, const PlotCell *cell, Binning *binning, GArray *all)
+{
+    g_autoptr(GHashTable) ends = ends_of_runs(samples, cell, binning, all);
+    int stream_end = step_at(binning, row_facts(samples, cell->variant, cell->point)->stream.last);
+    int last = stream_end;
     for (guint i = 0; i < all->len; i++)
         if (g_array_index(all, Reading, i).value > 0)
             last = MAX(last, g_array_index(all, Reading, i).step);
 
-    binning->has_idle |= g_array_index(all, Reading, all->len - 1).step > last;
-    return last;
+    guint kept = 0;
+    for (guint i = 0; i < all->len; i++) {
+        Reading reading = g_array_index(all, Reading, i);
+        const int *end = g_hash_table_lookup(ends, &reading.run);
+        bool is_idle = end && reading.step > (reading.step > stream_end ? last : *end);
+        binning->has_idle |= is_idle;
+        if (!is_idle)
+            g_array_index(all, Reading, kept++) = reading;
+    }
+    g_array_set_size(all, kept);
 }
 
 static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
@@ -339,7 +374,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     if (binning->of_work && binning->has_idle)
         last = last_step(curve, binning, all);
     if (binning->series.ends_with_stream && !chart->ask->x_axis.range_key)
-        last = last_step_of_stream(chart, curve, binning, all);
+        end_with_stream(chart->samples, curve->cell, binning, all);
 
     const Reading *reading = (const Reading *)(void *)all->data;
     while (all->len && reading[all->len - 1].step > last)
