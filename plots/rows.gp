@@ -1,5 +1,5 @@
 # A value per row: means or paired differences with their 95 % confidence intervals, bars, or boxes.  A hollow mark is a
-# mean that leaves out cases, or a difference that is not significant.
+# mean that leaves out cases, or a difference that shows no winner.
 #
 # usage: gnuplot -c rows.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:  a header, then a block per row, two blank lines between: row, y (counted from below), value, low, high, inner

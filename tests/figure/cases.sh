@@ -45,7 +45,7 @@ draw close '[scenario]' 'replications = 2' "${network[@]}" '[overlay]' 'kind = s
 equals "$(grep -c '^panel' "$data/reached.layout.tsv")" 1 "99 %, 98.5 % and 97 % stay in one panel"
 equals "$(texts reached | grep -cxE "$(label reached ymin)|$(label reached ymax)")" 2 "both ends have a tick"
 equals "$(grep -cP '^line(\t\S+){4}\t[123]\t' "$data/spread.layout.tsv")" 3 "curves that end together have a legend"
-equals "$(texts less | grep -x 'better\|worse')" worse "a side of 0 without room has no name"
+equals "$(texts less | grep -x 'better\|worse' | xargs)" 'better worse' "beside the heading, only the side with room has a name"
 
 draw degree "${network[@]}" '[overlay]' 'kind = hyparview' 'nodes = 40' '[protocol]' 'kind = flood' '[workload w]' \
     'kind = publish' 'start = 15 s' '[failure f]' 'kind = crash' 'fraction = 30 %' 'at = 12 s' 'spare = source' \

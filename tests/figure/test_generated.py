@@ -143,12 +143,16 @@ class Results:
         metric, factor = metric_of(re.split("[,:.]", caption(figure))[0]), self.factor(" ".join(texts(figure)))
         swept = sorted({cell[1:] for cell in self.cells}, key=lambda point: point[::-1])
         listing = markdown_tables(text("run", "s.ini", "-o", "out", "--format", "md", "--metric", metric))[0]
-        marked = {self.cell(row[0], "nodes:", row[1], row[2]) for row in listing.rows if {">", "*"} & set(row[3])}
+        marks = {self.cell(row[0], "nodes:", row[1], row[2]): row[3] for row in listing.rows}
         for row, point in zip(data(figure), swept, strict=True):
             base, other = (self.of_runs((variant, *point), metric) for variant in VARIANTS)
-            mean = factor * statistics.fmean(other[r] - base[r] for r in base if r in other)
-            is_marked = any((variant, *point) in marked for variant in VARIANTS)
-            same(row["value"], None if is_marked else mean, "difference", point)
+            if any(self.of_runs((variant, *point), "events").keys() != runs.keys()
+                   for variant, runs in zip(VARIANTS, (base, other))):  # some runs have no value
+                base, other = ({r: runs[r] for r in base.keys() & other.keys()} for runs in (base, other))
+            mean = factor * (statistics.fmean(other.values()) - statistics.fmean(base.values()))
+            both = "".join(marks[(variant, *point)] for variant in VARIANTS)
+            same(row["value"], None if ">" in both else mean, "difference", point)
+            assert "*" in row["in words"] or ">" in both or "*" not in both, f"{row} lacks the star of {both}"
 
     def curves(self, figure):
         where = re.search(r"Messages lost: [^.]*", caption(figure))[0]

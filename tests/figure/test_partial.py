@@ -88,9 +88,9 @@ def every_kind():
     check(hollow("course") and all(name == "chain" and time >= 4.5 for name, time in hollow("course")),
           "over time, only the steps after the crash are hollow", hollow("course"))
 
-    equal([row["value"] for row in data("gap")], ["NaN", "NaN", "-20"], "such a value gets no difference")
+    equal(["*" in row["in words"] for row in data("gap")], [True, True, False], "a difference from it has a star")
     check("leaves out" in words("gap"), "and the figure says why", words("gap"))
-    check("ring better" in words("whole-gap"), "complete values get a verdict", words("whole-gap"))
+    check("better ring ring" in words("whole-gap"), "complete values get a verdict", words("whole-gap"))
 
 
 def report():

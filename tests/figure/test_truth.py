@@ -184,18 +184,27 @@ class Figure:
                 elif abs(x - left + 1.5) < 0.01 and top - 0.01 <= y <= top + height + 0.01:
                     self.explain(text, abs(self.place("y", value) - 1 + (y - top) / height) < 0.002, "tick")
 
+    def compared(self):
+        return subprocess.run([BANYAN, "compare", self.data.parents[2], "--format", "md"], check=True,
+                              capture_output=True, encoding="utf-8").stdout.replace("\xa0", " ")
+
     def check_words(self, row, mean):
-        """The words right of a row are its mean.  The data has the interval of a difference in words."""
+        """The words right of a row are its mean, or the verdict on a difference.  The data has its interval in words."""
         _, _, top, _, height, *_ = next(item for item in self.layout if item[0] == "panel")
         step = height / (self.labels["ymax"] - 0.5)
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        true = agrees(" ".join(lines).removesuffix(" so far"), mean)
-        if self.name.endswith("-difference"):
+        if not self.name.endswith("-difference"):
+            true = agrees(" ".join(lines), mean)
+        else:
+            true = not re.search(r"\d", " ".join(lines)) or " ".join(lines) in self.compared()
+            lines.append(unescaped(row[7]).split()[0])
+            true &= agrees(lines[-1], mean)
             excludes_zero = float(row[3]) * float(row[4]) > 0
             is_filled = not [item[2] for item in self.layout if item[0] == "block"][self.rows.index(row)]
-            true &= is_filled == excludes_zero or (excludes_zero and "exclude 0 by chance" in self.caption)
+            true &= is_filled == excludes_zero or (excludes_zero and bool(re.search(
+                r"\*|probably", " ".join(lines)) or "exclude 0 by chance" in self.caption))
             if found := re.search(r"\((\S+) to (\S+)\)", row[7]):
                 low, high = (float(text.replace("−", "-").replace(",", "")) for text in found.groups())
                 true &= -1e-6 < float(row[3]) - low < last_digit(found[1])
@@ -216,7 +225,7 @@ class Figure:
         if difference:
             self.check_legend()
         title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
-        title = re.split(r"Hollow: |Not comparable: |\* [A-Z]", title)[0]
+        title = re.split(r"Hollow: |No mark: |\* [A-Z]", title)[0]
         usual = FILES[self.name.removesuffix("-difference")]
         metric = next((TITLES[words] for words in TITLES if words in title), usual)
         unit = re.search(r"\((%|ms|s|thousand)\)", title)
@@ -235,14 +244,11 @@ class Figure:
             if metric == "delivery_drop_ms" and not difference:
                 endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
                 values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
-            if difference and row[7].endswith(" better"):
-                assert row[7] == f"{self.variants[statistics.fmean(values) < 0]} better", f"{row} is the larger one"
-            if difference and row[7].endswith(("not comparable", "unclear", " better")):
+            if difference and "*" in row[7]:
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
-                continue
-            if not values or (difference and row[7] == "unfinished"):
+            if not values or (difference and row[2] == "NaN" and "has no mark" in self.caption):
                 continue
             is_pooled = metric in POOLED and not difference
             mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)

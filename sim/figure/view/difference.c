@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws how much the variants differ from the first one, in rows. */
+/* Draws how much the variants differ from the first one, in rows.  Each row ends with the verdict of `compare`. */
 #include <math.h>
 
-#include "report/judge/comparison.h"
 #include "figure/view/rows.h"
+#include "report/judge/in_time.h"
 #include "report/judge/winner.h"
+#include "report/summary/differences.h"
 
-enum { FEW_ROWS = 12 };         /* up to this number of comparisons, all sweep points are shown */
-enum { FEW_ROWS_OF_PAIR = 30 }; /* the same for two variants, whose rows need fewer headings */
+enum { MOST_LINES = 48 }; /* rows and their headings; with more, the figure shows one sweep point */
 
+#define IN_TIME_LEGEND "the verdict compares the deliveries that arrive in time."
 #define AXIS_MARGIN 0.08 /* of the range, at each end */
 
 /* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
@@ -24,6 +25,8 @@ static void name_difference(Rows *rows)
     const char *const *sides = words[metric ? metric->better : BETTER_NEITHER];
     if (rows->frame.axis.missed)
         sides = words[BETTER_LOWER];
+
+    rows->frame.heads[1] = sides == words[BETTER_NEITHER] ? "higher" : "better";
 
     guint variant = plot_cell(roles, 0)->variant;
     bool two = true;
@@ -53,128 +56,182 @@ static Estimate shown_difference(const Rows *rows, const Finding *finding)
     return difference;
 }
 
-/* The line shows the interval, so only the data file has its text. */
-static void set_texts(Rows *rows, FrameRow *row, const PlotCell *cell, const Finding *finding)
-{
-    const char *metric = plot_cell_metric(rows->roles, cell);
-    double value = cell_judge(rows->samples, cell->variant, cell->point, metric).estimate.value;
-    double base = cell_judge(rows->samples, rows->roles->first, cell->point, metric).estimate.value;
+/* ---- what `compare` says about the metric ---- */
 
+typedef struct {
+    Finding *findings; /* the index is variant × number of points + point; NULL if the results lack the metric */
+    InTime *in_time;   /* NULL unless `compare` prints the deliveries in time in place of the metric */
+} Verdicts;
+
+static bool is_replaced_by_in_time(const Samples *samples, Baseline baseline, guint metric)
+{
+    g_autoptr(GArray) metrics = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_val(metrics, metric);
+
+    g_autoptr(GArray) cells = differences_decisions(&(Comparison){ samples, baseline, metrics, .are_named = false });
+    for (guint i = 0; i < cells->len; i++)
+        if (!g_array_index(cells, TableDecision, i).is_in_time)
+            return false;
+    return cells->len > 0;
+}
+
+static Verdicts verdicts_of(const Rows *rows, const char *name)
+{
+    Verdicts verdicts = { 0 };
+    Baseline baseline = { .variant = rows->roles->first };
+    int metric = samples_find(rows->samples->metrics, name);
+    if (metric < 0)
+        return verdicts;
+
+    verdicts.findings = decided_findings(rows->samples, baseline, (guint)metric);
+    if (is_replaced_by_in_time(rows->samples, baseline, (guint)metric))
+        verdicts.in_time = in_time_new(rows->samples, baseline);
+    return verdicts;
+}
+
+static void verdicts_clear(Verdicts *verdicts)
+{
+    g_free(verdicts->findings);
+    g_clear_pointer(&verdicts->in_time, in_time_free);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Verdicts, verdicts_clear)
+
+/* ---- a row ---- */
+
+static Estimate estimate_of(const Rows *rows, const Finding *finding, RowId row)
+{
+    return cell_judge(rows->samples, row.variant, row.point, finding->metric).estimate;
+}
+
+/* Draws the difference, with a star if `compare` does not print it.  Only the data file has the text of the interval. */
+static void set_difference(Rows *rows, FrameRow *row, const Finding *finding)
+{
+    double value = estimate_of(rows, finding, finding->rows.other).value;
+    double base = estimate_of(rows, finding, finding->rows.base).value;
     if (rows->frame.axis.missed) {
         value = 1 - value;
         base = 1 - base;
     }
 
     Estimate difference = shown_difference(rows, finding);
+    Estimate drawn = digits_scaled(difference, rows->frame.axis.scale.factor);
+    row->value = drawn.value;
+    row->low = drawn.low;
+    row->high = drawn.high;
+
     g_auto(CellText) text = value_difference(&difference, value, base, rows->frame.axis.scale);
-    row->words = rows_keep(rows, g_strdup(text.value));
-    row->printed = rows_keep(rows, g_strconcat(text.value, text.interval ? " (" : NULL, text.interval, ")", NULL));
-
-    if (finding->decision.is_provisional) {
-        row->words = rows_keep(rows, g_strconcat(text.value, " " WINNER_SO_FAR, NULL));
-        plot_sheet_remark(rows->sheet, "So far: " WINNER_SO_FAR_MEANING);
-    }
+    row->more = rows_keep(rows, g_strconcat(text.value, finding->decision.obstacle ? "*" : "", NULL));
+    row->printed = rows_keep(rows, g_strconcat(row->more, text.interval ? " (" : NULL, text.interval, ")", NULL));
 }
 
-static const char *verdict_words(Rows *rows, const Finding *finding)
+/* Says why a difference has a star, or is missing. */
+static void explain_obstacle(Rows *rows, const Finding *finding, bool is_drawn)
 {
-    Winner winner = finding->decision.winner;
-    if (winner == WINNER_UNCLEAR)
-        return "unclear";
-
-    RowId row = winner == WINNER_BASE ? finding->rows.base : finding->rows.other;
-    return rows_keep(rows, g_strconcat(samples_label(rows->samples, row.variant), " better", NULL));
-}
-
-/* Returns the words in place of a difference, and explains them. */
-static const char *explain_obstacle(Rows *rows, const Finding *finding, Obstacle obstacle)
-{
+    PlotSheet *sheet = rows->sheet;
+    Obstacle obstacle = finding->decision.obstacle;
     if (obstacle == OBSTACLE_TOO_GOOD) {
-        plot_sheet_caveat(rows->sheet, OBSTACLE_TOO_GOOD_LEGEND);
-        return verdict_words(rows, finding);
-    }
-    if (obstacle == OBSTACLE_NO_PAIR)
-        return "–";
-    if (obstacle == OBSTACLE_UNFINISHED) {
-        plot_sheet_caveat(rows->sheet, "%s", mark_meaning(rows->samples, MARK_NO_DIFFERENCE));
-        return CELL_UNFINISHED;
+        bool has_bound =
+            estimate_of(rows, finding, finding->rows.base).cut || estimate_of(rows, finding, finding->rows.other).cut;
+        obstacle = has_bound ? OBSTACLE_UNFINISHED : OBSTACLE_STAR;
+        plot_sheet_caveat(sheet, OBSTACLE_TOO_GOOD_LEGEND);
     }
 
     const char *reason = obstacle_reason(obstacle);
-    plot_sheet_caveat(rows->sheet, "\"Not comparable\" means that %s.", reason);
-    plot_sheet_remark(rows->sheet, "Not comparable: %s.", reason);
-    return "not comparable";
-}
-
-/* Returns the finding of each cell; its metric is NULL if the results lack it.  Free the array. */
-static Finding *findings_of_cells(const Rows *rows)
-{
-    const Samples *samples = rows->samples;
-    Finding *of_cells = g_new0(Finding, rows->roles->cells->len + 1);
-    g_autofree Finding *findings = NULL;
-    int tested = -1; /* the metric of the findings */
-    for (guint i = 0; i < rows->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(rows->roles, i);
-        int metric = samples_find(samples->metrics, plot_cell_metric(rows->roles, cell));
-        if (metric < 0)
-            continue;
-
-        if (metric != tested) {
-            g_free(findings);
-            findings = decided_findings(samples, (Baseline){ .variant = rows->roles->first }, (guint)metric);
-            tested = metric;
-        }
-        of_cells[i] = findings[cell->variant * samples->points->len + cell->point];
+    if (is_drawn) {
+        plot_sheet_remark(sheet, "*\u00a0%c%s.", g_ascii_toupper(*reason), reason + 1);
+        plot_sheet_caveat(sheet, "A star means that %s.", reason);
+    } else {
+        plot_sheet_remark(sheet, "No mark: %s.", reason);
+        plot_sheet_caveat(sheet, "A row has no mark where %s.", reason);
     }
-    return of_cells;
 }
 
-/* Adds a row for each difference.  Returns true if one may be due to chance, although its interval excludes 0. */
-static bool add_rows(Rows *rows, RunCount *pairs)
+static void set_verdict(Rows *rows, FrameRow *row, RowPair pair, Decision decision)
 {
-    g_autofree Finding *findings = findings_of_cells(rows);
-    bool doubtful = false;
-    for (guint i = 0; i < rows->roles->cells->len; i++) {
-        if (!findings[i].metric)
-            continue;
+    const char *base = samples_label(rows->samples, pair.base.variant);
+    row->words = rows_keep(rows, decision_text(decision, base, samples_label(rows->samples, pair.other.variant)));
 
-        FrameRow row = rows_start(rows, i);
-        Obstacle obstacle = findings[i].decision.obstacle;
-        if (obstacle != OBSTACLE_NONE) {
-            row.value = row.low = row.high = NAN;
-            row.words = explain_obstacle(rows, &findings[i], obstacle);
-            rows_add(rows, row);
-            continue;
-        }
-
-        Estimate mean = digits_scaled(shown_difference(rows, &findings[i]), rows->frame.axis.scale.factor);
-        row.value = mean.value;
-        row.low = mean.low;
-        row.high = mean.high;
-        row.hollow = !decision_is_certain(findings[i].decision);
-        set_texts(rows, &row, plot_cell(rows->roles, i), &findings[i]);
-        rows_add(rows, row);
-
-        run_count_include(pairs, (guint)mean.count);
-        doubtful |= row.hollow && finding_excludes_zero(&findings[i]);
-    }
-    return doubtful;
+    if (decision.is_provisional)
+        plot_sheet_remark(rows->sheet, "So far: " WINNER_SO_FAR_MEANING);
+    if (decision.is_probable)
+        plot_sheet_explain(rows->sheet, "\"Probably\" means that " PROBABLY_MEANING);
 }
 
-static void explain_significance(PlotSheet *sheet, guint tests, bool has_intervals)
+/* Adds the row of cell number `i`, and counts its pairs of runs. */
+static void add_row(Rows *rows, guint i, const Verdicts *verdicts, RunCount *pairs)
+{
+    const PlotCell *cell = plot_cell(rows->roles, i);
+    guint index = cell->variant * rows->samples->points->len + cell->point;
+    const Finding *finding = &verdicts->findings[index];
+    bool is_drawn = !finding->is_void && finding->paired.difference.count > 0;
+
+    FrameRow row = rows_start(rows, i);
+    row.value = row.low = row.high = NAN;
+    if (is_drawn) {
+        set_difference(rows, &row, finding);
+        run_count_include(pairs, (guint)finding->paired.difference.count);
+    }
+
+    Decision decision = finding->decision;
+    if (decision.obstacle != OBSTACLE_NONE)
+        explain_obstacle(rows, finding, is_drawn);
+    if (decision.obstacle != OBSTACLE_NONE && verdicts->in_time) {
+        decision = verdicts->in_time->rows[index].decision;
+        const char *legend = is_drawn ? "Beside *, " IN_TIME_LEGEND : "Without a mark, " IN_TIME_LEGEND;
+        plot_sheet_remark(rows->sheet, "%s", legend);
+        plot_sheet_caveat(rows->sheet, "%s", legend);
+    }
+    set_verdict(rows, &row, finding->rows, decision);
+
+    /* A winner in time can lie on the other side of 0, so the difference itself must name it too. */
+    row.hollow = !decision_is_certain(finding->decision) || decision.winner != finding->decision.winner;
+    if (is_drawn && decision.winner == WINNER_UNCLEAR && !finding->decision.obstacle && finding_excludes_zero(finding))
+        plot_sheet_explain(rows->sheet, "Among so many comparisons, an interval can exclude 0 by chance.");
+    rows_add(rows, row);
+}
+
+/* ---- the figure ---- */
+
+static RunCount add_rows(Rows *rows)
+{
+    RunCount pairs = { 0 };
+    g_auto(Verdicts) verdicts = { 0 };
+    const char *judged = NULL; /* interned: the metric of the verdicts, which can be that of a node set */
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        const char *metric = plot_cell_metric(rows->roles, plot_cell(rows->roles, i));
+        if (metric != judged) {
+            verdicts_clear(&verdicts);
+            verdicts = verdicts_of(rows, metric);
+            judged = metric;
+        }
+        if (verdicts.findings)
+            add_row(rows, i, &verdicts, &pairs);
+    }
+    return pairs;
+}
+
+static void explain_marks(PlotSheet *sheet, guint tests, bool has_intervals)
 {
     g_autofree char *correction = g_strdup_printf(", after Holm's correction for up to %u comparisons", tests);
-    plot_sheet_remark(sheet, "Filled mark: significant at the 5\u00a0%% level.");
-    plot_sheet_explain(sheet, "A mark is filled if the difference is significant at the 5\u00a0%% level%s.",
+    plot_sheet_remark(sheet, "Filled mark: the difference itself shows the winner.");
+    plot_sheet_explain(sheet,
+                       "A mark is filled only if the difference is exact, or significant at the 5\u00a0%% level%s.",
                        tests > 1 ? correction : "");
     if (tests > 1 && has_intervals)
         g_string_append(sheet->statistics, " The intervals have no such correction.");
 }
 
+/* With more than two variants, each sweep point has a heading. */
+static bool all_points_fit(Samples *samples, const PlotAsk *ask)
+{
+    g_autoptr(GArray) variants = plot_variants_of(samples, ask);
+    return variants && samples->points->len * (variants->len > 2 ? variants->len : 1) <= MOST_LINES;
+}
+
 PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 {
     guint tests = samples->points->len * (samples->variants->len - 1);
-    bool shows_all = tests <= (samples->variants->len == 2 ? FEW_ROWS_OF_PAIR : FEW_ROWS);
+    bool shows_all = all_points_fit(samples, ask);
     RoleRules rules = { .without_first = true, .all = shows_all, .of_metrics = true, .all_nodes = true };
     g_auto(Rows) rows = { 0 };
     if (!view_has_metrics(samples, ask) || !rows_begin(&rows, samples, ask, rules))
@@ -184,8 +241,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     rows_set_axis(&rows, means);
     if (cell_is_median(samples, ask->y)) /* differences are means, run by run */
         axis_rename(&rows.frame.axis, measure_find(ask->y)->label);
-    RunCount pairs = { 0 };
-    bool doubtful = add_rows(&rows, &pairs);
+    RunCount pairs = add_rows(&rows);
     name_difference(&rows);
 
     /* The caveats of the baseline also qualify the differences. */
@@ -206,9 +262,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     marks_extend(rows.frame.guides, &rows.frame.axis, true, &rows.extent);
 
     if (pairs.most > 1)
-        explain_significance(rows.sheet, tests, rows.interval);
-    if (doubtful)
-        plot_sheet_explain(rows.sheet, "Among so many comparisons, an interval can exclude 0 by chance.");
+        explain_marks(rows.sheet, tests, rows.interval);
 
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? AXIS_MARGIN * (most - least) : 1;

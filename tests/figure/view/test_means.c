@@ -53,10 +53,20 @@ static const FigureCase differences[] = {
     { "latencies of different receivers",
       "x = difference; y = latency_p99_ms; latency_p99_ms: 5 6; delivery_ratio: 1/2*2; "
       "row b; latency_p99_ms: 8 9; delivery_ratio: 2/2*2",
-      "says means that one of the two; says Not comparable: one; says successful deliveries; xmax: 1" },
+      "value: 3; draws +3.00*; draws not comparable; says star means that one of the two; says successful deliveries" },
+    { "a value that can only look too good still loses",
+      "x = difference; y = latency_p99_ms; latency_p99_ms: 19 30 41; delivery_ratio: 1/2*3; "
+      "row b; latency_p99_ms: 10 20 30; delivery_ratio: 2/2*3",
+      "value: -10; draws 10.0*; omits not comparable; draws One of the two; says can only look too good" },
+    { "a lower bound has no mark",
+      "x = difference; y = delivery_gap_max_ms; delivery_gap_max_ms: 5 6; delivery_gap_open: 1*2; "
+      "row b; delivery_gap_max_ms: 8 9; delivery_gap_open: 0*2",
+      "draws not comparable; draws No mark; xmax: 1" },
+    { "two leads are probable", DIFFERENCE "12 23 34; row c; messages: 12 23 34",
+      "draws probably a; says as does that" },
     { "a written line", DIFFERENCE "19 30 41; marks = far 50", "xmax: 54; says Far" },
     { "a shorter interruption", SHORTER, "value: -100; omits so far; draws Filled mark" },
-    { "one that still grows", SHORTER GROWS, "value: -100; draws 100 so far; says may reverse" },
+    { "one that still grows", SHORTER GROWS, "value: -100; draws b so far; says may reverse" },
     { "one with a lenient limit", "interruption_limit_ms: 10*5;" SHORTER "interruption_limit_ms: 50*5",
       "draws not comparable; says generous" },
 };
