@@ -62,6 +62,7 @@ def drawn_values():
                         (SOCKETS + "[zmq o] reconnect-ivl = 2 s", "reconnects after 2-4 s"),
                         ("[broker b] node = 0; heartbeat = 4 s", "after 8-12 s of silence"),
                         ("[overlay] kind = chord; stabilise = 10 s; fix-fingers = 4 s", "every 5-15 s .* every 2-6 s"),
+                        ("[protocol] kind = gossip; mode = pull; clock = poisson", "one round every 1 s on average"),
                         (CALLS + "loop = open; calls = 1e9; [scenario] duration = 12 s", "at most 1,000,000,000 calls"),
                         (SOCKETS + "count = 1e9; [scenario] duration = 12 s", "at most 1,000,000,000 messages")):
         shown = setup(keys)
