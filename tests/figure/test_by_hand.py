@@ -116,7 +116,8 @@ def judged_values():
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",
          "plot d.x=difference; plot d.y=latency_p99_ms", report=True)
-    check(data("d")[0]["value"] == "NaN" and "lower bound" in caption("d"), "a lower bound has no difference", caption("d"))
+    check(data("d")[0]["value"] == "NaN" and "lower bound" in caption("d"), "a lower bound has no difference",
+          caption("d"))
     bounded = [row for row in page_rows("comparison") if row[2].startswith(">")]
     check(bounded and not any(re.search(r"\d", row[3]) for row in bounded), "nor on the page", bounded)
     shown = terminal_rows(text("compare", "out", "--metric", "latency_p99_ms"))

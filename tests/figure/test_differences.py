@@ -105,5 +105,5 @@ for selected in map(int, os.environ.get("SCENARIOS", "").split() or range(60 if 
     found = [fault for name in METRICS for fault in faults(name, names)]
     check(not found, f"scenario {selected}", "\n".join(found) + "\n" + source)
 
-check(all(seen[kind] for kind in ("NAME", "unclear", "no printed difference")), f"all kinds of rows occur: {dict(seen)}")
+check(all(seen[kind] for kind in ("NAME", "unclear", "no printed difference")), f"all kinds occur: {dict(seen)}")
 end()

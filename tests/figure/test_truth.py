@@ -189,7 +189,7 @@ class Figure:
                               capture_output=True, encoding="utf-8").stdout.replace("\xa0", " ")
 
     def check_words(self, row, mean):
-        """The words right of a row are its mean, or the verdict on a difference.  The data has its interval in words."""
+        """The words right of a row are its mean, or the verdict on a difference, whose interval is in the data."""
         _, _, top, _, height, *_ = next(item for item in self.layout if item[0] == "panel")
         step = height / (self.labels["ymax"] - 0.5)
         middle = top + height - (float(row[1]) - 0.5) * step
