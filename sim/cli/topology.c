@@ -263,13 +263,13 @@ static bool run(char **arguments, GError **error)
         return topology_write_nodes(arguments, output, error);
 
     bool tables = !arguments[1] && !output && !drawing && is_file;
-    bool also_weights = false;
-    if (tables && topology_show_table(path, &also_weights, error)) return true;
+    bool has_other_uses = false;
+    if (tables && topology_show_table(path, &has_other_uses, error)) return true;
     if (*error) return false;
     g_autoptr(Plan) plan = output ? plan_of_copy(arguments, error) : plan_of(arguments, error);
     const OverlayFile *file = plan ? scenario_file(plan->scenarios[0]) : NULL;
     g_autoptr(Topology) topology = plan ? make(plan->scenarios[0], error) : NULL;
-    if (!topology && tables && topology_show_rest(path, error)) return true;
+    if (!topology && tables && !has_other_uses && topology_show_rest(path, error)) return true;
     if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
     g_auto(GraphCopy) copy = { .nodes = file ? file->details.nodes : NULL, .numbers = file ? file->numbers : NULL,
                                .format = file ? file->details.format : FORMAT_AUTO };
@@ -289,7 +289,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *candidates = tables && figures.components > 1 ? topology_node_candidates(path) : NULL;
     if (candidates) row("note", "%s", candidates);
     if (tables && is_dense(topology, file)) topology_show_latencies(path, true);
-    if (also_weights) topology_show_weights(path);
+    if (has_other_uses) topology_show_other_uses(path);
     return true;
 }
 

@@ -6,6 +6,7 @@
 
 #include "cli/topology_table.h"
 #include "core/name_list.h"
+#include "core/table/cell_lists.h"
 #include "dataset/inventory/node_csv.h"
 #include "dataset/pair_ends.h"
 #include "dataset/weights.h"
@@ -58,7 +59,8 @@ static ColumnUse likely_use(NodeTable *table, guint column)
 {
     const char *title = table->sheet.titles[column];
     g_autoptr(GPtrArray) values = node_table_values(table, column);
-    if (column == table->name_column || !*title || title_match(title, HOST_TITLES) > TITLE_PART)
+    if (column == table->name_column || !*title || title_match(title, HOST_TITLES) > TITLE_PART ||
+        title_means_peers(title))
         return USE_NONE;
     if (!values->len || *(char *)values->pdata[0] == '[')
         return has_labels(table, column) ? USE_SET : USE_NONE;

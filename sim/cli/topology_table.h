@@ -10,10 +10,10 @@ void topology_row(const char *name, const char *format, ...) G_GNUC_PRINTF(2, 3)
 /* Shows a file that is certainly no graph: cities, classes, a trace of churn, or coordinates with titles.  These
  * functions return false and print nothing if the file has other content.  Sets *error if the titles
  * say what the file is, but it has a mistake. */
-bool topology_show_table(const char *path, bool *also_weights, GError **error);
+bool topology_show_table(const char *path, bool *has_other_uses, GError **error);
 
-/* Shows a file as weights, below its graph.  Call it if topology_show_table() has set *also_weights. */
-void topology_show_weights(const char *path);
+/* Shows a file as weights, places or nodes, below its graph.  Call it if topology_show_table() has set *has_other_uses. */
+void topology_show_other_uses(const char *path);
 
 /* Shows a matrix or a list of latencies. */
 bool topology_show_latencies(const char *path, bool after_graph);

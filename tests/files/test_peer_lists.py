@@ -4,7 +4,8 @@ import json
 import re
 
 from by_hand import expect
-from lab import end, equal, says, text, write
+from lab import check, end, equal, says, text, write
+from read_back import graph_of, read_back
 
 PEERS = {"a": ["b", "c"], "b": ["a", "c"], "c": ["a", "b"]}
 TRIANGLE = (3, 3)
@@ -64,7 +65,10 @@ for what, links, wanted in [
     ("a point among names", [("a", "b"), ("b", [0, 1])], (3, 2)),
     ("pairs of words", [("hub", ["eu", "west"]), ("hub", ["us", "east"])], (3, 2)),
     ("numbered children", [("root", [1, 2]), (1, [3, 4]), (2, [5, 6])], (7, 6)),
-    ("two feeds for each node", [("a", ["x", "y"]), ("b", ["x", "y"])], (4, 4)),
+    ("a pair of words as the hub", [("a", ["x", "y"]), ("b", ["x", "y"])], (3, 2)),
+    ("two feeds with rows", [("root", ["r1", "r2"]), ("r1", ["a", "b"]), ("r2", ["a", "b"]), ("a", []), ("b", [])], (5, 6)),
+    ("equal lists with a known node", [("a", ["c", "x"]), ("b", ["c", "x"]), ("c", "a")], (4, 4)),
+    ("different feeds", [("a", ["x", "y"]), ("b", ["x", "z"])], (5, 4)),
     ("numbered leaves", [("hub", [1, 2, 3])], (4, 3)),
     ("unequal lists of numbers", [("a", [1, 2]), ("b", [1, 2, 3])], (5, 5)),
     ("two lists of one node", [("a", ["b", "c"]), ("a", ["d", "e"]), ("b", ["c", "d"])], (5, 6)),
@@ -78,4 +82,96 @@ write("net.csv", 'source,target,latency_ms\na,"[b, c]",10\nc,[d],30\n')
 expect("each link has the values of its row",
        "[overlay] kind = file; path = net.csv; [network] latency = link(latency_ms, ms)",
        latency_mean_ms=(10 + 10 + 40) / 3)
+
+
+def reads(what, content, peers, *parts, name="net.csv"):
+    """Checks the graph, and the parts of what Banyan says.  A part that begins with ! must be absent."""
+    found, said = read_back(write(name, content))
+    check(found == graph_of(peers) and all((part.lstrip("!") in said) != part.startswith("!") for part in parts), what,
+          f"{found}\n{said}")
+
+
+# ---- one decision per column ----
+CITIES = {"New York": ["San Jose"], "San Jose": ["New York", "Austin"], "Austin": ["New York"]}
+reads("a single peer with a blank", 'node,peers\nNew York,[San Jose]\nSan Jose,"[New York, Austin]"\nAustin,[New York]\n',
+      CITIES, "!only as a peer", "!'NAME'")
+reads("also without a row", 'node,peers\na,"[b, c]"\nb,[San Jose]\n', {"a": "bc", "b": ["San Jose"]})
+reads("or without any comma", "node,peers\nNew York,[San Jose]\n", {"New York": ["San Jose"]})
+reads("blanks between known names", "node,peers\nNew York,[a b]\na,[b New York]\nb,[]\n",
+      {"New York": "ab", "a": ["b"]})
+reads("a known name with commas", 'node,peers\n"Paris, TX",[a]\na,"[b, Paris, TX]"\n', {"a": ["b", "Paris, TX"]})
+reads("semicolons between such names", 'node,peers\n"Paris, TX","[Rome, NY; a]"\n', {"Paris, TX": ["a", "Rome, NY"]})
+reads("one peer per line", 'source,target\nhub,"a\nb"\na,hub\nb,hub\n', {"hub": "ab"})
+reads("commas in the lines of a cell", 'id;peers\na;"Paris, TX\nRome, NY\nTroy, OH\nRome, GA"\n',
+      {"a": ["Paris, TX", "Rome, NY", "Troy, OH", "Rome, GA"]})
+reads("semicolons in them", 'id,peers\na,"[b; c\nd; e\nf; g]"\n', {"a": "bcdefg"})
+reads("one cell with commas", 'source,target\nhub,"a, b"\na,hub\nb,hub\n', {"hub": "ab"})
+reads("but not with its own node", 'source,target\na,b\nb,"b, a"\n', {"a": "b", "b": ["b, a"]}, "one node")
+reads("empty cells are a sign of lists", "source,target\nhub,a|b\na,\nb,\n", {"hub": "ab"})
+reads("empty brackets beside semicolons", "node,peers\na,b;c\nb,[]\n", {"a": "bc"})
+reads("an empty cell without any list", "node,peers\na,b\nb,c\nc,\n", {"a": "b", "b": "c"})
+reads("blanks under peers need rows", "node,peers\na,b\nb,San Jose\n", {"a": "b", "b": ["San Jose"]}, "!one node")
+reads("and then are lists", "node,peers\na,b c\nb,a\nc,a\n", {"a": "bc"})
+reads("thousands are a number", 'source,target\n1,"2,200"\n2,"1,200"\n200,1\n', {1: ["2,200", 200], 2: ["1,200"]})
+reads("a word in parentheses is no tuple", "node,peers\na,(unknown)\n", {"a": ["(unknown)"]}, "!lists")
+reads("NA is a name", 'node,peers\nEU,"{NA,AS,NULL}"\n', {"EU": ["NA", "AS"]})
+reads("strings of Python 2", "node,peers\na,\"[u'b', u'c']\"\n", {"a": "bc"})
+reads("points without a row", 'source,target\n"(0, 0)","(0, 1)"\n"(1, 1)","(0, 1)"\n',
+      {"(0, 1)": ["(0, 0)", "(1, 1)"]}, "!one node")
+reads("links that are named after their ends", 'source,target\n0,"(0, 1)"\n1,"(0, 1)"\n', {"(0, 1)": "01"})
+reads("places in parentheses", 'source,target\na,"(Paris, TX)"\nb,"(Rome, NY)"\n',
+      {"a": ["(Paris, TX)"], "b": ["(Rome, NY)"]})
+reads("pairs that are named after a node", "source,target\na,hub\nhub,\"('a', 'b')\"\n", {"hub": ["a", "('a', 'b')"]})
+reads("a remark stays one", "node,peers\na,[b]\nSource: our crawler,\n", {"a": "b"}, "is ignored")
+
+# ---- the note shows what was read, and its remedy works ----
+reads("an unforeseen form", 'node,peers\na,"[Peer<b>, Peer<c>]"\nb,[Peer<c>]\n',
+      {"a": ["Peer<b>", "Peer<c>"], "b": ["Peer<c>"]}, "2 nodes are named only as a peer: 'Peer<b>', 'Peer<c>';")
+reads("many such nodes", "node,peers\na,[b c d e f g h]\n", {"a": "bcdefgh"}, "7 nodes", "'f' and 2 more")
+reads("values are left out", "node,peers\na,\"{'b': 5}\"\nb,{}\n", {"a": "b"}, "values beside the nodes are not used")
+reads("a name that is split", "node,peers\na,[San Jose]\n", {"a": ["San", "Jose"]}, "'San', 'Jose'", "as 'NAME'")
+reads("stays whole in quotes", "node,peers\na,['San Jose']\n", {"a": ["San Jose"]}, "1 node is named")
+reads("also without brackets", "node,peers\na,\"'Paris, TX', b\"\n", {"a": ["Paris, TX", "b"]})
+reads("inner pairs are names", 'node,peers\na,"[[x, y], [z, w]]"\n', {"a": ["[x, y]", "[z, w]"]}, "remove its brackets")
+reads("unless one has a row", 'node,peers\na,"[[x, y], [z, w]]"\nx,[]\n', {"a": "xyzw"}, "also in inner lists")
+for hub in "[core switch]", "[eu, west]":
+    rows = "".join(f'{node},"{hub}",5\n' for node in "abc")
+    reads(f"the hub {hub}", "source,target,delay\n" + rows, {hub: "abc"}, "one node", "title of its column to peers")
+    for titles in "source,peers", "node,feeds":
+        reads(f"is a list under {titles}", f"{titles},delay\n{rows}", dict.fromkeys(re.findall(r"\w+", hub), "abc"))
+
+for key, peers, part in (("target", {'["eu","west"]': "abc"}, "to peers"),
+                         ("peers", {"eu": "abc", "west": "abc"}, "'eu', 'west'")):
+    links = [{"source": node, key: ["eu", "west"]} for node in "abc"]
+    for document in links, {"links": links}:
+        reads(f"a hub under {key}, in JSON", json.dumps(document), peers, part, name="net.json")
+
+write("routes.yaml", "nodes:\n" + "".join(f"  {node}:\n    routes: [[{a}], [{b}]]\n" for node, (a, b) in PEERS.items()))
+equal(read_back("table(routes.yaml, from = name, to = routes)")[0], graph_of(PEERS), "nested lists in YAML")
+for what, document in [
+    ("peers in groups", [{"id": node, "peers": {"in": [a], "out": [b]}} for node, (a, b) in PEERS.items()]),
+    ("a list of nodes", {"nodes": list(PEERS), "links": [{"source": a, "target": b} for a, b in PEERS.items()]}),
+]:
+    reads(what, json.dumps(document), PEERS, "link for each", name="net.json")
+reads("a map names its outsiders", '{"a": ["b", "c"], "b": []}', {"a": "bc"}, "only as a peer: 'c'", name="net.json")
+
+# ---- the titles node and peers ----
+reads("a first column of regions", "region,node,peers\neu,a,b;d\neu,b,a;c\neu,c,b;d\neu,d,c;a\n",
+      {"a": "bd", "c": "bd"}, "node and peers are read as the ends")
+reads("the peers refer to one of two columns", "id,host,peers\n1,a,b;c\n2,b,c\n3,c,\n", PEERS)
+reads("other titles win", "source,target,id,peers\na,b,1,[2]\nb,c,2,[1]\n", {"b": "ac"})
+reads("weak ones too, if no peer has a row", "u,v,id,peers\na,b,1,[x]\nb,c,2,[y]\n", {"b": "ac"})
+reads("coordinates do not", "node,x,y,peers\na,1,2,[b]\nb,3,4,[a]\n", {"a": "b"})
+reads("blanks between the columns", "node peers\n0 [1,2]\n1 [2]\n", {0: [1, 2], 1: [2]}, name="net.txt")
+for titles, deliveries in ("peers,node", 20), ("peers,target", 10):
+    write("net.csv", f"{titles}\n[b],a\n[d],b\n[a],c\n")
+    expect(f"the direction under {titles}", "[overlay] kind = file; path = net.csv; directed = yes; "
+           "[workload w] source = a", deliveries=deliveries)
+
+says(0, "2 weights", "a count of peers is no list", "topology", write("net.csv", 'name,peers\na,"1,200"\nb,"3,400"\n'))
+write("net.csv", "node,lat,lon,role,neighbors\na,1.5,2.5,relay,b;c\nb,3.5,4.5,edge,c\nc,5.5,6.5,edge,\n")
+equal(size("net.csv"), TRIANGLE, "topology shows a table of nodes with peers as a graph")
+for line in "latency = cities(net.csv)", "where(role = relay)":
+    says(0, line, "and its other uses", "topology", "net.csv")
+says(0, "weights = net.csv", "such as stakes", "topology", write("net.csv", "node,stake,peers\na,5,[b]\nb,7,[a]\n"))
 end()

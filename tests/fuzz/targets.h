@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/distribution.h"
+#include "core/empirical_law.h"
 #include "core/error.h"
 #include "core/loss.h"
 #include "core/names.h"
@@ -119,7 +120,7 @@ static void feed_tables(const Input *input)
     g_free(network_overrides_read(input->path, 100, &count, &errors[2]));       /* an empty list is NULL */
     expect_answer(!errors[2], errors[2]);
     g_autofree char *call = g_strdup_printf("empirical(%s)", input->path);
-    bool ok = distribution_parse(call, UNIT_TIME, "/", &law, &errors[3]);
+    bool ok = latency_law_parse(call, "/", &law, &errors[3]);
     expect_answer(ok, errors[3]);
     if (ok) distribution_clear(&law);
 }

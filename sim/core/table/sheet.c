@@ -4,6 +4,7 @@
 
 #include "core/file.h"
 #include "core/spelling.h"
+#include "core/table/cell_lists.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
 #include "core/table/title_lines.h"
@@ -114,6 +115,18 @@ bool cell_labels_sum(const char *cell)
     return g_strv_contains(sums, key);
 }
 
+/* True if the only cell of the last row is a name, as that of a node without peers is: a list above has it. */
+static bool is_listed_above(const Sheet *table, const char *name)
+{
+    for (guint row = 1; row + 1 < table->rows; row++)
+        for (guint column = 0; column < sheet_count(table, row); column++) {
+            const char *cell = sheet_cell(table, row, column);
+            if (strstr(cell, name) && (strcmp(cell, name) != 0 || title_means_peers(sheet_cell(table, 0, column))))
+                return true;
+        }
+    return false;
+}
+
 /* True if the last row is a remark such as "Source: …", or a sum. */
 static bool ends_with_remark(const Sheet *table)
 {
@@ -133,7 +146,8 @@ static bool ends_with_remark(const Sheet *table)
     bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
     bool values = top.filled > 1 || (strchr(cell, ':') && summarize_row(table, last - 1).numbers);
     return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&
-           (apart || (strchr(cell, ' ') && !strpbrk(cell, ",;\t")) || g_str_has_suffix(cell, "."));
+           (apart || (strchr(cell, ' ') && !strpbrk(cell, ",;\t")) || g_str_has_suffix(cell, ".")) &&
+           (apart || !is_listed_above(table, cell));
 }
 
 static void trim_empty_columns(Sheet *table)

@@ -112,7 +112,8 @@ static bool continues_field(const Field *field, const char *next)
         return false;
 
     size_t length = strcspn(next, " \t\r\n");
-    bool number = g_ascii_isdigit(field->end[-1]), bracketed = length > 2 && strchr("([", *next);
+    bool number = g_ascii_isdigit(field->end[-1]),
+         bracketed = length > 2 && strchr("([", *next) && strchr(")]", next[length - 1]);
     if (g_ascii_isdigit(*next))
         return number && length > 4 && next[2] == ':' &&
                (field->start[4] == '-' || field->start[2] == '.' || field->start[2] == '/');
@@ -190,7 +191,18 @@ typedef struct {
     unsigned decimal;            /* those in which it could also be a decimal comma */
     unsigned first, least, most; /* cells in the first line, and in the others */
     bool last;                   /* the last line has several filled cells */
+    bool cuts_cell;              /* it cuts a quoted cell that another separator would keep whole */
 } SeparatorTrial;
+
+/* True for a field such as a;"b, in which a quote opens after another separator, and stays open. */
+static bool opens_other_cell(const Field *field)
+{
+    bool is_open = false;
+    for (const char *p = field->start + 1; !field->quoted && p < field->end; p++)
+        if (*p == '"')
+            is_open = !is_open && strchr("\t;|,", p[-1]);
+    return is_open;
+}
 
 static SeparatorTrial try_separator(const char *text, char separator)
 {
@@ -204,6 +216,7 @@ static SeparatorTrial try_separator(const char *text, char separator)
         for (bool more = true; more; count++) {
             more = next_field(&c, &field);
             filled += field.end > field.start && *field.start != '\r';
+            trial.cuts_cell |= opens_other_cell(&field);
         }
 
         if (*line == '%' || strspn(line, ",;|\t\r \"") == (size_t)length)
@@ -254,6 +267,12 @@ static bool has_one_column(const char *text)
     return numbers && !header_split;
 }
 
+/* True if the header lacks the separator, and the lines of quoted cells count as lines of the table. */
+static bool is_misled(const SeparatorTrial *trial)
+{
+    return trial->cuts_cell && trial->first == 1;
+}
+
 /* Guesses the separator from the first lines: the punctuation that splits the most lines, or else blanks.  Returns '\n'
  * for a single column.  `least` is the minimum number of columns that the caller needs. */
 static char find_separator(const char *text, guint least)
@@ -274,7 +293,11 @@ static char find_separator(const char *text, guint least)
 
         if (least == 1 && !trial.split && 2 * trial.marked > trial.lines)
             return *separator;
-        if (trial.split > best.split) {
+
+        bool is_better = trial.split > best.split;
+        if (is_misled(&trial) != is_misled(&best) && MAX(trial.first, best.first) > 1)
+            is_better = is_misled(&best);
+        if (is_better) {
             best = trial;
             found = *separator;
         }

@@ -7,6 +7,7 @@
 #pragma once
 #include "core/text.h"
 #include "graph/edges.h"
+#include "graph/format/load_guess.h"
 #include "graph/format/nodes.h"
 
 #define CHOOSE_ENDS "table(FILE, from = COLUMN, to = COLUMN)"
@@ -55,6 +56,7 @@ typedef struct {
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
     const char *rival;          /* for a guess: another reading, and how to choose it; may be NULL */
+    TableEvidence evidence;
     bool ambiguous;             /* `rival` applies even if the user has set the format */
     bool stakes;                /* some node that lists its peers has a stake */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */

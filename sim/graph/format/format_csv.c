@@ -19,12 +19,14 @@ typedef struct {
     guint ends[2];                  /* the two columns that contain the ends of a link */
     bool named;                     /* their titles say so */
     bool has_comment_header;
-    GPtrArray *listed[2];           /* if the column of an end has lists: its node in each row (peer_lists.h) */
+    PeerLists peers;                /* if it has lists, each row is repeated for each of its peers */
+    guint listed;                   /* the end with these lists */
 } Reader;
 
 static const char *end_of(const Reader *reader, guint row, guint end)
 {
-    return reader->listed[end] ? reader->listed[end]->pdata[row] : sheet_cell(&reader->table, row, reader->ends[end]);
+    if (reader->peers.lists && end == reader->listed) return reader->peers.lists->names->pdata[row];
+    return sheet_cell(&reader->table, row, reader->ends[end]);
 }
 
 static bool is_text(const char *cell) { return !cell_is_missing(cell) && !cell_is_quantity(cell) && *cell != '{'; }
@@ -66,9 +68,7 @@ static bool is_header(Sheet *table)
     g_autofree char *key = title_key(a, false);
     if (strcmp(key, "source") == 0 || strcmp(key, "from") == 0 || strcmp(key, "src") == 0) return true;
 
-    const char *lists = "peers|neighbors|neighbours";
-    if (title_match(a, lists) > TITLE_PART || title_match(b, lists) > TITLE_PART)
-        return true;
+    if (title_means_peers(a) || title_means_peers(b)) return true;
 
     size_t stem = strlen(a) - 1;            /* such as "Knoten 1" and "Knoten 2" */
     if (table->rows > 2 && *a && stem > 2 && strlen(b) == stem + 1 && strncmp(a, b, stem) == 0 &&
@@ -130,6 +130,25 @@ static void note_ends(const Reader *reader)
                reader->table.titles[reader->ends[0]], reader->table.titles[reader->ends[1]]);
 }
 
+/* Takes titles such as node and peers as the ends.  Beside titles such as a and b, most peers must have a row. */
+static bool take_peers_as_end(Reader *reader)
+{
+    guint owners, column;
+    reader->peers = peer_lists_find(&reader->table, &owners, &column);
+    const CellLists *lists = reader->peers.lists;
+    if (!lists || (reader->named && 2 * lists->outer.known <= lists->outer.items)) {
+        peer_lists_clear(&reader->peers);
+        return false;
+    }
+
+    reader->listed = title_match(reader->table.titles[owners], "target|to") <= TITLE_PART;
+    reader->ends[reader->listed] = column;
+    reader->ends[!reader->listed] = owners;
+    reader->named = true;
+    note_ends(reader);
+    return true;
+}
+
 /* Takes the header, and finds the two columns with the ends of a link, by titles such as "source" and "target".
  * Without such titles, they are the first two columns, if the table is narrow or they share names. */
 static bool find_ends(Reader *reader)
@@ -166,6 +185,7 @@ static bool find_ends(Reader *reader)
     reader->named = sure || pair_ends_find(table, ends, true) == 0;
     guint moved = sheet_take_header(table, sure ? header : 0);
     ends[0] += moved, ends[1] += moved;
+    if (!sure && take_peers_as_end(reader)) return true;
     if (sure && pair_ends_are_certain(table->titles[ends[0]], table->titles[ends[1]])) reader->draft->guessed = false;
     else if (sure && (!has_usual_titles || table->width > 3)) note_ends(reader);
     if (reader->named && !sure && MIN(ends[0], ends[1]) > 1 && starts_with_names(table)) reader->named = false;
@@ -344,6 +364,51 @@ static bool add_positional_names(Reader *reader)
     return add_attributes(reader);
 }
 
+/* Repeats each row once for each of its peers.  Appends the other ends to `nodes`, because a list can be empty. */
+static bool expand_lists(Reader *reader, GPtrArray *nodes)
+{
+    Sheet *table = &reader->table;
+    guint first = !title_means_peers(table->titles[reader->ends[0]]);
+    for (guint i = 0; i < 2 && !reader->peers.lists; i++) {
+        reader->listed = first ^ i;
+        PeerLists peers = peer_lists_of_table(table, reader->ends[!reader->listed], reader->ends[reader->listed]);
+        bool is_kept = peers.lists || !reader->peers.note;
+        peer_lists_clear(is_kept ? &reader->peers : &peers);
+        if (is_kept) reader->peers = peers;
+    }
+    if (reader->peers.note) draft_note(reader->draft, "%s", reader->peers.note);
+
+    const CellLists *lists = reader->peers.lists;
+    if (!lists) return true;
+    reader->draft->evidence.has_lists = reader->peers.is_confirmed;
+    if (lists->too_deep)
+        return sheet_fault(table, lists->too_deep - 1, SIM_ERROR_RANGE, reader->draft->error, PEER_LISTS_TOO_DEEP);
+
+    for (guint row = 0; row < table->rows; row++) {
+        const char *owner = sheet_cell(table, row, reader->ends[!reader->listed]);
+        if (*owner) g_ptr_array_add(nodes, (char *)owner);
+    }
+    sheet_repeat_rows(table, &g_array_index(lists->lengths, guint, 0));
+    return true;
+}
+
+static bool is_timestamp(const char *cell)
+{
+    return g_regex_match_simple("^[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:", cell, G_REGEX_RAW, 0);
+}
+
+/* A log of measurements begins with a time and a host, which are hardly the ends of a link. */
+static void note_log(const Reader *reader)
+{
+    guint values = sheet_last_numbers(&reader->table);
+    if (reader->named || values == SHEET_NONE || values <= reader->ends[1] || !is_timestamp(end_of(reader, 0, 0)) ||
+        is_timestamp(end_of(reader, 0, 1))) return;
+
+    reader->draft->evidence.log_column = values + 1;
+    draft_note(reader->draft, "timestamps are read as nodes; if the lines are measurements, write latency = "
+               "empirical(FILE, value = %u) in [network]", values + 1);
+}
+
 static bool read_links(Reader *reader)
 {
     Draft *draft = reader->draft;
@@ -355,10 +420,8 @@ static bool read_links(Reader *reader)
         return false;
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
-    reader->listed[1] = peer_lists_expand(table, reader->ends[0], reader->ends[1], roots);
-    if (!reader->listed[1])
-        reader->listed[0] = peer_lists_expand(table, reader->ends[1], reader->ends[0], roots);
-    if (!check_ends(reader) || !check_rows(reader)) return false;
+    if (!expand_lists(reader, roots) || !check_ends(reader) || !check_rows(reader)) return false;
+    note_log(reader);
 
     draft->directed = true;
     for (guint row = 0; row < table->rows; row++)
@@ -374,8 +437,7 @@ bool format_csv(Draft *draft)
 {
     Reader reader = { .draft = draft };
     bool ok = read_links(&reader);
-    for (guint end = 0; end < 2; end++)
-        g_clear_pointer(&reader.listed[end], g_ptr_array_unref);
+    peer_lists_clear(&reader.peers);
     sheet_clear(&reader.table);
     return ok;
 }

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/table/literal.h"
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
@@ -47,40 +48,6 @@ static unsigned take_arrow(Reader *reader, char **fields, unsigned count)
     return count - 1;
 }
 
-/* Finds the end of the Python value at `p`: the comma or bracket after it. */
-static char *value_end(char *p)
-{
-    char quote = 0;
-    for (unsigned depth = 0; *p && (quote || depth || !strchr(",}", *p)); p++) {
-        if (quote && *p == '\\' && p[1]) p++;
-        else if (quote) quote = *p == quote ? 0 : quote;
-        else if (*p == '\'' || *p == '"') quote = *p;
-        else if (strchr("[({", *p)) depth++;
-        else if (strchr("])}", *p) && depth) depth--;
-    }
-    return p;
-}
-
-static char *unquoted(char *text)
-{
-    g_strstrip(text);
-    size_t length = strlen(text);
-    if (length < 2 || !strchr("'\"", *text) || text[length - 1] != *text) return text;
-    text[length - 1] = '\0';
-    return text + 1;
-}
-
-/* Returns the value in a text such as np.float64(1.5), which NumPy 2 writes for its numbers; else the text. */
-static char *unwrapped(char *text)
-{
-    char *open = strchr(g_strstrip(text), '(');
-    if (!open || !g_str_has_suffix(text, ")") ||
-        (!g_str_has_prefix(text, "np.") && !g_str_has_prefix(text, "Decimal(")))
-        return text;
-    text[strlen(text) - 1] = '\0';
-    return open + 1;
-}
-
 unsigned link_fields(char *line, char **fields, unsigned room)
 {
     unsigned count = 0;
@@ -102,11 +69,12 @@ unsigned link_fields(char *line, char **fields, unsigned room)
 bool link_read_dictionary(Draft *draft, guint link, char *p)
 {
     for (p += strspn(p, " {"); *p && *p != '}'; p += strspn(p, " ,")) {
-        char *colon = strchr(p, ':'), *end = colon ? value_end(colon + 1) : NULL;
+        char *colon = strchr(p, ':'), *end = colon ? (char *)literal_end(colon + 1, ",}") : NULL;
         if (!colon || !*end) return draft_fault(draft, "'}' missing after the attributes");
         bool last = *end == '}';
         *colon = *end = '\0';
-        draft_link_text(draft, link, unquoted(p), unquoted(unwrapped(colon + 1)));
+        g_autofree char *name = literal_text(p), *value = literal_text(colon + 1);
+        draft_link_text(draft, link, name, value);
         if (last) return true;
         p = end + 1;
     }

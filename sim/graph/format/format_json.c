@@ -15,6 +15,7 @@
 #include "core/table/from_yaml.h"
 #include "graph/format/draft.h"
 #include "graph/format/json_arrows.h"
+#include "graph/format/json_lists.h"
 #include "graph/format/json_shape.h"
 #include "graph/format/peer_lists.h"
 
@@ -193,28 +194,9 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming, bo
     return true;
 }
 
-/* True, with a note, if the lists at the end number `listed` of the links each name one node. */
-static bool has_tuples(Draft *draft, JsonArray *links, guint listed)
-{
-    g_autoptr(GPtrArray) owners = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < json_array_get_length(links); i++) {
-        JsonNode *ends[2];
-        find_ends(draft, item(links, i), ends);
-        for (guint end = 0; end < 2; end++) {
-            char *id = json_node_id(ends[end]);
-            g_ptr_array_add(end == listed ? cells : owners, id ? id : g_strdup(""));
-        }
-    }
-    if (!peer_lists_are_tuples(owners, cells))
-        return false;
-
-    draft_note(draft, "a list at the end of a link is read as one node; if it means several, write a link for each");
-    return true;
-}
-
-/* NetworkX writes the nodes of a grid as lists, which then mostly stand at both ends of links. */
-static bool are_lists_names(Draft *draft, JsonArray *links, Naming naming)
+/* Returns the end at which some links have lists, as 0 or 1.  Returns -1 if there is none, or if both have: then the
+ * lists are names, as NetworkX writes the nodes of a grid. */
+static int find_listed_end(const Draft *draft, JsonArray *links)
 {
     bool found[2] = { false, false };
     for (guint i = 0; i < json_array_get_length(links); i++) {
@@ -223,19 +205,41 @@ static bool are_lists_names(Draft *draft, JsonArray *links, Naming naming)
         for (guint end = 0; end < 2; end++)
             found[end] |= json_list(ends[end]) != NULL;
     }
+    return found[0] == found[1] ? -1 : found[1];
+}
 
-    if (found[0] == found[1])
-        return found[0];
-    return naming == WITHOUT_LIST && has_tuples(draft, links, found[1]);
+static const char *key_of(JsonObject *object, const JsonNode *member)
+{
+    g_autoptr(GList) keys = json_object_get_members(object);
+    const GList *key = keys;
+    while (json_member(object, key->data) != member) key = key->next;
+    return key->data;
+}
+
+/* Applies json_lists_settle() to the end number `listed` of the links. */
+static bool settle_listed_ends(Draft *draft, JsonArray *links, int listed)
+{
+    g_autoptr(GPtrArray) owners = g_ptr_array_new_with_free_func(g_free), lists = g_ptr_array_new();
+    const char *title = NULL;
+    for (guint i = 0; i < json_array_get_length(links); i++) {
+        JsonNode *ends[2];
+        find_ends(draft, item(links, i), ends);
+        char *id = json_node_id(ends[!listed]);
+        g_ptr_array_add(owners, id ? id : g_strdup(""));
+        g_ptr_array_add(lists, json_list(ends[listed]) ? ends[listed] : NULL);
+        if (!title && json_list(ends[listed])) title = key_of(item(links, i), ends[listed]);
+    }
+    return json_lists_settle(draft, owners, lists, title);
 }
 
 static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 {
-    bool lists_are_names = are_lists_names(draft, links, naming);
+    int listed = find_listed_end(draft, links);
+    bool are_lists = listed >= 0 && (naming != WITHOUT_LIST || settle_listed_ends(draft, links, listed));
     for (guint i = 0; i < json_array_get_length(links); i++)
-        if (!read_link(draft, links, i, naming, lists_are_names)) return false;
+        if (!read_link(draft, links, i, naming, !are_lists)) return false;
 
-    if (draft->links.count > json_array_get_length(links))
+    if (naming != WITHOUT_LIST && draft->links.count > json_array_get_length(links))
         draft_note(draft, "a list at the end of a link is read as several nodes, with a link for each");
     return true;
 }
@@ -300,8 +304,8 @@ static bool read_peers(Draft *draft, NodeId a, JsonNode *node)
     return true;
 }
 
-/* Adds the nodes of a list or an object; with `links`, their links. */
-static bool read_group(Draft *draft, JsonNode *group, bool links)
+/* Adds the nodes of a list or an object, and appends each to `ids` and `nodes`. */
+static bool read_group(Draft *draft, JsonNode *group, GPtrArray *ids, GPtrArray *nodes)
 {
     JsonObject *map = json_map(group);
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
@@ -309,6 +313,7 @@ static bool read_group(Draft *draft, JsonNode *group, bool links)
     for (guint i = 0; map ? name != NULL : i < json_array_get_length(json_list(group)); i++) {
         JsonNode *node = name ? json_member(map, name->data) : json_array_get_element(json_list(group), i);
         g_autofree char *id = name ? g_utf8_make_valid(name->data, -1) : json_node_id(node);
+        if (!id) id = json_value_text(json_member(json_map(node), "host"));
         if (!id)
             return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node, or name the keys of a "
                                       "node and its peers: " CHOOSE_ENDS, i);
@@ -317,29 +322,39 @@ static bool read_group(Draft *draft, JsonNode *group, bool links)
         guint known = draft->ids->len;
         NodeId a = draft_mention(draft, id);
         if (a == known) set_place(draft, json_map(node));
-        if (links && !read_peers(draft, a, node)) return false;
+        g_ptr_array_add(ids, g_steal_pointer(&id));
+        g_ptr_array_add(nodes, node);
         if (name) name = name->next;
     }
     return true;
 }
 
+/* Names the nodes from number `first` on, which have no entry of their own. */
+static void note_outsiders(Draft *draft, guint first)
+{
+    g_autofree char *note = peer_lists_outsiders(draft->names, first);
+    if (note) draft_note(draft, "%s", note);
+}
+
 /* Reads nodes that list their peers.  They can be in several groups, such as coreNodes and relayNodes. */
 static bool read_groups(Draft *draft, const GList *groups)
 {
-    guint listed = 0;
+    g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free), nodes = g_ptr_array_new();
     draft->directed = true;
-    for (int links = 0; links < 2; links++) {
-        listed = draft->ids->len;
-        for (const GList *group = groups; group; group = group->next)
-            if (json_has_peers(group->data) && !read_group(draft, group->data, links)) return false;
-    }
+    for (const GList *group = groups; group; group = group->next)
+        if (json_has_peers(group->data) && !read_group(draft, group->data, ids, nodes)) return false;
+
+    guint listed = draft->ids->len;
+    bool is_noted = json_lists_flatten_peers(draft, ids, nodes);
+    for (guint i = 0; i < ids->len; i++)
+        if (!read_peers(draft, draft_mention(draft, ids->pdata[i]), nodes->pdata[i])) return false;
     guint added = draft->ids->len - listed, known = 0;
     for (size_t i = 0; i < draft->links.count; i++) known += draft->links.a[i] < listed && draft->links.b[i] < listed;
     if (added && !known && json_map(groups->data) && json_has_peers(groups->data))
         return draft_fault(draft, "no peer is one of the nodes; " JSON_SHAPES);
     const char *text = json_text_for_list(groups->data, 1);
     if (text) draft_note(draft, "some links are left out: " TEXT_FOR_LIST, text);
-    if (added) draft_note(draft, "%u node%s named only as a peer", added, added == 1 ? " is" : "s are");
+    if (!is_noted) note_outsiders(draft, listed);
     return true;
 }
 
@@ -369,13 +384,17 @@ static bool read_map(Draft *draft, JsonObject *map)
     g_autoptr(GList) names = json_object_get_members(map);
     if (json_is_full_matrix(map) && clear_zeros(map)) draft_note(draft, "read as a matrix, in which 0 means no link");
     draft->directed = draft->guessed = true;
-    for (int links = 0; links < 2; links++)
+    guint listed = 0;
+    for (int links = 0; links < 2; links++) {
+        listed = draft->ids->len;
         for (const GList *name = names; name; name = name->next) {
             g_autofree char *id = g_utf8_make_valid(name->data, -1);
             NodeId a = draft_mention(draft, id);
             if (links && !read_neighbors(draft, a, json_member(map, name->data), WITHOUT_LIST, false, "weight"))
                 return false;
         }
+    }
+    note_outsiders(draft, listed);
     return true;
 }
 
@@ -487,7 +506,9 @@ static bool read_list(Draft *draft, JsonNode *root)
 {
     JsonArray *list = json_list(root);
     JsonNode *first = json_array_get_length(list) ? json_array_get_element(list, 0) : NULL;
-    if (json_has_peers(root)) return read_crawl(draft, root);
+    JsonNode *ends[2];
+    if (json_has_peers(root) && (json_node_id(first) || !json_link_ends(json_map(first), ends)))
+        return read_crawl(draft, root);
     if (json_member(json_map(first), "data"))
         return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
     draft->guessed = json_list(first) != NULL;

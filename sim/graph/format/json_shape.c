@@ -10,9 +10,10 @@
 static const struct {
     const char *from, *to;
 } end_keys[] = {
-    { "source", "target" },      { "from", "to" }, { "node1_pub", "node2_pub" },
-    { "source", "destination" }, { "src", "dst" }, { "Source", "Target" },
-    { "node1", "node2" },        { "u", "v" },     { "v", "w" },
+    { "source", "target" }, { "from", "to" },       { "node1_pub", "node2_pub" }, { "source", "destination" },
+    { "src", "dst" },       { "Source", "Target" }, { "node1", "node2" },         { "u", "v" },
+    { "v", "w" },           { "source", "peers" },  { "from", "peers" },          { "peers", "target" },
+    { "peers", "to" },
 };
 
 static const char *const peers_keys[] = {

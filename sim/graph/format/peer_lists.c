@@ -3,230 +3,297 @@
 
 #include <string.h>
 
-#include "core/table/json.h"
-#include "core/units.h"
+#include "core/table/literal.h"
+#include "dataset/inventory/inventory.h"
 
-static bool has_brackets(const char *cell)
+enum { MAX_COLUMNS = 200, MAX_OWNER_COLUMNS = 5 }; /* they bound the search in a wide table */
+
+static bool title_may_own_peers(const char *title)
 {
-    return (*cell == '[' && g_str_has_suffix(cell, "]")) || (*cell == '{' && g_str_has_suffix(cell, "}"));
+    return title_match(title, HOST_TITLES "|peerid|source|from|src|target|to") > TITLE_PART;
 }
 
-static bool column_has_any(const Sheet *table, guint column, const char *characters)
+static bool has_row_per_owner(const ListColumn *column)
 {
-    for (guint row = 0; row < table->rows; row++)
-        if (strpbrk(sheet_cell(table, row, column), characters))
+    return g_hash_table_size(column->names) == column->owners->len;
+}
+
+static bool cells_have(const GPtrArray *cells, const char *characters)
+{
+    for (guint row = 0; row < cells->len; row++)
+        if (cells->pdata[row] && strpbrk(cells->pdata[row], characters))
             return true;
     return false;
 }
 
-/* Adds the nodes of a list in JSON, which can also be objects.  Returns false if the cell is not JSON. */
-static bool add_json_items(GPtrArray *peers, const char *cell)
+static bool has_empty_cell(const GPtrArray *cells)
 {
-    g_auto(Text) text = { .file = g_strdup(""), .data = g_strdup(cell), .size = strlen(cell) };
-    text.next = text.data;
-    g_autoptr(JsonNode) root = json_load(&text, NULL);
+    for (guint row = 0; row < cells->len; row++)
+        if (g_strcmp0(cells->pdata[row], "") == 0)
+            return true;
+    return false;
+}
 
-    g_autoptr(GList) keys = json_map(root) ? json_object_get_members(json_map(root)) : NULL;
-    for (const GList *key = keys; key; key = key->next)
-        g_ptr_array_add(peers, g_utf8_make_valid(key->data, -1));
+/* ---- lists in brackets ---- */
 
-    /* The reader refuses an empty name. */
-    for (guint i = 0; json_list(root) && i < json_array_get_length(json_list(root)); i++) {
-        char *id = json_node_id(json_array_get_element(json_list(root), i));
-        g_ptr_array_add(peers, id ? id : g_strdup(""));
+static bool may_be_tuples(const ListCounts *lists)
+{
+    return lists->shortest == lists->longest && (lists->longest == 2 || lists->longest == 3);
+}
+
+/* Replaces *best by another reading of the column, if that finds at least `least_known` owners. */
+static void try_notation(const ListColumn *column, ListNotation notation, guint least_known, CellLists **best)
+{
+    g_autoptr(CellLists) other = cell_lists_read(column, notation);
+    if (other->outer.known < least_known)
+        return;
+
+    cell_lists_free(*best);
+    *best = g_steal_pointer(&other);
+}
+
+static CellLists *read_brackets(const ListColumn *column)
+{
+    bool names_have_commas = list_column_owners_have(column, ",") && cells_have(column->cells, ";");
+    CellLists *lists = cell_lists_read(column, (ListNotation){ .enclosed = names_have_commas ? ";\n" : ",;\n" });
+
+    /* NumPy separates by blanks, but names can have blanks too. */
+    ListNotation notation = lists->notation;
+    notation.enclosed = " \n";
+    if (!lists->has_commas && cells_have(lists->names, " "))
+        try_notation(column, notation, lists->outer.known + list_column_owners_have(column, " "), &lists);
+
+    notation = lists->notation;
+    notation.keeps_inner = lists->known_inner || (!lists->inner.known && may_be_tuples(&lists->inner));
+    notation.takes_values = !notation.keeps_inner && lists->has_values && !lists->outer.known;
+    if (notation.keeps_inner || notation.takes_values)
+        try_notation(column, notation, notation.takes_values, &lists);
+    return lists;
+}
+
+/* Tuples are short and equally long.  A node mostly has one list of peers, with other nodes of the file. */
+static bool are_tuples(const ListColumn *column, const ListCounts *lists)
+{
+    if (!may_be_tuples(lists))
+        return false;
+
+    if (lists->in_parentheses == lists->count && (lists->has_own_owner || 2 * lists->known <= lists->items))
+        return true;
+
+    bool are_no_peers = lists->has_own_owner || !lists->known;
+    return column->cells->len > 1 && (lists->has_coordinate || (are_no_peers && !has_row_per_owner(column)));
+}
+
+static bool is_one_hub(const CellLists *lists, const char *title)
+{
+    return lists->outer.count > 1 && lists->are_equal && !lists->outer.empty && !lists->outer.known &&
+           title_match(title, "source|target|from|to|src|dst|dest|destination") > TITLE_PART;
+}
+
+/* Where the owners have brackets too, as the points of a grid do, such names are expected. */
+static bool owners_have_brackets(const ListColumn *column)
+{
+    for (guint row = 0; row < column->owners->len; row++) {
+        char bracket;
+        g_autofree char *inside = literal_inside(column->owners->pdata[row], &bracket);
+        if (inside)
+            return true;
     }
-    return root != NULL;
+    return false;
 }
 
-static void add_split_items(GPtrArray *peers, const char *text, const char *separators)
+static bool brackets_are_lists(const ListColumn *column, const CellLists *lists, const char *title, bool is_json)
 {
-    g_auto(GStrv) items = g_strsplit_set(text, separators, -1);
-    for (char **item = items; *item; item++) {
-        const char *name = g_strstrip(*item);
-        size_t length = strlen(name);
-        bool is_quoted = length > 1 && strchr("'\"", *name) && name[length - 1] == *name;
-        if (length)
-            g_ptr_array_add(peers, is_quoted ? g_strndup(name + 1, length - 2) : g_strdup(name));
-    }
+    const ListCounts *outer = &lists->outer;
+    if (lists->known_inner || lists->too_deep)
+        return true;
+    if (owners_have_brackets(column))
+        return title_means_peers(title) && (outer->known || outer->empty || lists->inner.count);
+    if (title_means_peers(title))
+        return true;
+    if (is_one_hub(lists, title) || are_tuples(column, outer))
+        return false;
+
+    bool has_several = outer->count > outer->single;
+    if (lists->plain && !is_json)
+        return outer->known && has_several;
+    return is_json || outer->known || (has_several && has_row_per_owner(column));
 }
 
-/* A cell without brackets is one name if `separators` is empty.  Within brackets, NumPy separates by blanks. */
-static void add_items(GPtrArray *peers, const char *cell, const char *separators)
+/* ---- lists without brackets ---- */
+
+/* True if each cell with the separator can be one number, such as 1,200 or 3,0. */
+static bool are_numbers(const ListColumn *column, const char *separator)
 {
-    if (!has_brackets(cell)) {
-        add_split_items(peers, cell, separators);
-    } else if (!strpbrk(cell, "\"'") || !add_json_items(peers, cell)) {
-        g_autofree char *inner = g_strndup(cell + 1, strlen(cell) - 2);
-        add_split_items(peers, inner, strpbrk(inner, ",;") ? ",;" : " ");
-    }
-}
-
-/* ---- lists or tuples? ---- */
-
-/* True for a number that cannot be a node like `owner`: a fraction, or any number beside a name. */
-static bool is_coordinate(const char *item, const char *owner)
-{
-    uint64_t id;
-    double value;
-    if (cell_whole(item, &id))
-        return !g_ascii_isdigit(*owner);
-    return strpbrk(item, ".-") && parse_number(item, &value, NULL);
-}
-
-/* Tuples are short, and equally long.  A node mostly has one list of peers, with other nodes of the file. */
-bool peer_lists_are_tuples(const GPtrArray *owners, const GPtrArray *cells)
-{
-    enum { MIN_LENGTH = 2, MAX_LENGTH = 3 };
-    g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint row = 0; row < owners->len; row++)
-        g_hash_table_add(names, owners->pdata[row]);
-
-    guint length = 0;
-    bool has_coordinate = false;
-    bool has_known = false;
-    bool has_owner = false;
-    for (guint row = 0; row < cells->len; row++) {
-        if (!has_brackets(cells->pdata[row]))
-            continue;
-
-        g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
-        add_items(items, cells->pdata[row], "");
-        if (items->len < MIN_LENGTH || items->len > MAX_LENGTH || (length && items->len != length))
+    for (guint row = 0; row < column->cells->len; row++) {
+        const char *cell = column->cells->pdata[row];
+        if (cell && strpbrk(cell, separator) &&
+            !g_regex_match_simple("^[0-9]+([, ][0-9]{3}|,0+)$", cell, G_REGEX_RAW, 0))
             return false;
-
-        length = items->len;
-        for (guint i = 0; i < length; i++) {
-            bool is_known = g_hash_table_contains(names, items->pdata[i]);
-            has_known |= is_known;
-            has_coordinate |= !is_known && is_coordinate(items->pdata[i], owners->pdata[row]);
-            has_owner |= g_str_equal(items->pdata[i], owners->pdata[row]);
-        }
     }
-
-    bool repeats_owner = g_hash_table_size(names) < owners->len;
-    return cells->len > 1 && (has_coordinate || (repeats_owner && (has_owner || !has_known)));
+    return true;
 }
 
-/* ---- lists or names? ---- */
-
-typedef struct {
-    Sheet *table;
-    guint owners, column;
-    GHashTable *names; /* of the owners */
-} PeerColumn;
-
-/* What the cells of a column would give as lists of one form. */
-typedef struct {
-    guint plain;         /* cells with a name that does not have this form */
-    guint lists;         /* cells that have it, with no item or several */
-    guint items, known;  /* of all cells that have it; a known item is an owner */
-    const char *example; /* the first list */
-} Survey;
-
-/* An empty separator stands for brackets. */
-static bool has_form(const char *cell, const char *separator)
+/* Names such as "Anna Maria" or r1|r2 can consist of other names, so they need more than one sign. */
+static bool cells_are_lists(const ListColumn *column, const CellLists *lists, const char *title)
 {
-    if (!*separator)
-        return has_brackets(cell);
-    if (!strpbrk(cell, separator))
+    const ListCounts *outer = &lists->outer;
+    const char *separator = lists->notation.bare;
+    bool are_known = 2 * outer->known > outer->items;
+    if (are_numbers(column, separator))
+        return title_means_peers(title) && outer->known == outer->items;
+    if (title_means_peers(title))
+        return *separator == ' ' ? are_known : outer->known || !cell_is_quantity(lists->example);
+    if (!are_known || list_column_owners_have(column, separator))
         return false;
-    return !g_ascii_isdigit(*cell) || !g_regex_match_simple("^[0-9]+([, ][0-9]{3}|,0+)$", cell, G_REGEX_RAW, 0);
+
+    guint without_name = column->cells->len - lists->plain - outer->count;
+    bool has_sign = outer->count - outer->single + without_name > 1 || (*separator == ',' && !outer->has_own_owner);
+    return strchr(";\n", *separator) || (has_sign && has_row_per_owner(column));
 }
 
-/* Finds nothing if an owner has this form too, as the points [0, 1] of a grid or "Paris, Texas" have. */
-static Survey survey_cells(const PeerColumn *peers, const char *separator)
+/* ---- the decision ---- */
+
+char *peer_lists_outsiders(const GPtrArray *names, guint first)
 {
-    Survey survey = { 0 };
-    for (guint row = 0; row < peers->table->rows; row++) {
-        if (has_form(sheet_cell(peers->table, row, peers->owners), separator))
-            return (Survey){ 0 };
+    enum { NAMES_SHOWN = 5 };
+    guint count = names->len - first;
+    if (!count)
+        return NULL;
 
-        const char *cell = sheet_cell(peers->table, row, peers->column);
-        if (!has_form(cell, separator)) {
-            survey.plain += !cell_is_missing(cell);
-            continue;
-        }
-
-        g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
-        add_items(items, cell, separator);
-        survey.items += items->len;
-        for (guint i = 0; i < items->len; i++)
-            survey.known += g_hash_table_contains(peers->names, items->pdata[i]);
-
-        survey.lists += items->len != 1;
-        if (survey.lists && !survey.example)
-            survey.example = cell;
-    }
-    return survey;
+    g_autoptr(GString) text = g_string_new(NULL);
+    g_string_printf(text, "%u node%s named only as a peer: ", count, count == 1 ? " is" : "s are");
+    for (guint i = 0; i < MIN(count, NAMES_SHOWN); i++)
+        g_string_append_printf(text, "%s'%.40s'", i ? ", " : "", (char *)names->pdata[first + i]);
+    if (count > NAMES_SHOWN)
+        g_string_append_printf(text, " and %u more", count - NAMES_SHOWN);
+    return error_text(text->str);
 }
 
-static bool has_tuples(const PeerColumn *peers)
+static PeerLists accept_lists(const ListColumn *column, CellLists *lists, const char *title)
 {
-    g_autoptr(GPtrArray) owners = g_ptr_array_new();
-    g_autoptr(GPtrArray) cells = g_ptr_array_new();
-    for (guint row = 0; row < peers->table->rows; row++) {
-        g_ptr_array_add(owners, (gpointer)sheet_cell(peers->table, row, peers->owners));
-        g_ptr_array_add(cells, (gpointer)sheet_cell(peers->table, row, peers->column));
-    }
-    return peer_lists_are_tuples(owners, cells);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint i = 0; i < lists->names->len; i++)
+        if (!list_column_has_owner(column, lists->names->pdata[i]) && g_hash_table_add(seen, lists->names->pdata[i]))
+            g_ptr_array_add(names, lists->names->pdata[i]);
+
+    g_autofree char *outsiders = peer_lists_outsiders(names, 0);
+    g_autofree char *shown = error_text(title);
+    GString *note = g_string_new(NULL);
+    g_string_printf(note, "the column '%s' is read as lists of nodes, with a link for each", shown);
+    if (lists->inner.count)
+        g_string_append(note, ", also in inner lists");
+    if (lists->has_values)
+        g_string_append(note, "; the values beside the nodes are not used");
+    if (outsiders)
+        g_string_append_printf(note, "; %s", outsiders);
+    if (lists->notation.keeps_inner && !lists->notation.bare)
+        g_string_append(note, "; an inner list is read as one node, so remove its brackets if it means several");
+    else if (outsiders || lists->inner.count || lists->notation.bare)
+        g_string_append(note, "; to keep a name whole, write it as 'NAME'");
+
+    bool is_confirmed = lists->example && (lists->outer.known || title_means_peers(title));
+    return (PeerLists){ lists, is_confirmed, g_string_free(note, FALSE) };
 }
 
-/* Names such as [deleted], "Anna Maria" or r1|r2 look like lists, so one sign is not enough. */
-static bool shows_lists(const PeerColumn *peers, const Survey *survey, const char *separator)
+static PeerLists accept_names(const char *doubtful, const char *title)
 {
-    bool has_row_per_owner = g_hash_table_size(peers->names) == peers->table->rows;
-    if (*separator)
-        return 2 * survey->known > survey->items && (*separator == ';' || (has_row_per_owner && survey->lists > 1));
-    if (survey->lists && has_tuples(peers))
-        return false;
-    if (survey->plain)
-        return survey->known && survey->lists;
-    return survey->known || (survey->lists && has_row_per_owner);
+    const char *remedy = title_means_peers(title) ? "write them as [a, b]" : "change the title of its column to peers";
+    g_autofree char *note = g_strdup_printf("'%.60s' is read as one node; if it means several, %s", doubtful, remedy);
+    return (PeerLists){ .note = error_text(note) };
 }
 
-/* Returns "" for lists in brackets.  Returns NULL if the column has names, with a note if that is in doubt. */
-static const char *find_separator(const PeerColumn *peers)
+/* Returns NULL if the cells are no lists without brackets.  Then sets *doubtful to a cell that may be one, if any. */
+static CellLists *read_bare(const ListColumn *column, const char *title, const char **doubtful)
 {
-    static const char *const separators[] = { "", ";", "|", ",", " " };
-    const char *doubtful = NULL;
+    static const char *const separators[] = { ";", "\n", "|", ",", " " };
     for (size_t i = 0; i < G_N_ELEMENTS(separators); i++) {
-        Survey survey = survey_cells(peers, separators[i]);
-        if (shows_lists(peers, &survey, separators[i]))
-            return separators[i];
+        ListNotation notation = { .bare = separators[i], .enclosed = ",;\n", .keeps_inner = true };
+        g_autoptr(CellLists) lists =
+            cells_have(column->cells, notation.bare) ? cell_lists_read(column, notation) : NULL;
+        if (!lists || lists->outer.count == lists->outer.single)
+            continue;
+        if (cells_are_lists(column, lists, title))
+            return g_steal_pointer(&lists);
 
-        if (!doubtful && (*separators[i] != ' ' || 2 * survey.known > survey.items))
-            doubtful = survey.example;
+        bool is_usual = *notation.bare == ' ' || list_column_owners_have(column, notation.bare);
+        if (!*doubtful &&
+            (is_usual ? 2 * lists->outer.known > lists->outer.items : !are_numbers(column, notation.bare)))
+            *doubtful = lists->example;
     }
-
-    if (doubtful)
-        sheet_note(peers->table, "'%s' is read as one node; if it means several, write a row for each", doubtful);
     return NULL;
 }
 
-GPtrArray *peer_lists_expand(Sheet *table, guint owners, guint column, GPtrArray *nodes)
+PeerLists peer_lists_read(const GPtrArray *owners, const GPtrArray *cells, const char *title, bool is_json)
 {
-    if (!column_has_any(table, column, "[{;|, "))
-        return NULL;
+    bool has_empty_list = title_means_peers(title) && has_empty_cell(cells);
+    if (!has_empty_list && !cells_have(cells, "[{(;\n|, "))
+        return (PeerLists){ 0 };
 
-    g_autoptr(GHashTable) names = sheet_column_set(table, 0, owners);
-    const char *separator = find_separator(&(PeerColumn){ table, owners, column, names });
-    if (!separator)
-        return NULL;
+    g_auto(ListColumn) column = list_column(owners, cells);
+    g_autoptr(CellLists) enclosed = read_brackets(&column);
+    bool are_lists = enclosed->example && brackets_are_lists(&column, enclosed, title, is_json);
+    const char *doubtful = enclosed->outer.known || !owners_have_brackets(&column) ? enclosed->example : NULL;
 
-    GPtrArray *peers = g_ptr_array_new_with_free_func(g_free);
-    g_autofree guint *copies = g_new(guint, table->rows);
+    CellLists *bare =
+        enclosed->plain && !(are_lists && enclosed->outer.known) ? read_bare(&column, title, &doubtful) : NULL;
+    if (bare)
+        return accept_lists(&column, bare, title);
+    if (are_lists || (has_empty_list && !enclosed->example))
+        return accept_lists(&column, g_steal_pointer(&enclosed), title);
+    return doubtful ? accept_names(doubtful, title) : (PeerLists){ 0 };
+}
+
+PeerLists peer_lists_of_table(const Sheet *table, guint owners, guint column)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_sized_new(table->rows);
+    g_autoptr(GPtrArray) cells = g_ptr_array_sized_new(table->rows);
     for (guint row = 0; row < table->rows; row++) {
-        guint before = peers->len;
-        const char *cell = sheet_cell(table, row, column);
-        if (!cell_is_missing(cell) || g_hash_table_contains(names, cell))
-            add_items(peers, cell, separator);
-        copies[row] = peers->len - before;
-
-        if (*sheet_cell(table, row, owners))
-            g_ptr_array_add(nodes, (gpointer)sheet_cell(table, row, owners));
+        g_ptr_array_add(names, (char *)sheet_cell(table, row, owners));
+        g_ptr_array_add(cells, (char *)sheet_cell(table, row, column));
     }
+    return peer_lists_read(names, cells, table->titles[column], table->json);
+}
 
-    sheet_repeat_rows(table, copies);
-    sheet_note(table, "the column '%s' is read as lists of nodes, with a link for each", table->titles[column]);
-    return peers;
+bool peer_lists_have_titles(const Sheet *table)
+{
+    bool has_peers = false;
+    bool has_owners = false;
+    for (guint c = 0; c < MIN(table->width, MAX_COLUMNS); c++) {
+        has_peers |= title_means_peers(sheet_cell(table, 0, c));
+        has_owners |= title_may_own_peers(sheet_cell(table, 0, c));
+    }
+    return has_peers && has_owners;
+}
+
+/* Of several columns such as `id` and `host`, the peers refer to one. */
+PeerLists peer_lists_find(const Sheet *table, guint *owners, guint *column)
+{
+    PeerLists best = { 0 };
+    guint width = MIN(table->width, MAX_COLUMNS);
+    *column = 0;
+    while (*column < width && !title_means_peers(table->titles[*column]))
+        ++*column;
+
+    for (guint c = 0, tries = 0; *column < width && c < width && tries < MAX_OWNER_COLUMNS; c++) {
+        if (!title_may_own_peers(table->titles[c]))
+            continue;
+
+        tries++;
+        PeerLists other = peer_lists_of_table(table, c, *column);
+        bool is_better = other.is_confirmed && (!best.lists || other.lists->outer.known > best.lists->outer.known);
+        peer_lists_clear(is_better ? &best : &other);
+        if (is_better) {
+            best = other;
+            *owners = c;
+        }
+    }
+    return best;
+}
+
+void peer_lists_clear(PeerLists *peers)
+{
+    g_clear_pointer(&peers->lists, cell_lists_free);
+    g_clear_pointer(&peers->note, g_free);
 }
