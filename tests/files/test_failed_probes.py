@@ -39,10 +39,14 @@ write("gaps.csv", "interval_ms\n0\n20\n")
 done = banyan("check", scenario("[network] jitter = empirical(gaps.csv)"))
 check(done.returncode == 0 and "left out" not in done.stdout + done.stderr, "other times can be 0", done)
 
-write("pings.csv", "2025-05-01T10:00:00+02:00,gateway,192.0.2.1,ok,0.6\n2025-05-01T10:00:00+02:00,remote,192.0.2.9,LOSS,\n"
-                   "2025-05-01T10:00:02+02:00,gateway,192.0.2.1,ok,0.8\n2025-05-01T10:00:02+02:00,remote,192.0.2.9,ok,11.5\n")
+write("pings.csv", """2025-05-01T10:00:00+02:00,gateway,192.0.2.1,ok,0.6
+2025-05-01T10:00:00+02:00,remote,192.0.2.9,LOSS,
+2025-05-01T10:00:02+02:00,gateway,192.0.2.1,ok,0.8
+2025-05-01T10:00:02+02:00,remote,192.0.2.9,ok,11.5
+""")
 says(0, "3 values from 0.6 to 11.5 ms", "a log of pings without a header is no graph", "topology", "pings.csv")
 says(0, "empirical(pings.csv, value = 5, unit = ms)", "topology names its column", "topology", "pings.csv")
 says(2, "value = 5", "so does empirical", "check", scenario(EMPIRICAL.format("")))
-says(0, "value = 5", "and a scenario that reads it as a graph", "check", scenario("[overlay] kind = file; path = pings.csv"))
+says(0, "value = 5", "and a scenario that reads it as a graph", "check",
+     scenario("[overlay] kind = file; path = pings.csv"))
 end()

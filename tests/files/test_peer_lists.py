@@ -66,7 +66,8 @@ for what, links, wanted in [
     ("pairs of words", [("hub", ["eu", "west"]), ("hub", ["us", "east"])], (3, 2)),
     ("numbered children", [("root", [1, 2]), (1, [3, 4]), (2, [5, 6])], (7, 6)),
     ("a pair of words as the hub", [("a", ["x", "y"]), ("b", ["x", "y"])], (3, 2)),
-    ("two feeds with rows", [("root", ["r1", "r2"]), ("r1", ["a", "b"]), ("r2", ["a", "b"]), ("a", []), ("b", [])], (5, 6)),
+    ("two feeds with rows", [("root", ["r1", "r2"]), ("r1", ["a", "b"]), ("r2", ["a", "b"]), ("a", []), ("b", [])],
+     (5, 6)),
     ("equal lists with a known node", [("a", ["c", "x"]), ("b", ["c", "x"]), ("c", "a")], (4, 4)),
     ("different feeds", [("a", ["x", "y"]), ("b", ["x", "z"])], (5, 4)),
     ("numbered leaves", [("hub", [1, 2, 3])], (4, 3)),
@@ -93,7 +94,8 @@ def reads(what, content, peers, *parts, name="net.csv"):
 
 # ---- one decision per column ----
 CITIES = {"New York": ["San Jose"], "San Jose": ["New York", "Austin"], "Austin": ["New York"]}
-reads("a single peer with a blank", 'node,peers\nNew York,[San Jose]\nSan Jose,"[New York, Austin]"\nAustin,[New York]\n',
+reads("a single peer with a blank",
+      'node,peers\nNew York,[San Jose]\nSan Jose,"[New York, Austin]"\nAustin,[New York]\n',
       CITIES, "!only as a peer", "!'NAME'")
 reads("also without a row", 'node,peers\na,"[b, c]"\nb,[San Jose]\n', {"a": "bc", "b": ["San Jose"]})
 reads("or without any comma", "node,peers\nNew York,[San Jose]\n", {"New York": ["San Jose"]})

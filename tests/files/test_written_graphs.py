@@ -35,7 +35,8 @@ def scalar(peer):
 
 
 def postgres(peers):
-    return "{" + ",".join(json.dumps(peer, ensure_ascii=False) if " " in str(peer) else str(peer) for peer in peers) + "}"
+    items = (json.dumps(peer, ensure_ascii=False) if " " in str(peer) else str(peer) for peer in peers)
+    return "{" + ",".join(items) + "}"
 
 
 def python_set(peers):
@@ -132,7 +133,8 @@ def check_graph(form, names):
     has_all_rows = rng.random() < 0.5
     peers = random_peers(NAMES[names], has_all_rows)
     wanted = graph_of(peers)
-    titles = rng.choice([("source", "target"), ("from", "to"), ("node", "peers"), ("host", "neighbors"), ("id", "peers")])
+    titles = rng.choice([("source", "target"), ("from", "to"), ("node", "peers"),
+                         ("host", "neighbors"), ("id", "peers")])
     order = [0, 1] if rng.random() < 0.4 else rng.sample(range(4), 4)
     layout = order, rng.choice(",,;\t")
 
