@@ -288,7 +288,7 @@ static bool run(char **arguments, GError **error)
     /* Groups with their members look like a graph with one component per group. */
     g_autofree char *candidates = tables && figures.components > 1 ? topology_node_candidates(path) : NULL;
     if (candidates) row("note", "%s", candidates);
-    if (tables && is_dense(topology, file)) topology_show_latencies(path, true);
+    if (tables && !has_other_uses && is_dense(topology, file)) topology_show_latencies(path, true);
     if (has_other_uses) topology_show_other_uses(path);
     return true;
 }

@@ -39,6 +39,10 @@ write("gaps.csv", "interval_ms\n0\n20\n")
 done = banyan("check", scenario("[network] jitter = empirical(gaps.csv)"))
 check(done.returncode == 0 and "left out" not in done.stdout + done.stderr, "other times can be 0", done)
 
+for first in "NaN", "timeout":
+    says(0, "2 values from 30 to 40 ms", f"hosts and their latencies are no graph, also after {first}", "topology",
+         write("pings.csv", f"host,rtt_ms\na,{first}\nb,30\nc,40\n"))
+
 write("pings.csv", """2025-05-01T10:00:00+02:00,gateway,192.0.2.1,ok,0.6
 2025-05-01T10:00:00+02:00,remote,192.0.2.9,LOSS,
 2025-05-01T10:00:02+02:00,gateway,192.0.2.1,ok,0.8

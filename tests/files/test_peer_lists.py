@@ -161,6 +161,8 @@ reads("a map names its outsiders", '{"a": ["b", "c"], "b": []}', {"a": "bc"}, "o
 reads("a first column of regions", "region,node,peers\neu,a,b;d\neu,b,a;c\neu,c,b;d\neu,d,c;a\n",
       {"a": "bd", "c": "bd"}, "node and peers are read as the ends")
 reads("the peers refer to one of two columns", "id,host,peers\n1,a,b;c\n2,b,c\n3,c,\n", PEERS)
+reads("a row that groups the titles", "Crawl,,Measured\nnode,peers,delay\na,b;c,5\nb,c,7\n", PEERS)
+check("as latencies" not in text("topology", "net.csv"), "lists are no places of a matrix")
 reads("other titles win", "source,target,id,peers\na,b,1,[2]\nb,c,2,[1]\n", {"b": "ac"})
 reads("weak ones too, if no peer has a row", "u,v,id,peers\na,b,1,[x]\nb,c,2,[y]\n", {"b": "ac"})
 reads("coordinates do not", "node,x,y,peers\na,1,2,[b]\nb,3,4,[a]\n", {"a": "b"})

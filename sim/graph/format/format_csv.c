@@ -56,7 +56,8 @@ static bool is_header(Sheet *table)
         guint numbers = 0, rows = MIN(table->rows, SAMPLE);
         for (guint row = 1; row < rows && c < COLUMNS_MOST; row++)
             numbers += cell_is_quantity(sheet_cell(table, row, c));
-        above_numbers |= is_text(cell) && numbers && (c > 1 || numbers + 1 == rows);
+        above_numbers |= is_text(cell) && numbers &&
+                         (c > 1 || numbers + 1 == rows || (c && title_rank_latency(cell) >= TITLE_LATENCY));
         if (c > 1 && numbers && *cell && cell_is_missing(cell)) return false;
     }
     const char *a = sheet_cell(table, 0, 0), *b = sheet_cell(table, 0, 1);
@@ -166,11 +167,12 @@ static bool find_ends(Reader *reader)
     if (!sure && table->width < 2)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, reader->draft->error,
                            "1 column; write at least 'source,target'");
+    bool is_below = !sure && peer_lists_find_header(table) == 1;
     bool start_end = !sure && table->width == 2 && pair_ends_find(table, ends, true) == 0 &&
                      strlen(sheet_cell(table, 0, 0)) > 2 && !strpbrk(sheet_cell(table, 0, 0), "12") &&
                      !occurs(table, 1, 0, 1, sheet_cell(table, 0, 0)) &&
                      !occurs(table, 1, 0, 1, sheet_cell(table, 0, 1));
-    if (!sure && !start_end && !is_header(table)) {
+    if (!sure && !is_below && !start_end && !is_header(table)) {
         ends[0] = 0, ends[1] = 1;
         make_titles(table);
         guint titled[2];
@@ -183,7 +185,7 @@ static bool find_ends(Reader *reader)
         return true;
     }
     reader->named = sure || pair_ends_find(table, ends, true) == 0;
-    guint moved = sheet_take_header(table, sure ? header : 0);
+    guint moved = sheet_take_header(table, sure ? header : is_below);
     ends[0] += moved, ends[1] += moved;
     if (!sure && take_peers_as_end(reader)) return true;
     if (sure && pair_ends_are_certain(table->titles[ends[0]], table->titles[ends[1]])) reader->draft->guessed = false;
@@ -397,15 +399,18 @@ static bool is_timestamp(const char *cell)
     return g_regex_match_simple("^[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:", cell, G_REGEX_RAW, 0);
 }
 
-/* A log of measurements begins with a time and a host, which are hardly the ends of a link. */
+/* A log of measurements has a host beside a time or a latency, which are hardly the ends of a link. */
 static void note_log(const Reader *reader)
 {
-    guint values = sheet_last_numbers(&reader->table);
-    if (reader->named || values == SHEET_NONE || values <= reader->ends[1] || !is_timestamp(end_of(reader, 0, 0)) ||
-        is_timestamp(end_of(reader, 0, 1))) return;
+    const Sheet *table = &reader->table;
+    bool has_latencies = title_rank_latency(table->titles[reader->ends[1]]) >= TITLE_LATENCY;
+    guint values = has_latencies ? reader->ends[1] : sheet_last_numbers(table);
+    if (reader->named || reader->peers.lists || !sheet_has_numbers(table, 0, values)) return;
+    if (!has_latencies && (values <= reader->ends[1] || !is_timestamp(end_of(reader, 0, 0)) ||
+                           is_timestamp(end_of(reader, 0, 1)))) return;
 
     reader->draft->evidence.log_column = values + 1;
-    draft_note(reader->draft, "timestamps are read as nodes; if the lines are measurements, write latency = "
+    draft_note(reader->draft, "times are read as nodes; if the lines are measurements, write latency = "
                "empirical(FILE, value = %u) in [network]", values + 1);
 }
 

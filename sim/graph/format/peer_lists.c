@@ -6,6 +6,7 @@
 #include "core/table/literal.h"
 #include "dataset/inventory/inventory.h"
 
+enum { HEADER_SEARCH_ROWS = 2 };                   /* a row above the header can group its titles */
 enum { MAX_COLUMNS = 200, MAX_OWNER_COLUMNS = 5 }; /* they bound the search in a wide table */
 
 static bool title_may_own_peers(const char *title)
@@ -256,15 +257,19 @@ PeerLists peer_lists_of_table(const Sheet *table, guint owners, guint column)
     return peer_lists_read(names, cells, table->titles[column], table->json);
 }
 
-bool peer_lists_have_titles(const Sheet *table)
+guint peer_lists_find_header(const Sheet *table)
 {
-    bool has_peers = false;
-    bool has_owners = false;
-    for (guint c = 0; c < MIN(table->width, MAX_COLUMNS); c++) {
-        has_peers |= title_means_peers(sheet_cell(table, 0, c));
-        has_owners |= title_may_own_peers(sheet_cell(table, 0, c));
+    for (guint row = 0; row < MIN(table->rows, HEADER_SEARCH_ROWS); row++) {
+        bool has_peers = false;
+        bool has_owners = false;
+        for (guint c = 0; c < MIN(sheet_count(table, row), MAX_COLUMNS); c++) {
+            has_peers |= title_means_peers(sheet_cell(table, row, c));
+            has_owners |= title_may_own_peers(sheet_cell(table, row, c));
+        }
+        if (has_peers && has_owners)
+            return row;
     }
-    return has_peers && has_owners;
+    return SHEET_NONE;
 }
 
 /* Of several columns such as `id` and `host`, the peers refer to one. */

@@ -23,8 +23,8 @@ PeerLists peer_lists_of_table(const Sheet *table, guint owners, guint column);
  * lists if there is none.  The header must have been taken. */
 PeerLists peer_lists_find(const Sheet *table, guint *owners, guint *column);
 
-/* True if the first row has both such titles. */
-bool peer_lists_have_titles(const Sheet *table);
+/* Returns the row near the top that has both such titles, or SHEET_NONE. */
+guint peer_lists_find_header(const Sheet *table);
 
 void peer_lists_clear(PeerLists *peers);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(PeerLists, peer_lists_clear)
