@@ -507,8 +507,8 @@ static bool read_list(Draft *draft, JsonNode *root)
     JsonArray *list = json_list(root);
     JsonNode *first = json_array_get_length(list) ? json_array_get_element(list, 0) : NULL;
     JsonNode *ends[2];
-    if (json_has_peers(root) && (json_node_id(first) || !json_link_ends(json_map(first), ends)))
-        return read_crawl(draft, root);
+    g_autofree char *id = json_node_id(first);
+    if (json_has_peers(root) && (id || !json_link_ends(json_map(first), ends))) return read_crawl(draft, root);
     if (json_member(json_map(first), "data"))
         return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
     draft->guessed = json_list(first) != NULL;
