@@ -21,8 +21,9 @@ for at, short in ("4.5 s", 7), ("0 s", 2):
 equal(causes(TREE + "publications = 40; [overlay] nodes = 2; [failure f] kind = link-cut; links = 0-1; at = 4.5 s"),
       {"repairing": 22, "no_path": 13}, "a repair that cannot succeed is not awaited for ever")
 
-# The source 3 reaches only its parent 1 and its sibling 4 once the root is down.  The leaf 6 has nothing to do with that.
-ROOTLESS = TREE + "[protocol] new-root = no; [failure f] kind = crash; nodes = 0; at = 4.5 s; [group g] members = 1..5; "
+# The source 3 reaches only its parent 1 and its sibling 4 once the root is down.  The leaf 6 is unrelated.
+ROOTLESS = (TREE + "[protocol] new-root = no; [failure f] kind = crash; nodes = 0; at = 4.5 s; "
+            "[group g] members = 1..5; ")
 LEAF = "; [failure leaf] kind = churn; nodes = 6; session = 10 s; downtime = 5 s"
 for what, stream, wanted in (("a stream", "publications = 60", {"repairing": 2 * 22, "no_path": 2 * 33}),
                              ("sparse publications", "publications = 3; interval = 50 s", {"no_path": 2 * 2})):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Laws of the advice on stores: its lines work when pasted, and a failure that costs no delivery does not change them."""
+"""The advised sizes of stores work when pasted, and a failure that costs no delivery does not change them."""
 import random
 import re
 

@@ -5,8 +5,9 @@ import re
 from by_hand import scenario
 from lab import banyan, check, end, equal
 
-BASE = ("[overlay] kind = complete; nodes = 6; [group g] members = 1..3; [group h] members = 2..4; [nodes slow] members = 1..1; "
-        "network.upload = 9 Mbit/s; [link 0-1] loss = 1 %; [workload w] publications = 2; group = g; ")
+BASE = ("[overlay] kind = complete; nodes = 6; [group g] members = 1..3; [group h] members = 2..4; "
+        "[nodes slow] members = 1..1; network.upload = 9 Mbit/s; [link 0-1] loss = 1 %; "
+        "[workload w] publications = 2; group = g; ")
 CALLS = ("[process a] node = 0; [process b] node = 1; [rpc r] server = b; transport = stream; "
          "[rpc-client c] processes = a; rpc = r; max-attempts = 3; ")
 SOCKETS = ("[process a] node = 0; [process b] node = 1; [zmq i] type = PULL; processes = b; bind = b.in; "

@@ -165,9 +165,10 @@ static char *advised_lines(const Scenario *scenario, const Param *store, StoreDe
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < lines->len; i++) {
         g_autoptr(GString) own = lines->pdata[i];
+        const char *set = i && scenario->sets ? scenario->sets->list[i - 1].name : NULL;
         if (own->len)
             g_string_append_printf(text, "%s%s in [%s%s]", text->len ? ", and " : "", own->str,
-                                   i ? "nodes " : "protocol", i ? scenario->sets->list[i - 1].name : "");
+                                   set ? "nodes " : "protocol", set ? set : "");
     }
     return g_string_free(text, text->len == 0);
 }
