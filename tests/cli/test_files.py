@@ -30,7 +30,8 @@ equal({name: len(rows) for name, rows in first.items()}, {"my-tree": 2, "mesh": 
 screens += [text(command, *FILES) for command in ("run", "check", "why", "compare")]
 screens.append(text("run", *FILES, "--set", "network.loss=1 %", "-o", "with loss"))
 check(text("plot", *FILES, *ONE_FIGURE) == f"{RESULTS}/plots/metric-hops_mean.svg\n"
-      and text("report", *FILES, "--format", "md") == f"{RESULTS}/report.md\n", "plot and report write next to the results")
+      and text("report", *FILES, "--format", "md") == f"{RESULTS}/report.md\n",
+      "plot and report write next to the results")
 check(times(RESULTS) == first and not os.path.exists(f"{RESULTS}/earlier"), "no later command simulates a run again")
 
 steps = {re.split(r"\s{3}", line)[0] for screen in screens for line in re.findall(r"^  banyan (.*)", screen, re.M)}
@@ -44,7 +45,8 @@ for path in FILES:
     equal(banyan("report", *FILES, "--format", "html", "-o", path).returncode, 2, f"a report does not replace {path}")
 check(state() == before, "the files are unchanged")
 
-save(FILES[1], COMMON, MESH.replace("degree = 4", "degree = 6").replace("30", "40"), CRASHES, "[nodes few]\nmembers = 1..3\n")
+save(FILES[1], COMMON, MESH.replace("degree = 4", "degree = 6").replace("30", "40"), CRASHES,
+     "[nodes few]\nmembers = 1..3\n")
 text("compare", *FILES)
 check(times(RESULTS)["my-tree"] == first["my-tree"] and runs(RESULTS)["mesh"] == runs_of(FILES[1])["default"],
       "an edit repeats only the runs of its file")
@@ -58,7 +60,8 @@ for command, *options in ("plot", *ONE_FIGURE), ("report", "--format", "md"):
     check(done.returncode == 2 and not os.path.exists("results"), f"{command} --results simulates nothing", done.stderr)
 
     written = text(command, one, *options)
-    check(os.path.isfile(written.strip()) and runs("results/one") == runs_of(one), f"{command} simulates a new scenario")
+    check(os.path.isfile(written.strip()) and runs("results/one") == runs_of(one),
+          f"{command} simulates a new scenario")
 
     save(one, COMMON, MESH)
     equal(banyan(command, one, *options, "--results", "results/one").returncode, 2, "an edit is refused with --results")
@@ -74,8 +77,8 @@ check(times("results/one")["default"][:-1] == stored, "without it, only the miss
 text("run", one, "--fresh", "--set", "network.loss=5 %", "--replications", 2)
 stored = times("results/one")
 text("plot", one, *ONE_FIGURE)
-check(times("results/one") == stored and "loss" in query("results/one")("SELECT value FROM meta WHERE key = 'overrides'")[0][0],
-      "complete results keep the options of their run")
+(overrides,), = query("results/one")("SELECT value FROM meta WHERE key = 'overrides'")
+check(times("results/one") == stored and "loss" in overrides, "complete results keep the options of their run")
 
 save("other/one.ini", COMMON, TREE)
 done = banyan("plot", "other/one.ini")

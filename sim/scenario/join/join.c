@@ -42,8 +42,11 @@ static bool file_parse(JoinFile *file, guint number, const char *const *override
 
     g_autofree char *text = ini_text(bytes, length, file->errors);
     Ini *ini = text ? ini_parse(text, strlen(text), file->errors) : NULL;
-    if (!ini)
-        return true;
+    if (!ini) {
+        g_autofree char *problem = faults_text(file->errors);
+        error_set(error, SIM_ERROR_SCENARIO, "%s", problem);
+        return false;
+    }
 
     correct_file(ini, file->errors);
     file->lines = lines_of(text);

@@ -36,7 +36,8 @@ def claims_of_tables(document, base, other):
 # ---- the sentence
 PERIOD = r"(?: during the failure| from \S+ \w+ on| over the whole stream)?"
 POINTS = r"(?: \(at (\d+) of \d+ points(.*?)\))?"
-LEADS = [("speed", "is", "faster", "slower", ""), ("in time", "delivers", "more", "less", " in time(?! for| depending)"),
+LEADS = [("speed", "is", "faster", "slower", ""),
+         ("in time", "delivers", "more", "less", " in time(?! for| depending)"),
          ("ratio", "delivers", "more", "less", "(?! in time| or less)"),
          ("latency", "has", "a lower", "a higher", " 99th percentile of latency"),
          ("cost", "sends", "fewer", "more", " bytes per byte delivered"),
@@ -124,7 +125,8 @@ def check_study(rng, seen):
         seen.update(verdict for _, verdict in tables)
 
         # Rows without any difference are mentioned only if there are no others.
-        tables -= collections.Counter({key: count for key, count in tables.items() if key[1] == "neither" and count < points})
+        tables -= collections.Counter({key: count for key, count in tables.items()
+                                       if key[1] == "neither" and count < points})
         if said != tables or not sentence.startswith(f"Compared with {names[0]}, {name} "):
             problems.append(f"only in the tables: {tables - said}; only in the sentence: {said - tables}")
     check(not problems, f"the answer agrees with the last columns: {lines}", f"{problems}\n{document}")
@@ -145,7 +147,8 @@ def formats():
     label = r"<b>*x*</b> & \emph{y} $z$ 5%_"
     run(scenario(f"[scenario] replications = 6; [variant chain] [variant ring] overlay.kind = ring; label = {label}"
                  .replace("[variant chain]", "[variant chain] overlay.kind = chain;")), "-j", 1)
-    wanted = f"Compared with chain, {label} is faster, sends more bytes per byte delivered, and has the same delivery ratio."
+    wanted = (f"Compared with chain, {label} is faster, sends more bytes per byte delivered, and has the same "
+              "delivery ratio.")
 
     def report(form):
         return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
@@ -153,7 +156,8 @@ def formats():
     check(one_line(text("compare", "out").partition("Next:")[0]).endswith(wanted), "the screen ends with the answer",
           text("compare", "out"))
     equal(answers(text("compare", "out", "--format", "md")), [wanted], "and so does Markdown")
-    equal(markdown_paragraphs(report("md").partition("## Results")[2])[0], wanted, "the results of a report begin with it")
+    equal(markdown_paragraphs(report("md").partition("## Results")[2])[0], wanted,
+          "the results of a report begin with it")
 
     opening = re.search(r'id="section-results">.*?<p>(.*?)</p>', report("html"), re.S)[1]
     check(html_text(opening) == wanted and "<b>" not in opening, "also in HTML, where a label stays text", opening)
@@ -165,7 +169,8 @@ def formats():
     for form in "csv", "json":
         check("Compared" not in text("compare", "out", "--format", form), f"{form} has no sentence")
     equal(answers(text("compare", "out", "--format", "md", "--against", "ring", "--metric", "hops_max")),
-          [f'Compared with {label}, chain has a higher value of "maximum hops in a run".'], "it follows --against and --metric")
+          [f'Compared with {label}, chain has a higher value of "maximum hops in a run".'],
+          "it follows --against and --metric")
 
     run(scenario("[sweep] overlay.nodes = 3, 4"), "-j", 1)
     check("Compared with" not in text("compare", "out") + report("md"), "a sweep without variants has no answer")

@@ -29,8 +29,8 @@ equal(added("", "y = misses(delivery_ratio), latency_p99_ms; [plot q] x = time")
 equal(added("[scenario] answer = hops_mean", "y = hops_max"), [], "`answer` takes precedence")
 
 CALLS = ("[scenario]\nduration = 20 s\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 2\n"
-         "[process a]\nnode = 0\n[process b]\nnode = 1\n[rpc desk]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = desk\n"
-         "calls = 7\n")
+         "[process a]\nnode = 0\n[process b]\nnode = 1\n[rpc desk]\nserver = b\n"
+         "[rpc-client c]\nprocesses = a\nrpc = desk\ncalls = 7\n")
 counts = []
 for plot in "", "[plot p]\ny = completed_ratio, completion_mean_ms, completed_per_s\n", "[plot p]\ny = rpc_calls\n":
     Path("calls.ini").write_text(CALLS + plot, "utf-8")
@@ -38,12 +38,13 @@ for plot in "", "[plot p]\ny = completed_ratio, completion_mean_ms, completed_pe
 equal([count - counts[0] for count in counts], [0, 0, 1], "the same holds for calls")
 
 # ---- a swept rate
-stream = Path(scenario("[workload w] duration = 2 s; [sweep] workload.w.rate = 5, 10, 40 /s; [plot p] y = publications"))
+stream = Path(scenario("[workload w] duration = 2 s; [sweep] workload.w.rate = 5, 10, 40 /s"))
 stream.write_text(stream.read_text("utf-8").replace("publications = 10\ninterval = 1 s\n", ""), "utf-8")
 equal(run(stream, "-j", 1)("SELECT value FROM metric WHERE name = 'publications' ORDER BY run"), [(10,), (20,), (80,)],
       "a rate counts publications per second")
 if shutil.which("gnuplot"):
     text("plot", "out", "--metric", "publications")
-    check("publication rate (/s)" in Path("out/plots/metric-publications.svg").read_text("utf-8"), "and so does its axis")
+    check("publication rate (/s)" in Path("out/plots/metric-publications.svg").read_text("utf-8"),
+          "and so does its axis")
 
 end()

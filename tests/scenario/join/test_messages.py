@@ -32,7 +32,8 @@ for key, one, other in ("seed", 1, 2), ("precision", "1 %", "2 %"), ("first-repl
     save("a.ini", COMMON, TREE, scenario=f"{key} = {one}\n")
     save("b.ini", COMMON, MESH, scenario=f"defaults = 3\n{key} = {other}\n")
     refused(f"two values of {key}", at("a", key), at("b", key), "make the values equal")
-equal(banyan("check", "a.ini", "b.ini", "--set", "scenario.first-replication=5").returncode, 0, "--set settles a conflict")
+equal(banyan("check", "a.ini", "b.ini", "--set", "scenario.first-replication=5").returncode, 0,
+      "--set settles a conflict")
 
 save("a.ini", COMMON, TREE, scenario="precision = 1 %\n")
 save("b.ini", COMMON, MESH, scenario="precision = 0.01\n")
@@ -69,6 +70,8 @@ for command in "run", "check", "compare", "plot", "report", "why":
 names(2, "results and a file", ["compare", "a.ini", "results/b/results.db"], "banyan compare a.ini b.ini\n")
 
 # ---- errors
+Path("binary.ini").write_bytes(b"[scenario]\n\0\n")
+names(2, "a file that is no text", ["check", "a.ini", "binary.ini"], "binary.ini")
 names(2, "a missing file", ["check", "a.ini", "c.ini"], "c.ini: file not found")
 pair("[failure f]\nkind = crsh\n", "[record]\nserie = no\n")
 refused("unknown words in both files", at("a", "kind = crsh"), at("b", "serie"))
@@ -97,7 +100,8 @@ save("b.ini", COMMON, MESH.split("[protocol]", maxsplit=1)[0])
 refused("a missing section", "b.ini:1: [protocol]")
 
 save("b.ini", COMMON, MESH, "over-hwm = 5\n")
-names(2, "a warning with --strict", ["check", "a.ini", "b.ini", "--strict"], at("b", "over-hwm") + ": [protocol] over-hwm:")
+names(2, "a warning with --strict", ["check", "a.ini", "b.ini", "--strict"],
+      at("b", "over-hwm") + ": [protocol] over-hwm:")
 save("b.ini", COMMON, MESH.replace("30", "100000000").replace("= 4", "= 4000"))
 check(at("b", "nodes") in banyan("check", "a.ini", "b.ini").stderr, "a run that is too large")
 
@@ -112,10 +116,11 @@ equal(banyan("check", "a.ini", "b.ini").stderr, "", "different failures get no n
 PLOT = "[plot p]\ny = hops_mean\n"
 RATIO = "[metric waste]\nof = duplicates\nper = messages\n"
 pair(PLOT + RATIO, "[plot p]\ny = messages\n[plot q]\ny = waste\n" + RATIO.replace("messages", "second"))
-names(0, "the second of two sections with one name", ["run", "a.ini", "b.ini"], at("b", "[plot p]"), at("a", "[plot p]"),
-      at("b", "[metric"))
+names(0, "the second of two sections with one name", ["run", "a.ini", "b.ini"], at("b", "[plot p]"),
+      at("a", "[plot p]"), at("b", "[metric"))
 joined = Path("results/a+b/joined.ini").read_text("utf-8")
-check(PLOT in joined and "[plot q]" in joined and RATIO in joined and "second" not in joined, "the first counts", joined)
+check(PLOT in joined and "[plot q]" in joined and RATIO in joined and "second" not in joined, "the first counts",
+      joined)
 pair(PLOT + RATIO, PLOT + RATIO)
 equal(banyan("check", "a.ini", "b.ini").stderr, "", "equal sections get no note")
 

@@ -122,7 +122,8 @@ else:
     check(line_of(tree, "defaults") in notes and own in notes and "settle" in notes,
           "a note says that a plug-in changes the defaults of the other file", notes)
 
-    fixed = save("fixed.ini", COMMON, TREE, CRASHES, scenario="defaults = 3\nreplications = 2\nsettle = 0 s\ndrain = 5 s\n")
+    fixed = save("fixed.ini", COMMON, TREE, CRASHES,
+                 scenario="defaults = 3\nreplications = 2\nsettle = 0 s\ndrain = 5 s\n")
     equal(banyan("check", fixed, own, "--plugin", "mine.py").stderr, "", "but not if that file sets these keys")
     gives_runs_alone("a plug-in", ["fixed", "mine"], fixed, own, options=("--plugin", "mine.py"))
 
