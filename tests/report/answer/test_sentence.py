@@ -4,6 +4,7 @@
 import collections
 import random
 import re
+import shutil
 from pathlib import Path
 
 from by_hand import scenario
@@ -110,12 +111,17 @@ def answers(document):
     return [line for line in markdown_paragraphs(document) if line.startswith("Compared with")]
 
 
-def check_study(rng, seen):
+def random_study(rng):
     names = NAMES[:rng.choice([2, 3])]
     conditions, points = rng.choice(CONDITIONS)
     lines = (f"[scenario] replications = {rng.choice([1, 3, 5, 8])}; seed = {rng.randrange(1000)}; " + BASE + conditions
              + "".join(f"[variant {name}] {rng.choice(DESIGNS)}; " for name in names))
-    document = text("compare", scenario(lines), "-o", f"study{sum(seen.values())}-{rng.random()}", "--format", "md")
+    return lines, names, points
+
+
+def check_study(lines, names, points, seen):
+    shutil.rmtree("study", ignore_errors=True)
+    document = text("compare", scenario(lines), "-o", "study", "--format", "md")
     sentences = answers(document)
     problems = [] if markdown_paragraphs(document)[1 - len(names):] == sentences else ["the answer is not at the end"]
 
@@ -135,10 +141,15 @@ def check_study(rng, seen):
 def generated():
     rng, seen = random.Random(1), collections.Counter()
     for _ in range(300 if SLOW else 24):
-        check_study(rng, seen)
+        check_study(*random_study(rng), seen)
 
-    wanted = {"ahead", "behind", "unclear", "neither", "not comparable"}
-    rare = {"probably ahead", "probably behind", "ahead so far", "ahead, behind", "behind, ahead"}
+    # All nodes of a chain miss 3 s, or its last one misses the rest of the stream.
+    check_study("[scenario] replications = 6; [overlay] nodes = 5; [failure f] kind = crash; at = 5.5 s; "
+                f"[variant {NAMES[0]}] failure.f.nodes = 1; failure.f.recover-after = 3 s; "
+                f"[variant {NAMES[1]}] failure.f.nodes = 3", NAMES[:2], 1, seen)
+
+    wanted = {"ahead", "behind", "unclear", "neither", "not comparable", "ahead so far"}
+    rare = {"probably ahead", "probably behind", "ahead, behind", "behind, ahead"}
     check(wanted | (rare if SLOW else set()) <= set(seen), f"the studies have all kinds of verdicts: {dict(seen)}")
 
 
