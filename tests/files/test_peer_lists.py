@@ -130,6 +130,7 @@ reads("a remark stays one", "node,peers\na,[b]\nSource: our crawler,\n", {"a": "
 reads("an unforeseen form", 'node,peers\na,"[Peer<b>, Peer<c>]"\nb,[Peer<c>]\n',
       {"a": ["Peer<b>", "Peer<c>"], "b": ["Peer<c>"]}, "2 nodes are named only as a peer: 'Peer<b>', 'Peer<c>';")
 reads("many such nodes", "node,peers\na,[b c d e f g h]\n", {"a": "bcdefgh"}, "7 nodes", "'f' and 2 more")
+reads("five are all named", "node,peers\na,[b c d e f]\n", {"a": "bcdef"}, "'e', 'f';", "!more")
 reads("values are left out", "node,peers\na,\"{'b': 5}\"\nb,{}\n", {"a": "b"}, "values beside the nodes are not used")
 reads("a name that is split", "node,peers\na,[San Jose]\n", {"a": ["San", "Jose"]}, "'San', 'Jose'", "as 'NAME'")
 reads("stays whole in quotes", "node,peers\na,['San Jose']\n", {"a": ["San Jose"]}, "1 node is named")
@@ -163,6 +164,8 @@ reads("a first column of regions", "region,node,peers\neu,a,b;d\neu,b,a;c\neu,c,
 reads("the peers refer to one of two columns", "id,host,peers\n1,a,b;c\n2,b,c\n3,c,\n", PEERS)
 reads("a row that groups the titles", "Crawl,,Measured\nnode,peers,delay\na,b;c,5\nb,c,7\n", PEERS)
 check("as latencies" not in text("topology", "net.csv"), "lists are no places of a matrix")
+reads("a node without links", "node,peers\nlone,[]\na,[b]\n", {"lone": "", "a": "b"})
+reads("names like fractions", "node,peers\n1.5,[2.5]\n2.5,[]\n", {"1.5": ["2.5"]})
 reads("other titles win", "source,target,id,peers\na,b,1,[2]\nb,c,2,[1]\n", {"b": "ac"})
 reads("weak ones too, if no peer has a row", "u,v,id,peers\na,b,1,[x]\nb,c,2,[y]\n", {"b": "ac"})
 reads("coordinates do not", "node,x,y,peers\na,1,2,[b]\nb,3,4,[a]\n", {"a": "b"})

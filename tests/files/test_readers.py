@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import resource
 import subprocess
 
@@ -79,10 +80,10 @@ says(0, "nodes 3 links 2", "points at both ends of a link", "topology",
 says(0, "nodes 3 links 2", "a name that begins like a comment", "topology", write("paths.txt", "/*a b\nb c\n"))
 says(2, "no links and no square matrix", "a matrix that lacks a row", "check", BASE, "--set=overlay.kind=file",
      "--set=overlay.path=" + write("rows.json", "[[0, 5, 7, 9], [5, 0, 3, 4], [7, 3, 0, 2]]"))
-write("racks.gml", 'graph [ node [ id 0 rack "1a" ] node [ id 1 rack "2.5b" ] edge [ source 0 target 1 ] ]')
+write("racks.gml", 'graph [ node [ id 0 rack "1a" zip "01" ] node [ id 1 rack "2.5b" ] edge [ source 0 target 1 ] ]')
 says(0, "nodes 2", "values that begin like numbers", "topology", "racks.gml", "-o", "racks.graphml")
 with open("racks.graphml", encoding="utf-8") as copy:
-    check('attr.name="rack" attr.type="string"' in copy.read(), "stay texts in a copy")
+    check({"rack", "zip"} <= set(re.findall(r'name="(\w+)" attr.type="string"', copy.read())), "stay texts in a copy")
 
 
 # ---- limits ----
