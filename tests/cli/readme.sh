@@ -18,12 +18,12 @@ for name in GossipSub Plumtree Scribe SplitStream HyParView Cyclon Narada NICE C
 done
 drawn=results/tree-vs-mesh/plots/summary.svg
 "$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh > /dev/null 2>&1
-compare_picture "$tree/plots/tree-vs-mesh.svg" "$drawn"
-cmp "$drawn" results/first/plots/summary.svg
-outcome $? "the example draws the same picture"
+"$BANYAN" plot first.ini > /dev/null 2>&1
+cmp "$drawn" results/first/plots/summary.svg && cmp "$drawn" results/tree+mesh/plots/summary.svg
+outcome $? "the demo, the example and the two files draw the same picture"
 "$BANYAN" run first.ini > printed 2>&1 && ! grep -iE '^(note|warning):' printed
 outcome $? "the example prints no note or warning"
-diff <(sed -n '/^```text$/,/^```$/ { /^```$/q; /^```/!p }' "$tree/README.md") <("$BANYAN" run first.ini 2> /dev/null)
+diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/README.md") <("$BANYAN" run first.ini 2> /dev/null)
 outcome $? "the README shows the whole screen"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
