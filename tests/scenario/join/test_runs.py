@@ -170,7 +170,7 @@ def split(path):
 
 shutil.copytree(ROOT / "topologies", "topologies")
 SAMPLE = ["real-topology", "latency-matrix", "same-graph", "multicast-group"]
-QUICK = re.compile(r"^Variants.*^Time +about [\d.]+ s", re.M | re.S)
+QUICK = re.compile(r"^Variants.*^Time +(less than|about) 0\.\d+ s", re.M | re.S)     # test_shipped.c has the others
 shipped = [path.relative_to(ROOT) for path in sorted(ROOT.glob("scenarios/**/*.ini")) if SLOW or path.stem in SAMPLE]
 once = ("--set", "scenario.replications=1")
 for path in shipped:
