@@ -36,7 +36,7 @@ typedef struct {
     bool animate;               /* draw only one figure: a film of how a publication spreads */
     unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
     const char *beside;         /* without `directory`: use plots/ in this directory; NULL: next to the database */
-    const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
+    const char *scenario;       /* text of the scenario as it is now (cli/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the ReportCaption of each image */
     GArray *entries;            /* if not NULL: gets a PlotEntry for each figure, listed or not */

@@ -12,7 +12,7 @@
 
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
-    const char *scenario;       /* text of the scenario as it is now (report/stored/source.h); NULL: the stored text */
+    const char *scenario;       /* text of the scenario as it is now (cli/source.h); NULL: the stored text */
     const char *directory;      /* where the report will stand; NULL: next to the results */
     TableStyle format;
     bool progress;              /* show the progress of the runs that are repeated */
