@@ -82,6 +82,21 @@ static void a_tree_has_nodes_behind_its_relays(void)
     g_assert_cmpuint(risk_of(result)->tries, ==, 0);
 }
 
+#define TWO_FEEDS \
+    NETWORK "[overlay]\nkind = kary-tree\narity = 3\nnodes = 40\nparents = 2\n[protocol]\nkind = flood\n" NEWS
+
+/* The same subtrees are lost if two siblings crash together.  One crash alone costs nothing. */
+static void two_parents_must_both_fail(void)
+{
+    g_autoptr(RunResult) result = run_text(TWO_FEEDS "[failure f]\nkind = crash\ncount = 4\nspare = source\n", 0);
+    g_assert_cmpfloat(risk_of(result)->behind, ==, (3 * 12 + 9 * 3) / 12.0);
+    g_assert_cmpfloat_with_epsilon(risk_of(result)->second, 0.01 * (3 * pow(0.3, 2) + 9 * pow(0.075, 2)), 1e-12);
+    g_assert_cmpfloat_with_epsilon(risk_of(result)->third, 0.01 * (3 * pow(0.3, 3) + 9 * pow(0.075, 3)), 1e-12);
+
+    g_autoptr(RunResult) single = run_text(TWO_FEEDS "[failure f]\nkind = crash\ncount = 1\nspare = source\n", 0);
+    g_assert_true(isnan(risk_of(single)->behind) && isnan(risk_of(single)->second));
+}
+
 static void only_chance_is_a_risk(void)
 {
     static const char *const texts[] = {
@@ -288,6 +303,7 @@ int main(int argc, char **argv)
                     a_mesh_depends_on_the_neighbors_of_the_source);
     g_test_add_func("/risk/loss_tries_a_mesh_with_each_publication", loss_tries_a_mesh_with_each_publication);
     g_test_add_func("/risk/a_tree_has_nodes_behind_its_relays", a_tree_has_nodes_behind_its_relays);
+    g_test_add_func("/risk/two_parents_must_both_fail", two_parents_must_both_fail);
     g_test_add_func("/risk/only_chance_is_a_risk", only_chance_is_a_risk);
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
     g_test_add_func("/risk/a_source_that_chance_has_spared_is_a_risk", a_source_that_chance_has_spared_is_a_risk);
