@@ -53,7 +53,7 @@ METRIC_TEXTS(names,
 METRIC_TEXTS(names, { "repair_max_ms", METRIC_FILE_NAME, "longest-time-to-repair" })
 
 METRIC_TEXTS(names,
-    { "detection_ms false_suspicions", METRIC_SUMMARY, SUMMARY_FALLBACK },
+    { "detection_ms false_suspicions false_victims", METRIC_SUMMARY, SUMMARY_FALLBACK },
     { "detected_share", METRIC_UNDEFINED_IF, "a tree without repair has no connections that could break" })
 
 METRIC_TEXTS(names,

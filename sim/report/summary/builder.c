@@ -51,12 +51,12 @@ void builder_add_named(TableBuilder *builder, const char *metric, const char *gr
         column_rename(column, group, heading);
 }
 
-void builder_add_unless_zero(TableBuilder *builder, const char *metric)
+void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint options)
 {
     double min, max;
     (void)samples_extremes(builder->samples, (guint)samples_find(builder->samples->metrics, metric), &min, &max);
     if (min != 0 || max != 0) {
-        builder_add(builder, metric, 0);
+        builder_add(builder, metric, options);
         return;
     }
 
@@ -81,6 +81,8 @@ void builder_add_answers(TableBuilder *builder)
 
 void builder_add_group(TableBuilder *builder, const char *group)
 {
+    /* The fallback is the only result of its scenario, so it gets intervals like a delivery ratio. */
+    guint options = g_str_equal(group, SUMMARY_FALLBACK) ? COLUMN_INTERVALS : 0;
     const Samples *samples = builder->samples;
     for (guint m = 0; m < samples->metrics->len; m++) {
         const char *name = samples_metric(samples, m);
@@ -89,9 +91,9 @@ void builder_add_group(TableBuilder *builder, const char *group)
 
         g_autofree char *total = measure_base(name);
         if (samples_has_value(samples, total))
-            builder_add_unless_zero(builder, total);
+            builder_add_unless_zero(builder, total, options);
         else if (samples_has_value(samples, name) && builder->sections++ < MAX_PARTS)
-            builder_add_unless_zero(builder, name);
+            builder_add_unless_zero(builder, name, options);
     }
 }
 

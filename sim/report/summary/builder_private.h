@@ -32,7 +32,7 @@ SummaryColumn *builder_add(TableBuilder *builder, const char *metric, guint opti
 void builder_add_named(TableBuilder *builder, const char *metric, const char *group, const char *heading);
 
 /* A metric that is 0 in all runs is only named in a footnote. */
-void builder_add_unless_zero(TableBuilder *builder, const char *metric);
+void builder_add_unless_zero(TableBuilder *builder, const char *metric, guint options);
 
 void builder_add_answers(TableBuilder *builder);
 
