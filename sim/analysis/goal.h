@@ -12,7 +12,7 @@
 typedef struct {
     GArray *own;      /* of Sample */
     GArray *baseline; /* the same for the variant Expect.against; NULL if there is none */
-    Exposure exposure;
+    Exposure exposure, baseline_exposure;
     double unseen_interruption; /* for a goal on the interruption, see interruption_unseen_cost(); else 0 */
 } GoalRuns;
 

@@ -2,7 +2,9 @@
 /* The interval of a delivery ratio, against a second computation, and against models whose true mean is known. */
 #include <math.h>
 
-#include "report/interval/delivery_interval.h"
+#include "report/stored/estimator.h"
+
+#define RATIO "delivery_ratio"
 
 enum { RUNS_MAX = 100 };
 
@@ -111,14 +113,14 @@ static void runs_without_a_miss(void)
 {
     const Estimate perfect = { .count = 5, .value = 1 };
     Exposure mesh = { .receivers = 99, .has_failures = true };
-    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 1000, &(Exposure){ 0 }, 0.9999), ==, 37);
-    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.999), ==, 38);
-    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 373);
+    g_assert_cmpfloat(runs_needed_for(RATIO, &perfect, 5 * 1000, &(Exposure){ 0 }, 0.9999), ==, 37);
+    g_assert_cmpfloat(runs_needed_for(RATIO, &perfect, 5 * 990, &mesh, 0.999), ==, 38);
+    g_assert_cmpfloat(runs_needed_for(RATIO, &perfect, 5 * 990, &mesh, 0.9999), ==, 373);
 
     /* The source is cut off more often than the goal allows, so the runs must expect four such events. */
     risks_add(&mesh.risks, &(RiskRow){ NAN, NAN, 1 / 1024.0, 1, NAN, NAN });
-    g_assert_cmpfloat(delivery_runs_needed(&perfect, 5 * 990, &mesh, 0.9999), ==, 4096);
-    g_assert_true(isinf(delivery_runs_needed(&(Estimate){ .count = 5, .value = 0.99 }, 5 * 990, &mesh, 0.999)));
+    g_assert_cmpfloat(runs_needed_for(RATIO, &perfect, 5 * 990, &mesh, 0.9999), ==, 4096);
+    g_assert_true(isinf(runs_needed_for(RATIO, &(Estimate){ .count = 5, .value = 0.99 }, 5 * 990, &mesh, 0.999)));
 }
 
 /* A crash that costs half of the deliveries occurs in one of 100 runs, so 10 runs may well lack it.  Its expected loss
@@ -311,9 +313,9 @@ static void a_source_is_cut_off_as_often_as_a_receiver(void)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Estimate ratio = { .count = 50, .value = rows[i].mean, .low = 1, .least = rows[i].least, .most = 0.95 };
         Exposure mesh = { .cut_off_deliveries = rows[i].cut_off_deliveries, .risks = { .tries = 2 } };
-        double events;
-        g_assert_cmpfloat_with_epsilon(delivery_isolation_loss(&ratio, 5e4, &mesh, &events), rows[i].loss, 1e-12);
-        g_assert_cmpfloat_with_epsilon(events, 2 * rows[i].loss, 1e-12);
+        RareFailure cut_off = delivery_source_cut_off(&ratio, 5e4, &mesh);
+        g_assert_cmpfloat_with_epsilon(cut_off.loss, rows[i].loss, 1e-12);
+        g_assert_cmpfloat_with_epsilon(cut_off.rate, 2 * rows[i].loss, 1e-12);
 
         /* The runs of the first row expect three such events, and the others none, or at least four. */
         double without = delivery_interval(ratio, 5e4, &(Exposure){ 0 }, 0.95).low;

@@ -65,8 +65,10 @@ static GoalRuns runs_for(const Tuning *tuning, const Candidate *setting, const E
     }
 
     int base = goal->against ? samples_find(samples->variants, goal->against) : -1;
-    if (base >= 0)
+    if (base >= 0) {
         runs.baseline = samples_runs(samples, (guint)base, p, (guint)m);
+        runs.baseline_exposure = samples_exposure(samples, (guint)base, p, goal->metric);
+    }
     runs.exposure = samples_exposure(samples, v, p, goal->metric);
 
     if (is_interruption(goal->metric)) {

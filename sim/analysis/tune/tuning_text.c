@@ -6,6 +6,7 @@
 #include "analysis/cells.h"
 #include "core/metric_text.h"
 #include "experiment/store.h"
+#include "report/interval/validity.h"
 #include "report/judge/flaw.h"
 #include "report/judge/expectation.h"
 #include "report/format/json.h"
@@ -232,12 +233,15 @@ static void add_value(Table *table, const Tuning *tuning, const Candidate *setti
         return;
     }
 
-    if (cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
-        value.low = value.value;
-        value.high = value.value;
+    const Expect *goal = setting->goal;
+    guint variant, point;
+    if (!goal->against && tuning_find_row(tuning, setting, &variant, &point) &&
+        cell_has_equal_runs(&(JudgedCell){ .estimate = value })) {
+        ExposedRatio ratio = { value, &validity_of(tuning->samples, variant, point)->exposure };
+        if (!delivery_needs_interval(goal->metric, ratio))
+            value.low = value.high = value.value;
     }
 
-    const Expect *goal = setting->goal;
     Scale scale = { .factor = measure_is_share(goal->metric) ? 100 : 1, .unit = goal_unit(goal) };
     g_auto(CellText) cell = value_cell(&value, scale, "");
     add_cell(table, tuning, setting, goal->metric, &cell);

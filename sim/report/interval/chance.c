@@ -1,39 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Every random draw may decide a whole run, unless this file knows a reason why it cannot.  There are two reasons:
- *
- * - Independent loss costs single publications or calls, if it changes no state.
- * - Some draws, such as latencies, only change the paths and times.  They cost nothing unless they meet a hazard: a
- *   failure, a deadline or a limit.
- *
- * A failure that names its nodes or links cuts off the same receivers in every run, unless the layout is drawn.
- *
- * Some draws can decide a run, but recur within it, or are repaired.  The runs then sample what they cost. */
 #include "report/interval/chance.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "registry.h"
 #include "registry/plugins.h"
+#include "report/interval/limits.h"
 #include "report/stored/drawn_values.h"
-#include "report/interval/forwarding.h"
 #include "report/stored/settings.h"
 #include "report/stored/written.h"
-
-typedef enum {
-    CHANCE_NONE = 0,
-    CHANCE_DECIDES = 1 << 0,    /* a draw that may decide a run */
-    CHANCE_PATHS = 1 << 1,      /* one that does so only together with a hazard */
-    CHANCE_LOSS = 1 << 2,       /* independent loss */
-    CHANCE_HAZARD = 1 << 3,     /* no draw, but it can keep all publications or calls from one receiver */
-    CHANCE_FAILURE = 1 << 4,    /* a hazard too */
-    CHANCE_LATE_START = 1 << 5, /* a port may still be closed when its peer connects */
-    CHANCE_LAYOUT = 1 << 6,     /* like CHANCE_PATHS, but it decides which receivers are behind a failure */
-    CHANCE_REPAIR = 1 << 7,     /* like CHANCE_PATHS, in a tree that replaces its failed paths */
-    CHANCE_STATE = 1 << 8,      /* like CHANCE_DECIDES, through the state of a protocol */
-    CHANCE_CHURN = 1 << 9,      /* like CHANCE_DECIDES, but it strikes all through a run */
-    CHANCE_VICTIMS = 1 << 10,   /* like CHANCE_DECIDES: nodes crash once, so a repair ends the damage */
-    CHANCE_JITTER = 1 << 11,    /* like CHANCE_PATHS, but each message has its own draw */
-} Chance;
 
 typedef struct {
     const char *section, *key;
@@ -51,7 +27,7 @@ static const KeyChance harmless_draws[] = {
     { NULL, NULL, CHANCE_NONE },
 };
 
-/* What a value other than the default adds, where neither its type nor KEY_CAPACITY tells. */
+/* What a value other than the default adds, unless its type or KEY_CAPACITY says so. */
 static const KeyChance implied[] = {
     { "scenario", "deadline", CHANCE_HAZARD },
     { "scenario", "run-on", CHANCE_DECIDES },
@@ -69,34 +45,7 @@ static const KeyChance implied[] = {
     { NULL, NULL, CHANCE_NONE },
 };
 
-/* ---- kinds and keys ---- */
-
-static bool is_built_in(const Variant *kind)
-{
-    return kind && !registry_is_added(kind);
-}
-
-static bool is_section(const Section *section, const char *kind)
-{
-    return g_str_equal(section->kind, kind);
-}
-
-/* Returns the written value, or else the default; "" if there is neither. */
-static const char *effective(const Section *section, const char *key)
-{
-    const char *text = written_value(section, key);
-    if (text || !section || !section->type)
-        return text ? text : "";
-
-    Vocabulary words = section_vocabulary(section);
-    const Param *param = vocabulary_find(&words, key);
-    return param && param->fallback ? param->fallback : "";
-}
-
-static bool has_value(const Section *section, const char *key, const char *value)
-{
-    return g_ascii_strcasecmp(effective(section, key), value) == 0;
-}
+/* ---- keys ---- */
 
 static Chance listed(const KeyChance *table, const Section *section, const Param *param, Chance otherwise)
 {
@@ -110,10 +59,10 @@ static Chance listed(const KeyChance *table, const Section *section, const Param
 static bool has_given_latencies(const Section *network)
 {
     g_autofree char *arguments = NULL;
-    g_autofree char *name = parse_call(effective(network, "latency"), &arguments);
+    g_autofree char *name = parse_call(written_or_default(network, "latency"), &arguments);
     const Variant *kind = name ? category_find(category_of("network"), name, NULL) : NULL;
     bool is_placed = has_value(network, "placement", "in-order") || has_value(network, "placement", "by-name") ||
-                     value_is_looked_up(effective(network, "placement"));
+                     value_is_looked_up(written_or_default(network, "placement"));
     return is_placed && kind && is_built_in(kind) && params_find(kind->params, "file");
 }
 
@@ -124,15 +73,17 @@ static Chance chance_of_latency(const Section *network, const char *text)
     return is_given ? CHANCE_NONE : CHANCE_PATHS;
 }
 
-static Chance chance_of_draw(const Section *section, const Param *param, const char *text)
+static unsigned chance_of_draw(const Section *section, const Param *param, const char *text)
 {
     if (is_section(section, "network") && g_str_equal(param->name, "latency"))
         return chance_of_latency(section, text);
     if (!value_is_drawn(param, text) || is_section(section, "scenario"))
         return CHANCE_NONE;
-    if (param->type == PARAM_LOSS && (isfinite(value_constant(text)) || value_is_looked_up(text)))
-        return CHANCE_LOSS;
-    return listed(harmless_draws, section, param, CHANCE_DECIDES);
+    if (param->type != PARAM_LOSS)
+        return listed(harmless_draws, section, param, CHANCE_DECIDES);
+
+    bool is_independent = isfinite(value_constant(text)) || value_is_looked_up(text);
+    return CHANCE_DAMAGE | (is_independent ? CHANCE_LOSS : CHANCE_DECIDES);
 }
 
 /* A capacity is a hazard if it is below its default, which may be unlimited. */
@@ -143,7 +94,7 @@ static bool is_tight_limit(const Param *param, const char *text)
 }
 
 /* What the defaults do is judged with the kind of the section. */
-static unsigned chance_of_keys(const Section *section)
+unsigned chance_of_keys(const RunSet *runs, const Section *section)
 {
     Vocabulary words = section_vocabulary(section);
     unsigned chance = CHANCE_NONE;
@@ -152,6 +103,10 @@ static unsigned chance_of_keys(const Section *section)
         const Param *param = vocabulary_find(&words, entry->key);
         if (!param || value_is_default(param, entry->value))
             continue;
+        if (limit_is_far(runs, section, param, entry->value)) {
+            chance |= CHANCE_IGNORED;
+            continue;
+        }
 
         chance |= chance_of_draw(section, param, entry->value) | listed(implied, section, param, CHANCE_NONE);
         if (is_tight_limit(param, entry->value))
@@ -172,12 +127,12 @@ static bool is_switched_off(const Ini *setting, const Section *failure)
     const Variant *kind = written_kind(failure);
     for (const Param *param = kind ? kind->params : NULL; param && param->type; param++) {
         bool is_strength = param->type == PARAM_LOSS && is_built_in(kind);
-        if ((is_amount(param) || is_strength) && value_constant(effective(failure, param->name)) == 0)
+        if ((is_amount(param) || is_strength) && value_constant(written_or_default(failure, param->name)) == 0)
             return true;
     }
 
     double end = value_constant(settings_value(setting, "scenario", "duration"));
-    return is_built_in(kind) && value_constant(effective(failure, "at")) > end;
+    return is_built_in(kind) && value_constant(written_or_default(failure, "at")) > end;
 }
 
 /* True if a failure that has hit nothing in some runs hits nothing in any.  A region can be empty by chance. */
@@ -188,7 +143,7 @@ static bool hits_always_or_never(const Section *failure)
         return false;
 
     for (const Param *param = kind->params; param && param->type; param++) {
-        const char *text = effective(failure, param->name);
+        const char *text = written_or_default(failure, param->name);
         bool is_exact = key_is(param, KEY_AMOUNT) || param->type == PARAM_LOSS;
         if (*text && !is_exact && value_is_drawn(param, text))
             return false;
@@ -204,34 +159,85 @@ static bool has_given_victims(const Section *failure)
         return false;
 
     for (const Param *param = kind->params; param && param->type; param++)
-        if (is_amount(param) && param->type != PARAM_SHARE && *effective(failure, param->name))
+        if (is_amount(param) && param->type != PARAM_SHARE && *written_or_default(failure, param->name))
             return false;
 
     /* A kind that is aimed only with some keys, such as a partition, draws its nodes by default. */
     const KindTrait *aimed = kind_trait_row(kind, TRAIT_NOT_RANDOM);
-    return !aimed || !aimed->when || *effective(failure, "nodes");
+    return !aimed || !aimed->when || *written_or_default(failure, "nodes");
 }
 
-static unsigned chance_of_failure(const Ini *setting, const Section *failure, RunEvidence runs)
+static Chance chance_of_random_failure(const Variant *kind)
 {
-    bool nothing_was_hit = runs.count > 0 && runs.unharmed == runs.count;
-    if (is_switched_off(setting, failure) || (nothing_was_hit && hits_always_or_never(failure)))
-        return CHANCE_NONE;
-
-    unsigned chance = has_given_victims(failure) ? chance_of_keys(failure) : CHANCE_DECIDES;
-    const Variant *kind = written_kind(failure);
-    if (!(chance & CHANCE_DECIDES) || !is_built_in(kind))
-        return CHANCE_FAILURE | chance;
+    if (!is_built_in(kind))
+        return CHANCE_DECIDES;
     if (kind_always_has(kind, TRAIT_OWN_SESSIONS))
-        return CHANCE_FAILURE | CHANCE_CHURN;
+        return CHANCE_CHURN;
 
     bool crashes_once = kind_always_has(kind, TRAIT_STOPS_VICTIMS) && !kind_always_has(kind, TRAIT_HITS_LINKS);
-    return CHANCE_FAILURE | (crashes_once ? CHANCE_VICTIMS : CHANCE_DECIDES);
+    return crashes_once ? CHANCE_VICTIMS : CHANCE_DECIDES;
+}
+
+static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
+{
+    bool nothing_was_hit = runs->count > 0 && runs->unharmed == runs->count;
+    if (is_switched_off(runs->setting, failure) || (nothing_was_hit && hits_always_or_never(failure)))
+        return CHANCE_NONE;
+
+    unsigned chance = has_given_victims(failure) ? chance_of_keys(runs, failure) : CHANCE_DECIDES;
+    if (!(chance & CHANCE_DECIDES))
+        return CHANCE_FAILURE | chance;
+    return CHANCE_FAILURE | CHANCE_DAMAGE | chance_of_random_failure(written_kind(failure));
+}
+
+/* ---- node sets ---- */
+
+/* True if a section of this kind (NULL: any) has the name of the set in a value.  A coincidence only widens an interval. */
+static bool is_named_in(const Ini *setting, const char *kind, const Section *set)
+{
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (!section->type || !section->type->affects_runs || (kind && !is_section(section, kind)))
+            continue;
+
+        for (guint k = 0; k < section->entries->len; k++) {
+            g_auto(GStrv) words = g_strsplit_set(g_array_index(section->entries, Entry, k).value, " \t,()", -1);
+            if (g_strv_contains((const char *const *)words, set->name))
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool has_own_keys(const RunSet *runs, const Section *set)
+{
+    Vocabulary words = section_vocabulary(set);
+    for (guint i = 0; i < set->entries->len; i++) {
+        const Entry *entry = &g_array_index(set->entries, Entry, i);
+        const Param *param = vocabulary_find(&words, entry->key);
+        if (!param || (param->type != PARAM_MEMBERS && !limit_is_far(runs, set, param, entry->value)))
+            return true;
+    }
+    return false;
+}
+
+/* A set that only names nodes changes no run.  If its members are random, so is each section that uses it. */
+static unsigned chance_of_set(const RunSet *runs, const Section *set)
+{
+    unsigned chance = chance_of_keys(runs, set);
+    const char *members = written_or_default(set, "members");
+    bool may_vary = chance & CHANCE_DECIDES || (strchr(members, '(') && !value_is_looked_up(members));
+    if (may_vary && is_named_in(runs->setting, "failure", set))
+        chance |= CHANCE_DAMAGE;
+
+    if (has_own_keys(runs, set) || (may_vary && is_named_in(runs->setting, NULL, set)))
+        return chance | CHANCE_HAZARD;
+    return may_vary ? CHANCE_IGNORED | CHANCE_SET : chance;
 }
 
 /* ---- the overlay and the protocol ---- */
 
-static const Variant *overlay_kind(const Ini *setting)
+const Variant *setting_overlay(const Ini *setting)
 {
     const char *name = settings_value(setting, "overlay", "kind");
     return category_find(category_of("overlay"), name ? name : "complete", NULL);
@@ -239,16 +245,16 @@ static const Variant *overlay_kind(const Ini *setting)
 
 static bool has_several_parents(const Ini *setting)
 {
-    const Variant *kind = overlay_kind(setting);
+    const Variant *kind = setting_overlay(setting);
     for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
         if (key_is(param, KEY_PARENTS))
-            return value_constant(effective(settings_section(setting, "overlay"), param->name)) > 1;
+            return value_constant(written_or_default(settings_section(setting, "overlay"), param->name)) > 1;
     return false;
 }
 
-static bool overlay_is_one_tree(const Ini *setting)
+bool overlay_is_one_tree(const Ini *setting)
 {
-    return kind_always_has(overlay_kind(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
+    return kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
 }
 
 static bool is_connected(const Section *overlay, const Variant *kind)
@@ -266,7 +272,7 @@ static bool is_connected(const Section *overlay, const Variant *kind)
 
     /* From degree 3 on, nearly all regular graphs are connected. */
     return is_built_in(graph) && g_str_equal(graph->name, "random-regular") &&
-           value_constant(effective(overlay, "degree")) >= 3;
+           value_constant(written_or_default(overlay, "degree")) >= 3;
 }
 
 static unsigned chance_of_overlay(const Section *overlay, const Variant *kind)
@@ -297,24 +303,26 @@ static Chance chance_of_routes(const Ini *setting, const Section *protocol)
     return uses_all_links || has_one_route ? CHANCE_PATHS : CHANCE_LAYOUT;
 }
 
-static bool follows_overlay(const Variant *protocol)
+bool follows_overlay(const Variant *protocol)
 {
     return kind_always_has(protocol, TRAIT_LEARNS_NOTHING) || kind_trait_row(protocol, TRAIT_FLOODS_FIRST);
 }
 
 /* A protocol that builds a structure of its own may leave a node out for the whole run. */
-static unsigned chance_of_protocol(const Ini *setting, const Section *protocol, RunEvidence runs)
+static unsigned chance_of_protocol(const RunSet *runs, const Section *protocol)
 {
     const Variant *kind = written_kind(protocol);
     if (!is_built_in(kind))
         return CHANCE_DECIDES;
-    if (runs.sends_control && !follows_overlay(kind))
+    if (runs_send_control(runs) && !follows_overlay(kind))
         return CHANCE_STATE | CHANCE_LAYOUT | CHANCE_HAZARD;
 
-    /* Even in a tree, gossip draws the phases of its rounds once for the whole run. */
-    bool has_no_choice =
-        kind_trait_row(kind, TRAIT_ANY_ARRIVAL_ORDER) && !runs.sends_control && overlay_is_one_tree(setting);
-    unsigned chance = has_no_choice ? CHANCE_NONE : chance_of_routes(setting, protocol);
+    /* Even in a tree, gossip draws the phases of its rounds once for the whole run, and so do the heartbeats of a
+     * repair.  Recovery alone has no such phases. */
+    bool only_recovers = has_value(protocol, "repair", "none") && has_value(protocol, "join", "given");
+    bool has_no_choice = kind_trait_row(kind, TRAIT_ANY_ARRIVAL_ORDER) && overlay_is_one_tree(runs->setting) &&
+                         (only_recovers || !runs_send_control(runs));
+    unsigned chance = has_no_choice ? CHANCE_NONE : chance_of_routes(runs->setting, protocol);
 
     /* The other carriers have limits and timeouts. */
     bool is_direct = has_value(protocol, "over", "datagram") || has_value(protocol, "over", "connection");
@@ -324,15 +332,15 @@ static unsigned chance_of_protocol(const Ini *setting, const Section *protocol, 
 /* ---- ties ---- */
 
 /* The setting of a search lacks the values that `defaults` supplies. */
-static bool has_random_ties(const Ini *setting)
+bool has_random_ties(const Ini *setting)
 {
     const Section *scenario = settings_section(setting, "scenario");
     if (written_value(scenario, "ties"))
         return has_value(scenario, "ties", "random");
-    return value_constant(effective(scenario, "defaults")) >= 3;
+    return value_constant(written_or_default(scenario, "defaults")) >= 3;
 }
 
-static bool has_queues(const Section *section)
+bool has_queues(const RunSet *runs, const Section *section)
 {
     static const char *const processor_keys[] = { "processing", "send-processing", NULL };
     Vocabulary words = section_vocabulary(section);
@@ -340,7 +348,7 @@ static bool has_queues(const Section *section)
         const Entry *entry = &g_array_index(section->entries, Entry, i);
         const Param *param = vocabulary_find(&words, entry->key);
         bool takes_time = param && (param->type == PARAM_BANDWIDTH_LAW || g_strv_contains(processor_keys, param->name));
-        if (takes_time && !value_is_default(param, entry->value))
+        if (takes_time && !value_is_default(param, entry->value) && !limit_is_far(runs, section, param, entry->value))
             return true;
     }
     return false;
@@ -348,8 +356,9 @@ static bool has_queues(const Section *section)
 
 /* One order of the nodes holds for the whole run, so the same node can be the last in every queue.  Two processes have
  * only two orders, which the runs sample. */
-static Chance chance_of_ties(const Ini *setting)
+static Chance chance_of_ties(const RunSet *runs)
 {
+    const Ini *setting = runs->setting;
     if (!has_random_ties(setting))
         return CHANCE_NONE;
 
@@ -357,14 +366,14 @@ static Chance chance_of_ties(const Ini *setting)
     double processes = 0;
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
-        if (has_protocol && section->type && has_queues(section))
+        if (has_protocol && section->type && has_queues(runs, section))
             return CHANCE_PATHS;
         if (is_section(section, "process"))
-            processes += value_constant(effective(section, "count"));
+            processes += value_constant(written_or_default(section, "count"));
     }
 
     bool has_one_route =
-        kind_trait_row(overlay_kind(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
+        kind_trait_row(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE) && !has_several_parents(setting);
     return processes <= 2 && has_one_route ? CHANCE_NONE : CHANCE_PATHS;
 }
 
@@ -373,20 +382,20 @@ static Chance chance_of_ties(const Ini *setting)
 /* In a closed loop, one backoff delays all later calls. */
 static bool blocks_at_random(const Section *client)
 {
-    return has_value(client, "loop", "closed") && value_constant(effective(client, "max-attempts")) != 1 &&
+    return has_value(client, "loop", "closed") && value_constant(written_or_default(client, "max-attempts")) != 1 &&
            !has_value(client, "jitter", "none");
 }
 
-static unsigned chance_of_kind(const Ini *setting, const Section *section, RunEvidence runs)
+static unsigned chance_of_kind(const RunSet *runs, const Section *section)
 {
     if (is_section(section, "protocol"))
-        return chance_of_protocol(setting, section, runs);
+        return chance_of_protocol(runs, section);
     if (is_section(section, "overlay"))
-        return chance_of_overlay(section, overlay_kind(setting));
+        return chance_of_overlay(section, setting_overlay(runs->setting));
     if (is_section(section, "workload"))
         return is_built_in(written_kind(section)) ? CHANCE_NONE : CHANCE_DECIDES;
     if (is_section(section, "link"))
-        return kind_always_has(overlay_kind(setting), TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_HAZARD;
+        return kind_always_has(setting_overlay(runs->setting), TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_HAZARD;
     if (is_section(section, "rpc-client") && blocks_at_random(section))
         return CHANCE_DECIDES;
 
@@ -394,24 +403,26 @@ static unsigned chance_of_kind(const Ini *setting, const Section *section, RunEv
     return g_strv_contains(without_hazard, section->kind) ? CHANCE_NONE : CHANCE_HAZARD;
 }
 
-static unsigned chance_of_section(const Ini *setting, const Section *section, RunEvidence runs)
+unsigned chance_of_section(const RunSet *runs, const Section *section)
 {
     if (!section->type)
         return CHANCE_DECIDES;
     if (!section->type->affects_runs || is_section(section, "record") || is_section(section, "metric"))
         return CHANCE_NONE;
     if (is_section(section, "failure"))
-        return chance_of_failure(setting, section, runs);
-    return chance_of_kind(setting, section, runs) | chance_of_keys(section);
+        return chance_of_failure(runs, section);
+    if (is_section(section, "nodes"))
+        return chance_of_set(runs, section);
+    return chance_of_kind(runs, section) | chance_of_keys(runs, section);
 }
 
 /* What one lost packet can do besides its own damage.  In a closed loop, it can block all later calls. */
-static Chance chance_after_loss(const Section *section, RunEvidence runs)
+static Chance chance_after_loss(const RunSet *runs, const Section *section)
 {
     if (is_section(section, "protocol") && has_value(section, "over", "connection"))
         return CHANCE_PATHS;
     if (is_section(section, "protocol"))
-        return has_value(section, "over", "datagram") && !runs.sends_control ? CHANCE_NONE : CHANCE_STATE;
+        return has_value(section, "over", "datagram") && !runs_send_control(runs) ? CHANCE_NONE : CHANCE_STATE;
 
     bool is_stateless = !section->type || !section->type->model || is_section(section, "process") ||
                         (is_section(section, "rpc") && has_value(section, "transport", "datagram")) ||
@@ -424,125 +435,18 @@ static bool reconnects_at_random(const Section *section)
     return is_section(section, "zmq") || (is_section(section, "rpc") && !has_value(section, "transport", "datagram"));
 }
 
-static unsigned chance_of_setting(const Ini *setting, RunEvidence runs)
+unsigned chance_of_setting(const RunSet *runs)
 {
-    unsigned chance = chance_of_ties(setting);
+    const Ini *setting = runs->setting;
+    unsigned chance = chance_of_ties(runs);
     for (guint i = 0; i < setting->sections->len; i++)
-        chance |= chance_of_section(setting, setting->sections->pdata[i], runs);
+        chance |= chance_of_section(runs, setting->sections->pdata[i]);
 
     for (guint i = 0; i < setting->sections->len; i++) {
         if (chance & CHANCE_LOSS)
-            chance |= chance_after_loss(setting->sections->pdata[i], runs);
+            chance |= chance_after_loss(runs, setting->sections->pdata[i]);
         if (chance & (CHANCE_FAILURE | CHANCE_LATE_START) && reconnects_at_random(setting->sections->pdata[i]))
             chance |= CHANCE_DECIDES;
     }
     return chance;
-}
-
-/* True if one draw at the start of a run can harm a receiver until its end. */
-static bool can_last(unsigned chance, RunEvidence runs)
-{
-    if (chance & CHANCE_DECIDES || (chance & CHANCE_VICTIMS && !(chance & CHANCE_REPAIR)))
-        return true;
-
-    bool keeps_changing_paths = chance & CHANCE_CHURN && runs.sends_control;
-    if (chance & CHANCE_HAZARD && chance & (CHANCE_PATHS | CHANCE_LAYOUT | CHANCE_REPAIR))
-        return !keeps_changing_paths;
-    return chance & CHANCE_FAILURE && chance & CHANCE_LAYOUT && !(chance & CHANCE_CHURN);
-}
-
-static bool is_sampled(unsigned chance, RunEvidence runs)
-{
-    bool few_were_hit = chance & CHANCE_FAILURE && runs.harmed < MIN(runs.count, FEWEST_EVENTS);
-    return !few_were_hit && !can_last(chance, runs);
-}
-
-static bool loses_all(const Ini *setting)
-{
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
-        if (is_section(section, "link") && section_entry(section, "loss"))
-            return false;
-    }
-    return value_constant(settings_value(setting, "network", "loss")) == 1;
-}
-
-/* ---- a source that is cut off ---- */
-
-/* True for a generated, static mesh in which no node has a special place. */
-static bool is_uniform_mesh(const Ini *setting)
-{
-    const Variant *kind = overlay_kind(setting);
-    if (!is_built_in(kind) || kind_trait_row(kind, TRAIT_NO_CHOICE_OF_TREE))
-        return false;
-
-    const Overlay *overlay = (const Overlay *)kind;
-    bool favors_first_node = kind_always_has(kind, TRAIT_GROWS_BY_NUMBER) && !has_random_ties(setting);
-    return !overlay->live && !overlay->from_file && !overlay->from_mesh && !favors_first_node;
-}
-
-/* True if the section lets a receiver miss a publication for a reason that does not threaten a whole run's source. */
-static bool has_other_misses(const Ini *setting, const Section *section, RunEvidence runs)
-{
-    unsigned chance = chance_of_section(setting, section, runs);
-    if (is_section(section, "failure")) {
-        bool is_scattered = kind_always_has(written_kind(section), TRAIT_STOPS_VICTIMS) && chance != CHANCE_FAILURE;
-        return chance != CHANCE_NONE && !is_scattered;
-    }
-    if (is_section(section, "scenario"))
-        return value_constant(effective(section, "deadline")) < 2 * runs.longest_latency;
-    if (is_section(section, "workload"))
-        return !isfinite(value_constant(effective(section, "source"))) && !has_value(section, "source", "random(1)");
-    if (is_section(section, "overlay"))
-        return chance_of_keys(section) & CHANCE_HAZARD;
-    return chance & CHANCE_HAZARD;
-}
-
-/* True if a receiver is missed only when chance cuts it off, and the same can happen to the source. */
-static bool source_shares_risk(const Ini *setting, RunEvidence runs)
-{
-    const Variant *protocol = written_kind(settings_section(setting, "protocol"));
-    bool finds_any_path = is_built_in(protocol) && follows_overlay(protocol) &&
-                          kind_always_has(protocol, TRAIT_KEEPS_TO_LINKS) &&
-                          forwarding_of_setting(setting, overlay_kind(setting)) == FORWARDING_CERTAIN;
-    if (!finds_any_path || !is_uniform_mesh(setting))
-        return false;
-
-    for (guint i = 0; i < setting->sections->len; i++)
-        if (has_other_misses(setting, setting->sections->pdata[i], runs))
-            return false;
-    return true;
-}
-
-/* ---- the exposure ---- */
-
-RunEvidence evidence_of_means(MetricLookup *mean_of, const void *runs)
-{
-    double due = mean_of(runs, "deliveries") / mean_of(runs, "delivery_ratio");
-    double missed = due * (1 - mean_of(runs, "delivery_ratio_stayed"));
-    return (RunEvidence){ .sends_control = mean_of(runs, "control_messages") > 0,
-                          .longest_latency = mean_of(runs, "latency_max_ms") * SIM_MS,
-                          .missed_while_up = isfinite(missed) ? missed : 0 };
-}
-
-Exposure exposure_of_setting(const Ini *setting, RunEvidence runs)
-{
-    unsigned chance = chance_of_setting(setting, runs);
-    const Variant *overlay = overlay_kind(setting);
-    bool is_always_connected = kind_always_has(overlay, TRAIT_ONE_COMPONENT);
-
-    bool has_failures = chance & CHANCE_FAILURE;
-    bool has_hazard = has_failures || chance & CHANCE_HAZARD;
-    bool draws_paths = chance & (CHANCE_PATHS | CHANCE_LAYOUT | CHANCE_REPAIR | CHANCE_JITTER);
-    bool decides = chance & (CHANCE_DECIDES | CHANCE_STATE | CHANCE_CHURN | CHANCE_VICTIMS);
-    bool may_cut_off = decides || chance & (CHANCE_LAYOUT | CHANCE_HAZARD);
-    return (Exposure){ .forwarding = forwarding_of_setting(setting, overlay),
-                       .has_failures = has_failures,
-                       .has_fixed_failures = has_failures && !may_cut_off,
-                       .repairs = chance & CHANCE_REPAIR,
-                       .draw_decides_run = decides || (draws_paths && has_hazard),
-                       .is_sampled = is_sampled(chance, runs),
-                       .cut_off_deliveries = source_shares_risk(setting, runs) ? runs.missed_while_up : 0,
-                       .loses_all = loses_all(setting),
-                       .may_have_bottleneck = !is_always_connected };
 }

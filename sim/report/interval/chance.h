@@ -1,23 +1,72 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What chance can do to a run (docs/details/statistics.md).  It is judged from the effective values of the keys and
- * from stored results, so it also applies to the runs of earlier releases. */
+/* Classifies the random draws and the hazards of a setting.  A hazard is not random, but can keep all publications or
+ * calls from one receiver: a failure, a deadline or a capacity.
+ *
+ * By default, a draw may decide the outcome of a whole run.  The other classes are the known exceptions. */
 #pragma once
-#include "report/interval/delivery_interval.h"
-#include "report/stored/lower_bound.h"
+#include "registry/plugins.h"
+#include "report/interval/exposure.h"
+#include "report/stored/written.h"
 
-typedef struct Ini Ini; /* scenario/ini.h */
+/* A set of these has the type `unsigned`. */
+typedef enum {
+    CHANCE_NONE = 0,
 
-/* What the runs of a setting have shown. */
-typedef struct {
-    guint count;
-    guint harmed, unharmed; /* those in which a failure has hit something, or nothing; old results have neither */
-    bool sends_control;     /* so the protocol has a state, which one loss can change for long */
-    double longest_latency; /* in ns */
-    double missed_while_up; /* deliveries per run, without those that a receiver's own crash has cost */
-} RunEvidence;
+    /* Draws that may decide a run */
+    CHANCE_DECIDES = 1 << 0, /* any draw without another class */
+    CHANCE_STATE = 1 << 1,   /* a draw or a loss that changes the state of a protocol */
+    CHANCE_CHURN = 1 << 2,   /* failures that recur throughout a run, so that each run has many samples of them */
+    CHANCE_VICTIMS = 1 << 3, /* the nodes of a single crash, whose damage a repair can end */
 
-/* Returns the evidence in the means of some runs.  The caller sets the numbers of runs. */
-RunEvidence evidence_of_means(MetricLookup *mean_of, const void *runs);
+    /* Draws that cost deliveries only together with a hazard */
+    CHANCE_PATHS = 1 << 4,  /* paths and times, such as the latencies of links */
+    CHANCE_LAYOUT = 1 << 5, /* the overlay, sources or members, and so the receivers behind a failure */
+    CHANCE_REPAIR = 1 << 6, /* the new paths of a tree with repair */
+    CHANCE_JITTER = 1 << 7, /* a delay that is drawn for each message */
 
-/* Returns the part of the exposure that follows from the merged sections of a scenario. */
-Exposure exposure_of_setting(const Ini *setting, RunEvidence runs);
+    /* Draws with a limited effect */
+    CHANCE_LOSS = 1 << 8, /* independent loss, which costs single publications or calls */
+    CHANCE_SET = 1 << 9,  /* the members of a node set that no other section uses */
+
+    /* Hazards */
+    CHANCE_HAZARD = 1 << 10,
+    CHANCE_FAILURE = 1 << 11,
+    CHANCE_LATE_START = 1 << 12, /* a port may still be closed when its peer connects */
+
+    /* Remarks */
+    CHANCE_DAMAGE = 1 << 13,  /* one of the draws is a failure or a loss */
+    CHANCE_IGNORED = 1 << 14, /* a limit or a node set was ignored, because it has changed no run */
+} Chance;
+
+unsigned chance_of_setting(const RunSet *runs);
+unsigned chance_of_section(const RunSet *runs, const Section *section);
+
+/* The part of that which comes from the keys that differ from their defaults. */
+unsigned chance_of_keys(const RunSet *runs, const Section *section);
+
+/* ---- properties of a setting, for the files of this directory ---- */
+
+const Variant *setting_overlay(const Ini *setting);
+bool overlay_is_one_tree(const Ini *setting);
+bool has_random_ties(const Ini *setting);
+
+/* True if the section makes messages wait for a link or a processor. */
+bool has_queues(const RunSet *runs, const Section *section);
+
+/* False if the protocol builds a structure of its own. */
+bool follows_overlay(const Variant *protocol);
+
+static inline bool is_built_in(const Variant *kind)
+{
+    return kind && !registry_is_added(kind);
+}
+
+static inline bool is_section(const Section *section, const char *kind)
+{
+    return g_str_equal(section->kind, kind);
+}
+
+static inline bool has_value(const Section *section, const char *key, const char *value)
+{
+    return g_ascii_strcasecmp(written_or_default(section, key), value) == 0;
+}

@@ -6,41 +6,9 @@
 #include <math.h>
 
 #include "core/declared.h"
-#include "report/stored/samples.h"
+#include "report/format/measure.h"
 
-#define RUNS_COUNTLESS 1e9
 #define RARELY_STOPPED 1e-4 /* a smaller share of publications that stop beside their source is ignored */
-
-/* ---- the exposure ---- */
-
-static void mean_add(double *mean, double value, double count)
-{
-    *mean += (value - *mean) / count;
-}
-
-void risks_add(Risks *risks, const RiskRow *row)
-{
-    risks->rows++;
-    risks->source_was_hit |= row->source_loss == 0;
-    risks->source_loss = fmax(risks->source_loss, row->source_loss);
-    if (row->behind >= 0) {
-        risks->shapes++;
-        mean_add(&risks->behind, row->behind, risks->shapes);
-    }
-    if (!row->tries)
-        return;
-
-    risks->runs++;
-    mean_add(&risks->cut_off, row->cut_off, risks->runs);
-    mean_add(&risks->cuts, row->cut_off * (double)row->tries, risks->runs);
-    mean_add(&risks->tries, (double)row->tries, risks->runs);
-    if (isnan(row->second))
-        return;
-
-    risks->trees++;
-    mean_add(&risks->second, row->second, risks->trees);
-    mean_add(&risks->third, row->third, risks->trees);
-}
 
 bool is_delivery_ratio(const char *metric)
 {
@@ -48,14 +16,10 @@ bool is_delivery_ratio(const char *metric)
     return declared && metric_is(declared, METRIC_OF_RECEIVERS);
 }
 
-/* ---- the interval ---- */
-
 /* The share of its deliveries that one run misses. */
 typedef struct {
     double mean, variance;
-    double event;                      /* the share that one unseen event costs */
-    double isolation_loss, isolations; /* from delivery_isolation_loss() */
-    const Risks *risks;
+    double event; /* the share that the unseen event costs */
 } MissedShare;
 
 static double receivers_hit(const Risks *risks)
@@ -93,7 +57,7 @@ static bool stops_publications(const Exposure *exposure, double missed)
     if (exposure->forwarding == FORWARDING_BY_CHANCE && missed > RARELY_STOPPED)
         return true;
 
-    /* Crashed neighbors stop all publications or none; rare_loss() allows for that. */
+    /* Crashed neighbors stop all publications or none; predicted_loss() allows for that. */
     return is_cut_off && (!exposure->has_failures || risks->cuts > risks->cut_off);
 }
 
@@ -103,7 +67,7 @@ static bool knows_cost_of_failures(const Exposure *exposure, double missed)
     return exposure->has_fixed_failures && (!exposure->repairs || missed > 0);
 }
 
-/* Returns the share of a run's deliveries that one unseen event costs. */
+/* Returns the share of a run's deliveries that the unseen event costs. */
 static double unseen_event(const Exposure *exposure, double per_run, const Estimate *ratio)
 {
     double missed = 1 - ratio->value;
@@ -118,7 +82,7 @@ static double unseen_event(const Exposure *exposure, double per_run, const Estim
     if (knows_cost_of_failures(exposure, missed))
         event = fmin(event, publication);
 
-    /* What the runs have sampled is measured: one more run, twice as far below the mean as the worst. */
+    /* If the runs show what the damage costs, assume one more run, twice as far below the mean as the worst. */
     if (exposure->is_sampled && !estimate_is_constant(ratio))
         event = fmin(event, fmax(2 * (ratio->value - ratio->least), receivers_hit(&exposure->risks) / per_run));
     return stops_publications(exposure, missed) ? fmax(event, publication * (1 - missed)) : event;
@@ -126,7 +90,7 @@ static double unseen_event(const Exposure *exposure, double per_run, const Estim
 
 /* The table `risk` underrates this in a damaged mesh, which has as few duplicates as a tree.  But the source is cut off
  * as often as any receiver, and the runs have sampled many of those. */
-double delivery_isolation_loss(const Estimate *ratio, double deliveries, const Exposure *exposure, double *events)
+RareFailure delivery_source_cut_off(const Estimate *ratio, double deliveries, const Exposure *exposure)
 {
     double per_run = deliveries / (double)ratio->count;
     bool is_unseen = per_run > 0 && ratio->least > ratio->most / 2;
@@ -135,9 +99,7 @@ double delivery_isolation_loss(const Estimate *ratio, double deliveries, const E
     /* If most receivers are cut off in every run, so is the source. */
     if (loss >= ratio->value)
         loss = 0;
-
-    *events = loss * fmax(exposure->risks.tries, 1);
-    return loss;
+    return (RareFailure){ .rate = loss * fmax(exposure->risks.tries, 1), .loss = loss };
 }
 
 static MissedShare missed_share(const Estimate *ratio, double deliveries, const Exposure *exposure)
@@ -149,10 +111,7 @@ static MissedShare missed_share(const Estimate *ratio, double deliveries, const 
         exposure->has_fixed_failures && exposure->forwarding == FORWARDING_CERTAIN && exposure->risks.rows == 0;
     double variance = fmax(ratio->variance, has_only_outages ? 0 : mean * (1 - mean) / per_run);
 
-    MissedShare missed = { .mean = mean, .variance = variance, .risks = &exposure->risks };
-    missed.event = fmin(unseen_event(exposure, per_run, ratio), 1);
-    missed.isolation_loss = delivery_isolation_loss(ratio, deliveries, exposure, &missed.isolations);
-    return missed;
+    return (MissedShare){ mean, variance, fmin(unseen_event(exposure, per_run, ratio), 1) };
 }
 
 /* Returns a quantile of the gamma distribution with scale 1: Wilson and Hilferty's formula, refined by Newton's method
@@ -190,30 +149,20 @@ static double gamma_quantile(double probability, double mean, double variance)
     return standard_gamma_quantile(probability, fmax(mean * mean / variance, least_shape)) * variance / mean;
 }
 
-/* The loss that `risk` predicts from failures which so few runs may not have sampled. */
-static double rare_loss(const MissedShare *missed, double runs)
+/* Returns the mean loss by the rare failures that so few runs may not have sampled. */
+static double predicted_loss(const Estimate *ratio, double deliveries, const Exposure *exposure)
 {
-    const Risks *risks = missed->risks;
-    if (!risks_see_tree(risks))
-        return runs * risks->cuts < FEWEST_EVENTS ? risks->cut_off : 0;
-    if (!(risks->third > 0) || runs * pow(risks->second, 3) >= FEWEST_EVENTS * risks->third * risks->third)
-        return 0;
+    const Risks *risks = &exposure->risks;
+    double runs = (double)ratio->count;
+    double loss = unsampled_loss(risks_rare_failure(risks), runs);
 
     /* A protocol that repairs its tree loses far less than the prediction, and its runs show that. */
-    return fmin(risks->second * risks->second / risks->third, missed->mean);
-}
+    if (risks_see_tree(risks))
+        loss = fmin(loss, 1 - ratio->value);
+    loss = fmax(loss, unsampled_loss(delivery_source_cut_off(ratio, deliveries, exposure), runs));
 
-static double unseen_source_loss(const Risks *risks, double runs)
-{
-    return !risks->source_was_hit && runs * risks->source_loss < FEWEST_EVENTS ? risks->source_loss : 0;
-}
-
-static double upper_limit(const MissedShare *missed, double runs, double confidence)
-{
-    double weight = missed->event / runs;
-    double isolation_loss = runs * missed->isolations < FEWEST_EVENTS ? missed->isolation_loss : 0;
-    return gamma_quantile((1 + confidence) / 2, missed->mean + weight, missed->variance / runs + weight * weight) +
-           fmax(rare_loss(missed, runs), isolation_loss) + unseen_source_loss(missed->risks, runs);
+    RareFailure source_hit = { .rate = risks->source_loss, .loss = risks->source_loss };
+    return loss + (risks->source_was_hit ? 0 : unsampled_loss(source_hit, runs));
 }
 
 Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *exposure, double confidence)
@@ -223,32 +172,50 @@ Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *ex
 
     double runs = (double)usual.count;
     MissedShare missed = missed_share(&usual, deliveries, exposure);
-    double lower_limit = gamma_quantile((1 - confidence) / 2, missed.mean, missed.variance / runs);
-    usual.low = fmax(fmin(usual.low, 1 - upper_limit(&missed, runs, confidence)), 0);
-    usual.high = fmax(usual.high, 1 - lower_limit);
+    double weight = missed.event / runs;
+    double least = gamma_quantile((1 - confidence) / 2, missed.mean, missed.variance / runs);
+    double most = gamma_quantile((1 + confidence) / 2, missed.mean + weight, missed.variance / runs + weight * weight);
+    most += predicted_loss(&usual, deliveries, exposure);
+
+    usual.low = fmax(fmin(usual.low, 1 - most), 0);
+    usual.high = fmax(usual.high, 1 - least);
 
     /* Without any delivery, the unseen event is a success. */
-    double weight = missed.event / runs;
     if (usual.value == 0 && !exposure->loses_all)
         usual.high = fmin(gamma_quantile((1 + confidence) / 2, weight, weight * weight), 1);
     return usual;
 }
 
-double delivery_runs_needed(const Estimate *ratio, double deliveries, const Exposure *exposure, double goal)
+bool delivery_needs_interval(const char *metric, ExposedRatio ratio)
 {
-    MissedShare missed = missed_share(ratio, deliveries, exposure);
-    if (!(upper_limit(&missed, RUNS_COUNTLESS, SAMPLES_CONFIDENCE) <= 1 - goal))
-        return INFINITY;
+    const double one_point = 0.01;
+    return is_delivery_ratio(metric) && ratio.exposure->has_random_damage &&
+           ratio.estimate.high - ratio.estimate.low > one_point;
+}
 
-    double too_few = 0, enough = RUNS_COUNTLESS;
-    while (enough - too_few > 1) {
-        double middle = floor((too_few + enough) / 2);
-        if (upper_limit(&missed, middle, SAMPLES_CONFIDENCE) <= 1 - goal)
-            enough = middle;
-        else
-            too_few = middle;
-    }
-    return enough;
+/* Returns how far the printed interval of a ratio reaches above or below its value; 0 unless its partner is constant. */
+static double reach_of(const char *metric, ExposedRatio ratio, ExposedRatio partner, bool upwards)
+{
+    const Estimate *own = &ratio.estimate;
+    bool is_printed = !estimate_is_constant(own) || delivery_needs_interval(metric, ratio);
+    if (!is_printed || !estimate_is_constant(&partner.estimate))
+        return 0;
+    return upwards ? own->high - own->value : own->value - own->low;
+}
+
+Estimate delivery_difference(const char *metric, Estimate difference, ExposedRatio other, ExposedRatio base)
+{
+    if (!is_delivery_ratio(metric) || difference.count < 2 || difference.value == 0)
+        return difference;
+
+    bool is_positive = difference.value > 0;
+    double gap = other.estimate.value - base.estimate.value;
+    double reach = fmax(reach_of(metric, other, base, is_positive), reach_of(metric, base, other, !is_positive));
+    if (reach > 0 && is_positive)
+        difference.high = fmax(difference.high, gap + reach);
+    else if (reach > 0)
+        difference.low = fmin(difference.low, gap - reach);
+    return difference;
 }
 
 char *delivery_support_text(const Estimate *ratio, double goal, double runs_needed)

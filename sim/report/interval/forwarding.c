@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "registry.h"
-#include "registry/plugins.h"
+#include "report/interval/chance.h"
 #include "report/stored/drawn_values.h"
 #include "report/stored/settings.h"
 #include "report/stored/written.h"
@@ -83,11 +83,14 @@ Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay)
 {
     const Section *protocol = settings_section(setting, "protocol");
     bool is_file = overlay && ((const Overlay *)overlay)->from_file;
+    bool is_by_site = false;
+    (void)parse_bool(written_or_default(settings_section(setting, "overlay"), "by-site"), &is_by_site, NULL);
+
     Relays relays = { .kind = written_kind(protocol),
                       .protocol = protocol,
-                      .is_complete = kind_always_has(overlay, TRAIT_ALL_LINKED),
+                      .is_complete = kind_trait_row(overlay, TRAIT_ALL_LINKED) && !is_by_site,
                       .may_be_narrow = is_file || kind_always_has(overlay, TRAIT_NO_CHOICE_OF_TREE) };
-    if (!relays.kind || registry_is_added(relays.kind))
+    if (!is_built_in(relays.kind))
         return FORWARDING_CERTAIN;
 
     Forwarding worst = forwarding_of(&relays);

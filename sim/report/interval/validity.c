@@ -1,23 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Estimates the costly failures per run from the table `risk`.
- *
- * The copies form a tree if the duplicates are fewer than half of the first copies.  `second` and `third` are then
- * the sums of the squares and cubes of the share of the nodes behind each node, times the chance that it fails.  A
- * run has second^3 / third^2 costly failures, each of which lowers the delivery ratio by second^2 / third.
- *
- * With redundant paths, `cut_off` is the chance that all copies of the source fail, and `tries` the number of
- * trials.  A run has cut_off * tries costly failures, and the loss is cut_off * delivery ratio.  They are ignored if
- * cut_off is below 0.1 %, or small relative to the interval.  So are losses that connections repair by
- * retransmission.
- *
- * `behind` is the mean number of nodes behind a relay of a tree, or behind a cut vertex of a mesh.
- * `tries` is 0 if a random crash, a loss or a missed deadline was possible, but no crash or loss happened.
- * `source_loss` is the mean loss by failures that may hit a source; 0 if one did.
- *
- * The estimate uses the paths of each run's last publication.  A costly failure lowers the delivery ratio by about
- * half a percentage point, could change the verdict of an [expect], or delays 1 % of the deliveries in a tree that
- * recovers its losses.  The runs are too few if together they can expect fewer than 4; enough for WANTED_EVENTS are
- * then suggested. */
+/* A row has too few runs if they probably lack a rare failure (risks.h) that matters.  It matters if it lowers the
+ * delivery ratio by about half a percentage point, could change the verdict of an [expect], or delays 1 % of the
+ * deliveries in a tree that recovers its losses. */
 #include "report/interval/validity.h"
 
 #include <math.h>
@@ -25,61 +9,19 @@
 
 #include "core/declared.h"
 #include "failure/metric_names.h"
-#include "report/interval/chance.h"
+#include "report/interval/exposure.h"
 #include "report/stored/estimator.h"
-#include "report/stored/lower_bound.h"
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
+#include "report/stored/row_pair.h"
 #include "report/stored/settings.h"
 #include "report/stored/sweep.h"
-#include "scenario/ini.h"
 #include "scenario/look.h"
 #include "world/features/note_topics.h"
-
-enum { WANTED_EVENTS = 10 }; /* costly failures that all runs of a setting can expect */
 
 /* A smaller loss of the delivery ratio matters only to an [expect].  This is 0.5 points after rounding, because the
  * estimate for a tree is a lower bound. */
 #define NOTICEABLE_LOSS 0.0045
-
-static bool is_negligible(double loss, const Estimate *reached)
-{
-    const double negligible_loss = 0.001;
-    return loss < fmax(negligible_loss, (reached->value - reached->low) / 4);
-}
-
-/* Returns how many costly failures one run can expect; infinity if none matters.  For a tree this is the number of
- * equal failures that would give the damage its skewness. */
-static double events_per_run(const Risks *risks, const Estimate *reached)
-{
-    if (risks_see_tree(risks))
-        return risks->third > 0 ? pow(risks->second, 3) / (risks->third * risks->third) : INFINITY;
-
-    double lost = risks->cut_off * reached->value; /* a cut loses only what would have been delivered */
-    return is_negligible(lost, reached) ? INFINITY : risks->cuts;
-}
-
-/* `events` is the number of costly failures per run. */
-static double runs_to_sample(double events, const Estimate *reached)
-{
-    if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS)
-        return 0;
-
-    double runs = WANTED_EVENTS / events, unit = pow(10, floor(log10(runs)));
-    return ceil(runs / unit - 1e-9) * unit;
-}
-
-double risks_runs_needed(const Risks *risks, const Estimate *reached)
-{
-    return runs_to_sample(events_per_run(risks, reached), reached);
-}
-
-double risks_possible_loss(const Risks *risks, const Estimate *reached)
-{
-    if (risks_see_tree(risks))
-        return risks->third > 0 ? risks->second * risks->second / risks->third : 0;
-    return risks->cut_off * reached->value;
-}
 
 /* The table of estimates depends on this file, so this file reads only the runs. */
 static Estimate observed(const Samples *samples, guint variant, guint point, const char *metric)
@@ -160,58 +102,62 @@ static bool delay_matters(const Samples *samples, guint variant, guint point, co
     return repairs && risks_see_tree(risks) && risks->third >= tail_share * risks->second;
 }
 
-/* Returns the validity of the variant and sweep point in the first two columns of a row, or NULL. */
-static Validity *validity_in_row(const Samples *samples, sqlite3_stmt *row, guint *variant, guint *point)
+/* Finds the variant and sweep point in the first two columns of a query.  Returns false if the samples lack them. */
+static bool find_row(const Samples *samples, sqlite3_stmt *query, RowId *row)
 {
-    int v = samples_find(samples->variants, query_text(row, 0)), p = samples_find(samples->points, query_text(row, 1));
-    if (v < 0 || p < 0)
-        return NULL;
-    *variant = (guint)v;
-    *point = (guint)p;
-    return &samples->doubts[*variant * samples->points->len + *point];
+    int variant = samples_find(samples->variants, query_text(query, 0));
+    int point = samples_find(samples->points, query_text(query, 1));
+    *row = (RowId){ (guint)variant, (guint)point };
+    return variant >= 0 && point >= 0;
 }
 
 typedef struct {
     const Samples *samples;
     guint variant, point;
-} RowRuns;
+} StoredRow;
 
-static double row_mean(const void *runs, const char *metric)
+static GArray *stored_values(const void *data, const char *metric)
 {
-    const RowRuns *row = runs;
-    return observed(row->samples, row->variant, row->point, metric).value;
+    const StoredRow *row = data;
+    int index = samples_find(row->samples->metrics, metric);
+    if (index < 0)
+        return g_array_new(FALSE, FALSE, sizeof(Sample));
+    return samples_runs(row->samples, row->variant, row->point, (guint)index);
 }
 
-static void find_exposures(const Samples *samples)
+static RunSet runs_of(const StoredRow *row)
 {
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        guint variant = i / samples->points->len, point = i % samples->points->len;
-        const Ini *setting = settings_of(samples, variant, point);
-        Exposure *exposure = &samples->doubts[i].exposure;
+    const RowFacts *facts = row_facts(row->samples, row->variant, row->point);
+    return (RunSet){ .setting = settings_of(row->samples, row->variant, row->point),
+                     .count = facts->runs,
+                     .harmed = facts->recorded - facts->unharmed,
+                     .unharmed = facts->unharmed,
+                     .is_deterministic = row_is_deterministic(row->samples, row->variant, row->point),
+                     .values_of = stored_values,
+                     .data = row };
+}
 
-        const RowFacts *facts = row_facts(samples, variant, point);
-        RunEvidence runs = evidence_of_means(row_mean, &(RowRuns){ samples, variant, point });
-        runs.count = facts->runs;
-        runs.harmed = facts->recorded - facts->unharmed;
-        runs.unharmed = facts->unharmed;
-        *exposure = exposure_of_setting(setting, runs);
-        exposure->is_deterministic = row_is_deterministic(samples, variant, point);
-    }
+/* Returns an array of RiskRow for each row of the samples.  Free it. */
+static GPtrArray *read_risks(const Samples *samples)
+{
+    GPtrArray *risks = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++)
+        g_ptr_array_add(risks, g_array_new(FALSE, FALSE, sizeof(RiskRow)));
 
-    g_autoptr(sqlite3_stmt) row =
+    g_autoptr(sqlite3_stmt) query =
         query_of_runs(samples,
                       "SELECT variant, point, second, third, cut_off, tries, behind, source_loss FROM risk "
                       "JOIN run ON run.id = risk.run WHERE " QUERY_RUNS " ORDER BY run.id",
                       NULL);
-    while (sql_next(row)) {
-        guint variant, point;
-        Validity *validity = validity_in_row(samples, row, &variant, &point);
-        RiskRow risk = { query_number(row, 2), query_number(row, 3),
-                         query_number(row, 4), (uint64_t)MAX(sqlite3_column_int64(row, 5), 0),
-                         query_number(row, 6), query_number(row, 7) };
-        if (validity)
-            risks_add(&validity->exposure.risks, &risk);
+    while (sql_next(query)) {
+        RiskRow risk = { query_number(query, 2), query_number(query, 3),
+                         query_number(query, 4), (uint64_t)MAX(sqlite3_column_int64(query, 5), 0),
+                         query_number(query, 6), query_number(query, 7) };
+        RowId row;
+        if (find_row(samples, query, &row))
+            g_array_append_val(risks->pdata[row.variant * samples->points->len + row.point], risk);
     }
+    return risks;
 }
 
 /* The rule for too few runs does not depend on the allowance for unseen events. */
@@ -234,40 +180,44 @@ static bool loses_all_receivers(const RowFacts *facts)
     return facts->without_headline == facts->runs && facts->without_receiver_during > facts->skipped_during;
 }
 
-static void find_risks(const Samples *samples)
+static double runs_for_rare_failure(const Samples *samples, guint variant, guint point, const Risks *risks)
 {
-    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
-        guint variant = i / samples->points->len, point = i % samples->points->len;
-        Validity *validity = &samples->doubts[i];
-        const Risks *risks = &validity->exposure.risks;
-        if (risks->runs == 0 || loses_all_receivers(row_facts(samples, variant, point)))
-            continue;
+    if (risks->runs == 0 || loses_all_receivers(row_facts(samples, variant, point)))
+        return 0;
 
-        Estimate reached = observed_delivery_ratio(samples, variant, point);
-        double needed = risks_runs_needed(risks, &reached);
-        if (needed > 0 && (loss_matters(samples, variant, point, risks_possible_loss(risks, &reached)) ||
-                           delay_matters(samples, variant, point, risks)))
-            validity->runs_needed = needed;
-    }
+    Estimate reached = observed_delivery_ratio(samples, variant, point);
+    double needed = risks_runs_needed(risks, &reached);
+    bool matters = needed > 0 && (loss_matters(samples, variant, point, risks_possible_loss(risks, &reached)) ||
+                                  delay_matters(samples, variant, point, risks));
+    return matters ? needed : 0;
 }
 
-/* Asks for enough runs to see the source of a mesh cut off. */
-static void find_isolations(const Samples *samples)
+/* Returns enough runs to see the source of a mesh cut off, or 0. */
+static double runs_for_source(const StoredRow *row, const RunSet *runs, const Exposure *exposure)
 {
-    int metric = samples_find(samples->metrics, "delivery_ratio");
-    for (guint i = 0; metric >= 0 && i < samples->variants->len * samples->points->len; i++) {
-        guint variant = i / samples->points->len, point = i % samples->points->len;
-        Validity *validity = &samples->doubts[i];
-        if (validity->runs_needed > 0 || validity->exposure.cut_off_deliveries == 0)
-            continue;
+    if (exposure->cut_off_deliveries == 0)
+        return 0;
 
-        g_autoptr(GArray) runs = samples_runs(samples, variant, point, (guint)metric);
-        Estimate reached = observed_delivery_ratio(samples, variant, point);
-        double events;
-        double loss =
-            delivery_isolation_loss(&reached, runs_trials("delivery_ratio", runs), &validity->exposure, &events);
-        if (!is_negligible(loss, &reached) && loss_matters(samples, variant, point, loss))
-            validity->runs_needed = runs_to_sample(events, &reached);
+    Estimate reached = observed_delivery_ratio(row->samples, row->variant, row->point);
+    RareFailure cut_off = delivery_source_cut_off(&reached, runs_total(runs, "delivery_ratio").denominator, exposure);
+    if (loss_is_negligible(cut_off.loss, &reached) ||
+        !loss_matters(row->samples, row->variant, row->point, cut_off.loss))
+        return 0;
+    return runs_to_sample(cut_off, &reached);
+}
+
+static void find_exposures(const Samples *samples)
+{
+    g_autoptr(GPtrArray) risks = read_risks(samples);
+    for (guint i = 0; i < risks->len; i++) {
+        StoredRow row = { samples, i / samples->points->len, i % samples->points->len };
+        RunSet runs = runs_of(&row);
+        Validity *validity = &samples->validities[i];
+        validity->exposure = exposure_of_runs(&runs, risks->pdata[i]);
+
+        validity->runs_needed = runs_for_rare_failure(samples, row.variant, row.point, &validity->exposure.risks);
+        if (validity->runs_needed == 0)
+            validity->runs_needed = runs_for_source(&row, &runs, &validity->exposure);
     }
 }
 
@@ -278,18 +228,18 @@ static void find_remarks(const Samples *samples)
                                                 "JOIN run ON run.id = remark.run WHERE " QUERY_RUNS " GROUP BY 1, 2, 3",
                                                 NULL);
     while (sql_next(row)) {
-        guint variant, point;
-        Validity *validity = validity_in_row(samples, row, &variant, &point);
-        if (!validity)
+        RowId id;
+        if (!find_row(samples, row, &id))
             continue;
 
+        Validity *validity = &samples->validities[id.variant * samples->points->len + id.point];
         const char *topic = query_text(row, 2);
         validity->ended_early |= strcmp(topic, REMARK_END) == 0 || strcmp(topic, REMARK_END_OVERLOADED) == 0;
         validity->lacks_rounds |= strcmp(topic, REMARK_ROUNDS_LEFT) == 0 || strcmp(topic, REMARK_ENDLESS_ROUNDS) == 0;
         validity->restart_cuts_cost |= strcmp(topic, REMARK_RESTART_CUTS_COST) == 0;
         validity->load_unchecked |= g_str_has_prefix(topic, REMARK_UNCHECKED);
 
-        if (2 * query_number(row, 3) <= (double)observed(samples, variant, point, "events").count)
+        if (2 * query_number(row, 3) <= row_facts(samples, id.variant, id.point)->runs)
             continue;
         validity->load_exceeds_briefly |= strcmp(topic, REMARK_UNCHECKED_EXCESS) == 0;
         validity->starts_with_crash |= strcmp(topic, REMARK_START) == 0;
@@ -313,14 +263,19 @@ const Validity *validity_of(const Samples *samples, guint variant, guint point)
     if (variant >= samples->variants->len || point >= samples->points->len)
         return &none;
 
-    if (!samples->doubts) {
-        ((Samples *)samples)->doubts = g_new0(Validity, (size_t)samples->variants->len * samples->points->len);
+    if (!samples->validities) {
+        ((Samples *)samples)->validities = g_new0(Validity, (size_t)samples->variants->len * samples->points->len);
         find_exposures(samples);
-        find_risks(samples);
-        find_isolations(samples);
         find_remarks(samples);
     }
-    return &samples->doubts[variant * samples->points->len + point];
+    return &samples->validities[variant * samples->points->len + point];
+}
+
+Exposure samples_exposure(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    StoredRow row = { samples, variant, point };
+    RunSet runs = runs_of(&row);
+    return exposure_of_metric(validity_of(samples, variant, point)->exposure, &runs, metric);
 }
 
 double validity_runs_needed(const Samples *samples)

@@ -5,13 +5,7 @@
 #include "report/interval/delivery_interval.h"
 #include "report/stored/samples.h"
 
-/* The replications that would sample the rare failures; 0 if those of the delivery ratio `reached` are enough. */
-double risks_runs_needed(const Risks *risks, const Estimate *reached);
-
-/* By how much the rare failures lower the mean delivery ratio. */
-double risks_possible_loss(const Risks *risks, const Estimate *reached);
-
-typedef struct Doubt {
+typedef struct Validity {
     Exposure exposure;         /* without `receivers`; use samples_exposure() */
     double runs_needed;        /* the replications to use if rare failures could change the result noticeably; else 0 */
     bool ended_early;          /* a run ended while publications were in flight */

@@ -41,25 +41,6 @@ int samples_find_for_part(const Samples *samples, const char *base, const char *
     return found < 0 ? samples_find(samples->metrics, base) : found;
 }
 
-Exposure samples_exposure(const Samples *samples, guint variant, guint point, const char *metric)
-{
-    Exposure exposure = validity_of(samples, variant, point)->exposure;
-    int ratio = samples_find_for_part(samples, "delivery_ratio", metric);
-    int made = samples_find_for_part(samples, "publications", metric);
-    if (ratio < 0 || made < 0)
-        return exposure;
-
-    guint count;
-    const Sample *list = samples_of(samples, variant, point, (guint)made, &count);
-    double publications = 0;
-    for (guint i = 0; i < count; i++)
-        publications += list[i].value;
-
-    g_autoptr(GArray) runs = samples_runs(samples, variant, point, (guint)ratio);
-    exposure.receivers = runs_trials("delivery_ratio", runs) / fmax(publications, 1);
-    return exposure;
-}
-
 /* ---- the entries ---- */
 
 static guint key_hash(gconstpointer data)
@@ -171,6 +152,10 @@ static Difference difference_compute(const Samples *samples, EntryKey key)
     Paired paired = row_pair_subtract(samples, rows, name, runs, partners, pooled);
     if (pooled && isnan(paired.difference.value)) /* one variant has delivered nothing in the pairs */
         paired = runs_subtract(name, runs, partners, false, SAMPLES_CONFIDENCE);
+
+    ExposedRatio own = { other->mean, &validity_of(samples, key.variant, key.point)->exposure };
+    ExposedRatio against = { base->mean, &validity_of(samples, key.against, key.against_point)->exposure };
+    paired.difference = delivery_difference(name, paired.difference, own, against);
 
     if (runs->len && other->mean.exact && base->mean.exact) {
         paired.difference.exact = true;

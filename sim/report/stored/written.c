@@ -19,6 +19,17 @@ const char *written_value(const Section *section, const char *key)
     return entry ? entry->value : NULL;
 }
 
+const char *written_or_default(const Section *section, const char *key)
+{
+    const char *text = written_value(section, key);
+    if (text || !section || !section->type)
+        return text ? text : "";
+
+    Vocabulary words = section_vocabulary(section);
+    const Param *param = vocabulary_find(&words, key);
+    return param && param->fallback ? param->fallback : "";
+}
+
 double written_number(const Section *section, const char *key)
 {
     const char *text = written_value(section, key);

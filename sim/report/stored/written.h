@@ -10,6 +10,9 @@ const Variant *written_kind(const Section *section);
 /* Returns the value of a key; NULL if it is not written, or `section` is NULL. */
 const char *written_value(const Section *section, const char *key);
 
+/* Returns the written value, or else the default; "" if there is neither. */
+const char *written_or_default(const Section *section, const char *key);
+
 /* Returns the value as a number; NaN if it is not written, or is no number. */
 double written_number(const Section *section, const char *key);
 

@@ -122,7 +122,7 @@ static const struct {
 
     /* 100 trials without a miss show 96.4 %, and 99 % need 368.  The last interval is 99.6 ± 0.25 %. */
     { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 20/20*5", true, "only 96 %" },
-    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "about 19 replications" },
+    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "at least 19 replications" },
     { GOAL(atomic_ratio, within, 0.9..1), "row b; atomic_ratio: 5/5*2", true, "in 10 cases" },
     { GOAL(atomic_ratio, ge, 0.89), "row b; atomic_ratio: 5/5*2", true, NULL },
     { GOAL(atomic_ratio, ge, 1), "row b; atomic_ratio: 5/5*2", true, NULL },
@@ -135,7 +135,8 @@ static const struct {
       "for nodes = 5" },
     { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "only 99.996 %" },
     /* Wilson's interval reaches 0.285 points down, and the goal allows 0.1.  That needs 3 × 2.85² runs. */
-    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "about 25 rep" },
+    /* Wilson's limit reaches the goal if n >= 1.11 t^2, and t is 2.45 for seven runs. */
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "at least 7 rep" },
     { GOAL(atomic_ratio, ge, 0.9921875), "row b; atomic_ratio: 126/128 128/128", true, "many more" },
     { GOAL(atomic_ratio, le, 0.999), "row b; atomic_ratio: 126/128 128/128", true, NULL },
     { GOAL(atomic_ratio, ge, 0.995), "row b; atomic_ratio: 995/1000 996/1000 997/1000", true, "down to 99." },

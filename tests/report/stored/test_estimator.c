@@ -31,7 +31,33 @@ static void equal_trials_are_not_certain(void)
     }
 
     /* 99 % need ln(0.025) / ln(0.99) = 367.04 trials, and a run has 5. */
-    g_assert_cmpfloat(runs_needed_for("atomic_ratio", &(Estimate){ .count = 2 }, 10, &rows[0].exposure, 0.99), ==, 74);
+    const Estimate perfect = { .count = 2, .value = 1 };
+    g_assert_cmpfloat(runs_needed_for("atomic_ratio", &perfect, 10, &rows[0].exposure, 0.99), ==, 74);
+
+    /* Wilson's limit is the goal g if n = z^2 * variance * g (1 - g) / (m (1 - m) (m - g)^2), for the mean m.
+     * Student's t in place of z adds (z^2 + 1) / 2 runs. */
+    const Estimate varying = { .count = 10, .value = 0.9, .variance = 0.1066, .least = 0.5, .most = 1 };
+    double z = 1.959964;
+    double wanted = z * z * 0.1066 * 0.89 * 0.11 / (0.9 * 0.1 * 0.01 * 0.01) + (z * z + 1) / 2;
+    g_assert_cmpfloat(runs_needed_for("atomic_ratio", &varying, 50, &rows[0].exposure, 0.89), ==, ceil(wanted));
+}
+
+static void a_constant_ratio_leaves_the_other_its_interval(void)
+{
+    g_autoptr(Samples) samples =
+        invent("delivery_ratio: 90/90*4; publications: 9*4; row b; delivery_ratio: 80/90 81/90*2 82/90; "
+               "publications: 9*4; [protocol]; kind = flood; [failure f]; kind = crash; count = 1");
+    Estimate own = samples_named(samples, 1, 0, "delivery_ratio");
+    Estimate lead = samples_difference(samples, DIFFERENCE_REPORTED, 0, 1, 0, 0).paired.difference;
+    Estimate lag = samples_difference(samples, DIFFERENCE_REPORTED, 1, 0, 0, 0).paired.difference;
+
+    /* Student's t is 3.182446 for three degrees of freedom. */
+    double half_width = 3.182446 * sqrt(2.0 / 3) / 90 / 2;
+    g_assert_cmpfloat(own.low, <, 0.9 - 2 * half_width);
+    g_assert_cmpfloat_with_epsilon(lead.low, 0.1 - half_width, 1e-6);
+    g_assert_cmpfloat_with_epsilon(lead.high, 1 - own.low, 1e-12);
+    g_assert_cmpfloat_with_epsilon(lag.low, own.low - 1, 1e-12);
+    g_assert_cmpfloat_with_epsilon(lag.high, half_width - 0.1, 1e-6);
 }
 
 static void a_difference_uses_the_pairs(void)
@@ -193,6 +219,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(equal_trials_are_not_certain);
+    CASE(a_constant_ratio_leaves_the_other_its_interval);
     CASE(a_difference_uses_the_pairs);
     CASE(unpaired_runs_count_after_two_pairs);
     CASE(costs_are_pooled);

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/interval/exposure.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "registry.h"
+#include "report/interval/chance.h"
+#include "report/interval/forwarding.h"
+#include "report/interval/limits.h"
+#include "report/stored/drawn_values.h"
+#include "report/stored/settings.h"
+
+/* ---- metrics of the runs ---- */
+
+static Sample total_of(const GArray *values)
+{
+    Sample total = { 0 };
+    for (guint i = 0; i < values->len; i++) {
+        const Sample *run = &g_array_index(values, Sample, i);
+        total.value += isnan(run->value) ? 0 : run->value;
+        total.denominator += fmax(run->denominator, 0);
+    }
+    return total;
+}
+
+Sample runs_total(const RunSet *runs, const char *metric)
+{
+    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
+    return total_of(values);
+}
+
+double runs_mean(const RunSet *runs, const char *metric)
+{
+    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
+    return values->len ? total_of(values).value / values->len : NAN;
+}
+
+double runs_max(const RunSet *runs, const char *metric)
+{
+    g_autoptr(GArray) values = runs->values_of(runs->data, metric);
+    double max = NAN;
+    for (guint i = 0; i < values->len; i++)
+        max = fmax(max, g_array_index(values, Sample, i).value);
+    return max;
+}
+
+/* Returns the total of `base` for the same workload, group or set as `metric`, or else for the whole run. */
+static Sample total_of_part(const RunSet *runs, const char *base, const char *metric)
+{
+    g_autofree char *name = g_strconcat(base, strchr(metric, '['), NULL);
+    g_autoptr(GArray) values = runs->values_of(runs->data, name);
+    return values->len ? total_of(values) : runs_total(runs, base);
+}
+
+/* ---- lasting damage ---- */
+
+/* True if one draw at the start of a run can harm a receiver until its end. */
+static bool can_last(const RunSet *runs, unsigned chance)
+{
+    if (chance & CHANCE_DECIDES || (chance & CHANCE_VICTIMS && !(chance & CHANCE_REPAIR)))
+        return true;
+
+    bool keeps_changing_paths = chance & CHANCE_CHURN && runs_send_control(runs);
+    if (chance & CHANCE_HAZARD && chance & (CHANCE_PATHS | CHANCE_LAYOUT | CHANCE_REPAIR))
+        return !keeps_changing_paths;
+    return chance & CHANCE_FAILURE && chance & CHANCE_LAYOUT && !(chance & CHANCE_CHURN);
+}
+
+static bool is_sampled(const RunSet *runs, unsigned chance)
+{
+    bool few_were_hit = chance & CHANCE_FAILURE && runs->harmed < MIN(runs->count, FEWEST_EVENTS);
+    return !few_were_hit && !can_last(runs, chance);
+}
+
+static bool loses_all(const Ini *setting)
+{
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (is_section(section, "link") && section_entry(section, "loss"))
+            return false;
+    }
+    return value_constant(settings_value(setting, "network", "loss")) == 1;
+}
+
+/* ---- a source that is cut off ---- */
+
+/* True for a generated, static mesh in which no node has a special place. */
+static bool is_uniform_mesh(const Ini *setting)
+{
+    const Variant *kind = setting_overlay(setting);
+    if (!is_built_in(kind) || kind_trait_row(kind, TRAIT_NO_CHOICE_OF_TREE))
+        return false;
+
+    const Overlay *overlay = (const Overlay *)kind;
+    bool favors_first_node = kind_always_has(kind, TRAIT_GROWS_BY_NUMBER) && !has_random_ties(setting);
+    return !overlay->live && !overlay->from_file && !overlay->from_mesh && !favors_first_node;
+}
+
+/* True if the section lets a receiver miss a publication for a reason that does not threaten a whole run's source. */
+static bool has_other_misses(const RunSet *runs, const Section *section)
+{
+    unsigned chance = chance_of_section(runs, section);
+    if (is_section(section, "failure")) {
+        bool is_scattered = kind_always_has(written_kind(section), TRAIT_STOPS_VICTIMS) && chance != CHANCE_FAILURE;
+        return chance != CHANCE_NONE && !is_scattered;
+    }
+    if (is_section(section, "workload"))
+        return !isfinite(value_constant(written_or_default(section, "source"))) &&
+               !has_value(section, "source", "random(1)");
+    if (is_section(section, "overlay"))
+        return chance_of_keys(runs, section) & CHANCE_HAZARD;
+    return chance & CHANCE_HAZARD;
+}
+
+/* True if a receiver is missed only when chance cuts it off, and the same can happen to the source. */
+static bool source_shares_risk(const RunSet *runs, Forwarding forwarding)
+{
+    const Ini *setting = runs->setting;
+    const Variant *protocol = written_kind(settings_section(setting, "protocol"));
+    bool finds_any_path = is_built_in(protocol) && follows_overlay(protocol) &&
+                          kind_always_has(protocol, TRAIT_KEEPS_TO_LINKS) && forwarding == FORWARDING_CERTAIN;
+    if (!finds_any_path || !is_uniform_mesh(setting))
+        return false;
+
+    for (guint i = 0; i < setting->sections->len; i++)
+        if (has_other_misses(runs, setting->sections->pdata[i]))
+            return false;
+    return true;
+}
+
+/* Returns the deliveries missed per run, without those that a receiver's own crash has cost. */
+static double missed_while_up(const RunSet *runs)
+{
+    double due = runs_mean(runs, "deliveries") / runs_mean(runs, "delivery_ratio");
+    double missed = due * (1 - runs_mean(runs, "delivery_ratio_stayed"));
+    return isfinite(missed) ? missed : 0;
+}
+
+/* ---- what a far limit has changed in the stored tables ---- */
+
+/* True if a run without any damage has a row in `risk`, because chance has spared it (world/observe/risk.c). */
+static bool may_spare_run(const RunSet *runs, const Section *section)
+{
+    if (is_section(section, "network") || is_section(section, "link"))
+        return value_constant(written_value(section, "loss")) != 0 && written_value(section, "loss") &&
+               !has_value(settings_section(runs->setting, "protocol"), "over", "connection");
+
+    const Variant *kind = is_section(section, "failure") ? written_kind(section) : NULL;
+    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
+        if (key_is(param, KEY_ROUGH_AMOUNT) && written_value(section, param->name))
+            return true;
+    return false;
+}
+
+/* True if a failure can cost a source its publications, other than by a delay. */
+static bool may_silence_source(const Section *section)
+{
+    const Variant *kind = written_kind(section);
+    return is_section(section, "failure") && !kind_always_has(kind, TRAIT_DELAYS) &&
+           !kind_always_has(kind, TRAIT_STOPS_VICTIMS) && !kind_always_has(kind, TRAIT_OWN_SESSIONS);
+}
+
+/* A run records the risks of any deadline.  This leaves them out if the deadline has proved to be far. */
+static Risks risks_of_runs(const RunSet *runs, const GArray *rows)
+{
+    bool keeps_all = !settings_value(runs->setting, "scenario", "deadline") || !deadline_is_far(runs);
+    bool keeps_spared = keeps_all;
+    bool keeps_source = keeps_all;
+    for (guint i = 0; !keeps_all && i < runs->setting->sections->len; i++) {
+        keeps_spared |= may_spare_run(runs, runs->setting->sections->pdata[i]);
+        keeps_source |= may_silence_source(runs->setting->sections->pdata[i]);
+    }
+
+    Risks risks = { 0 };
+    for (guint i = 0; rows && i < rows->len; i++) {
+        RiskRow row = g_array_index(rows, RiskRow, i);
+        bool keeps_paths = row.tries > 0 || keeps_spared;
+        row.behind = keeps_paths ? row.behind : NAN;
+        row.source_loss = keeps_source ? row.source_loss : NAN;
+        if (keeps_paths || !isnan(row.source_loss))
+            risks_add(&risks, &row);
+    }
+    return risks;
+}
+
+/* True if the protocol only forwards datagrams, and keeps no state that the order of arrivals could change. */
+static bool only_forwards(const RunSet *runs, const Section *protocol)
+{
+    static const char *const stateful_keys[] = { "forget-after", "join", "over", "prune", "recover", "repair", NULL };
+    Vocabulary words = section_vocabulary(protocol);
+    for (const char *const *key = stateful_keys; *key; key++) {
+        const Param *param = vocabulary_find(&words, *key);
+        if (param && written_value(protocol, *key) && !value_is_default(param, written_value(protocol, *key)))
+            return false;
+    }
+    return kind_trait_row(written_kind(protocol), TRAIT_ANY_ARRIVAL_ORDER) && !runs_send_control(runs);
+}
+
+/* In a mesh, the order of arrivals decides which duplicates are sent.  They matter after a delay or a short outage. */
+static bool duplicates_may_matter(const RunSet *runs, const Section *failure)
+{
+    double round_trip = 2 * runs_max(runs, "latency_max_ms") * SIM_MS;
+    bool is_short = value_constant(written_value(failure, "recover-after")) <= round_trip;
+    return !overlay_is_one_tree(runs->setting) && (is_short || kind_always_has(written_kind(failure), TRAIT_DELAYS));
+}
+
+static bool may_depend_on_seed(const RunSet *runs, const Section *section)
+{
+    unsigned chance = chance_of_section(runs, section) & ~(unsigned)(CHANCE_IGNORED | CHANCE_SET);
+    if (is_section(section, "protocol"))
+        return chance & ~(unsigned)CHANCE_PATHS || !only_forwards(runs, section);
+    if (is_section(section, "failure"))
+        return chance != CHANCE_NONE && (chance != CHANCE_FAILURE || duplicates_may_matter(runs, section));
+    return chance != CHANCE_NONE || has_queues(runs, section);
+}
+
+/* With a limit or a random node set, a run does not call itself deterministic (world/observe/measure/determinism.c).
+ * True if nothing else stands against it. */
+static bool is_deterministic_otherwise(const RunSet *runs)
+{
+    const Ini *setting = runs->setting;
+    const char *latency = settings_value(setting, "network", "latency");
+    if (!settings_section(setting, "protocol") || !latency ||
+        !(isfinite(value_constant(latency)) || value_is_looked_up(latency)))
+        return false;
+
+    for (guint i = 0; i < setting->sections->len; i++)
+        if (may_depend_on_seed(runs, setting->sections->pdata[i]))
+            return false;
+    return true;
+}
+
+/* ---- the exposure ---- */
+
+Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
+{
+    unsigned chance = chance_of_setting(runs);
+    const Variant *overlay = setting_overlay(runs->setting);
+    Forwarding forwarding = forwarding_of_setting(runs->setting, overlay);
+
+    bool has_failures = chance & CHANCE_FAILURE;
+    bool has_hazard = has_failures || chance & CHANCE_HAZARD;
+    bool draws_paths = chance & (CHANCE_PATHS | CHANCE_LAYOUT | CHANCE_REPAIR | CHANCE_JITTER);
+    bool decides = chance & (CHANCE_DECIDES | CHANCE_STATE | CHANCE_CHURN | CHANCE_VICTIMS);
+    bool may_cut_off = decides || chance & (CHANCE_LAYOUT | CHANCE_HAZARD);
+    return (Exposure){
+        .risks = risks_of_runs(runs, risks),
+        .cut_off_deliveries = source_shares_risk(runs, forwarding) ? missed_while_up(runs) : 0,
+        .forwarding = forwarding,
+        .has_failures = has_failures,
+        .has_fixed_failures = has_failures && !may_cut_off,
+        .has_random_damage = chance & CHANCE_DAMAGE,
+        .has_random_set = chance & CHANCE_SET,
+        .repairs = chance & CHANCE_REPAIR,
+        .draw_decides_run = decides || (draws_paths && has_hazard),
+        .is_sampled = is_sampled(runs, chance),
+        .may_have_bottleneck = !kind_always_has(overlay, TRAIT_ONE_COMPONENT),
+        .loses_all = loses_all(runs->setting),
+        .is_deterministic = runs->is_deterministic || (chance & CHANCE_IGNORED && is_deterministic_otherwise(runs)),
+    };
+}
+
+Exposure exposure_of_metric(Exposure exposure, const RunSet *runs, const char *metric)
+{
+    double deliveries = total_of_part(runs, "delivery_ratio", metric).denominator;
+    exposure.receivers = deliveries / fmax(total_of_part(runs, "publications", metric).value, 1);
+
+    /* For the metrics of a random set, the draw of its members decides the whole run. */
+    if (exposure.has_random_set && strstr(metric, "[nodes.")) {
+        exposure.draw_decides_run = true;
+        exposure.has_fixed_failures = false;
+        exposure.is_sampled = false;
+        exposure.is_deterministic = runs->is_deterministic;
+    }
+    return exposure;
+}

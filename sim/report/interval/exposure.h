@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the Exposure (interval.h) of some runs, whether they are stored or belong to a search. */
+#pragma once
+#include "report/interval/interval.h"
+#include "report/stored/samples.h"
+#include "scenario/ini.h"
+
+/* Runs that have the same setting. */
+typedef struct {
+    const Ini *setting; /* the merged sections of their scenario */
+    guint count;
+    guint harmed, unharmed; /* those in which a failure has hit something, or nothing; old results have neither */
+    bool is_deterministic;  /* all runs have this fact in the table `run_facts` */
+
+    /* Returns a new array of Sample, with the runs that have a value of the metric. */
+    GArray *(*values_of)(const void *data, const char *metric);
+    const void *data;
+} RunSet;
+
+/* `risks` is an array of RiskRow, or NULL.  The result lacks `receivers`. */
+Exposure exposure_of_runs(const RunSet *runs, const GArray *risks);
+
+/* Completes that result for one metric, which may belong to a workload, a group or a node set. */
+Exposure exposure_of_metric(Exposure exposure, const RunSet *runs, const char *metric);
+
+/* ---- metrics of the runs ---- */
+
+/* The sums of the values and of the denominators. */
+Sample runs_total(const RunSet *runs, const char *metric);
+
+/* These two return NaN if no run has a value. */
+double runs_mean(const RunSet *runs, const char *metric);
+double runs_max(const RunSet *runs, const char *metric);
+
+/* A protocol with control messages has a state, which one loss can change for long. */
+static inline bool runs_send_control(const RunSet *runs)
+{
+    return runs_max(runs, "control_messages") > 0;
+}

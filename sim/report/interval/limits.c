@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/interval/limits.h"
+
+#include <math.h>
+
+#include "report/interval/chance.h"
+#include "report/stored/drawn_values.h"
+#include "report/stored/settings.h"
+
+#define SAFETY_FACTOR 2
+
+/* Returns the copies that were not duplicates, per delivery.  It exceeds 1 if copies came after the deadline, went to
+ * relays that are no members, or were parts of a publication. */
+static double first_copies_per_delivery(const RunSet *runs)
+{
+    return runs_total(runs, "redundancy").denominator / runs_total(runs, "deliveries").value;
+}
+
+bool deadline_is_far(const RunSet *runs)
+{
+    double deadline = value_constant(settings_value(runs->setting, "scenario", "deadline"));
+    if (!isfinite(deadline))
+        return true;
+
+    /* The latency leaves out the deliveries that have missed the deadline, and no metric counts them. */
+    double run_length = runs_mean(runs, "load_mean") / runs_mean(runs, "messages_per_node_s") * SIM_S;
+    bool may_have_expired =
+        deadline < run_length && runs_mean(runs, "delivery_ratio") < 1 && first_copies_per_delivery(runs) > 1;
+    return !may_have_expired && deadline >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
+}
+
+/* ---- upper bounds of the demand, in the unit of the limit ---- */
+
+static double hops(const RunSet *runs)
+{
+    return runs_max(runs, "hops_max");
+}
+
+static double stored_publications(const RunSet *runs)
+{
+    return runs_max(runs, "publications") * fmax(first_copies_per_delivery(runs), 1);
+}
+
+static double bytes_of_node(const RunSet *runs)
+{
+    return runs_max(runs, "load_bytes_max");
+}
+
+static double all_bytes(const RunSet *runs)
+{
+    return runs_max(runs, "bytes");
+}
+
+static double all_messages(const RunSet *runs)
+{
+    return runs_max(runs, "messages");
+}
+
+static double send_queue(const RunSet *runs)
+{
+    return runs_max(runs, "queue_longest") + 1;
+}
+
+/* At this bandwidth, all bytes that a node sends in a run take a tenth of the median latency. */
+static double noticeable_bandwidth(const RunSet *runs)
+{
+    return 8 * bytes_of_node(runs) / (0.1 * runs_mean(runs, "latency_p50_ms") / 1e3);
+}
+
+/* A limit without a row is always a hazard. */
+static const struct {
+    const char *key;
+    ParamType type;
+    double (*demand)(const RunSet *runs);
+} limits[] = {
+    { "hop-limit", PARAM_COUNT, hops },
+    { "availability", PARAM_COUNT, stored_publications },
+    { "buffer", PARAM_COUNT, stored_publications },
+    { "keep", PARAM_COUNT, stored_publications },
+    { "window", PARAM_COUNT, stored_publications },
+    { "queue", PARAM_SIZE, bytes_of_node },
+    { "round-bytes", PARAM_SIZE, bytes_of_node },
+    { "site-queue", PARAM_SIZE, all_bytes },
+    { "cancel-after", PARAM_COUNT, all_messages },
+    { "processing-queue", PARAM_COUNT, all_messages },
+    { "over-queue", PARAM_COUNT, send_queue },
+    { "download", PARAM_BANDWIDTH_LAW, noticeable_bandwidth },
+    { "upload", PARAM_BANDWIDTH_LAW, noticeable_bandwidth },
+};
+
+bool limit_is_far(const RunSet *runs, const Section *section, const Param *param, const char *text)
+{
+    if (is_section(section, "scenario"))
+        return g_str_equal(param->name, "deadline") && deadline_is_far(runs);
+    if (!key_is(param, KEY_CAPACITY) && param->type != PARAM_BANDWIDTH_LAW)
+        return false;
+
+    for (size_t i = 0; i < G_N_ELEMENTS(limits); i++) {
+        if (param->type != limits[i].type || !g_str_equal(param->name, limits[i].key))
+            continue;
+
+        double demand = limits[i].demand(runs);
+        bool has_overflowed = runs_max(runs, "dropped_queue_full") > 0;
+        return demand > 0 && value_constant(text) >= SAFETY_FACTOR * demand && !has_overflowed;
+    }
+    return false;
+}
