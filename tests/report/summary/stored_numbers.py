@@ -121,7 +121,9 @@ def has_interval(cell, mean, stored, factor):
         return cell == ""
 
     is_zero_share = factor == 100 and float(stored["max"]) == 0 < float(stored["ci_high"])
-    may_widen = is_zero_share or stored["metric"] == "interruption_ms"
+    width = float(stored["ci_high"]) - float(stored["ci_low"])
+    is_wide = stored["metric"].startswith("delivery_ratio") and width > 0.01
+    may_widen = is_zero_share or is_wide or stored["metric"] == "interruption_ms"
     if not ends or (stored["min"] == stored["max"] and not may_widen):
         return bool(cell) and not re.search(r"\d", cell) and math.isclose(float(stored["min"]), float(stored["max"]))
 
