@@ -133,7 +133,6 @@ static void explain_obstacle(Rows *rows, const Finding *finding, bool is_drawn)
         bool has_bound =
             estimate_of(rows, finding, finding->rows.base).cut || estimate_of(rows, finding, finding->rows.other).cut;
         obstacle = has_bound ? OBSTACLE_UNFINISHED : OBSTACLE_STAR;
-        plot_sheet_caveat(sheet, OBSTACLE_TOO_GOOD_LEGEND);
     }
 
     const char *reason = obstacle_reason(obstacle);
@@ -214,8 +213,7 @@ static void explain_marks(PlotSheet *sheet, guint tests, bool has_intervals)
 {
     g_autofree char *correction = g_strdup_printf(", after Holm's correction for up to %u comparisons", tests);
     plot_sheet_remark(sheet, "Filled mark: the difference itself shows the winner.");
-    plot_sheet_explain(sheet,
-                       "A mark is filled only if the difference is exact, or significant at the 5\u00a0%% level%s.",
+    plot_sheet_explain(sheet, "A filled mark is exact, or significant at the 5\u00a0%% level%s.",
                        tests > 1 ? correction : "");
     if (tests > 1 && has_intervals)
         g_string_append(sheet->statistics, " The intervals have no such correction.");

@@ -44,7 +44,7 @@ static const FigureCase lines[] = {
 static const FigureCase differences[] = {
     { "runs are paired", DIFFERENCE "19 30 41",
       "value: 10; low: 7.51586; high: 12.48414; xmin: -0.99873; xmax: 13.48287; says b minus a; says b worse; "
-      "says 3 runs; says is filled; omits Holm; omits no such correction" },
+      "says 3 runs; says filled mark is; omits Holm; omits no such correction" },
     { "several variants", DIFFERENCE "19 30 41; row c; messages: 4 15 26",
       "value: 10 -5; says difference to a; says up to 2 comparisons; says no such correction; omits chance" },
     { "the correction can undo an interval", DIFFERENCE "12 23 34; row c; messages: 9 20 31", "says chance" },
@@ -57,7 +57,7 @@ static const FigureCase differences[] = {
     { "a value that can only look too good still loses",
       "x = difference; y = latency_p99_ms; latency_p99_ms: 19 30 41; delivery_ratio: 1/2*3; "
       "row b; latency_p99_ms: 10 20 30; delivery_ratio: 2/2*3",
-      "value: -10; draws 10.0*; omits not comparable; draws One of the two; says can only look too good" },
+      "value: -10; draws 10.0*; omits not comparable; draws One of the two" },
     { "a lower bound has no mark",
       "x = difference; y = delivery_gap_max_ms; delivery_gap_max_ms: 5 6; delivery_gap_open: 1*2; "
       "row b; delivery_gap_max_ms: 8 9; delivery_gap_open: 0*2",
