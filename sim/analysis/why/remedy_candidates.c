@@ -85,6 +85,21 @@ static void add_fact(GArray *candidates, const char *section, const Subject *sub
         candidate_add(candidates, fact->fact == KEY_DETECTS ? "shorten" : "raise", fact->fact, edit, effect);
 }
 
+/* Adds the keys of [protocol] that restrict its choices, and that their KEY_REMEDY turns off. */
+static void add_restrictions(GArray *candidates, const Subject *protocol)
+{
+    for (const Param *param = protocol->part->variant->params; param && param->type; param++) {
+        if (g_strcmp0(key_fact_value(param, KEY_REMEDY), "off") != 0 || !setting_applies(protocol, param))
+            continue;
+
+        g_autofree char *value = setting_text(subject_setting(protocol, param->name));
+        if (value)
+            candidate_add(candidates, NULL, KEY_REMEDY,
+                          (Edit){ .section = "protocol", .key = param->name, .value = "off" },
+                          "a node chooses among all its neighbors");
+    }
+}
+
 /* Adds the keys of [protocol] or [overlay]. */
 static void add_section(GArray *candidates, const Scenario *scenario, const char *section)
 {
@@ -100,6 +115,9 @@ static void add_section(GArray *candidates, const Scenario *scenario, const char
                     : fact->fact == KEY_RECOVERS || fact->fact == KEY_REDUNDANCY || fact->fact == KEY_PARENTS)
                 add_fact(candidates, section, &subject, param, fact);
         }
+
+    if (subject.part == &scenario->protocol)
+        add_restrictions(candidates, &subject);
 }
 
 static bool is_overloaded(const MissColumn *column)
