@@ -34,7 +34,11 @@ typedef struct {
 
     /* How an offered piece can get from the sender to the receiver in some later round, if no message is lost. */
     Transfer (*transfer)(const Encounter *encounter);
+
+    /* The nodes learn of their contacts through a tree, so the rules hold only if no failure lasts. */
+    bool needs_tree;
 } ContactRules;
 
 extern const ContactRules gossip_contact_rules;
 extern const ContactRules rumour_contact_rules;
+extern const ContactRules tree_mesh_contact_rules;

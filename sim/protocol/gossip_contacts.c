@@ -57,4 +57,4 @@ static Transfer transfer(const Encounter *encounter)
     return (pulls || wants) && !is_too_old(receiver, publication) ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
 }
 
-const ContactRules gossip_contact_rules = { &protocol_gossip, find, offers, transfer };
+const ContactRules gossip_contact_rules = { &protocol_gossip, find, offers, transfer, .needs_tree = false };

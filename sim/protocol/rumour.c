@@ -324,7 +324,7 @@ static Transfer transfer(const Encounter *encounter)
     return receiver->mode == MODE_PULL && encounter->receiver_knows ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
 }
 
-const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, transfer };
+const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, transfer, .needs_tree = false };
 
 KIND_PHRASE(protocol_rumour, "")
 

@@ -43,13 +43,17 @@ static void healings_read(LastingFailures *lasting, SimTime patience)
         lasting->spared[word] &= ~churned[word];
 }
 
+static const ActiveDisturbance *active_at(const Disturbances *all, guint i)
+{
+    return &g_array_index(all->list, ActiveDisturbance, g_array_index(all->active, uint32_t, i));
+}
+
 static void pauses_read(LastingFailures *lasting)
 {
     const World *world = lasting->world;
     const Disturbances *all = world->disturbances;
     for (guint i = 0; world->pauses && i < all->active->len; i++) {
-        const ActiveDisturbance *active =
-            &g_array_index(all->list, ActiveDisturbance, g_array_index(all->active, uint32_t, i));
+        const ActiveDisturbance *active = active_at(all, i);
         if (g_strcmp0(active->what.kind, PAUSE_KIND) != 0 || heals(lasting, active->failure))
             continue;
 
@@ -102,6 +106,21 @@ void lasting_failures_free(LastingFailures *lasting)
     g_ptr_array_unref(lasting->partitions);
     g_free(lasting->spared);
     g_free(lasting);
+}
+
+bool lasting_failures_any(const LastingFailures *lasting)
+{
+    const World *world = lasting->world;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (takes_part(world, v) && !bit_get(lasting->spared, v))
+            return true;
+
+    const Disturbances *all = world->disturbances;
+    for (guint i = 0; i < all->active->len; i++)
+        if (disturbance_blocks(&active_at(all, i)->what) && !heals(lasting, active_at(all, i)->failure))
+            return true;
+
+    return lasting->partitions->len > 0 || g_hash_table_size(lasting->cuts) > 0;
 }
 
 const uint64_t *lasting_failures_spared(const LastingFailures *lasting)

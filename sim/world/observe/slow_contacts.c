@@ -41,7 +41,7 @@ typedef struct {
 
 static const ContactRules *rules_of(const World *world)
 {
-    static const ContactRules *const all[] = { &gossip_contact_rules, &rumour_contact_rules };
+    static const ContactRules *const all[] = { &gossip_contact_rules, &rumour_contact_rules, &tree_mesh_contact_rules };
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
         if (&all[i]->protocol->variant == world->scenario->protocol.variant)
             return all[i];
@@ -193,6 +193,9 @@ Awaited slow_contacts_find(World *world, const Outstanding *left,
         return found;
 
     g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    if (rules->needs_tree && lasting_failures_any(lasting))
+        return found;
+
     g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
     g_autoptr(GArray) senders = g_array_new(FALSE, FALSE, sizeof(Sender));
     g_autoptr(GArray) lacking = g_array_new(FALSE, FALSE, sizeof(NodeId));

@@ -43,6 +43,7 @@ static void a_run_waits_until_all_are_reached(void)
         EXCHANGE "[nodes leaves];members = 1..69;protocol.fanout = 0",
         "overlay.kind = cyclon;protocol.mode = anti-entropy;protocol.fanout = 0.05",
         "protocol.kind = rumour;protocol.mode = pull;protocol.k = 1000",
+        "protocol.kind = tree-mesh;overlay.kind = chain;overlay.nodes = 30;network.loss = 15 %",
 
         /* These failures begin in the silence, and hold at the end of a try. */
         PULL FAILURE "crash;nodes = 0;at = 9 s;recover-after = 100 s",
@@ -85,6 +86,8 @@ static void a_run_does_not_wait_in_vain(void)
         "partition;fraction = 30 %;at = 0 s",
         "protocol.mode = pull;protocol.fanout = 99;overlay.kind = cyclon;" FAILURE "partition;nodes = 5;at = 0 s",
         "protocol.kind = rumour;protocol.mode = pull;" FAILURE "partition;nodes = 1;at = 0 s",
+        "protocol.kind = tree-mesh;overlay.kind = chain;scenario.settle = 0 s;" FAILURE "crash;nodes = 5;at = 0 s",
+        "protocol.kind = tree-mesh;protocol.mesh-degree = 0;network.loss = 50 %",
 
         /* The hub has a newer publication, and no room for the one of the leaf. */
         PULL "protocol.keep = 1;[workload newer];kind = publish;publications = 1;start = 1 ms",
