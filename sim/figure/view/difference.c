@@ -9,7 +9,7 @@
 
 enum { MOST_LINES = 48 }; /* rows and their headings; with more, the figure shows one sweep point */
 
-#define IN_TIME_LEGEND "the verdict compares the deliveries that arrive in time."
+#define IN_TIME_LEGEND "the verdict compares the deliveries in time."
 #define AXIS_MARGIN 0.08 /* of the range, at each end */
 
 /* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
