@@ -258,9 +258,11 @@ static void read_remarks(const Samples *samples, const char *except, Causes *cau
         Remark remark = { .text = query_text(row, 1), .run = sqlite3_column_int64(row, 2) };
         remark.topic = query_text(row, 0);
         if (g_str_has_prefix(remark.topic, REMARK_NOTE REMARK_STORE)) {
-            g_autofree char *plain = g_strndup(remark.topic, strcspn(remark.topic, "=")); /* 1.5.0 appended "=SIZE" */
+            const char *size = strchr(remark.topic, '='); /* 1.5.0 appended "=SIZE", and has no histogram */
+            remark.store_size = size ? g_ascii_strtod(size + 1, NULL) : store_size_of_run(sizes, remark.run);
+
+            g_autofree char *plain = g_strndup(remark.topic, strcspn(remark.topic, "="));
             remark.topic = g_intern_string(plain);
-            remark.store_size = store_size_of_run(sizes, remark.run);
         }
 
         int variant = samples_find(samples->variants, query_text(row, 3));

@@ -2,6 +2,7 @@
 """The advised sizes of stores work when pasted, and a failure that costs no delivery does not change them."""
 import random
 import re
+import sqlite3
 
 from by_hand import scenario
 from lab import SLOW, ask, banyan, check, end, equal, query
@@ -68,6 +69,22 @@ def dropped_connections():
               f"the remedy of why at {seconds} s")
 
 
+def sizes_in_topics():
+    """1.5.0 stored the size of each run in the topic of its note."""
+    keys = (f"{STAR}{STREAM}; [failure f] kind = partition; nodes = 2; at = 5.5 s; "
+            "[sweep] failure.f.recover-after = 20 s, 100 s")
+    expected = re.search(r"with recover-after = 100 s, .*?set buffer = \d+", note(keys))[0]
+
+    db = sqlite3.connect("out/results.db")
+    db.executescript("UPDATE remark SET topic = topic || '=' || (SELECT low FROM histogram h WHERE h.run = remark.run "
+                     "AND name = 'store_needed') WHERE topic = 'note: store buffer'; "
+                     "DELETE FROM histogram WHERE name = 'store_needed'")
+    db.close()
+    shown = " ".join(banyan("run", scenario(keys), "-o", "out").stderr.split())
+    check(expected in shown, "the note of the longest failure stands for all", shown)
+
+
 generated_outages()
+sizes_in_topics()
 dropped_connections()
 end()
