@@ -115,5 +115,14 @@ for index in map(int, os.environ.get("SCENARIOS", "").split() or range(200 if SL
     found = list(faults(results, generated))
     check(not found, f"scenario {index}", "\n".join(found) + "\n" + generated.text)
 
+for seconds in 0.7, 1, 1.7:
+    stream = STREAM.format(arrivals=f"{seconds} s")
+    run(write("s.ini", f"[scenario]\ndefaults = 3\nduration = {DURATION} s\nreplications = 1\n[network]\n"
+                       f"latency = 1 ms\n{stream}[failure leaf]\nkind = crash\nnodes = 3\nat = 30.2 s\n"))
+    text("plot", "out")
+    per_publication = [(start, rate * seconds) for start, rate in points("rate")[::2]]
+    check(all(abs(count / (3 if start < 30 else 2) - 1) <= FLAT for start, count in per_publication),
+          f"a publication every {seconds} s reaches 3 nodes, and 2 after the crash", per_publication)
+
 check(seen["gaps"] and seen["steady stairs"], f"both laws were tried: {dict(seen)}")
 end()

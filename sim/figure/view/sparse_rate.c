@@ -13,6 +13,7 @@
 #define BURST_DEVIATIONS 3.0 /* standard deviations of a Poisson count */
 
 enum { MOST_JOINED = 25, LEAST_GAPS = 2 };
+enum { LEAST_STEPS = 5, LEAST_PUBLICATIONS = 3 }; /* in a part of a slow stream; one step more then matters little */
 
 /* ---- gaps ---- */
 
@@ -184,5 +185,50 @@ int sparse_rate_join(RateStep *steps, int count)
     }
 
     int length = divide(steps, first, count, joined);
+    return MAX(longest, length);
+}
+
+/* ---- a slow stream ---- */
+
+/* Divides the steps from `first` until before `end` at publications, and returns the length of the longest part. */
+static int divide_at_publications(RateStep *steps, int first, int end, int per_part)
+{
+    int left = 0;
+    for (int i = first; i < end; i++)
+        left += steps[i].is_due;
+
+    int start = first;
+    int longest = 0;
+    steps[first].begins = true;
+    for (int i = first, in_part = 0; i < end; i++) {
+        if (steps[i].is_due && in_part >= per_part && left >= per_part) {
+            steps[i].begins = true;
+            start = i;
+            in_part = 0;
+        }
+        in_part += steps[i].is_due;
+        left -= steps[i].is_due;
+        longest = MAX(longest, i + 1 - start);
+    }
+    return steps[first].in_gap ? 1 : longest;
+}
+
+int sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined)
+{
+    int per_part = MAX((int)ceil(MAX(joined, LEAST_STEPS) / interval), LEAST_PUBLICATIONS);
+    int longest = 1;
+    int first = 0;          /* of the steps that are not yet divided */
+    bool has_change = true; /* since the previous publication; the start of the stream is one */
+    for (int i = 0; i < count; i++) {
+        has_change |= steps[i].has_change;
+        if (i > first && ((steps[i].is_due && has_change) || steps[i].in_gap != steps[first].in_gap)) {
+            int length = divide_at_publications(steps, first, i, per_part);
+            longest = MAX(longest, length);
+            first = i;
+        }
+        has_change &= !steps[i].is_due;
+    }
+
+    int length = divide_at_publications(steps, first, count, per_part);
     return MAX(longest, length);
 }

@@ -7,6 +7,7 @@
 typedef struct {
     double count;    /* of the completions, as a mean over the runs */
     bool has_change; /* a failure starts or ends in this step */
+    bool is_due;     /* a publication is due in this step, if the stream is steady */
     bool in_gap;     /* a result: this step is averaged only with others of its gap */
     bool begins;     /* a result: this step is not averaged with the previous one */
 } RateStep;
@@ -17,3 +18,7 @@ void sparse_rate_mark_gaps(RateStep *steps, int count);
 /* Sets `begins`, and returns the most steps with completions that are averaged.  Returns 0 if the steps need no joining.
  * A gap, an outage and a burst keep their own steps. */
 int sparse_rate_join(RateStep *steps, int count);
+
+/* Sets `begins` for the deliveries of a slow stream, so that each part covers whole intervals, and at least `joined`
+ * steps where it can.  Needs `is_due`; `interval` is in steps.  Returns the most steps with deliveries that are averaged. */
+int sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined);

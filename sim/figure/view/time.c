@@ -320,6 +320,28 @@ static int step_at(const Binning *binning, double time)
     return (int)fmin(fmax(time / binning->length + TOLERANCE, 0) + 1, STEPS);
 }
 
+/* Joins the steps of a noisy curve of deliveries, if there is less than one publication per step; else returns false.
+ * Parts of equal length would hold now one publication, now two. */
+static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning, RateStep *steps, int count)
+{
+    if (!binning->series.ends_with_stream || binning->joined <= 1 || count < 1)
+        return false;
+
+    DueTimes stream = row_facts(samples, cell->variant, cell->point)->stream;
+    double made = samples_value(samples, cell->variant, cell->point, "publications");
+    double skipped = fmax(samples_value(samples, cell->variant, cell->point, "publications_skipped"), 0);
+    double interval = (stream.last - stream.first) / (made + skipped - 1);
+    if (!isfinite(interval) || interval <= binning->length)
+        return false;
+
+    for (int i = 0; i < count && stream.first + i * interval < count * binning->length; i++)
+        steps[step_at(binning, stream.first + i * interval) - 1].is_due = true;
+
+    int longest = sparse_rate_join_stream(steps, count, interval / binning->length, binning->joined);
+    binning->sparse = fmax(binning->sparse, longest * binning->length);
+    return true;
+}
+
 /* Maps the id of each run to the last step in which it has a publication or a count above 0. */
 static GHashTable *ends_of_runs(Samples *samples, const PlotCell *cell, const Binning *binning, const GArray *all)
 {
@@ -384,7 +406,9 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     run_count_include(&chart->runs, runs_among(all));
 
     RateStep steps[STEPS] = { 0 };
-    bool is_sparse = join_sparse(binning, steps, count_steps(curve, binning, all, steps));
+    int count = count_steps(curve, binning, all, steps);
+    bool is_sparse =
+        join_sparse(binning, steps, count) || join_stream(chart->samples, curve->cell, binning, steps, count);
 
     g_array_set_size(curve->points, 0);
     Extent runs = EXTENT_EMPTY;
