@@ -9,6 +9,7 @@
 #include "experiment/workers/machine.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
+#include "report/stored/joined.h"
 #include "report/stored/plugins.h"
 #include "report/stored/query.h"
 #include "scenario/defaults/stored.h"
@@ -56,7 +57,9 @@ Plan *replay_plan(Samples *samples, GError **error)
 
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(GError) fault = NULL;
-    g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, (const char *const *)overrides, &fault);
+    Faults *faults = faults_new(path);
+    joined_name_lines(samples->db, faults);
+    g_autoptr(Plan) plan = plan_parse_with(faults, text, strlen(text), path, (const char *const *)overrides, &fault);
     if (!plan) {
         error_set(error, SIM_ERROR_RESULT,
                   "%s: the stored scenario cannot be run here; put its input files "

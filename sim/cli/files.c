@@ -11,32 +11,51 @@
 #include "experiment/outputs.h"
 #include "experiment/workers/ranks.h"
 #include "report/format/layout.h"
+#include "report/stored/joined.h"
 #include "report/stored/plugins.h"
 #include "scenario/inputs.h"
 #include "scenario/join/join.h"
 
-#define JOINED_FILE "joined.ini"
+char **files_of_results(sqlite3 *db)
+{
+    g_auto(GStrv) joined = joined_paths(db);
+    g_autofree char *path = database_meta(db, "path");
+    char *const one[] = { path, NULL };
+    if (!path)
+        return NULL;
 
-/* Returns the path of the scenario that has made these results; NULL if they cannot be read.  Appends the options for
- * their plug-ins.  Free the path. */
-static char *scenario_of_results(const char *results, GString *options)
+    g_autofree char *current = g_get_current_dir();
+    g_autoptr(GStrvBuilder) files = g_strv_builder_new();
+    for (char *const *file = joined ? joined : one; *file; file++)
+        g_strv_builder_add(files, inputs_name(*file, current));
+    return g_strv_builder_end(files);
+}
+
+static bool all_exist(char *const *paths)
+{
+    while (*paths && g_file_test(*paths, G_FILE_TEST_EXISTS))
+        paths++;
+    return !*paths;
+}
+
+/* Returns the scenario files that have made these results, for a command; NULL if they are gone.  Appends the options
+ * for their plug-ins.  Free the text. */
+static char *arguments_of_results(const char *results, GString *options)
 {
     sqlite3 *db = database_read(results, NULL);
     if (!db)
         return NULL;
 
-    g_autofree char *path = database_meta(db, "path");
+    g_auto(GStrv) files = files_of_results(db);
     g_autofree char *plugins = plugin_options_here(db);
     sqlite3_close(db);
     if (!strstr(options->str, plugins))
         g_string_append(options, plugins);
+    if (files && all_exist(files))
+        return files_arguments(files);
 
     g_autofree char *joined = g_build_filename(results, JOINED_FILE, NULL);
-    if (!path || !g_file_test(path, G_FILE_TEST_EXISTS))
-        return g_file_test(joined, G_FILE_TEST_EXISTS) ? g_steal_pointer(&joined) : NULL;
-
-    g_autofree char *current = g_get_current_dir();
-    return g_strdup(inputs_name(path, current));
+    return g_file_test(joined, G_FILE_TEST_EXISTS) ? layout_shell_path(joined) : NULL;
 }
 
 bool files_check(char *const *arguments, const char *command, GError **error)
@@ -50,9 +69,9 @@ bool files_check(char *const *arguments, const char *command, GError **error)
     g_autoptr(GString) remedy = g_string_new("");
     g_autoptr(GString) options = g_string_new("");
     for (char *const *argument = arguments; *argument; argument++) {
-        g_autofree char *path = is_results(*argument) ? scenario_of_results(*argument, options) : g_strdup(*argument);
-        g_autofree char *quoted = layout_shell_path(path ? path : "SCENARIO");
-        g_string_append_printf(remedy, " %s", quoted);
+        g_autofree char *quoted =
+            is_results(*argument) ? arguments_of_results(*argument, options) : layout_shell_path(*argument);
+        g_string_append_printf(remedy, " %s", quoted ? quoted : "SCENARIO");
     }
     return error_set(error, SIM_ERROR_SYNTAX,
                      "%s: is not a scenario file, and stored results cannot be joined; name the scenario files:\n"

@@ -9,6 +9,10 @@
 #define FILES_HELP \
     "Several scenario files are one experiment, in which each file is a variant; the first is the baseline."
 
+/* Returns the scenario files of results, as seen from the current directory; NULL if none is stored.  Free them with
+ * g_strfreev(). */
+char **files_of_results(sqlite3 *db);
+
 /* Fails if results are among several arguments, and names the command for their scenario files. */
 bool files_check(char *const *arguments, const char *command, GError **error);
 

@@ -96,7 +96,7 @@ LineOrigin line_map_find(const LineMap *map, int line, const char *section, cons
 {
     const MappedLine *mapped = (guint)line < map->lines->len ? &g_array_index(map->lines, MappedLine, line) : NULL;
     if (!mapped || !mapped->origins)
-        return (LineOrigin){ map->preferred == ANY_VARIANT ? 0 : map->preferred, 1, section, key };
+        return (LineOrigin){ map->preferred < map->of_variants->len ? map->preferred : 0, 1, section, key };
 
     LineOrigin origin = preferred_origin(map, mapped->origins);
     bool is_renamed = g_strcmp0(section, mapped->section) == 0 && g_strcmp0(section, origin.section) != 0;

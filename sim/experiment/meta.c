@@ -2,7 +2,7 @@
 /* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
  * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/verdict.h).
- * - files: the scenario files that were joined, if there are several.
+ * - files: the absolute paths of the scenario files, one in each line, if there are several.
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
@@ -14,6 +14,7 @@
  * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
+#include "core/path.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -34,6 +35,17 @@ bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value,
     return done;
 }
 
+/* Returns NULL for a plan of one file. */
+static char *joined_files_of(const Plan *plan)
+{
+    GString *lines = g_string_new("");
+    for (const char *const *file = plan_joined_files(plan); file && *file; file++) {
+        g_autofree char *absolute = path_absolute(*file, NULL);
+        g_string_append_printf(lines, "%s%s", lines->len ? "\n" : "", absolute);
+    }
+    return g_string_free(lines, !lines->len);
+}
+
 bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error)
 {
     g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, plan->seed);
@@ -42,7 +54,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *supplied = plan_supplied_json(plan);
     g_autofree char *phrases = phrases_json(plan);
     g_autofree char *later_metrics = columns_later_json();
-    g_autofree char *files = plan_joined_files(plan) ? plan_files_text(plan) : NULL;
+    g_autofree char *files = joined_files_of(plan);
     const char *const rows[][2] = {
         { "scenario", plan->text },
         { "hash", plan->hash },

@@ -11,7 +11,7 @@ from pathlib import Path
 from lab import HERE, banyan, check, end, equal, query, text
 
 sys.path.append(f"{HERE}/../scenario/join")
-from files import COMMON, CRASHES, MESH, TREE, runs, runs_of, save, times  # noqa: E402
+from files import COMMON, CRASHES, MESH, TREE, line_of, runs, runs_of, save, times  # noqa: E402
 
 FILES = save("my tree.ini", COMMON, TREE, CRASHES), save("other/mesh.ini", COMMON, MESH, CRASHES)
 RESULTS = "results/my-tree+mesh"
@@ -51,6 +51,22 @@ text("compare", *FILES)
 check(times(RESULTS)["my-tree"] == first["my-tree"] and runs(RESULTS)["mesh"] == runs_of(FILES[1])["default"],
       "an edit repeats only the runs of its file")
 check("degree = 6" in Path(RESULTS, "joined.ini").read_text("utf-8"), "joined.ini follows the edit")
+
+# ---- stored results name only files that exist
+text("report", RESULTS, "--format", "md")
+command = shlex.split(re.search(r"^banyan run (.*)", Path(RESULTS, "report.md").read_text("utf-8"), re.M)[1])
+check(command[:2] == list(FILES) and runs_of(*command) == runs(RESULTS), "the command in a report works", command)
+check("my tree.ini, other/mesh.ini" in " ".join(text("why", RESULTS).split()), "why names the files")
+done = banyan("compare", f"{RESULTS}/results.db", "third.ini")
+check(shlex.split(done.stderr.splitlines()[-1])[2:] == [*FILES, "third.ini"], "so does a refusal", done.stderr)
+
+Path("links.edgelist").write_text("0 1\n1 2\n", "utf-8")
+save("own.ini", COMMON, "[overlay]\nkind = file\npath = links.edgelist\n[protocol]\nkind = flood\n")
+text("run", "own.ini", save("plain.ini", COMMON, TREE))
+os.remove("links.edgelist")
+done = banyan("why", "results/own+plain")
+check(line_of("results/own+plain/joined.ini", "overlay.path") + ":" in done.stderr,
+      "an error in the stored scenario names its line in joined.ini", done.stderr)
 
 # ---- plot and report simulate what is missing
 for command, *options in ("plot", *ONE_FIGURE), ("report", "--format", "md"):

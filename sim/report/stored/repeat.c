@@ -3,8 +3,10 @@
 
 #include <inttypes.h>
 
+#include "core/path.h"
 #include "experiment/database/inventory.h"
 #include "report/format/layout.h"
+#include "report/stored/joined.h"
 #include "report/stored/plugins.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
@@ -28,6 +30,8 @@ Plan *repeat_plan(Samples *samples)
     g_autofree char *path = database_meta(samples->db, "path");
     g_auto(GStrv) overrides = repeat_overrides(samples);
     Plan *plan = plan_parse_stored(samples->text, path ? path : samples->stem, (const char *const *)overrides);
+    if (plan)
+        joined_name_lines(samples->db, plan->faults);
     if (!plan || !faults_count(plan->faults))
         return plan;
 
@@ -68,8 +72,15 @@ char *repeat_command(const Samples *samples)
 
     g_autofree char *path = database_meta(samples->db, "path");
     g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
+    g_autofree char *directory = g_path_get_dirname(path ? path : "");
+    g_auto(GStrv) joined = joined_paths(samples->db);
     GString *command = g_string_new("banyan run");
-    add_option(command, "", layout_shell_path(file));
+    if (!joined)
+        add_option(command, "", layout_shell_path(file));
+    for (char **absolute = joined; absolute && *absolute; absolute++) {
+        g_autofree char *relative = path_relative(*absolute, directory);
+        add_option(command, "", layout_shell_path(relative));
+    }
 
     g_auto(GStrv) overrides = repeat_overrides(samples);
     for (char **line = overrides; *line; line++)
@@ -81,7 +92,6 @@ char *repeat_command(const Samples *samples)
     if (!precise && settings_of_experiment(samples, "precision"))
         g_string_append_printf(command, " --set scenario.replications-max=%" PRIu64, replications);
 
-    g_autofree char *directory = g_path_get_dirname(path ? path : "");
     g_autofree char *plugins = plugin_options_in(samples->db, directory);
     g_string_append_printf(command, "%s --seed %" PRIu64, plugins, samples->seed);
     if (!precise)

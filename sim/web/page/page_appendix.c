@@ -2,6 +2,7 @@
 /* The appendix of a report: further tables, and all that is needed to repeat the study. */
 #include "experiment/database/database.h"
 #include "report/stored/headline.h"
+#include "report/stored/joined.h"
 #include "report/stored/repeat.h"
 #include "report/stored/supplied.h"
 #include "report/summary/listing.h"
@@ -46,7 +47,9 @@ static void add_tables(const Page *page)
 static void add_command(const Page *page)
 {
     g_autofree char *command = repeat_command(page->samples);
-    document_paragraph(page->document, "This command runs the scenario file that is printed below:");
+    g_auto(GStrv) joined = joined_paths(page->samples->db);
+    document_paragraph(page->document, "This command runs the scenario %s:",
+                       joined ? "files that are printed below as one" : "file that is printed below");
     document_code(page->document, command);
 
     g_autofree char *caveat = repeat_caveat(page->samples);
