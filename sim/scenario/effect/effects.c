@@ -6,6 +6,7 @@
 #include "core/condition.h"
 #include "core/duration.h"
 #include "core/key_note.h"
+#include "core/line_map.h"
 #include "core/warning.h"
 #include "scenario/layers.h"
 #include "scenario/sets/sets.h"
@@ -14,6 +15,11 @@
 typedef struct {
     int line;
     const char *title, *key;
+
+    /* Where the user has written it.  Joined files repeat a line for each variant of its file. */
+    const char *file; /* NULL unless files are joined */
+    int written_line;
+
     char *why;          /* why it has no effect in the first scenario; NULL: it has one in some scenario */
     bool has_no_nodes;  /* no node takes the key, which is no surprise at the ends of a sweep of node sets */
     bool is_mild;       /* it gets a note, not a warning */
@@ -29,18 +35,20 @@ typedef struct {
     GPtrArray *order;     /* the same, in the order in which they were found; owns them */
     bool by_row;          /* each scenario is recorded, also if the line has an effect in another */
     guint row;            /* the scenario that is being checked */
+    const LineMap *map;   /* NULL unless files are joined */
 } Findings;
 
 static guint finding_hash(gconstpointer data)
 {
     const Finding *finding = data;
-    return (guint)finding->line + g_str_hash(finding->title) + g_str_hash(finding->key ? finding->key : "");
+    return (guint)finding->written_line + g_str_hash(finding->title) + g_str_hash(finding->key ? finding->key : "");
 }
 
 static gboolean finding_equal(gconstpointer a, gconstpointer b)
 {
     const Finding *x = a, *y = b;
-    return x->line == y->line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
+    bool is_one_line = x->written_line == y->written_line && g_strcmp0(x->file, y->file) == 0;
+    return is_one_line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
 }
 
 static void finding_free(gpointer data)
@@ -53,10 +61,22 @@ static void finding_free(gpointer data)
     g_free(finding);
 }
 
+static Finding with_origin(const Findings *findings, Finding line)
+{
+    line.written_line = line.line;
+    if (findings->map && line.line) {
+        LineOrigin origin = line_map_find(findings->map, line.line, NULL, NULL);
+        line.file = line_map_path(findings->map, origin.variant);
+        line.written_line = origin.line;
+    }
+    return line;
+}
+
 /* True if further scenarios cannot change what is said about the line. */
 static bool is_decided(const Findings *findings, const Finding *line)
 {
-    const Finding *known = g_hash_table_lookup(findings->findings, line);
+    Finding wanted = with_origin(findings, *line);
+    const Finding *known = g_hash_table_lookup(findings->findings, &wanted);
     return known && !known->why && !findings->by_row;
 }
 
@@ -77,6 +97,7 @@ static void record_row(Finding *finding, guint row, const char *why)
 static void record(Findings *findings, Finding line)
 {
     g_autofree char *why = g_steal_pointer(&line.why);
+    line = with_origin(findings, line);
     Finding *known = g_hash_table_lookup(findings->findings, &line);
     if (!known) {
         known = g_memdup2(&line, sizeof line);
@@ -318,7 +339,7 @@ static void check_scenario(Findings *findings, const Scenario *scenario, const I
 static GPtrArray *find_all(Scenario *const *scenarios, const GPtrArray *settings, bool by_row, Faults *idle)
 {
     g_autoptr(GHashTable) set = g_hash_table_new(finding_hash, finding_equal);
-    Findings findings = { set, g_ptr_array_new_with_free_func(finding_free), by_row, 0 };
+    Findings findings = { set, g_ptr_array_new_with_free_func(finding_free), by_row, 0, faults_line_map(idle) };
     for (; findings.row < settings->len; findings.row++)
         check_scenario(&findings, scenarios[findings.row], settings->pdata[findings.row]);
 
