@@ -369,5 +369,11 @@ char *path_typed(const char *text, const char *directory)
 
     g_autofree char *name = g_strdelimit(quotes_removed(blanks_trim(copy)), "\\", '/');
     g_autofree char *full = g_str_has_prefix(name, "~/") ? g_build_filename(g_get_home_dir(), name + 2, NULL) : NULL;
-    return input_path(full ? full : name, directory);
+    g_autofree char *path = input_path(full ? full : name, directory);
+    if (g_file_test(path, G_FILE_TEST_EXISTS))
+        return g_steal_pointer(&path);
+
+    /* In a list, a path can have a comma only as %2C. */
+    g_autofree char *decoded = g_uri_unescape_string(full ? full : name, NULL);
+    return decoded ? input_path(decoded, directory) : g_steal_pointer(&path);
 }

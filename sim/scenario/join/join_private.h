@@ -54,10 +54,8 @@ const char *join_variant_name(const Join *join, const JoinFile *file, const char
 /* ---- paths.c ---- */
 
 /* Returns the value of an entry with its relative paths changed to start at Join.directory; NULL if it has none.
- * `param` may be NULL.  The entry is an item of a list if it has LAYER_SWEEP.  Reports a path that cannot be written.
- * Free the result. */
-char *join_moved_paths(const Join *join, const JoinFile *file, const char *section, const Entry *entry,
-                       const Param *param);
+ * `param` may be NULL.  The entry is an item of a list if it has LAYER_SWEEP.  Free the result. */
+char *join_moved_paths(const Join *join, const JoinFile *file, const Entry *entry, const Param *param);
 
 /* ---- writer.c ---- */
 
@@ -95,4 +93,5 @@ void join_write_goals(Join *join);      /* requests.c */
 
 /* Adds notes to the files whose runs differ from those that the user probably expects. */
 void join_note_renamed_failures(const Join *join);
+void join_note_plugin_texts(const Join *join);
 void join_note_settling(const Join *join);

@@ -10,7 +10,7 @@
 
 typedef struct {
     const char *from, *to;
-    bool splits_list; /* a new path in a list has a comma, or a single parenthesis */
+    bool is_in_list;
 } Move;
 
 static bool is_one_item(const char *text)
@@ -18,6 +18,19 @@ static bool is_one_item(const char *text)
     g_autofree char *list = g_strconcat(text, ",next", NULL);
     g_auto(GStrv) items = parse_list(list);
     return g_strv_length(items) == 2 && g_str_equal(items[1], "next");
+}
+
+/* Commas and single parentheses would split a list.  path_typed() decodes them. */
+static char *list_item(const char *path)
+{
+    g_autofree char *in_call = g_strdup_printf("(%s,next)", path);
+    if (is_one_item(path) && is_one_item(in_call))
+        return g_strdup(path);
+
+    GString *item = g_string_new("");
+    for (const char *at = path; *at; at++)
+        g_string_append_printf(item, strchr(",()%", *at) ? "%%%02X" : "%c", *at);
+    return g_string_free(item, FALSE);
 }
 
 static char *moved_path(const Move *move, const char *text)
@@ -28,7 +41,8 @@ static char *moved_path(const Move *move, const char *text)
 
     g_autofree char *absolute = path_typed(text, move->from);
     g_autofree char *relative = path_relative(absolute, move->to);
-    return strpbrk(relative, "#=") ? g_strdup_printf("\"%s\"", relative) : g_steal_pointer(&relative);
+    g_autofree char *item = move->is_in_list ? list_item(relative) : g_strdup(relative);
+    return strpbrk(item, "#=") ? g_strdup_printf("\"%s\"", item) : g_steal_pointer(&item);
 }
 
 /* For a call such as table(FILE, value = COLUMN). */
@@ -63,6 +77,7 @@ static char *moved_arguments(Move *move, const Param *params, const char *call, 
     g_auto(GStrv) arguments = parse_list(inner);
     const Param *unnamed = params;
     bool has_path = false;
+    move->is_in_list = true;
     for (char **argument = arguments; *argument; argument++) {
         const char *value;
         const Param *param = argument_param(params, *argument, &unnamed, &value);
@@ -73,7 +88,6 @@ static char *moved_arguments(Move *move, const Param *params, const char *call, 
         g_autofree char *old = *argument;
         *argument = g_strdup_printf("%.*s%s", (int)(value - old), old, moved);
         has_path = true;
-        move->splits_list |= !is_one_item(moved);
     }
 
     g_autofree char *list = g_strjoinv(", ", arguments);
@@ -101,15 +115,8 @@ static char *moved_value(Move *move, const Param *param, const char *value)
     return moved_arguments(move, network ? network->params : NULL, call, inner);
 }
 
-char *join_moved_paths(const Join *join, const JoinFile *file, const char *section, const Entry *entry,
-                       const Param *param)
+char *join_moved_paths(const Join *join, const JoinFile *file, const Entry *entry, const Param *param)
 {
-    Move move = { .from = file->directory, .to = join->directory };
-    char *moved = g_str_equal(move.from, move.to) ? NULL : moved_value(&move, param, entry->value);
-    if (move.splits_list || (moved && entry->layer == LAYER_SWEEP && !is_one_item(moved)))
-        faults_add(file->errors, entry->line, section, entry->key,
-                   "the joined scenario needs '%s', but a path in a list cannot have a comma or a single parenthesis; "
-                   "rename the directory",
-                   moved);
-    return moved;
+    Move move = { .from = file->directory, .to = join->directory, .is_in_list = entry->layer == LAYER_SWEEP };
+    return g_str_equal(move.from, move.to) ? NULL : moved_value(&move, param, entry->value);
 }

@@ -35,7 +35,7 @@ static char **axis_values(const Join *join, const JoinFile *file, int axis, bool
     *has_path = false;
     for (char **value = values; *value; value++) {
         Entry item = { swept->key, *value, swept->line, LAYER_SWEEP };
-        char *moved = join_moved_paths(join, file, "sweep", &item, axis_param(file, axis));
+        char *moved = join_moved_paths(join, file, &item, axis_param(file, axis));
         if (!moved)
             continue;
 

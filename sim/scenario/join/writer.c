@@ -55,7 +55,7 @@ static char *moved_entry(const Join *join, const JoinFile *file, const Section *
         return NULL;
 
     Vocabulary words = section_vocabulary(section);
-    return join_moved_paths(join, file, section->title, entry, vocabulary_find(&words, entry->key));
+    return join_moved_paths(join, file, entry, vocabulary_find(&words, entry->key));
 }
 
 char *join_typed_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)

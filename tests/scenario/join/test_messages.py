@@ -56,7 +56,7 @@ refused("an empty section in one file", at("b", "[process idle]"), "write one of
 pair("", "[nodes slow.ones]\nmembers = 3..5\n")
 refused("a name that a variant cannot write", at("b", "members"), "without a dot")
 save("x, y/b.ini", COMMON.replace("uniform(10 ms, 100 ms)", "matrix(delays.csv, ms, rtt)"), MESH)
-names(2, "a path that an argument cannot have", ["check", "a.ini", "x, y/b.ini"], at("x, y/b", "latency"), "rename")
+names(2, "a missing file behind a comma", ["check", "a.ini", "x, y/b.ini"], at("x, y/b", "latency"), "x, y/delays.csv")
 names(2, "one file twice", ["check", "a.ini", "./a.ini"], "a.ini:1", "name it once")
 save("b-x.ini", COMMON, TREE)
 pair("", "[variant x]\n")
@@ -104,6 +104,12 @@ names(2, "a warning with --strict", ["check", "a.ini", "b.ini", "--strict"],
       at("b", "over-hwm") + ": [protocol] over-hwm:")
 save("b.ini", COMMON, MESH.replace("30", "100000000").replace("= 4", "= 4000"))
 check(at("b", "nodes") in banyan("check", "a.ini", "b.ini").stderr, "a run that is too large")
+
+HWM = "over-hwm = 5\n[variant plain]\n[variant queued]\nprotocol.over = zeromq\n"
+save("b.ini", COMMON, MESH, HWM)
+for files in ["b.ini"], ["a.ini", "b.ini"]:
+    done = banyan("check", *files, "--strict")
+    check(done.returncode == 0 and "over-hwm" not in done.stderr, f"{files}: one variant uses the line", done.stderr)
 
 # ---- notes
 pair(CRASHES, CRASHES.replace("crashes", "outage"))

@@ -91,6 +91,15 @@ gives_runs_alone("relative paths in one file", ["tree", "study"], tree, "second 
 gives_runs_alone("a directory with punctuation", ["first-try", "second-new-2"], "first try/study.ini",
                  "second (new) #2/study.ini")
 
+for directory, name in ("third, 50 %", "third-50-%"), ("4) fourth", "4-fourth"):
+    shutil.copytree("second try", directory)
+    gives_runs_alone(f"the directory {directory}", ["first-try", name], "first try/study.ini", f"{directory}/study.ini")
+
+SWEPT = "[sweep]\nnetwork.latency = matrix(data/delays.matrix, ms, rtt), 5 ms\noverlay.path = data/my links.edgelist\n"
+swept = [save(f"third, 50 %/{name}.ini", WITH_FILES, SWEPT) for name in ("left", "right")]
+runs_of(*swept)
+check(banyan("check", "scratch/joined.ini").returncode == 0, "joined.ini finds swept files behind a comma")
+
 os.mkdir("elsewhere")
 os.symlink(os.path.abspath("elsewhere"), "first try/linked")
 text("run", "first try/study.ini", "second try/study.ini", "-o", "first try/linked/out", "--format", "none")
@@ -126,6 +135,24 @@ else:
                  scenario="defaults = 3\nreplications = 2\nsettle = 0 s\ndrain = 5 s\n")
     equal(banyan("check", fixed, own, "--plugin", "mine.py").stderr, "", "but not if that file sets these keys")
     gives_runs_alone("a plug-in", ["fixed", "mine"], fixed, own, options=("--plugin", "mine.py"))
+
+    write("reader.py", """import banyan
+class Reader(banyan.Protocol):
+    table: str = ""
+    def publish(self, publication):
+        with open(self.table, encoding="utf-8") as file:
+            self.send(self.neighbors[int(file.read())], publication)
+    def receive(self, sender, message):
+        self.deliver(message)
+""")
+    write("choice.txt", "1")
+    reader = save("own/reader.ini", COMMON, MESH.replace("flood", "reader"), "table = choice.txt\n")
+    gives_runs_alone("a plug-in's text", ["fixed", "reader"], fixed, reader, options=("--plugin", "reader.py"))
+    equal(banyan("check", fixed, reader, "--plugin", "reader.py").stderr, "", "it gets no note")
+
+    beside = os.path.abspath(write("own/choice.txt", "2"))
+    notes = banyan("check", fixed, reader, "--plugin", "reader.py").stderr
+    check(line_of(reader, "table") in notes and beside in notes, "unless it names a file next to its scenario", notes)
 
 # ---- the keys that all runs share
 one = save("one.ini", COMMON, TREE, scenario="title = Tree #1\nseed = 5\nreplications = 2\nanswer = hops_mean\n")
