@@ -118,6 +118,10 @@ reads("thousands are a number", 'source,target\n1,"2,200"\n2,"1,200"\n200,1\n', 
 reads("a word in parentheses is no tuple", "node,peers\na,(unknown)\n", {"a": ["(unknown)"]}, "!lists")
 reads("NA is a name", 'node,peers\nEU,"{NA,AS,NULL}"\n', {"EU": ["NA", "AS"]})
 reads("strings of Python 2", "node,peers\na,\"[u'b', u'c']\"\n", {"a": "bc"})
+reads("also with commas", "node,peers\na,\"[u'Paris, TX', u'c']\"\n", {"a": ["Paris, TX", "c"]})
+for name in "u'Paris, TX'", "b'{,'":
+    write("net.edgelist", f"a b {{'name': {name}, 'latency': 5}}\nb c {{'latency': 7}}\n")
+    says(0, "latency: 5 to 7", f"the attribute {name} of a link hides no other", "topology", "net.edgelist")
 reads("points without a row", 'source,target\n"(0, 0)","(0, 1)"\n"(1, 1)","(0, 1)"\n',
       {"(0, 1)": ["(0, 0)", "(1, 1)"]}, "!one node")
 reads("links that are named after their ends", 'source,target\n0,"(0, 1)"\n1,"(0, 1)"\n', {"(0, 1)": "01"})

@@ -17,10 +17,14 @@ static const char *closing_quote(const char *p)
     return p;
 }
 
-/* The apostrophe in O'Hare is no quote. */
+/* The apostrophe in O'Hare is no quote.  Python puts u before some strings, and b before bytes. */
 static bool opens_quote(const char *text, const char *p)
 {
-    return (*p == '"' || *p == '\'') && (p == text || strchr(BLANKS OPENING ",;:|", p[-1]));
+    if (*p != '"' && *p != '\'')
+        return false;
+
+    const char *start = p - (p > text && strchr("ub", p[-1]));
+    return start == text || strchr(BLANKS OPENING ",;:|", start[-1]);
 }
 
 /* Also raises *deepest to the deepest level of brackets on the way. */
