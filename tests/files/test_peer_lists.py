@@ -122,6 +122,8 @@ reads("also with commas", "node,peers\na,\"[u'Paris, TX', u'c']\"\n", {"a": ["Pa
 for name in "u'Paris, TX'", "b'{,'":
     write("net.edgelist", f"a b {{'name': {name}, 'latency': 5}}\nb c {{'latency': 7}}\n")
     says(0, "latency: 5 to 7", f"the attribute {name} of a link hides no other", "topology", "net.edgelist")
+for title in "peers", "target":
+    reads(f"a semicolon after each single {title}", f"source,{title}\na,b;\nb,c;\nc,a;\n", {"a": "bc", "b": "c"})
 reads("points without a row", 'source,target\n"(0, 0)","(0, 1)"\n"(1, 1)","(0, 1)"\n',
       {"(0, 1)": ["(0, 0)", "(1, 1)"]}, "!one node")
 reads("links that are named after their ends", 'source,target\n0,"(0, 1)"\n1,"(0, 1)"\n', {"(0, 1)": "01"})

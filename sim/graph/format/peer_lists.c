@@ -213,7 +213,11 @@ static CellLists *read_bare(const ListColumn *column, const char *title, const c
         ListNotation notation = { .bare = separators[i], .enclosed = ",;\n", .keeps_inner = true };
         g_autoptr(CellLists) lists =
             cells_have(column->cells, notation.bare) ? cell_lists_read(column, notation) : NULL;
-        if (!lists || lists->outer.count == lists->outer.single)
+        if (!lists)
+            continue;
+
+        bool has_terminators = *notation.bare == ';' && lists->outer.known; /* as in b; */
+        if (lists->outer.count == lists->outer.single && !has_terminators)
             continue;
         if (cells_are_lists(column, lists, title))
             return g_steal_pointer(&lists);
