@@ -43,6 +43,17 @@ for first in "NaN", "timeout":
     says(0, "2 values from 30 to 40 ms", f"hosts and their latencies are no graph, also after {first}", "topology",
          write("pings.csv", f"host,rtt_ms\na,{first}\nb,30\nc,40\n"))
 
+for top in "probe,result", "Probes,Measured values":
+    write("pings.csv", f"{top}\nhost,rtt_ms\na,10\nb,30\nc,40\n")
+    says(0, "3 values from 10 to 40 ms", f"nor below the row {top}", "topology", "pings.csv")
+says(0, "latency = empirical(FILE) in", "a scenario that reads them as a graph has a note", "check",
+     scenario("[overlay] kind = file; path = pings.csv; disconnected = largest"))
+write("pings.csv", "host,rtt_ms\na,10\nb,oops\nc,40\n")
+says(2, "pings.csv:3:", "a word among the latencies is a mistake", "topology", "pings.csv")
+says(0, "read as the ends of a link", "unless the user asks for a graph", "topology", "pings.csv", "format=csv")
+for rows in "host,ping_target\n1,2\n2,3\n3,1\n", "input,gain\ngain,delay\ndelay,7\n":
+    says(0, "nodes, 3 links", f"nodes are no latencies: {rows.split()}", "topology", write("net.csv", rows))
+
 write("pings.csv", """2025-05-01T10:00:00+02:00,gateway,192.0.2.1,ok,0.6
 2025-05-01T10:00:00+02:00,remote,192.0.2.9,LOSS,
 2025-05-01T10:00:02+02:00,gateway,192.0.2.1,ok,0.8

@@ -7,6 +7,7 @@
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/probes.h"
+#include "dataset/inventory/inventory.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
 #include "graph/format/peer_lists.h"
@@ -96,6 +97,14 @@ static void make_titles(Sheet *table)
         table->titles[c] = c < G_N_ELEMENTS(defaults) ? g_strdup(defaults[c]) : g_strdup_printf("column%u", c + 1);
 }
 
+/* True if most cells of the column `second` are also in the column `first`. */
+static bool are_mostly_nodes(const Sheet *table, guint first, guint second)
+{
+    guint rows = MIN(table->rows, SAMPLE), nodes = 0;
+    for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
+    return 2 * nodes >= rows;
+}
+
 /* True if the column `second` has weights.  If its title leaves a doubt, as "value" and "stake_pool" do, it has none
  * if most of its numbers are nodes of the column `first`. */
 static bool has_weights(const Sheet *table, guint first, guint second)
@@ -105,9 +114,7 @@ static bool has_weights(const Sheet *table, guint first, guint second)
     if ((!whole && title_rank_weight(title) <= TITLE_PART) || !sheet_has_numbers(table, 0, second) ||
         title_match(title, "nodes|peers|users")) return false;
     if (whole && !title_match(title, "value")) return true;
-    guint rows = MIN(table->rows, SAMPLE), nodes = 0;
-    for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
-    return 2 * nodes < rows;
+    return !are_mostly_nodes(table, first, second);
 }
 
 static bool take_chosen_ends(Reader *reader, const char *from, const char *to)
@@ -399,19 +406,55 @@ static bool is_timestamp(const char *cell)
     return g_regex_match_simple("^[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:", cell, G_REGEX_RAW, 0);
 }
 
-/* A log of measurements has a host beside a time or a latency, which are hardly the ends of a link. */
-static void note_log(const Reader *reader)
+/* True if the second end has latencies below this title.  A title such as ping_target can stand above nodes. */
+static bool titles_latencies(const Reader *reader, const char *title)
 {
     const Sheet *table = &reader->table;
-    bool has_latencies = title_rank_latency(table->titles[reader->ends[1]]) >= TITLE_LATENCY;
-    guint values = has_latencies ? reader->ends[1] : sheet_last_numbers(table);
-    if (reader->named || reader->peers.lists || !sheet_has_numbers(table, 0, values)) return;
-    if (!has_latencies && (values <= reader->ends[1] || !is_timestamp(end_of(reader, 0, 0)) ||
-                           is_timestamp(end_of(reader, 0, 1)))) return;
+    if (title_rank_latency(title) < TITLE_LATENCY || !sheet_has_numbers(table, 0, reader->ends[1])) return false;
+    if (title_unit(title, UNIT_TIME) || !title_match(title, HOST_TITLES "|target|destination|dest|dst")) return true;
+    return !are_mostly_nodes(table, reader->ends[0], reader->ends[1]);
+}
 
-    reader->draft->evidence.log_column = values + 1;
+/* True if one of the first links is the lower row of a header, with the title of latencies. */
+static bool has_latencies_below_groups(const Reader *reader)
+{
+    enum { HEADER_ROWS = 2 };
+    const Sheet *table = &reader->table;
+    for (guint row = 0; row < MIN(table->rows, HEADER_ROWS) && !sheet_has_value(table, row); row++) {
+        const char *cell = end_of(reader, row, 1);
+        bool is_node = occurs(table, 0, reader->ends[0], reader->ends[0], cell) ||
+                       occurs(table, row + 1, reader->ends[0], reader->ends[1], end_of(reader, row, 0));
+        if (!is_node && titles_latencies(reader, cell)) return true;
+    }
+    return false;
+}
+
+/* Returns the column with the measurements of a log, or SHEET_NONE.  A log has a host beside a time or a latency, which
+ * are hardly the ends of a link. */
+static guint find_measurements(const Reader *reader)
+{
+    const Sheet *table = &reader->table;
+    if (titles_latencies(reader, table->titles[reader->ends[1]])) return reader->ends[1];
+
+    guint values = sheet_last_numbers(table);
+    bool has_times = table->rows && is_timestamp(end_of(reader, 0, 0)) && !is_timestamp(end_of(reader, 0, 1));
+    return has_times && values > reader->ends[1] ? values : SHEET_NONE;
+}
+
+static void note_log(const Reader *reader)
+{
+    if (reader->named || reader->peers.lists) return;
+
+    TableEvidence *evidence = &reader->draft->evidence;
+    bool is_grouped = has_latencies_below_groups(reader);
+    guint values = is_grouped ? SHEET_NONE : find_measurements(reader);
+    evidence->is_log = is_grouped || values != SHEET_NONE;
+    if (!evidence->is_log) return;
+
+    /* With the number of a column, the upper row would be taken for the header. */
+    if (!is_grouped) g_snprintf(evidence->log_choice, sizeof evidence->log_choice, ", value = %u", values + 1);
     draft_note(reader->draft, "times are read as nodes; if the lines are measurements, write latency = "
-               "empirical(FILE, value = %u) in [network]", values + 1);
+               "empirical(FILE%s) in [network]", evidence->log_choice);
 }
 
 static bool read_links(Reader *reader)

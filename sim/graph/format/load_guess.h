@@ -9,7 +9,8 @@ TopologyFormat topology_evident_language(const char *path);
 /* What the reader of graphs finds in a table whose titles could also be those of another kind of file. */
 typedef struct {
     bool has_lists;      /* of peers, and the file confirms them */
-    unsigned log_column; /* if times are the ends of links: the column with the measurements, from 1; else 0 */
+    bool is_log;         /* times are the ends of links */
+    char log_choice[24]; /* what must follow the file in empirical(…) to choose its measurements; can be empty */
 } TableEvidence;
 
 TableEvidence topology_table_evidence(const char *path);
