@@ -82,7 +82,7 @@ void warnings_of_analysis(GPtrArray *notices)
 bool warnings_conclude_search(bool is_proven, GError **error)
 {
     if (warnings_strict && !is_proven)
-        return error_set(error, SIM_ERROR_EXPECTATION, "--strict: the runs are too few to prove the answer");
+        return error_set(error, SIM_ERROR_EXPECTATION, "--strict: the answer is not proven");
     return warnings_conclude(error);
 }
 

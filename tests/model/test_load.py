@@ -165,8 +165,9 @@ def growing_times() -> None:
                   "expect done: metric = completed_ratio; op = ge; value = 50 %")
     found = ask("tune", search, "--minimize", "work_planned", "--fresh", "-j", 1)
     equal([one["verdict"] for one in found["settings"]], ["meets", "not_proven"], "tune proves no growing time")
-    says(3, "Not proven", "nor with --strict", "tune", search, "--minimize", "work_planned", "--strict", "--fresh",
-         "--set", "producer.p.arrivals=8ms")
+    strict = ("tune", search, "--minimize", "work_planned", "--strict", "--set", "producer.p.arrivals=8ms")
+    says(3, "Not proven", "nor with --strict", *strict, "--fresh")
+    says(3, "--strict: the answer is not proven", "which does not blame the number of runs", *strict)
 
 
 def notes_on_growth() -> None:
