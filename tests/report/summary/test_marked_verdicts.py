@@ -96,6 +96,8 @@ def a_growing_latency_is_a_lower_bound():
     check(all(cell.startswith(">") for cell in row_of(P99)[:2]) and row_of(P99)[-1] == NONE,
           "overloaded latencies have the mark, and goals on them hold", row_of(P99))
     check(ask("compare", "out", "--metric", P99)["comparisons"][0]["difference"] > 0, "JSON keeps their difference")
+    notes = text("compare", "out", "--format", "markdown", "--metric", P99)
+    check("a queue was still growing" in notes, "the note names what is known to grow", notes)
 
     accepted = scenario(keys + goal + "[expect accept] metric = overloaded_nodes; op = le; value = 2")
     check(ask("tune", accepted, "--strict", "--fresh", "-j", 1)["proven"], "tune can accept the overload")
