@@ -24,6 +24,10 @@ static const struct {
     { "overlapping-partitions",
       SLOW_UPLINKS FLOOD STREAM("3 s") SPLIT("f", "0.1 s", "2 s") SPLIT("g", "0.3 s", "1 s") },
     { "drops-after-the-end", SLOW_UPLINKS FLOOD STREAM("10 ms") SPLIT("f", "0.3 s", "0.8 s") },
+    /* The hub has queued all copies at the end, and the partition will drop each of the last ones. */
+    { "only-drops-are-left",
+      NETWORK("upload = 100 kbit/s\n") "[overlay]\nkind = star\nnodes = 11\n[protocol]\nkind = flood\n" STREAM(
+          "10 ms") "[failure f]\nkind = partition\nnodes = 0\nat = 0.3 s\n" },
     { "batches", SLOW_UPLINKS "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 20\n"
                               "[protocol]\nkind = managed-flood\nbatch = 250 ms\n" STREAM("10 ms") },
     { "retransmissions", SLOW_UPLINKS "[overlay]\nkind = hyparview\nnodes = 20\n[protocol]\nkind = plumtree\n" STREAM(

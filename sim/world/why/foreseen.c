@@ -45,6 +45,21 @@ void foreseen_enter(World *world, SimTime time)
     }
 }
 
+bool foreseen_is_awaited(const World *world)
+{
+    const GArray *drops = world->observers.tracer->foreseen;
+    for (guint i = 0; drops && i < drops->len; i++) {
+        const Message *message = &g_array_index(drops, ForeseenDrop, i).message;
+        for (uint32_t next = 0, index; tracer_carried(world, message, &next, &index);) {
+            uint32_t block = world->publications[index].block;
+            const PublicationState *whole = &world->publications[block ? block - 1 : index];
+            if (whole->delivered < whole->expected)
+                return true;
+        }
+    }
+    return false;
+}
+
 typedef struct {
     const World *world;
     bool is_found;
