@@ -7,8 +7,7 @@
 
 #include "core/declared.h"
 #include "report/format/measure.h"
-
-#define RARELY_STOPPED 1e-4 /* a smaller share of publications that stop beside their source is ignored */
+#include "report/interval/forwarding.h"
 
 bool is_delivery_ratio(const char *metric)
 {

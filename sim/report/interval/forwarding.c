@@ -14,6 +14,7 @@ typedef struct {
     const Variant *kind;
     const Section *protocol;
     const Section *set; /* a section [nodes]; NULL: the nodes outside all sets */
+    bool has_sites;
     bool is_complete;   /* all nodes are neighbors */
     bool may_be_narrow; /* the overlay is a tree or a file, so a single neighbor can be the source's only way out */
 } Relays;
@@ -46,6 +47,13 @@ static Forwarding forwarding_of_flood(const Relays *relays)
     return relays->may_be_narrow ? FORWARDING_TO_FEW : FORWARDING_BY_CHANCE;
 }
 
+/* True if so many copies within a site can all stay there, because the nodes prefer their own site. */
+static bool may_stay_at_site(const Relays *relays, double copies)
+{
+    double other_sites = value_constant(value_of(relays, "other-sites"));
+    return relays->has_sites && !isnan(other_sites) && pow(1 - other_sites, copies) > RARELY_STOPPED;
+}
+
 static Forwarding forwarding_of_gossip(const Relays *relays)
 {
     bool repeats = has_choice(relays, "infect", "forever");
@@ -56,7 +64,13 @@ static Forwarding forwarding_of_gossip(const Relays *relays)
     /* Unless the receivers are distinct, one copy may go to the same neighbor as another. */
     bool is_distinct = true;
     (void)parse_bool(value_of(relays, "distinct"), &is_distinct, NULL);
-    double copies = floor(value_constant(value_of(relays, "fanout"))) * rounds - (!is_distinct || rounds > 1);
+    double fanout = floor(value_constant(value_of(relays, "fanout")));
+    double copies = fanout * rounds - (!is_distinct || rounds > 1);
+
+    /* A site with fewer nodes than these has to contact other sites. */
+    double senders_at_site = is_distinct ? fanout + 1 : 2;
+    if (may_stay_at_site(relays, senders_at_site * fanout * rounds))
+        return FORWARDING_TO_FEW;
 
     /* With two copies, three nodes can send only to each other, which is likely enough if they have few neighbors. */
     return copies < (relays->is_complete ? 2 : 3) ? FORWARDING_TO_FEW : FORWARDING_TO_SOME;
@@ -88,6 +102,7 @@ Forwarding forwarding_of_setting(const Ini *setting, const Variant *overlay)
 
     Relays relays = { .kind = written_kind(protocol),
                       .protocol = protocol,
+                      .has_sites = written_value(settings_section(setting, "network"), "sites") != NULL,
                       .is_complete = kind_trait_row(overlay, TRAIT_ALL_LINKED) && !is_by_site,
                       .may_be_narrow = is_file || kind_always_has(overlay, TRAIT_NO_CHOICE_OF_TREE) };
     if (!is_built_in(relays.kind))
