@@ -4,6 +4,12 @@
 #pragma once
 #include "protocol/protocol.h"
 
+/* Tells whether an orphan could ever get publications from a candidate.  `candidate` and `root` may be NODE_NONE. */
+typedef struct {
+    bool (*accepts)(const void *data, NodeId orphan, NodeId candidate, NodeId root);
+    const void *data;
+} CandidateFilter;
+
 /* For a node of the protocol `tree` that is up, and has repair.  Returns about how long it needs to ask all candidates
- * for a parent once, ns; 0 if it is no orphan. */
-double tree_search_time(Node *self);
+ * for a parent once, ns; 0 if it is no orphan, or if the filter accepts none of them. */
+double tree_search_time(Node *self, const CandidateFilter *filter);

@@ -150,3 +150,16 @@ bool lasting_failures_block(const LastingFailures *lasting, NodeId from, NodeId 
     const int *cuts = pair_table_find(lasting->cuts, MIN(from, to), MAX(from, to));
     return cuts && *cuts > 0;
 }
+
+static bool is_spared(const LastingFailures *lasting, NodeId node)
+{
+    return node < lasting->world->nodes && bit_get(lasting->spared, node);
+}
+
+bool lasting_failures_connect(const LastingFailures *lasting, NodeId one, NodeId other)
+{
+    if (!is_spared(lasting, one) || !is_spared(lasting, other))
+        return false;
+    return one == other || (!lasting_failures_block(lasting, one, other, &bare_packet) &&
+                            !lasting_failures_block(lasting, other, one, &bare_packet));
+}

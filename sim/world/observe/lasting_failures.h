@@ -18,3 +18,6 @@ const uint64_t *lasting_failures_spared(const LastingFailures *lasting);
 
 /* True if such a message will never get from one node to the other. */
 bool lasting_failures_block(const LastingFailures *lasting, NodeId from, NodeId to, const Message *message);
+
+/* True if both nodes are spared, and messages will get through in both directions.  Either may be NODE_NONE. */
+bool lasting_failures_connect(const LastingFailures *lasting, NodeId one, NodeId other);

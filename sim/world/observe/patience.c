@@ -7,6 +7,8 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
+#include "world/observe/lasting_failures.h"
+#include "world/publications.h"
 
 typedef bool IsTimer(const Param *param);
 
@@ -83,6 +85,44 @@ SimTime repair_patience(const World *world)
     return patience;
 }
 
+typedef struct {
+    const LastingFailures *failures;
+    const GArray *sources; /* of NodeId, each once */
+} Prospects;
+
+static GArray *sources_find(World *world)
+{
+    GArray *sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree uint64_t *is_listed = g_new0(uint64_t, world->words);
+    for (guint i = 0; i < world->publishing->due->len; i++) {
+        NodeId source = publication_due(world, i)->public.source;
+        if (source >= world->nodes || bit_get(is_listed, source))
+            continue;
+
+        bit_set(is_listed, source);
+        g_array_append_val(sources, source);
+    }
+    return sources;
+}
+
+/* A candidate that is cut off from the root can get a new root, but that helps only if a source is on its side. */
+static bool candidate_may_help(const void *data, NodeId orphan, NodeId candidate, NodeId root)
+{
+    const Prospects *prospects = data;
+    const LastingFailures *lasting = prospects->failures;
+    if (!lasting_failures_connect(lasting, orphan, candidate))
+        return false;
+
+    bool root_is_lost = !lasting_failures_connect(lasting, root, root);
+    if (root_is_lost || lasting_failures_connect(lasting, candidate, root))
+        return true;
+
+    for (guint i = 0; i < prospects->sources->len; i++)
+        if (lasting_failures_connect(lasting, candidate, g_array_index(prospects->sources, NodeId, i)))
+            return true;
+    return false;
+}
+
 SimTime orphans_patience(World *world)
 {
     enum { PASSES = 2 };
@@ -92,9 +132,14 @@ SimTime orphans_patience(World *world)
         registry_is_added(scenario->protocol.variant))
         return 0;
 
+    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    g_autoptr(GArray) sources = sources_find(world);
+    const Prospects prospects = { lasting, sources };
+    const CandidateFilter filter = { candidate_may_help, &prospects };
+
     double longest = 0;
     for (NodeId v = 0; v < world->nodes; v++)
         if (bit_get(world->up, v))
-            longest = fmax(longest, tree_search_time(&(Node){ world, v }));
+            longest = fmax(longest, tree_search_time(&(Node){ world, v }, &filter));
     return (SimTime)fmin(PASSES * longest, PATIENCE_MAX);
 }

@@ -12,6 +12,10 @@
 #define PUSH "protocol.infect = forever;protocol.fanout = 1;"
 #define EXCHANGE "protocol.mode = anti-entropy;protocol.fanout = 1;"
 #define TWO_SITES "overlay.kind = complete;network.sites = 2;network.access = 1 ms;"
+#define REPAIRED_CHAIN \
+    "overlay.kind = chain;protocol.kind = tree;protocol.repair = grandparent;protocol.recover = yes;" \
+    "protocol.retry = 1 s;"
+#define FROM_ROOT REPAIRED_CHAIN "workload.w.source = 0;"
 #define FAILURE "[failure f];kind = "
 
 static bool has_note_on_end(const RunResult *result)
@@ -88,6 +92,10 @@ static void a_run_does_not_wait_in_vain(void)
         "protocol.kind = rumour;protocol.mode = pull;" FAILURE "partition;nodes = 1;at = 0 s",
         "protocol.kind = tree-mesh;overlay.kind = chain;scenario.settle = 0 s;" FAILURE "crash;nodes = 5;at = 0 s",
         "protocol.kind = tree-mesh;protocol.mesh-degree = 0;network.loss = 50 %",
+        FROM_ROOT FAILURE "partition;nodes = 60;at = 0 s",
+        FROM_ROOT FAILURE "partition;nodes = 40..69;at = 0 s",
+        FROM_ROOT FAILURE "partition;nodes = 30, 50, 60;at = 0 s",
+        FROM_ROOT "protocol.new-root = no;" FAILURE "partition;nodes = 60;at = 0 s",
 
         /* The hub has a newer publication, and no room for the one of the leaf. */
         PULL "protocol.keep = 1;[workload newer];kind = publish;publications = 1;start = 1 ms",
@@ -118,12 +126,21 @@ static void a_pull_needs_both_directions(void)
 /* The 60 nodes above node 62 have crashed.  It asks each of them for a second, and then the root. */
 static void a_run_waits_for_an_orphan_with_many_ancestors(void)
 {
-    g_autoptr(RunResult) result = run_variant(
-        COMMON, "overlay.kind = chain;protocol.kind = tree;protocol.repair = grandparent;"
-                "protocol.recover = yes;protocol.retry = 1 s;workload.w.source = 0;workload.w.start = 2 s;" FAILURE
-                "crash;nodes = 2..61;at = 1 s");
+    g_autoptr(RunResult) result =
+        run_variant(COMMON, FROM_ROOT "workload.w.start = 2 s;" FAILURE "crash;nodes = 2..61;at = 1 s");
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "latency_max_ms"), >, 59000);
+
+    /* The same if they are cut off for good, so that 9 of the 69 members remain. */
+    g_autoptr(RunResult) split =
+        run_variant(COMMON, FROM_ROOT "workload.w.start = 2 s;" FAILURE "partition;nodes = 2..61;at = 1 s");
+    g_assert_cmpfloat_with_epsilon(metric_value(split, "delivery_ratio"), 9.0 / 69, 1e-9);
+
+    /* The source and 10 members are cut off from the root, and find each other. */
+    g_autoptr(RunResult) rootless =
+        run_variant(COMMON, REPAIRED_CHAIN "workload.w.start = 2 s;workload.w.source = 5;" FAILURE
+                                           "partition;nodes = 5, 60..69;at = 0 s");
+    g_assert_cmpfloat_with_epsilon(metric_value(rootless, "delivery_ratio"), 10.0 / 69, 1e-9);
 }
 
 /* One contact in 10^9 rounds. */
