@@ -21,7 +21,7 @@ typedef enum {
     TRANSFER_NEVER,
     TRANSFER_ON_REQUEST, /* it also needs a message from the receiver */
     TRANSFER_UNASKED,
-} Transfer;
+} TransferMode;
 
 typedef struct {
     const Protocol *protocol;
@@ -33,7 +33,7 @@ typedef struct {
     bool (*offers)(Node *self, const Piece *piece);
 
     /* How an offered piece can get from the sender to the receiver in some later round, if no message is lost. */
-    Transfer (*transfer)(const Encounter *encounter);
+    TransferMode (*transfer)(const Encounter *encounter);
 
     /* The nodes learn of their contacts through a tree, so the rules hold only if no failure lasts. */
     bool needs_tree;

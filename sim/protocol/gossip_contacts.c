@@ -20,7 +20,7 @@ static bool offers(Node *self, const Piece *piece)
 
 static bool may_draw(Node *self, const Node *neighbor)
 {
-    const Config *config = node_config(self);
+    const GossipConfig *config = node_config(self);
     uint32_t most = (uint32_t)ceil(config->fanout);
     SitePreference preference;
     if (preference_of(self, config, &preference))
@@ -30,18 +30,18 @@ static bool may_draw(Node *self, const Node *neighbor)
 
 static bool will_push(const Encounter *encounter)
 {
-    const Config *config = node_config(encounter->sender);
+    const GossipConfig *config = node_config(encounter->sender);
     if (!pushes(config))
         return false;
     return config->infect == INFECT_FOREVER ? has_rounds_left(config, encounter->piece) : encounter->is_new;
 }
 
-static Transfer transfer(const Encounter *encounter)
+static TransferMode transfer(const Encounter *encounter)
 {
     Node *sender = encounter->sender;
     Node *receiver = encounter->receiver;
-    Mode sender_mode = ((const Config *)node_config(sender))->mode;
-    Mode receiver_mode = ((const Config *)node_config(receiver))->mode;
+    Mode sender_mode = ((const GossipConfig *)node_config(sender))->mode;
+    Mode receiver_mode = ((const GossipConfig *)node_config(receiver))->mode;
     uint32_t publication = encounter->piece->publication;
 
     /* Only anti-entropy gives a restarted source its own publications back. */

@@ -33,7 +33,7 @@ Message digest_new(Node *self)
     for (uint32_t i = 0; i < window->count; i++)
         list[i] = window->pieces[i].publication;
 
-    const Config *config = node_config(self);
+    const GossipConfig *config = node_config(self);
     bool may_withhold = config->hop_limit != PARAM_NO_COUNT || config->clock == CLOCK_SYNCHRONOUS;
     for (uint32_t i = 0; may_withhold && i < window->count; i++)
         if (!would_send(self, &window->pieces[i]))

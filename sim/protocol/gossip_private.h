@@ -26,7 +26,7 @@ typedef struct {
     uint64_t round_bytes;
     SimTime forget_after;
     double other_sites; /* NaN: off */
-} Config;
+} GossipConfig;
 
 typedef struct {
     Window window; /* stored publications */
@@ -34,36 +34,36 @@ typedef struct {
     bool serves;         /* without rounds: it stores publications, because the nodes of another set pull */
     uint32_t oldest_due; /* no older publication has rounds left; PUBLICATION_NONE: none has */
     SimTime phase;       /* with a constant interval: round i of this node is at phase + i * interval */
-} State;
+} GossipState;
 
 typedef struct {
     SiteIndex *sites; /* NULL unless the network has sites, and some nodes have `other-sites` */
 } Shared;
 
 /* True if a node sends publications without a request. */
-static inline bool pushes(const Config *config)
+static inline bool pushes(const GossipConfig *config)
 {
     return config->mode == MODE_PUSH || config->mode == MODE_PUSH_PULL;
 }
 
-static inline bool has_rounds(const Config *config)
+static inline bool has_rounds(const GossipConfig *config)
 {
     return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER;
 }
 
-static inline bool is_limited(const Config *config)
+static inline bool is_limited(const GossipConfig *config)
 {
     return has_rounds(config) && config->round_bytes != UINT64_MAX;
 }
 
 /* True if this node may pass on a publication that it got after so many hops. */
-static inline bool may_travel(const Config *config, uint16_t hops)
+static inline bool may_travel(const GossipConfig *config, uint16_t hops)
 {
     return hops < config->hop_limit;
 }
 
 /* With `round-bytes`, Piece.rounds counts the copies sent. */
-static inline bool has_rounds_left(const Config *config, const Piece *piece)
+static inline bool has_rounds_left(const GossipConfig *config, const Piece *piece)
 {
     return piece->rounds < config->rounds * (is_limited(config) ? config->fanout : 1);
 }
@@ -72,7 +72,7 @@ static inline bool has_rounds_left(const Config *config, const Piece *piece)
  * the round. */
 static inline bool in_this_round(const Node *self, const Piece *piece)
 {
-    const Config *config = node_config(self);
+    const GossipConfig *config = node_config(self);
     if (config->clock != CLOCK_SYNCHRONOUS)
         return true;
 
@@ -85,24 +85,24 @@ static inline bool in_this_round(const Node *self, const Piece *piece)
 /* True if an answer would wait beyond the requester's next round, in which it asks again (answers.h). */
 static inline bool outlasts_round(Node *self, SimTime backlog)
 {
-    return backlog && (double)backlog > distribution_mean(&((const Config *)node_config(self))->interval);
+    return backlog && (double)backlog > distribution_mean(&((const GossipConfig *)node_config(self))->interval);
 }
 
 static inline const Window *window_of(Node *self)
 {
-    return &((const State *)node_state(self))->window;
+    return &((const GossipState *)node_state(self))->window;
 }
 
 /* True if the store of this node is full of newer publications. */
 static inline bool is_too_old(Node *self, uint32_t publication)
 {
-    const Config *config = node_config(self);
+    const GossipConfig *config = node_config(self);
     const Window *window = window_of(self);
     return window->count == config->keep && window_before(self, publication, window->pieces[0].publication);
 }
 
 /* Returns false if all neighbors are equally likely. */
-static inline bool preference_of(Node *self, const Config *config, SitePreference *preference)
+static inline bool preference_of(Node *self, const GossipConfig *config, SitePreference *preference)
 {
     if (G_LIKELY(isnan(config->other_sites)))
         return false;
@@ -120,7 +120,7 @@ typedef struct {
 /* Adds a publication if it fits, or if it is the first. */
 static inline bool load_add(Node *self, Load *load, const Piece *piece)
 {
-    const Config *config = node_config(self);
+    const GossipConfig *config = node_config(self);
     uint32_t size = node_publication(self, piece->publication)->size;
     if (load->items->len && load->bytes + size > config->round_bytes)
         return false;

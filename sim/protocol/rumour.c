@@ -315,7 +315,7 @@ static bool find_piece(Node *self, uint32_t publication, Piece *piece)
     return hot != NULL;
 }
 
-static Transfer transfer(const Encounter *encounter)
+static TransferMode transfer(const Encounter *encounter)
 {
     const Config *sender = node_config(encounter->sender), *receiver = node_config(encounter->receiver);
     const Publication *publication = node_publication(encounter->receiver, encounter->piece->publication);

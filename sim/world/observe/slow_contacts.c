@@ -81,7 +81,7 @@ static bool can_pass(const Search *search, const Sender *sender, NodeId to)
                             .is_new = sender->is_new,
                             .sender_knows = !world->live || live_is_neighbor(world, from, to),
                             .receiver_knows = !world->live || live_is_neighbor(world, to, from) };
-    Transfer transfer = search->rules->transfer(&encounter);
+    TransferMode transfer = search->rules->transfer(&encounter);
     if (transfer == TRANSFER_ON_REQUEST)
         return !lasting_failures_block(search->failures, to, from, &bare_packet);
     return transfer == TRANSFER_UNASKED;
