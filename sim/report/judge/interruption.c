@@ -97,6 +97,8 @@ char *interruption_undefined_text(const Samples *samples)
                            runs);
 }
 
+#define TOO_EARLY "the failure began too soon after the first publication to tell what is usual."
+
 /* A run stores no cause, so this compares the times of its stream with about the limit of lateness. */
 const char *interruption_why_undefined(const Samples *samples, RowId row)
 {
@@ -109,7 +111,7 @@ const char *interruption_why_undefined(const Samples *samples, RowId row)
 
     double last_before = facts->during.first - row_publication_interval(samples, row);
     if (last_before - facts->stream.first < limit)
-        return "the failure began too soon after the first publication to tell what is usual.";
+        return deadline == SIM_NEVER ? TOO_EARLY : TOO_EARLY " That takes at least one deadline.";
     if (samples_named(samples, row.variant, row.point, HEADLINE_BEFORE).value < 0.5)
         return unsteady;
     return facts->stream.last - facts->during.first > limit ? unsteady : "the run ended too soon after the failure.";

@@ -209,6 +209,10 @@ def an_undefined_interruption_has_one_cause():
         shown = document(keys)
         equal([one for one in causes if one in shown], [causes[cause]], f"the note names one cause: {causes[cause]}")
 
+    for deadline, is_blamed in ("off", False), ("1000 s", True):
+        notes = markdown_notes(document(f"{RELAY}; at = 30 ms [scenario] deadline = {deadline}"))
+        equal(["deadline" in note for note in notes if causes[0] in note], [is_blamed], f"deadline = {deadline}")
+
 
 def the_column_stays_without_a_value():
     shown = document(RELAY + "; at = 30 ms")
