@@ -61,6 +61,9 @@ static const size_t sizes[][DESCRIPTOR_TYPES] = {
     { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_latency), UP_TO(Protocol, at_end),
       UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
       offsetof(LiveOverlay, one_thread) + sizeof(bool) },
+    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_latency), UP_TO(Protocol, at_end),
+      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
+      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
     { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload), sizeof(Failure), sizeof(Metric),
       sizeof(LiveOverlay) },
 };
