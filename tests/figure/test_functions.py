@@ -2,6 +2,7 @@
 """misses() and runs() in [plot]."""
 import csv
 import math
+import re
 from collections import Counter
 from pathlib import Path
 
@@ -46,8 +47,7 @@ def misses_in_words() -> None:
 
     text("report", "out", "-o", "report.md")
     report = plain(Path("report.md").read_text(encoding="utf-8"))
-    check("70.0 % (30.0 % missed) for *a*" in report and report.count("% missed)") == 2,
-          "the report gives the numbers of the figure", report)
+    check(re.search(r"^\| *a *\| *70\.0 ", report, re.M), "the report has the ratio behind the figure", report)
 
 
 def misses_over_time() -> None:
