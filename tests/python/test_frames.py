@@ -344,7 +344,8 @@ check(names.index("connected_mean") > names.index("failure_f_crashed_share"), "n
 PAIR = {"chain": CHAIN, "ring": write("circle.ini", CHAIN.replace("chain", "ring"))}
 table = banyan.run(PAIR, set={"overlay.nodes": [4, 6], "network.latency": 0.02})
 equal(table[["variant", "overlay.nodes", "latency_max_ms"]].round().values.tolist(),
-      [["chain", 4, 60], ["chain", 6, 100], ["ring", 4, 40], ["ring", 6, 60]], "a dict of scenarios gives named variants")
+      [["chain", 4, 60], ["chain", 6, 100], ["ring", 4, 40], ["ring", 6, 60]],
+      "a dict of scenarios gives named variants")
 equal(list(banyan.run([pathlib.Path("circle.ini"), CHAIN], output="pair")["variant"]), ["circle", "notebook2"],
       "in a list, they have the names of their files")
 table = banyan.run({"flood": FLOOD, "tree": FLOOD.replace("flood", "tree") + "[overlay]\nkind = spanning-tree\n"},
