@@ -81,8 +81,8 @@ lacks replications "is no chance"
 
 # ---- differences ----
 says steady-winner 'banyan compare ' "the summary leaves 16 wins to 0 to compare"
-# The mesh has 100 % in all runs, so the far end is the distance to the lower end of the trees' own interval.
-far=$(awk -F , '$1 != "mesh" && $3 == "delivery_ratio" { printf "%.1f", 100 - 100 * $5 }' results/steady-winner/summary.csv)
+# The mesh has 100 % in all runs, so the far end is the distance to the lower end of the trees' interval, rounded up.
+far=$(awk -F , '$1 != "mesh" && $3 == "delivery_ratio" { printf "%.1f", 100.05 - 100 * $5 }' results/steady-winner/summary.csv)
 shows 0 "\+1\.9[0-9]? \+0\.3[0-9]? to \+$far " "and their interval excludes 0" joined compare results/steady-winner --metric delivery_ratio
 says chance ' 0 % .* 40 % ' "all loss rates are shown"
 shows 0 '−4[01][.0-9]* −7[5-7][.0-9]* to −[56][.0-9]* probably wan' "among many tests, an interval without 0 is no proof" \
