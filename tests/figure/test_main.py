@@ -143,7 +143,7 @@ for start, main in ("0 s", "completed-over-time"), ("15 s", "summary"):
     equal(files(on_terminal())[0], main, f"the main figure if a consumer starts at {start}, and its queue fails at 5 s")
 
 study(CRASH + "[plot mine]\ny = hops_mean\n")
-equal(files(on_terminal())[:2], ["interruption", "mine"], "the user's figure follows the main one")
+equal(files(on_terminal())[:2], ["mine", "interruption"], "the main figure follows the user's")
 text("report", "out", "--format", "md")
 check("plots/interruption.svg" in Path("out/report.md").read_text(encoding="utf-8"),
       "a report has the main figure also beside a [plot] section")
@@ -155,7 +155,7 @@ study(CRASH + "[plot damage]\nx = time\ny = interruption_ms\n")
 equal(files(on_terminal())[0], "damage", "so do the user's strips")
 
 study(CRASH + "[plot interruption]\ny = interruption_ms\n")
-equal(files(on_terminal())[:2], ["time", "interruption"], "another figure of the user keeps the name of the strips")
+equal(files(on_terminal())[:2], ["interruption", "time"], "another figure of the user keeps the name of the strips")
 
 study(CRASH + RING, "hops_mean")
 equal(files(on_terminal())[0], "summary", "answer asks for another metric")
