@@ -234,7 +234,7 @@ def marks() -> None:
     caption_has("spread", "all expected deliveries.* all 4 runs.* can differ",
                 "the CDF says why it differs")
     if CAN_PLOT:
-        has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 \D*\d+ \d+",
+        has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 [\d.]+ to 100 \d+ \d+",
             "the exported table has both percentiles")
 
     early, _ = warnings_on_repair()
