@@ -51,5 +51,6 @@ with start("--only", "2", "--tests", "tests/test_endless.py") as interrupted:
     while not os.path.exists("started") and interrupted.poll() is None:
         time.sleep(0.01)
     interrupted.send_signal(signal.SIGINT)
+    interrupted.communicate()
 equal((interrupted.returncode, files()), (130, before), "also if it is interrupted")
 end()
