@@ -21,6 +21,7 @@ typedef enum {
     TRANSFER_NEVER,
     TRANSFER_ON_REQUEST, /* it also needs a message from the receiver */
     TRANSFER_UNASKED,
+    TRANSFER_BYPASS, /* the receiver does not want it, but lets the nodes behind it learn of the sender */
 } TransferMode;
 
 typedef struct {

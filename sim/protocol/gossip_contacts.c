@@ -44,10 +44,6 @@ static TransferMode transfer(const Encounter *encounter)
     Mode receiver_mode = ((const GossipConfig *)node_config(receiver))->mode;
     uint32_t publication = encounter->piece->publication;
 
-    /* Only anti-entropy gives a restarted source its own publications back. */
-    if (node_publication(receiver, publication)->source == node_id(receiver) && receiver_mode != MODE_ANTI_ENTROPY)
-        return TRANSFER_NEVER;
-
     bool sender_calls = encounter->sender_knows && may_draw(sender, receiver);
     if (sender_calls && will_push(encounter))
         return TRANSFER_UNASKED;

@@ -318,8 +318,6 @@ static bool find_piece(Node *self, uint32_t publication, Piece *piece)
 static TransferMode transfer(const Encounter *encounter)
 {
     const Config *sender = node_config(encounter->sender), *receiver = node_config(encounter->receiver);
-    const Publication *publication = node_publication(encounter->receiver, encounter->piece->publication);
-    if (publication->source == node_id(encounter->receiver)) return TRANSFER_NEVER;
     if (sender->mode == MODE_PUSH && encounter->sender_knows) return TRANSFER_UNASKED;
     return receiver->mode == MODE_PULL && encounter->receiver_knows ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
 }

@@ -65,7 +65,7 @@ static Graph *views_as_graph(const World *world)
 
 /* ---- one link ---- */
 
-static bool can_pass(const Search *search, const Sender *sender, NodeId to)
+static TransferMode transfer_find(const Search *search, const Sender *sender, NodeId to)
 {
     World *world = search->world;
     NodeId from = sender->node;
@@ -73,7 +73,7 @@ static bool can_pass(const Search *search, const Sender *sender, NodeId to)
     Node receiving = { world, to };
     Message payload = node_message(&sending, sender->piece.publication, sender->piece.hops, 0);
     if (lasting_failures_block(search->failures, from, to, &payload) || !node_link_leads(&sending, from, to))
-        return false;
+        return TRANSFER_NEVER;
 
     Encounter encounter = { .sender = &sending,
                             .receiver = &receiving,
@@ -82,9 +82,8 @@ static bool can_pass(const Search *search, const Sender *sender, NodeId to)
                             .sender_knows = !world->live || live_is_neighbor(world, from, to),
                             .receiver_knows = !world->live || live_is_neighbor(world, to, from) };
     TransferMode transfer = search->rules->transfer(&encounter);
-    if (transfer == TRANSFER_ON_REQUEST)
-        return !lasting_failures_block(search->failures, to, from, &bare_packet);
-    return transfer == TRANSFER_UNASKED;
+    bool needs_reply = transfer == TRANSFER_ON_REQUEST || transfer == TRANSFER_BYPASS;
+    return needs_reply && lasting_failures_block(search->failures, to, from, &bare_packet) ? TRANSFER_NEVER : transfer;
 }
 
 static void sender_add(Search *search, const Sender *sender)
@@ -93,15 +92,18 @@ static void sender_add(Search *search, const Sender *sender)
         g_array_append_vals(search->senders, sender, 1);
 }
 
-/* Returns true if the sender reaches the node. */
+/* Returns true if the search goes on from the node. */
 static bool visit(Search *search, const Sender *sender, NodeId node)
 {
-    if (!can_pass(search, sender, node))
+    TransferMode transfer = transfer_find(search, sender, node);
+    if (transfer == TRANSFER_NEVER)
         return false;
 
     bit_clear(search->unseen, node);
-    search->awaited_count -= bit_get(search->awaited, node);
-    bit_clear(search->awaited, node);
+    if (transfer != TRANSFER_BYPASS) {
+        search->awaited_count -= bit_get(search->awaited, node);
+        bit_clear(search->awaited, node);
+    }
 
     Piece piece = { .publication = sender->piece.publication, .hops = (uint16_t)(sender->piece.hops + 1) };
     sender_add(search, &(Sender){ node, piece, .is_new = true });

@@ -68,6 +68,50 @@ static void a_run_waits_until_all_are_reached(void)
     assert_threads_agree(COMMON, PULL "workload.w.packets = 2");
 }
 
+/* The file is 1 of 691 expected deliveries, but has most of their bytes.  The source of the others is cut off. */
+static void a_run_waits_for_a_file_among_small_publications(void)
+{
+    g_autoptr(RunResult) result =
+        run_variant(COMMON, PULL "workload.w.size = 1 MB;workload.w.group = g;[group g];members = 2..2;"
+                                 "[workload small];kind = publish;source = 3;publications = 10;interval = 1 ms;" FAILURE
+                                 "partition;nodes = 3;at = 0 s");
+    g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 1);
+}
+
+/* Only leaf 1 gets the publication before the hub, its source, restarts.  All others need the hub to fetch it back. */
+static void a_run_waits_for_a_restarted_source_to_relay(void)
+{
+    static const char *const rows[] = {
+        PULL,
+        EXCHANGE "[nodes leaves];members = 1..69;protocol.mode = pull;",
+        PUSH "[nodes hub];members = 0..0;protocol.fanout = 69;[nodes first];members = 1..1;protocol.fanout = 0.01;",
+        "protocol.kind = rumour;protocol.mode = pull;protocol.k = 1000;",
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *changes = g_strconcat("workload.w.source = 0;", rows[i],
+                                               "[failure away];kind = partition;nodes = 2..69;at = 0 s;until = 5 s;",
+                                               FAILURE "crash;nodes = 0;at = 3 s;recover-after = 1 s", NULL);
+        g_autoptr(RunResult) result = run_variant(COMMON, changes);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+        g_assert_false(has_note_on_end(result));
+    }
+}
+
+/* Node 20 restarts after the publication, and does not fetch it.  The members behind it find peers before it. */
+static void a_run_waits_for_peers_beyond_a_restarted_node(void)
+{
+    g_autoptr(Plan) plan = plan_variant(
+        COMMON, "protocol.kind = tree-mesh;protocol.backlog = 0 s;overlay.kind = chain;overlay.nodes = 30;"
+                "network.loss = 15 %;workload.w.source = 0;workload.w.group = g;[group g];members = 21..29;" FAILURE
+                "crash;nodes = 20;at = 1 ms;recover-after = 1 s");
+
+    for (uint32_t replication = 0; replication < 4; replication++) {
+        g_autoptr(RunResult) result = run_plan(plan, replication, false);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+    }
+}
+
 /* In each row, the deliveries end within two seconds, and some members lack a publication that another node stores. */
 static void a_run_does_not_wait_in_vain(void)
 {
@@ -92,6 +136,7 @@ static void a_run_does_not_wait_in_vain(void)
         "protocol.kind = rumour;protocol.mode = pull;" FAILURE "partition;nodes = 1;at = 0 s",
         "protocol.kind = tree-mesh;overlay.kind = chain;scenario.settle = 0 s;" FAILURE "crash;nodes = 5;at = 0 s",
         "protocol.kind = tree-mesh;protocol.mesh-degree = 0;network.loss = 50 %",
+        "protocol.kind = tree-mesh;protocol.backlog = 0 s;" FAILURE "crash;nodes = 2..9;at = 1 ms;recover-after = 1 s",
         FROM_ROOT FAILURE "partition;nodes = 60;at = 0 s",
         FROM_ROOT FAILURE "partition;nodes = 40..69;at = 0 s",
         FROM_ROOT FAILURE "partition;nodes = 30, 50, 60;at = 0 s",
@@ -156,6 +201,9 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     ADD(a_run_waits_until_all_are_reached);
+    ADD(a_run_waits_for_a_file_among_small_publications);
+    ADD(a_run_waits_for_a_restarted_source_to_relay);
+    ADD(a_run_waits_for_peers_beyond_a_restarted_node);
     ADD(a_run_does_not_wait_in_vain);
     ADD(a_pull_needs_both_directions);
     ADD(a_run_waits_for_an_orphan_with_many_ancestors);
