@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The findings of `why` are those of the plain path, also if uplinks work in advance and events go node by node. */
 #include "analysis/replay.h"
+#include "analysis/why/why_picture.h"
 #include "core/engine.h"
+#include "core/memory.h"
 #include "core/plain.h"
+#include "analysis/why/stacked_bars.h"
 #include "run_text.h"
+#include "world/why/tracer.h"
 
 #define NETWORK(more) "[network]\nlatency = uniform(20 ms, 60 ms)\n" more
 #define SLOW_UPLINKS NETWORK("upload = 400 kbit/s\nloss = 10 %\n")
@@ -28,6 +32,10 @@ static const struct {
     { "only-drops-are-left",
       NETWORK("upload = 100 kbit/s\n") "[overlay]\nkind = star\nnodes = 11\n[protocol]\nkind = flood\n" STREAM(
           "10 ms") "[failure f]\nkind = partition\nnodes = 0\nat = 0.3 s\n" },
+    /* The same with a queue of 320 s, which outlasts the wait for copies that no node needs. */
+    { "only-late-drops-are-left",
+      NETWORK("upload = 3 kbit/s\n") "[overlay]\nkind = star\nnodes = 11\n[protocol]\nkind = flood\n" STREAM(
+          "10 ms") "[failure f]\nkind = partition\nnodes = 0\nat = 0 s\n" },
     { "batches", SLOW_UPLINKS "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 20\n"
                               "[protocol]\nkind = managed-flood\nbatch = 250 ms\n" STREAM("10 ms") },
     { "retransmissions", SLOW_UPLINKS "[overlay]\nkind = hyparview\nnodes = 20\n[protocol]\nkind = plumtree\n" STREAM(
@@ -89,6 +97,32 @@ static void shortcuts_change_no_finding(gconstpointer text)
     g_assert_cmpstr(found, ==, expected);
 }
 
+/* Both drops are reported after the node has got the publication at time 10, but only one came too late to do harm. */
+static void a_drop_counts_by_its_time(void)
+{
+    Reception reception = { .time = 10, .handed = true };
+    PublicationTrace watched = { .receptions = &reception };
+    g_autoptr(GArray) drops = g_array_new(FALSE, FALSE, sizeof(DropRecord));
+    Tracer tracer = { .nodes = 1, .memory = 1000, .drops = drops };
+
+    tracer_record_drop(&tracer, &watched, 0, &(DropRecord){ .first = 11, .time = 11, .cause = DROP_PARTITION });
+    tracer_record_drop(&tracer, &watched, 0, &(DropRecord){ .first = 9, .time = 9, .cause = DROP_LOSS });
+
+    const DropRecord *first = tracer_drop(&tracer, &watched, 0, NULL);
+    g_assert_nonnull(first);
+    g_assert_cmpint(first->cause, ==, DROP_LOSS);
+    g_assert_null(tracer_drop(&tracer, &watched, 0, first));
+    big_free(watched.drops, 1, sizeof *watched.drops);
+}
+
+static bool draws_cause(const Plan *plan, const Why *why)
+{
+    g_autoptr(Canvas) canvas = canvas_new(BARS_WIDTH);
+    double height = why_draw_times(canvas, why, &(WhyRun){ .plan = plan }, NULL, 0, 0);
+    g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, height);
+    return strstr(sheet->svg, "cause removed") != NULL;
+}
+
 /* The hub of a star needs 8 ms for each of 10 copies.  Without that limit, only the latency of 20 ms is left. */
 static void the_first_cause_has_the_parts_of_its_trial(void)
 {
@@ -106,6 +140,7 @@ static void the_first_cause_has_the_parts_of_its_trial(void)
         const Slowest *without = &g_array_index(why->late->causes, LateCause, 0).without;
         g_assert_cmpfloat(without->latency, ==, 20 * SIM_MS);
         g_assert_cmpfloat(without->parts[TIME_TRAVELLING], ==, parts == PARTS_OF_NO_CAUSE ? 0 : 20 * SIM_MS);
+        g_assert_cmpint(draws_cause(plan, why), ==, parts != PARTS_OF_NO_CAUSE); /* an empty bar would say 0 ms */
     }
 }
 
@@ -117,5 +152,6 @@ int main(int argc, char **argv)
         g_test_add_data_func(path, cases[i].text, shortcuts_change_no_finding);
     }
     g_test_add_func("/why/order/parts", the_first_cause_has_the_parts_of_its_trial);
+    g_test_add_func("/why/order/time of a drop", a_drop_counts_by_its_time);
     return g_test_run();
 }

@@ -17,6 +17,16 @@ static void foreseen_clear(gpointer data)
     g_free((void *)drop->message.data);
 }
 
+static void copies_count(const World *world, const Message *message, int change)
+{
+    for (uint32_t next = 0, index; tracer_carried(world, message, &next, &index);) {
+        uint32_t block = world->publications[index].block;
+        tracer_watched(world, index)->foreseen += (uint32_t)change;
+        if (block)
+            tracer_watched(world, block - 1)->foreseen += (uint32_t)change;
+    }
+}
+
 void foreseen_add(World *world, const Hop *hop, const Message *message, int reason, SimTime time)
 {
     Tracer *tracer = world->observers.tracer;
@@ -29,6 +39,7 @@ void foreseen_add(World *world, const Hop *hop, const Message *message, int reas
     drop.message.data_size = may_be_batch(message) ? message->data_size : 0;
     drop.message.data = g_memdup2(message->data, drop.message.data_size);
     g_array_append_val(tracer->foreseen, drop);
+    copies_count(world, message, 1);
 }
 
 void foreseen_enter(World *world, SimTime time)
@@ -41,23 +52,9 @@ void foreseen_enter(World *world, SimTime time)
 
         tracer_enter_foreseen(world, &(Hop){ .from = drop->from, .to = drop->to }, &drop->message, drop->reason,
                               drop->time);
+        copies_count(world, &drop->message, -1);
         g_array_remove_index_fast(drops, i);
     }
-}
-
-bool foreseen_is_awaited(const World *world)
-{
-    const GArray *drops = world->observers.tracer->foreseen;
-    for (guint i = 0; drops && i < drops->len; i++) {
-        const Message *message = &g_array_index(drops, ForeseenDrop, i).message;
-        for (uint32_t next = 0, index; tracer_carried(world, message, &next, &index);) {
-            uint32_t block = world->publications[index].block;
-            const PublicationState *whole = &world->publications[block ? block - 1 : index];
-            if (whole->delivered < whole->expected)
-                return true;
-        }
-    }
-    return false;
 }
 
 typedef struct {

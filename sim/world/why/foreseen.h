@@ -10,9 +10,6 @@ void foreseen_add(World *world, const Hop *hop, const Message *message, int reas
 /* Enters the drops that are due by `time` into the trace. */
 void foreseen_enter(World *world, SimTime time);
 
-/* True if a copy waits here whose publication a member lacks.  Such a copy does not keep its publication in use. */
-bool foreseen_is_awaited(const World *world);
-
 /* At the end of the real run: true if its uplinks have foreseen something that the metrics of a run would count, or that
  * would change its drain.  An untraced run foresees nothing beyond its end. */
 bool foreseen_changes_result(const World *world);
