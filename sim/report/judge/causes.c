@@ -44,7 +44,7 @@ typedef enum { CAUSE_OTHER, CAUSE_HIGH_LOAD, CAUSE_OVERLOAD } CauseKind;
 
 typedef struct {
     CauseKind kind;
-    bool is_warning, texts_differ;
+    bool is_warning, texts_differ, points_differ;
     Quotation quoted, advice;
     gint64 last_run;
     guint total;  /* the sum of `runs` */
@@ -129,6 +129,7 @@ static void causes_add(Causes *causes, const Remark *remark)
     Cause *cause = find_or_add(causes, kind, remark);
     cause->is_warning |= !g_str_has_prefix(remark->topic, REMARK_NOTE);
     cause->texts_differ |= cause->quoted.text && strcmp(cause->quoted.text, remark->text) != 0;
+    cause->points_differ |= cause->quoted.text && cause->quoted.point != remark->point;
     quote_if_better(&cause->quoted, remark, rank);
     if (topic == ADVICE_TOPIC)
         quote_if_better(&cause->advice, remark, rank);
@@ -148,17 +149,16 @@ static gint by_importance(gconstpointer a, gconstpointer b)
     return (x->total < y->total) - (x->total > y->total);
 }
 
-/* `scope` names the affected runs.  The two settings say where the quotation and the advice come from.  Each may be
- * "". */
-static void add_notice(GPtrArray *notices, const Cause *cause, const char *scope, const char *setting,
+/* `scope` names the affected runs, and `origin` precedes the quotation.  `advice_setting` says where the advice comes
+ * from.  Each may be "". */
+static void add_notice(GPtrArray *notices, const Cause *cause, const char *scope, const char *origin,
                        const char *advice_setting)
 {
     static const char *const labels[] = { "", [CAUSE_HIGH_LOAD] = "high load: ", [CAUSE_OVERLOAD] = "overloaded: " };
     g_autoptr(GString) text = g_string_new(scope);
     if (!cause->quoted.has_label)
         g_string_append(text, labels[cause->kind]);
-    if (*setting)
-        g_string_append_printf(text, "with %s, ", setting);
+    g_string_append(text, origin);
     g_string_append(text, cause->quoted.text);
 
     const char *advice = cause->advice.text;
@@ -316,6 +316,29 @@ static guint affected_runs(const Samples *samples, const Cause *cause, guint var
     return runs;
 }
 
+/* True if affected_runs() includes runs at other sweep points than the quoted one. */
+static bool affects_other_points(const Samples *samples, const Cause *cause)
+{
+    if (cause->kind != CAUSE_OVERLOAD)
+        return cause->points_differ;
+
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (cause->runs[v] && affected_runs(samples, cause, v) > overload_run_count(samples, v, cause->quoted.point))
+            return true;
+    return false;
+}
+
+/* Returns a text such as "with tree, nodes = 5, ", or "".  The arguments are as for cause_setting_text().  Free it. */
+static char *origin_text(const Samples *samples, const Cause *cause, int variant, int point)
+{
+    g_autofree char *setting = cause_setting_text(samples, variant, point);
+    if (!*setting)
+        return g_strdup("");
+
+    bool is_example = point >= 0 && affects_other_points(samples, cause);
+    return g_strdup_printf("%swith %s, ", is_example ? "for example, " : "", setting);
+}
+
 /* Writes a text such as "tree (2 of 5 runs), mesh: ", unless all runs have the cause.  Returns true if a variant has it
  * in only some of its runs. */
 static bool write_scope(GString *out, const Samples *samples, const Cause *cause, const guint *run_counts)
@@ -414,9 +437,9 @@ static void add_stored_notice(GPtrArray *notices, const Samples *samples, const 
 
     int point = is_partial || cause->texts_differ ? (int)cause->quoted.point : -1;
     int advised = cause->advice.variant != cause->quoted.variant ? (int)cause->advice.variant : -1;
-    g_autofree char *setting = cause_setting_text(samples, variant, point);
+    g_autofree char *origin = origin_text(samples, cause, variant, point);
     g_autofree char *advice_setting = cause_setting_text(samples, advised, -1);
-    add_notice(notices, cause, scope->str, setting, advice_setting);
+    add_notice(notices, cause, scope->str, origin, advice_setting);
 
     ResultNotice *notice = notices->pdata[notices->len - 1];
     g_autofree char *remark = notice->text;

@@ -109,8 +109,8 @@ def notes():
                  "[variant drops]\nnetwork.queue = 30 kB\n[variant large]\noverlay.nodes = 6\n"
                  "[sweep]\nnetwork.upload = 1 Mbit/s, 2 Mbit/s\n")
     equal(re.findall("^(?:note|warning): .*", screen(star), re.M),
-          ["warning: drops (2 of 4 runs), large: overloaded: with large, upload = 1 Mbit/s, node 0 needs 4 Mbit/s, "
-           "but its uplink has 1 Mbit/s."], "overload, overflow and the early end are one cause")
+          ["warning: drops (2 of 4 runs), large: overloaded: for example, with large, upload = 1 Mbit/s, node 0 "
+           "needs 4 Mbit/s, but its uplink has 1 Mbit/s."], "overload, overflow and the early end are one cause")
     equal(banyan("run", star, "-o", "out", "--strict").returncode, 2, "which still fails --strict")
 
     lossy = write("l.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
