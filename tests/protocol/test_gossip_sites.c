@@ -62,7 +62,7 @@ static void the_share_of_the_traffic_is_the_probability(void)
     }
 }
 
-/* The source 5 is in the second of three sites, which have the nodes 0 to 3, 4 to 7, and 8 to 11. */
+/* The source is node 5.  Three sites have the nodes 0 to 3, 4 to 7, and 8 to 11. */
 static void the_neighbors_of_a_group_are_equally_likely(void)
 {
     enum { NODES = 12, PUBLICATIONS = 2000 };
@@ -70,14 +70,17 @@ static void the_neighbors_of_a_group_are_equally_likely(void)
         const char *keys;
         const char *groups; /* for each node: own site, other site, or no neighbor */
     } rows[] = {
-        { "overlay.kind = complete", "xxxxo-ooxxxx" },
-        { "overlay.kind = erdos-renyi;overlay.degree = 11", "xxxxo-ooxxxx" },
-        { "overlay.kind = complete;workload.w.group = g;[group g];members = 1, 3, 4, 5, 7, 10;overlay = members",
+        { "network.sites = 3;overlay.kind = complete", "xxxxo-ooxxxx" },
+        { "network.sites = 3;overlay.kind = erdos-renyi;overlay.degree = 11", "xxxxo-ooxxxx" },
+        { "network.sites = 3;overlay.kind = complete;workload.w.group = g;[group g];members = 1, 3, 4, 5, 7, 10;overlay = members",
           "-x-xo--o--x-" },
+        { "overlay.kind = complete;network.sites = nodes(odd), nodes(even);[nodes odd];members = 1, 3, 5, 7, 9, 11;"
+          "[nodes even];members = 0, 2, 4, 6, 8, 10",
+          "xoxox-xoxoxo" },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *keys = g_strconcat("overlay.nodes = 12;network.sites = 3;protocol.other-sites = 30 %;"
+        g_autofree char *keys = g_strconcat("overlay.nodes = 12;protocol.other-sites = 30 %;"
                                             "protocol.fanout = 1;protocol.hop-limit = 1;workload.w.source = 5;"
                                             "workload.w.publications = 2000;record.deliveries = yes;",
                                             rows[i].keys, NULL);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A routed message that keeps coming back is given up. */
+#include "core/error.h"
 #include "variant_text.h"
 
 #define ADD(name) g_test_add_func("/key-routing/" #name, name)
@@ -49,6 +50,30 @@ static void a_node_with_other_neighbors_keeps_trying(void)
     g_assert_cmpfloat(most, >, 3);
 }
 
+static bool keeps_limit(const Plan *plan, uint64_t limit, uint32_t threads)
+{
+    g_autoptr(GError) error = NULL;
+    Recording recording = { .event_limit = limit, .threads = threads };
+    g_autoptr(RunResult) result =
+        world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording, &error);
+    g_assert_true(result || g_error_matches(error, SIM_ERROR, SIM_ERROR_TOO_LARGE));
+    return result != NULL;
+}
+
+/* No copy arrives, so none is an event.  But each returns to its sender, unless the run ends first. */
+static void returned_copies_count_toward_the_limit_on_events(void)
+{
+    g_autoptr(Plan) plan = plan_variant(COMMON, "overlay.nodes = 70;network.loss = 100 %;scenario.settle = 0 s;"
+                                                "scenario.drain = 200 s");
+    g_autoptr(RunResult) whole = run_plan(plan, 0, false);
+    uint64_t copies = (uint64_t)metric_value(whole, "messages");
+
+    for (uint32_t threads = 1; threads <= 2; threads++) {
+        g_assert_false(keeps_limit(plan, whole->event_count + copies / 4, threads));
+        g_assert_true(keeps_limit(plan, whole->event_count + copies, threads));
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -56,5 +81,6 @@ int main(int argc, char **argv)
     ADD(a_run_ends_although_its_source_is_cut_off);
     ADD(twice_the_time_costs_about_twice_the_messages);
     ADD(a_node_with_other_neighbors_keeps_trying);
+    ADD(returned_copies_count_toward_the_limit_on_events);
     return g_test_run();
 }
