@@ -117,6 +117,21 @@ static bool find_longer_titles(GPtrArray *keys, guint ends[2])
     return true;
 }
 
+bool pair_ends_recur(const Sheet *table, guint first, const guint ends[2])
+{
+    const char *from = sheet_cell(table, first, ends[0]);
+    const char *to = sheet_cell(table, first, ends[1]);
+    for (guint row = first + 1; row < table->rows; row++) {
+        const char *a = sheet_cell(table, row, ends[0]);
+        const char *b = sheet_cell(table, row, ends[1]);
+        bool is_repetition = strcmp(a, from) == 0 && strcmp(b, to) == 0;
+        bool has_end = strcmp(a, from) == 0 || strcmp(b, from) == 0 || strcmp(a, to) == 0 || strcmp(b, to) == 0;
+        if (!is_repetition && has_end)
+            return true;
+    }
+    return false;
+}
+
 /* True if a first row such as node1,node2 is a link: another link has one of these nodes, and none of its other cells
  * is a title above numbers. */
 static bool is_first_link(const Sheet *table, const guint ends[2])
@@ -128,18 +143,7 @@ static bool is_first_link(const Sheet *table, const guint ends[2])
         if ((!c || !cell_is_missing(cell)) && sheet_has_numbers(table, 1, c))
             return false;
     }
-
-    const char *from = sheet_cell(table, 0, ends[0]);
-    const char *to = sheet_cell(table, 0, ends[1]);
-    for (guint row = 1; row < table->rows; row++) {
-        const char *a = sheet_cell(table, row, ends[0]);
-        const char *b = sheet_cell(table, row, ends[1]);
-        bool is_repetition = strcmp(a, from) == 0 && strcmp(b, to) == 0;
-        bool has_end = strcmp(a, from) == 0 || strcmp(b, from) == 0 || strcmp(a, to) == 0 || strcmp(b, to) == 0;
-        if (!is_repetition && has_end)
-            return true;
-    }
-    return false;
+    return pair_ends_recur(table, 0, ends);
 }
 
 /* Finds two titles such as country1 and country2.  If other columns name the ends, these are only their locations. */

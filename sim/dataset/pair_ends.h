@@ -9,6 +9,9 @@
  * start and end, but only in the first row. */
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak);
 
+/* True if a later row has one of the two names in the row `first`, and does not repeat both as a header would. */
+bool pair_ends_recur(const Sheet *table, guint first, const guint ends[2]);
+
 /* Uses the comment above a table without a header if it names the ends, and the order or unit of the columns is not
  * the usual one.  With `always`, the ends suffice.  Returns true if the comment is used. */
 bool pair_ends_adopt_comment(Sheet *table, bool always);

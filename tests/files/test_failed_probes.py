@@ -2,6 +2,7 @@
 """All readers of measured latencies know the same marks of a failed probe, and none uses a 0 in silence."""
 from by_hand import expect, scenario
 from lab import banyan, check, end, says, write
+from read_back import graph_of, read_back
 
 # Each of the 190 pairs draws its latency, so a 0 among three values would shorten nearly every path.
 EMPIRICAL = "[overlay] kind = complete; nodes = 20; [network] latency = empirical(pings.csv, unit = ms{})"
@@ -48,11 +49,51 @@ for top in "probe,result", "Probes,Measured values":
     says(0, "3 values from 10 to 40 ms", f"nor below the row {top}", "topology", "pings.csv")
 says(0, "latency = empirical(FILE) in", "a scenario that reads them as a graph has a note", "check",
      scenario("[overlay] kind = file; path = pings.csv; disconnected = largest"))
-write("pings.csv", "host,rtt_ms\na,10\nb,oops\nc,40\n")
-says(2, "pings.csv:3:", "a word among the latencies is a mistake", "topology", "pings.csv")
-says(0, "read as the ends of a link", "unless the user asks for a graph", "topology", "pings.csv", "format=csv")
-for rows in "host,ping_target\n1,2\n2,3\n3,1\n", "input,gain\ngain,delay\ndelay,7\n":
-    says(0, "nodes, 3 links", f"nodes are no latencies: {rows.split()}", "topology", write("net.csv", rows))
+for first in "10", "10.5":
+    write("pings.csv", f"host,rtt_ms\na,{first}\nb,oops\nc,40\n")
+    says(2, "pings.csv:3: 'oops'", f"a word below {first} is a mistake", "topology", "pings.csv")
+says(0, "times are read as nodes", "unless the user asks for a graph", "topology", "pings.csv", "format=csv")
+write("pings.csv", "host,rtt_ms\na,10.5\nb,30.5\n")
+says(2, "latency = empirical(FILE) in", "fractions are no nodes, and the error names the key for them", "check",
+     scenario("[overlay] kind = file; path = pings.csv"))
+
+LOGS = [
+    ["host rtt_ms", "a 10", "b 30", "c 40"],
+    ["host rtt_ms", "a 10", "b timeout", "c 30", "host rtt_ms", "a 40"],
+    ["rtt_ms host", "10 a", "30 b", "40 c"],
+    ["client ping", "1 10", "2 30", "3 40"],
+    ["host rtt_ms", "30 10", "40 30", "10 40"],
+    ["timestamp host rtt_ms", "1700000000 a 10", "1700000001 b 30", "1700000002 a 40"],
+    ["host at rtt_ms", "a 2025-05-01T10:00:00 10", "b 2025-05-01T10:00:01 30", "a 2025-05-01T10:00:02 40"],
+    ["2025-05-01T10:00:00 a 10", "2025-05-01T10:00:01 b 30", "2025-05-01T10:00:02 a 40"],
+]
+for rows in LOGS:
+    for name, separator in ("log.txt", " "), ("log.csv", ","), ("log.tsv", "\t"):
+        done = banyan("topology", write(name, "\n".join(rows).replace(" ", separator)))
+        check("3 values from 10 to 40 ms" in done.stdout and "format=csv" in done.stdout, f"{name}: {rows}", done)
+
+# Each has a header or not, and its links.
+GRAPHS = [
+    ("host ping_target", ["1 2", "2 3", "3 1"]),
+    ("client ping", ["100 200", "200 300", "300 400", "400 500"]),
+    ("client ping", ["1 2", "1 3", "2 4", "2 5", "3 6", "3 7"]),
+    ("ping ping2", ["1 2", "2 3", "3 1"]),
+    ("", ["input gain", "gain delay", "delay 7"]),
+    ("", ["ping ping2", "ping2 ping3", "ping3 7"]),
+    ("", ["hub delay", "hub a", "hub 7"]),
+    ("", ["2025-05-01T10:00:00 2025-05-01T11:00:00 5", "2025-05-01T11:00:00 2025-05-01T12:00:00 7"]),
+    ("", ["2025-05-01T10:00:00 1", "2025-05-01T11:00:00 1"]),
+    ("time host weight", ["1 a 5", "2 a 7"]),
+]
+for header, rows in GRAPHS:
+    links = [row.split()[:2] for row in rows]
+    wanted = graph_of({node: [b for a, b in links if a == node] for node, _ in links})
+    for name, separator in ("net.txt", " "), ("net.csv", ","):
+        write(name, "\n".join([header, *rows]).replace(" ", separator).lstrip())
+        shown = banyan("topology", name).stdout.split()[:4]
+        check(read_back(name)[0] == wanted and shown[::2] == ["nodes", "links"], f"{name}: {header} {rows}", shown)
+says(0, "if the lines are measurements", "links that can be latencies get a note", "topology",
+     write("net.csv", "client,ping\n1,2\n2,3\n3,1\n"))
 
 write("pings.csv", """2025-05-01T10:00:00+02:00,gateway,192.0.2.1,ok,0.6
 2025-05-01T10:00:00+02:00,remote,192.0.2.9,LOSS,

@@ -7,7 +7,6 @@
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/probes.h"
-#include "dataset/inventory/inventory.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
 #include "graph/format/peer_lists.h"
@@ -57,8 +56,7 @@ static bool is_header(Sheet *table)
         guint numbers = 0, rows = MIN(table->rows, SAMPLE);
         for (guint row = 1; row < rows && c < COLUMNS_MOST; row++)
             numbers += cell_is_quantity(sheet_cell(table, row, c));
-        above_numbers |= is_text(cell) && numbers &&
-                         (c > 1 || numbers + 1 == rows || (c && title_rank_latency(cell) >= TITLE_LATENCY));
+        above_numbers |= is_text(cell) && numbers && (c > 1 || numbers + 1 == rows);
         if (c > 1 && numbers && *cell && cell_is_missing(cell)) return false;
     }
     const char *a = sheet_cell(table, 0, 0), *b = sheet_cell(table, 0, 1);
@@ -97,14 +95,6 @@ static void make_titles(Sheet *table)
         table->titles[c] = c < G_N_ELEMENTS(defaults) ? g_strdup(defaults[c]) : g_strdup_printf("column%u", c + 1);
 }
 
-/* True if most cells of the column `second` are also in the column `first`. */
-static bool are_mostly_nodes(const Sheet *table, guint first, guint second)
-{
-    guint rows = MIN(table->rows, SAMPLE), nodes = 0;
-    for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
-    return 2 * nodes >= rows;
-}
-
 /* True if the column `second` has weights.  If its title leaves a doubt, as "value" and "stake_pool" do, it has none
  * if most of its numbers are nodes of the column `first`. */
 static bool has_weights(const Sheet *table, guint first, guint second)
@@ -114,7 +104,9 @@ static bool has_weights(const Sheet *table, guint first, guint second)
     if ((!whole && title_rank_weight(title) <= TITLE_PART) || !sheet_has_numbers(table, 0, second) ||
         title_match(title, "nodes|peers|users")) return false;
     if (whole && !title_match(title, "value")) return true;
-    return !are_mostly_nodes(table, first, second);
+    guint rows = MIN(table->rows, SAMPLE), nodes = 0;
+    for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
+    return 2 * nodes < rows;
 }
 
 static bool take_chosen_ends(Reader *reader, const char *from, const char *to)
@@ -401,60 +393,19 @@ static bool expand_lists(Reader *reader, GPtrArray *nodes)
     return true;
 }
 
-static bool is_timestamp(const char *cell)
+/* Like check_ends(), but says so if the table may be a log of measurements. */
+static bool check_log_or_ends(const Reader *reader)
 {
-    return g_regex_match_simple("^[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:", cell, G_REGEX_RAW, 0);
-}
+    LogEvidence *log = &reader->draft->evidence.log;
+    if (!reader->named && !reader->peers.lists) *log = log_evidence(&reader->table, reader->ends);
+    if (!log->is_possible) return check_ends(reader);
 
-/* True if the second end has latencies below this title.  A title such as ping_target can stand above nodes. */
-static bool titles_latencies(const Reader *reader, const char *title)
-{
-    const Sheet *table = &reader->table;
-    if (title_rank_latency(title) < TITLE_LATENCY || !sheet_has_numbers(table, 0, reader->ends[1])) return false;
-    if (title_unit(title, UNIT_TIME) || !title_match(title, HOST_TITLES "|target|destination|dest|dst")) return true;
-    return !are_mostly_nodes(table, reader->ends[0], reader->ends[1]);
-}
-
-/* True if one of the first links is the lower row of a header, with the title of latencies. */
-static bool has_latencies_below_groups(const Reader *reader)
-{
-    enum { HEADER_ROWS = 2 };
-    const Sheet *table = &reader->table;
-    for (guint row = 0; row < MIN(table->rows, HEADER_ROWS) && !sheet_has_value(table, row); row++) {
-        const char *cell = end_of(reader, row, 1);
-        bool is_node = occurs(table, 0, reader->ends[0], reader->ends[0], cell) ||
-                       occurs(table, row + 1, reader->ends[0], reader->ends[1], end_of(reader, row, 0));
-        if (!is_node && titles_latencies(reader, cell)) return true;
-    }
+    g_autofree char *remedy = g_strdup_printf("if the lines are measurements, write latency = empirical(FILE%s) in "
+                                              "[network]", log->choice);
+    draft_note(reader->draft, "%s%s", log->is_likely ? "times are read as nodes; " : "", remedy);
+    if (check_ends(reader)) return true;
+    error_append(reader->draft->error, remedy);
     return false;
-}
-
-/* Returns the column with the measurements of a log, or SHEET_NONE.  A log has a host beside a time or a latency, which
- * are hardly the ends of a link. */
-static guint find_measurements(const Reader *reader)
-{
-    const Sheet *table = &reader->table;
-    if (titles_latencies(reader, table->titles[reader->ends[1]])) return reader->ends[1];
-
-    guint values = sheet_last_numbers(table);
-    bool has_times = table->rows && is_timestamp(end_of(reader, 0, 0)) && !is_timestamp(end_of(reader, 0, 1));
-    return has_times && values > reader->ends[1] ? values : SHEET_NONE;
-}
-
-static void note_log(const Reader *reader)
-{
-    if (reader->named || reader->peers.lists) return;
-
-    TableEvidence *evidence = &reader->draft->evidence;
-    bool is_grouped = has_latencies_below_groups(reader);
-    guint values = is_grouped ? SHEET_NONE : find_measurements(reader);
-    evidence->is_log = is_grouped || values != SHEET_NONE;
-    if (!evidence->is_log) return;
-
-    /* With the number of a column, the upper row would be taken for the header. */
-    if (!is_grouped) g_snprintf(evidence->log_choice, sizeof evidence->log_choice, ", value = %u", values + 1);
-    draft_note(reader->draft, "times are read as nodes; if the lines are measurements, write latency = "
-               "empirical(FILE%s) in [network]", evidence->log_choice);
 }
 
 static bool read_links(Reader *reader)
@@ -468,8 +419,7 @@ static bool read_links(Reader *reader)
         return false;
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
-    if (!expand_lists(reader, roots) || !check_ends(reader) || !check_rows(reader)) return false;
-    note_log(reader);
+    if (!expand_lists(reader, roots) || !check_log_or_ends(reader) || !check_rows(reader)) return false;
 
     draft->directed = true;
     for (guint row = 0; row < table->rows; row++)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #pragma once
 #include "graph/format/load.h"
+#include "graph/format/logs.h"
 
 /* Returns DOT, GML, GraphML or GEXF if the name and the start of a large file leave no other choice; else FORMAT_AUTO.
  * Reads only that start. */
@@ -8,9 +9,8 @@ TopologyFormat topology_evident_language(const char *path);
 
 /* What the reader of graphs finds in a table whose titles could also be those of another kind of file. */
 typedef struct {
-    bool has_lists;      /* of peers, and the file confirms them */
-    bool is_log;         /* times are the ends of links */
-    char log_choice[24]; /* what must follow the file in empirical(…) to choose its measurements; can be empty */
+    bool has_lists; /* of peers, and the file confirms them */
+    LogEvidence log;
 } TableEvidence;
 
 TableEvidence topology_table_evidence(const char *path);
