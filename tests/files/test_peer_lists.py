@@ -173,8 +173,15 @@ check("as latencies" not in text("topology", "net.csv"), "lists are no places of
 reads("a node without links", "node,peers\nlone,[]\na,[b]\n", {"lone": "", "a": "b"})
 reads("names like fractions", "node,peers\n1.5,[2.5]\n2.5,[]\n", {"1.5": ["2.5"]})
 reads("other titles win", "source,target,id,peers\na,b,1,[2]\nb,c,2,[1]\n", {"b": "ac"})
-reads("weak ones too, if no peer has a row", "u,v,id,peers\na,b,1,[x]\nb,c,2,[y]\n", {"b": "ac"})
-reads("coordinates do not", "node,x,y,peers\na,1,2,[b]\nb,3,4,[a]\n", {"a": "b"})
+for titles in "u,v,id", "node,peer,id", "peer,node,id":
+    reads(f"so do {titles}", f"{titles},peers\na,b,1,[2]\nb,c,2,[1]\n", {"b": "ac"}, "from = id, to = peers")
+equal(read_back("table(net.csv, from = id, to = peers)")[0], graph_of({1: [2]}), "the note has the other reading")
+reads("also if the lists name nodes", 'node,peer,peers\na,b,"[b, c]"\nb,c,[a]\nc,d,[a]\n', {"b": "ac", "c": "d"})
+reads("or the peers of a peer", "node,peer,peers\nhub,a,[b]\nhub,b,[a]\n", {"hub": "ab"})
+reads("a second name of each node does not", "id,peer,peers\n1,a,[2]\n2,b,[3]\n", {2: [1, 3]})
+reads("nor does a lone title peer", "peer,peers\na,[b]\na,[c]\n", {"a": "bc"})
+reads("nor do coordinates", "node,x,y,peers\na,1,2,[b]\nb,2,4,[c]\n", {"b": "ac"})
+reads("a count beside the lists", "node,peers,neighbors\na,2,b;c\nb,1,c\nc,0,\n", PEERS)
 reads("blanks between the columns", "node peers\n0 [1,2]\n1 [2]\n", {0: [1, 2], 1: [2]}, name="net.txt")
 for titles, deliveries in ("peers,node", 20), ("peers,target", 10):
     write("net.csv", f"{titles}\n[b],a\n[d],b\n[a],c\n")

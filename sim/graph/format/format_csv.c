@@ -130,21 +130,49 @@ static void note_ends(const Reader *reader)
                reader->table.titles[reader->ends[0]], reader->table.titles[reader->ends[1]]);
 }
 
-/* Takes titles such as node and peers as the ends.  Beside titles such as a and b, most peers must have a row. */
-static bool take_peers_as_end(Reader *reader)
+/* True if two columns have more than a second name for each row. */
+static bool have_shared_nodes(const Sheet *table, guint a, guint b)
 {
-    guint owners, column;
-    reader->peers = peer_lists_find(&reader->table, &owners, &column);
-    const CellLists *lists = reader->peers.lists;
-    if (!lists || (reader->named && 2 * lists->outer.known <= lists->outer.items)) {
-        peer_lists_clear(&reader->peers);
-        return false;
-    }
+    g_autoptr(GHashTable) names = sheet_column_set(table, 0, a);
+    for (guint row = 0; row < table->rows; row++) g_hash_table_add(names, (char *)sheet_cell(table, row, b));
+    return g_hash_table_size(names) < 2 * (gsize)table->rows;
+}
 
-    reader->listed = title_match(reader->table.titles[owners], "target|to") <= TITLE_PART;
-    reader->ends[reader->listed] = column;
-    reader->ends[!reader->listed] = owners;
-    reader->named = true;
+/* True if titles such as u and v, or node and peer, name both ends; then sets these.  Beside lists of peers, x and y
+ * are a place, and start and end are times. */
+static bool take_other_ends(Reader *reader, guint owners)
+{
+    const Sheet *table = &reader->table;
+    if (reader->named) return !title_match(table->titles[reader->ends[0]], "x|start");
+
+    guint peer = sheet_find_title(table, SHEET_NONE, "peer");
+    guint node = sheet_find_title(table, SHEET_NONE, "node");
+    if (node == SHEET_NONE) node = owners;
+    if (peer == SHEET_NONE || peer == node || !have_shared_nodes(table, node, peer)) return false;
+
+    reader->ends[0] = MIN(node, peer);
+    reader->ends[1] = MAX(node, peer);
+    return true;
+}
+
+/* Chooses the ends of a table that has lists below titles such as node and peers.  Returns false for other tables. */
+static bool take_ends_beside_peers(Reader *reader)
+{
+    Sheet *table = &reader->table;
+    guint owners, column;
+    reader->peers = peer_lists_find(table, &owners, &column);
+    if (!reader->peers.lists) return false;
+
+    if (take_other_ends(reader, owners)) {
+        peer_lists_clear(&reader->peers);
+        sheet_note(table, "the lists of peers give no links; to use them, write table(FILE, from = %s, to = %s)",
+                   table->titles[owners], table->titles[column]);
+    } else {
+        reader->listed = title_match(table->titles[owners], "target|to") <= TITLE_PART;
+        reader->ends[reader->listed] = column;
+        reader->ends[!reader->listed] = owners;
+    }
+    reader->named = reader->draft->evidence.has_lists = true;
     note_ends(reader);
     return true;
 }
@@ -186,7 +214,7 @@ static bool find_ends(Reader *reader)
     reader->named = sure || pair_ends_find(table, ends, true) == 0;
     guint moved = sheet_take_header(table, sure ? header : is_below);
     ends[0] += moved, ends[1] += moved;
-    if (!sure && take_peers_as_end(reader)) return true;
+    if (!sure && take_ends_beside_peers(reader)) return true;
     if (sure && pair_ends_are_certain(table->titles[ends[0]], table->titles[ends[1]])) reader->draft->guessed = false;
     else if (sure && (!has_usual_titles || table->width > 3)) note_ends(reader);
     if (reader->named && !sure && MIN(ends[0], ends[1]) > 1 && starts_with_names(table)) reader->named = false;

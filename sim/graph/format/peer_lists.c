@@ -7,7 +7,7 @@
 #include "dataset/inventory/inventory.h"
 
 enum { HEADER_SEARCH_ROWS = 2 };                   /* a row above the header can group its titles */
-enum { MAX_COLUMNS = 200, MAX_OWNER_COLUMNS = 5 }; /* they bound the search in a wide table */
+enum { MAX_COLUMNS = 200, MAX_TRIES = 5 }; /* they bound the search in a wide table */
 
 static bool title_may_own_peers(const char *title)
 {
@@ -277,20 +277,15 @@ guint peer_lists_find_header(const Sheet *table)
 }
 
 /* Of several columns such as `id` and `host`, the peers refer to one. */
-PeerLists peer_lists_find(const Sheet *table, guint *owners, guint *column)
+static PeerLists find_owners(const Sheet *table, guint column, guint *owners)
 {
     PeerLists best = { 0 };
-    guint width = MIN(table->width, MAX_COLUMNS);
-    *column = 0;
-    while (*column < width && !title_means_peers(table->titles[*column]))
-        ++*column;
-
-    for (guint c = 0, tries = 0; *column < width && c < width && tries < MAX_OWNER_COLUMNS; c++) {
+    for (guint c = 0, tries = 0; c < MIN(table->width, MAX_COLUMNS) && tries < MAX_TRIES; c++) {
         if (!title_may_own_peers(table->titles[c]))
             continue;
 
         tries++;
-        PeerLists other = peer_lists_of_table(table, c, *column);
+        PeerLists other = peer_lists_of_table(table, c, column);
         bool is_better = other.is_confirmed && (!best.lists || other.lists->outer.known > best.lists->outer.known);
         peer_lists_clear(is_better ? &best : &other);
         if (is_better) {
@@ -299,6 +294,21 @@ PeerLists peer_lists_find(const Sheet *table, guint *owners, guint *column)
         }
     }
     return best;
+}
+
+/* A column `peers` can count the nodes that a column `neighbors` lists. */
+PeerLists peer_lists_find(const Sheet *table, guint *owners, guint *column)
+{
+    PeerLists found = { 0 };
+    for (guint c = 0, tries = 0; !found.lists && c < MIN(table->width, MAX_COLUMNS) && tries < MAX_TRIES; c++) {
+        if (!title_means_peers(table->titles[c]))
+            continue;
+
+        tries++;
+        found = find_owners(table, c, owners);
+        *column = c;
+    }
+    return found;
 }
 
 void peer_lists_clear(PeerLists *peers)
