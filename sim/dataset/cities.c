@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/table/cell_lists.h"
 #include "dataset/weights.h"
 
 enum { NAME, LATITUDE, LONGITUDE, WEIGHT, COLUMNS };
@@ -82,11 +83,30 @@ static void town_clear(gpointer town)
     g_free(((Town *)town)->name);
 }
 
+static int rank_weight_without_peers(const char *title)
+{
+    return title_means_peers(title) ? 0 : title_rank_place_weight(title);
+}
+
+static bool open_table(Sheet *table, const char *path, guint *at, GError **error)
+{
+    if (!sheet_open(table, path, 2, error) || !sheet_columns(table, wanted, COLUMNS, at, error))
+        return false;
+    if (!weights_are_lists(table, at[NAME], at[WEIGHT]))
+        return true;
+
+    SheetColumn without_peers[COLUMNS];
+    memcpy(without_peers, wanted, sizeof wanted);
+    without_peers[WEIGHT].rank = rank_weight_without_peers;
+    sheet_clear(table);
+    return sheet_open(table, path, 2, error) && sheet_columns(table, without_peers, COLUMNS, at, error);
+}
+
 GArray *cities_load(const char *path, MissingCoordinates missing, GError **error)
 {
     g_auto(Sheet) table = { 0 };
     guint at[COLUMNS];
-    if (!sheet_open(&table, path, 2, error) || !sheet_columns(&table, wanted, COLUMNS, at, error))
+    if (!open_table(&table, path, at, error))
         return NULL;
 
     if (!table.rows) {

@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "dataset/peer_lists.h"
+
 #define INDEX_TITLES "index|idx|nodeid|number|no|nr"
 
 /* Within these limits, sums and ratios of weights neither overflow nor underflow. */
@@ -53,6 +55,19 @@ bool weight_read(Sheet *table, guint row, guint column, double *out, GError **er
     g_autofree char *shown = error_text(remedy);
     error_append(error, shown);
     return false;
+}
+
+bool weights_are_lists(const Sheet *table, guint names, guint column)
+{
+    if (!table->titles || column >= table->width || !title_means_peers(table->titles[column]) ||
+        table_source_value(&table->source, "weight"))
+        return false;
+
+    guint owners;
+    guint listed;
+    g_auto(PeerLists) of_nodes = peer_lists_find(table, &owners, &listed);
+    g_auto(PeerLists) of_names = peer_lists_of_table(table, names, column);
+    return of_names.is_confirmed || (of_nodes.lists && listed == column);
 }
 
 /* Lines such as "3,25" without a header are a node and its weight, not one number with a decimal comma. */
@@ -204,6 +219,9 @@ GArray *weights_load(const char *path, GError **error)
     if (missing)
         sheet_note(&table, "%u node%s without a weight get%s the weight 0", missing, missing == 1 ? "" : "s",
                    missing == 1 ? "s" : "");
+    if (weights_are_lists(&table, names, at[WEIGHT]))
+        sheet_note(&table, "the column '%s' seems to list nodes, but is read as numbers; add a column 'weight'",
+                   table.titles[at[WEIGHT]]);
     if (!named)
         read_indices(&table, at, rows);
     sheet_tell(&table);

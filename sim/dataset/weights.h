@@ -23,3 +23,7 @@ bool weight_parse(Sheet *table, guint row, guint column, double *out, GError **e
 
 /* Like weight_parse(), but an error also says how to choose another column. */
 bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error);
+
+/* True if a column `peers`, which was taken for the weights by its title alone, lists nodes instead of counting them.
+ * `names` can be SHEET_NONE. */
+bool weights_are_lists(const Sheet *table, guint names, guint column);

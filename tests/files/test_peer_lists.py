@@ -3,8 +3,8 @@
 import json
 import re
 
-from by_hand import expect
-from lab import check, end, equal, says, text, write
+from by_hand import expect, scenario
+from lab import banyan, check, end, equal, says, text, write
 from read_back import graph_of, read_back
 
 PEERS = {"a": ["b", "c"], "b": ["a", "c"], "c": ["a", "b"]}
@@ -194,4 +194,18 @@ equal(size("net.csv"), TRIANGLE, "topology shows a table of nodes with peers as 
 for line in "latency = cities(net.csv)", "where(role = relay)":
     says(0, line, "and its other uses", "topology", "net.csv")
 says(0, "weights = net.csv", "such as stakes", "topology", write("net.csv", "node,stake,peers\na,5,[b]\nb,7,[a]\n"))
+
+# ---- lists are no weights ----
+CITY = "[network] latency = cities(net.csv{})"
+for title, first, second, peers, others in [("city", "Oslo", "Riga", "[Riga]", "[]"), ("node", "a", "b", "b;c", "a"),
+                                            ("id", 1, 2, "2,3", "1,3")]:
+    write("net.csv", f'{title},lat,lon,peers\n{first},1,2,"{peers}"\n{second},3,4,"{others}"\n')
+    says(0, "all cities have the same weight", f"cities with the peers {peers}", "check", scenario(CITY.format("")))
+check("same weight" not in banyan("check", scenario(CITY.format(", weight = peers"))).stderr, "unless they are chosen")
+says(0, "seems to list nodes", "weights get a note", "check", scenario("[overlay] nodes = 2; weights = " +
+     write("weights.csv", 'node,peers\n0,"1,2"\n1,"0,2"\n')))
+write("net.csv", "node,lat,lon,peers,tokens\na,1,2,[b],5\nb,3,4,[a],7\n")
+says(0, "with weight 5", "another column can have the weights", "topology", "net.csv")
+write("net.csv", 'node,lat,lon,peers\na,1,2,"1,200"\nb,3,4,7\nc,5,6,\n')
+says(0, "with weight 1200", "a count of peers is a weight", "topology", "net.csv")
 end()

@@ -8,8 +8,8 @@
 #include "core/table/json.h"
 #include "core/table/probes.h"
 #include "dataset/pair_ends.h"
+#include "dataset/peer_lists.h"
 #include "graph/format/draft.h"
-#include "graph/format/peer_lists.h"
 
 enum { SAMPLE = 1000, COLUMNS_MOST = 500 };
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/format/json_lists.h"
 
+#include "dataset/peer_lists.h"
 #include "graph/format/json_shape.h"
-#include "graph/format/peer_lists.h"
 
 /* True for a list with lists or nulls, and for an object with lists.  `value` may be NULL. */
 static bool is_nested(JsonNode *value)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "graph/format/peer_lists.h"
+#include "dataset/peer_lists.h"
 
 #include <string.h>
 
