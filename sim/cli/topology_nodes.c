@@ -11,7 +11,7 @@
 #include "dataset/pair_ends.h"
 #include "dataset/weights.h"
 #include "experiment/outputs.h"
-#include "graph/format/load.h"
+#include "graph/format/load_guess.h"
 #include "graph/format/nodes.h"
 
 #define SITE_TITLES "site|region|zone|rack|datacenter|dc|location|city|country|place|office|continent"
@@ -176,17 +176,15 @@ static bool is_node_table(NodeTable *table, NodeEvidence evidence)
 /* False for a format such as GML, whose lines can look like the rows of a table. */
 static bool may_be_table(const char *path)
 {
-    TopologyFormat format;
-    g_autofree char *reason = NULL;
-    return !topology_guess(path, &format, &reason, NULL) || format == FORMAT_CSV || format == FORMAT_EDGELIST ||
-           format == FORMAT_ROCKETFUEL || format == FORMAT_JSON || format == FORMAT_YAML;
+    TopologyFormat format = topology_format_of(path);
+    return format == FORMAT_AUTO || format == FORMAT_CSV || format == FORMAT_EDGELIST || format == FORMAT_ROCKETFUEL ||
+           format == FORMAT_JSON || format == FORMAT_YAML;
 }
 
 static bool is_document(const char *path)
 {
-    TopologyFormat format;
-    g_autofree char *reason = NULL;
-    return topology_guess(path, &format, &reason, NULL) && (format == FORMAT_JSON || format == FORMAT_YAML);
+    TopologyFormat format = topology_format_of(path);
+    return format == FORMAT_JSON || format == FORMAT_YAML;
 }
 
 static void show_table(NodeTable *table, const char *path, const char *heading)

@@ -6,7 +6,7 @@
 #include "core/table/literal.h"
 #include "dataset/inventory/inventory.h"
 
-enum { HEADER_SEARCH_ROWS = 2 };                   /* a row above the header can group its titles */
+enum { HEADER_SEARCH_ROWS = 2 };           /* a row above the header can group its titles */
 enum { MAX_COLUMNS = 200, MAX_TRIES = 5 }; /* they bound the search in a wide table */
 
 static bool title_may_own_peers(const char *title)

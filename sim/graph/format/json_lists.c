@@ -7,10 +7,7 @@
 /* True for a list with lists or nulls, and for an object with lists.  `value` may be NULL. */
 static bool is_nested(JsonNode *value)
 {
-    g_autoptr(GList) items = json_list(value) ? json_array_get_elements(json_list(value)) : NULL;
-    if (json_map(value))
-        items = json_object_get_values(json_map(value));
-
+    g_autoptr(GList) items = json_values(value);
     for (const GList *item = items; item; item = item->next)
         if (json_list(item->data) || (json_list(value) && json_node_is_null(item->data)))
             return true;

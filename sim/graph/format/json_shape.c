@@ -62,7 +62,7 @@ static bool is_text(JsonNode *node)
     return json_node_get_value_type(node) == G_TYPE_STRING;
 }
 
-static GList *values_of(JsonNode *node)
+GList *json_values(JsonNode *node)
 {
     if (json_list(node))
         return json_array_get_elements(json_list(node));
@@ -85,7 +85,7 @@ const char *json_text_for_list(JsonNode *value, unsigned depth)
             return peers_keys[i];
     }
 
-    g_autoptr(GList) inner = depth ? values_of(value) : NULL;
+    g_autoptr(GList) inner = depth ? json_values(value) : NULL;
     const char *key = NULL;
     for (const GList *one = inner; one && !key; one = one->next)
         key = json_text_for_list(one->data, depth - 1);
@@ -94,7 +94,7 @@ const char *json_text_for_list(JsonNode *value, unsigned depth)
 
 bool json_has_peers(JsonNode *nodes)
 {
-    g_autoptr(GList) all = values_of(nodes);
+    g_autoptr(GList) all = json_values(nodes);
     for (const GList *node = all; node; node = node->next)
         if (json_peers_key(node->data))
             return true;
@@ -211,7 +211,7 @@ static bool may_be_attributes(JsonObject *object)
 
 static bool has_only_numbers(JsonNode *list)
 {
-    g_autoptr(GList) values = values_of(list);
+    g_autoptr(GList) values = json_values(list);
     for (const GList *value = values; value; value = value->next)
         if (is_container(value->data) || !is_link_value(value->data))
             return false;
@@ -222,12 +222,12 @@ static bool has_only_numbers(JsonNode *list)
 static bool has_leaves(JsonNode *value)
 {
     JsonNode *ends[2];
-    g_autoptr(GList) leaves = values_of(value);
+    g_autoptr(GList) leaves = json_values(value);
     bool inner = false;
     for (const GList *leaf = leaves; leaf; leaf = leaf->next) {
         if (json_map(leaf->data) ? !may_be_attributes(json_map(leaf->data)) : !has_only_numbers(leaf->data))
             return false;
-        g_autoptr(GList) content = values_of(leaf->data);
+        g_autoptr(GList) content = json_values(leaf->data);
         inner = inner || content;
     }
 
@@ -240,7 +240,7 @@ static bool has_leaves(JsonNode *value)
 static bool are_parts_of_table(JsonObject *map, const char *key, const char *next)
 {
     JsonNode *one = json_member(map, key), *other = json_member(map, next);
-    g_autoptr(GList) values = values_of(one), others = values_of(other);
+    g_autoptr(GList) values = json_values(one), others = json_values(other);
     if (!values || g_list_length(values) != g_list_length(others))
         return false;
     if (json_list(one))

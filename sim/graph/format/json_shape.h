@@ -51,3 +51,6 @@ bool json_are_links(JsonArray *rows);
 
 /* Returns the name of the member that has the data, if the object only wraps it; else NULL. */
 const char *json_wrapped_key(JsonObject *object);
+
+/* Returns the items of a list, or the values of an object; else NULL.  Free the list. */
+GList *json_values(JsonNode *node);

@@ -7,6 +7,9 @@
  * Reads only that start. */
 TopologyFormat topology_evident_language(const char *path);
 
+/* Like topology_guess(), but returns FORMAT_AUTO if that fails. */
+TopologyFormat topology_format_of(const char *path);
+
 /* What the reader of graphs finds in a table whose titles could also be those of another kind of file. */
 typedef struct {
     bool has_lists; /* of peers, and the file confirms them */

@@ -55,11 +55,7 @@ static const char *title_of_names(const NodeTable *table)
 /* Returns NULL without an error if the file is no graph with a list of nodes. */
 static NodeTable *read_graph_nodes(const TableSource *source, GError **error)
 {
-    TopologyFormat format;
-    g_autofree char *reason = NULL;
-    if (!topology_guess(source->path, &format, &reason, NULL))
-        return NULL;
-
+    TopologyFormat format = topology_format_of(source->path);
     g_auto(Text) text = { 0 };
     bool may_be_table = format == FORMAT_JSON || format == FORMAT_YAML;
     bool is_graph = format == FORMAT_GRAPHML || format == FORMAT_GML || format == FORMAT_GEXF || format == FORMAT_DOT ||
