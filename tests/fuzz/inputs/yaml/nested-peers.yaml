@@ -1,0 +1,5 @@
+nodes:
+  a:
+    peers: [[b], [c, null]]
+  b:
+    peers: {in: [a], out: [c]}
