@@ -12,6 +12,7 @@
 #include "report/judge/interruption.h"
 #include "report/stored/comment.h"
 #include "figure/view/empirical.h"
+#include "report/stored/look_up.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 
@@ -175,7 +176,7 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     g_auto(GStrv) known = plot_names(samples, table), metrics = parse_list(ask->y);
     for (char **metric = metrics; *metric; metric++) {
         g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
-        bool is_measured = choice_add_named(samples, *metric, found);
+        bool is_measured = look_up_stored(samples, *metric, found);
         if (ask->make == plot_time ? plot_has(known, *metric) : is_measured) continue;
         if (ask->make == plot_time) keep_informative(samples, known);
         return lacks(samples, section, *metric, known, is_measured);

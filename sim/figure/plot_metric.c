@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/answer/look_up.h"
+#include "report/stored/look_up.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"

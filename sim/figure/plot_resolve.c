@@ -3,7 +3,7 @@
 
 #include <limits.h>
 
-#include "report/answer/look_up.h"
+#include "report/stored/look_up.h"
 #include "report/stored/query.h"
 
 /* Returns at least one name.  Free the list with g_strfreev(). */

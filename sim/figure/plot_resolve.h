@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Replaces the metrics that a [plot] section names by those of the results (report/answer/look_up.h).  A name that the
+/* Replaces the metrics that a [plot] section names by those of the results (report/stored/look_up.h).  A name that the
  * results lack stays as it is. */
 #pragma once
 #include "figure/plot_figure.h"

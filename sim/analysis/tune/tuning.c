@@ -503,7 +503,7 @@ static bool run_round(Tuner *tuner, GError **error)
     if (!tuning->samples)
         return false;
 
-    expectation_add_zeros(tuning->plan, tuning->samples);
+    expectation_look_up(tuning->plan, tuning->samples);
     samples_add_zeros(tuning->samples, tuning->metric);
     if (!has_costs(tuning, error))
         return false;

@@ -18,8 +18,9 @@ typedef struct {
  * count as equal if their relative difference is at most 1e-9.  Free the array with g_array_unref(). */
 GArray *expectation_judge(const Plan *plan, Samples *samples);
 
-/* Its first step: calls samples_add_zeros() for the metric of each expectation. */
-void expectation_add_zeros(const Plan *plan, Samples *samples);
+/* Its first step: calls samples_add_zeros() for the metric of each expectation.  If only one section has that metric,
+ * the expectation gets its full name, such as rpc_utilisation[api]. */
+void expectation_look_up(const Plan *plan, Samples *samples);
 
 /* True if the expectation is about this variant at this sweep point. */
 bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);

@@ -3,8 +3,8 @@
 
 #include "core/metric_text.h"
 #include "core/units.h"
-#include "report/answer/answer.h"
 #include "report/format/layout.h"
+#include "report/stored/look_up.h"
 #include "report/stored/settings.h"
 
 TableBuilder builder_begin(Summary *summary)
@@ -24,7 +24,7 @@ bool builder_is_asked(const TableBuilder *builder, const char *metric)
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     g_autoptr(GArray) asked = g_array_new(FALSE, FALSE, sizeof(guint));
     for (char **name = names; *name; name++)
-        (void)choice_add_named(builder->samples, *name, asked);
+        (void)look_up_stored(builder->samples, *name, asked);
 
     for (guint i = 0; i < asked->len; i++)
         if (g_str_equal(samples_metric(builder->samples, g_array_index(asked, guint, i)), metric))
@@ -72,7 +72,7 @@ void builder_add_answers(TableBuilder *builder)
     g_auto(GStrv) names = parse_list(answer ? answer : "");
     for (char **name = names; *name; name++) {
         g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
-        if (!choice_add_named(builder->samples, *name, found))
+        if (!look_up_stored(builder->samples, *name, found))
             builder_add(builder, *name, 0);
         for (guint i = 0; i < found->len; i++)
             builder_add(builder, samples_metric(builder->samples, g_array_index(found, guint, i)), COLUMN_INTERVALS);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The table of the metrics that the [plot] sections draw, as far as no other table has them. */
 #include "core/units.h"
-#include "report/answer/answer.h"
+#include "report/stored/look_up.h"
 #include "report/stored/settings.h"
 #include "report/summary/builder_private.h"
 #include "scenario/ini.h"
@@ -13,7 +13,7 @@ static void add_metrics_of_plot(const Samples *samples, const Section *plot, GAr
     const Entry *y = section_entry(plot, "y");
     g_auto(GStrv) names = look_metrics(y ? y->value : "", &(bool){ false });
     for (char **name = names; *name; name++)
-        (void)choice_add_named(samples, *name, plotted);
+        (void)look_up_stored(samples, *name, plotted);
 
     const Entry *x = section_entry(plot, "x");
     if (!x)
@@ -22,7 +22,7 @@ static void add_metrics_of_plot(const Samples *samples, const Section *plot, GAr
     g_autofree char *argument = NULL;
     g_autofree char *function = parse_call(x->value, &argument);
     g_autofree char *of_runs = function ? look_metric_of_runs(argument, &(bool){ false }) : NULL;
-    (void)choice_add_named(samples, of_runs ? of_runs : x->value, plotted);
+    (void)look_up_stored(samples, of_runs ? of_runs : x->value, plotted);
 }
 
 static bool is_in_a_table(const Summary *summary, const char *metric)

@@ -53,6 +53,13 @@ static const struct {
     { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2" META("planned", "4 0 0"), true, NULL },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 3/1", false, "byte is 3" },
 
+    /* A metric that only sections have needs a section's name only if there are several. */
+    { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.4", true, NULL },
+    { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.6", false, "rpc_utilisation[api] is 0.6" },
+    { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.4; rpc_utilisation[web]: 0.4", false,
+      "2 sections (name one, as in rpc_utilisation[api])" },
+    { GOAL(rpc_calls, le, 2), "row b; rpc_calls[api]: 1; rpc_calls: 3", false, "rpc_calls is 3" },
+
     /* The whole interval of a difference must meet the goal. */
     { GOAL(messages, eq, 10) AGAINST, TEN_MORE, true, NULL },
     { GOAL(messages, lt, 12) AGAINST, TEN_MORE, false, "7.52 to 12.5" },
