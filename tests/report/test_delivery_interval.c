@@ -338,6 +338,27 @@ static void a_risk_is_the_mean_of_the_runs_that_have_it(void)
     g_assert_true(found.trees == 2 && found.second == 0.75 && found.third == 0.5);
 }
 
+/* The varying ratio lies 10 points above its lower end, and 8 below its upper end. */
+static void a_difference_reaches_as_far_as_its_varying_ratio(void)
+{
+    static const struct {
+        double constant, low, high; /* the ends are those of the varying ratio minus the constant one */
+    } rows[] = { { 0.5, 0.25, 0.38 }, { 1, -0.3, -0.15 } };
+
+    const Exposure exposure = { 0 };
+    Estimate varying = { .count = 5, .value = 0.8, .low = 0.7, .high = 0.88, .least = 0.7, .most = 0.9, .variance = 1 };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        double value = rows[i].constant;
+        Estimate constant = { .count = 5, .value = value, .low = value, .high = value, .least = value, .most = value };
+        Estimate paired = { .count = 5, .value = 0.8 - value, .low = 0.75 - value, .high = 0.85 - value };
+
+        Estimate found = delivery_difference(RATIO, paired, (ExposedRatio){ varying, &exposure },
+                                             (ExposedRatio){ constant, &exposure });
+        g_assert_cmpfloat_with_epsilon(found.low, rows[i].low, 1e-12);
+        g_assert_cmpfloat_with_epsilon(found.high, rows[i].high, 1e-12);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -354,5 +375,6 @@ int main(int argc, char **argv)
     g_test_add_func("/interval/certain", only_certain_misses_have_no_variance);
     g_test_add_func("/interval/isolation", a_source_is_cut_off_as_often_as_a_receiver);
     g_test_add_func("/interval/risks", a_risk_is_the_mean_of_the_runs_that_have_it);
+    g_test_add_func("/interval/difference", a_difference_reaches_as_far_as_its_varying_ratio);
     return g_test_run();
 }
