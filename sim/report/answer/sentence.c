@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "report/answer/sentence_terms.h"
+#include "report/answer/speed.h"
 #include "report/stored/headline.h"
 
 enum { MAX_METRICS = 12, WINNERS = WINNER_DEPENDS + 1 };
@@ -30,6 +31,8 @@ typedef struct {
     const char *metric;
     bool is_in_time;
     Tally tally;
+    SpeedEvidence speed;
+    bool may_vary; /* a row has equal runs, but an interval */
     AnswerTerms terms;
 } Aspect;
 
@@ -45,6 +48,16 @@ static void tally_add(Tally *tally, Decision decision)
     Change *change = &tally->changes[decision.early][decision.late];
     change->up_to = !change->count || change->up_to == decision.up_to ? decision.up_to : -1;
     change->count++;
+}
+
+static void aspect_add(Aspect *aspect, const Samples *samples, const TableDecision *cell)
+{
+    tally_add(&aspect->tally, cell->decision);
+    if (cell->is_in_time || g_str_equal(cell->metric, headline_latency(samples)))
+        speed_evidence_add(&aspect->speed, samples, cell->rows, cell->decision.winner);
+
+    aspect->may_vary |= differences_row_may_vary(samples, cell->rows.base, cell->metric) ||
+                        differences_row_may_vary(samples, cell->rows.other, cell->metric);
 }
 
 /* Returns an array of Aspect for each variant, in the order of the tables. */
@@ -64,12 +77,12 @@ static GPtrArray *aspects_by_variant(const Comparison *comparison)
             last = &g_array_index(aspects, Aspect, aspects->len - 1);
             *last = (Aspect){ .metric = cell->metric, .is_in_time = cell->is_in_time };
         }
-        tally_add(&last->tally, cell->decision);
+        aspect_add(last, comparison->samples, cell);
     }
     return variants;
 }
 
-/* If the latency and the deliveries in time have the same verdicts, one clause stands for both. */
+/* "Is faster" stands for the latency, the deliveries in time, or both if they have the same verdicts. */
 static void choose_terms(GArray *aspects, const Samples *samples)
 {
     Aspect *latency = NULL;
@@ -87,8 +100,11 @@ static void choose_terms(GArray *aspects, const Samples *samples)
     if (are_two && memcmp(latency->tally.cells, in_time->tally.cells, sizeof latency->tally.cells) != 0)
         return;
 
-    if (latency || in_time)
-        (latency ? latency : in_time)->terms = answer_terms_of_speed(!latency);
+    Aspect *speed = latency ? latency : in_time;
+    if (!speed || !speed_is_evident(&speed->speed))
+        return;
+
+    speed->terms = answer_terms_of_speed(!latency);
     if (are_two)
         g_array_remove_index(aspects, (guint)(in_time - &g_array_index(aspects, Aspect, 0)));
 }
@@ -213,6 +229,21 @@ static char *series_of(const GPtrArray *items)
     return g_string_free(text, FALSE);
 }
 
+static bool has_only_ties(const Aspect *aspect)
+{
+    return aspect->tally.cells[WINNER_NEITHER][LEAD_CERTAIN] == aspect->tally.points;
+}
+
+static bool has_doubtful_tie(const GArray *aspects)
+{
+    for (guint i = 0; i < aspects->len; i++) {
+        const Aspect *aspect = &g_array_index(aspects, Aspect, i);
+        if (has_only_ties(aspect) && aspect->may_vary)
+            return true;
+    }
+    return false;
+}
+
 /* Names the aspects that have cells without a winner of this kind.  Equal rows beside others need no words. */
 static GPtrArray *nouns_with(const GArray *aspects, Winner verdict, const char *article)
 {
@@ -220,7 +251,7 @@ static GPtrArray *nouns_with(const GArray *aspects, Winner verdict, const char *
     for (guint i = 0; i < aspects->len; i++) {
         const Aspect *aspect = &g_array_index(aspects, Aspect, i);
         guint count = aspect->tally.cells[verdict][LEAD_CERTAIN];
-        if (!count || (verdict == WINNER_NEITHER && count < aspect->tally.points))
+        if (!count || (verdict == WINNER_NEITHER && !has_only_ties(aspect)))
             continue;
 
         GString *noun = g_string_new(article);
@@ -263,8 +294,9 @@ static char *predicate_of(const GArray *aspects)
 
     g_autoptr(GPtrArray) equal = nouns_with(aspects, WINNER_NEITHER, "");
     g_autofree char *equal_list = series_of(equal);
+    const char *scope = has_doubtful_tie(aspects) ? " in these runs" : "";
     if (equal->len)
-        g_ptr_array_add(clauses, g_strconcat("has the same ", equal_list, NULL));
+        g_ptr_array_add(clauses, g_strconcat("has the same ", equal_list, scope, NULL));
 
     g_autofree char *differences = series_of(clauses);
     GString *text = g_string_new(differences);

@@ -3,7 +3,7 @@
  *
  *     Compared with tree, mesh delivers more (at 5 of 6 points), is faster, and sends more bytes per byte delivered.
  *
- * It puts the last columns of the tables of `compare` into words.  It makes no test and no ranking of its own. */
+ * It puts the last columns of the tables of `compare` into words.  It names no winner and no ranking of its own. */
 #pragma once
 #include "report/summary/differences.h"
 

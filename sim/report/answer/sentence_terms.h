@@ -16,5 +16,5 @@ AnswerTerms answer_terms_of(const Samples *samples, const char *metric);
 /* A study has one or two tables on speed.  These words are for the only one, or for two that agree. */
 AnswerTerms answer_terms_of_speed(bool is_in_time);
 
-/* For the deliveries in time, if the latency has other verdicts. */
+/* For the deliveries in time, if the latency has other verdicts, or does not confirm the lead. */
 AnswerTerms answer_terms_in_time(void);

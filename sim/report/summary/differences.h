@@ -26,6 +26,9 @@ typedef struct {
 /* Returns a TableDecision for each row of these tables, and of those that a sentence replaces.  Free the array. */
 GArray *differences_decisions(const Comparison *comparison);
 
+/* True if all runs of a row have the same value, but `run` prints an interval, because others may well differ. */
+bool differences_row_may_vary(const Samples *samples, RowId row, const char *metric);
+
 enum { ALL_VARIANTS = -1 };
 
 /* Adds only the tables, for one variant or ALL_VARIANTS, to a document that has those of `run`. */

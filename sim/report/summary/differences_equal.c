@@ -13,14 +13,15 @@ static bool has_only_ties(const DifferenceTable *content, const ComparedQuantity
     return true;
 }
 
-/* A value with a mark needs the note below a table. */
+/* A value with a mark or with `>` needs the note below a table. */
 static bool has_one_value(const Samples *samples, const ComparedQuantity *quantity)
 {
     g_auto(CellText) first = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
     for (guint v = 0; v < samples->variants->len; v++) {
         for (guint p = 0; p < samples->points->len; p++) {
             g_auto(CellText) cell = cell_text(samples, v, p, quantity->metric, quantity->scale);
-            if (cell.is_empty || *cell.mark || !g_str_equal(cell.value, first.value))
+            bool is_lower_bound = cell_judge(samples, v, p, quantity->metric).estimate.cut;
+            if (cell.is_empty || *cell.mark || is_lower_bound || !g_str_equal(cell.value, first.value))
                 return false;
         }
     }
@@ -32,12 +33,43 @@ bool differences_are_absent(const DifferenceTable *content, const ComparedQuanti
     return quantity->findings && has_only_ties(content, quantity) && has_one_value(content->samples, quantity);
 }
 
+bool differences_row_may_vary(const Samples *samples, RowId row, const char *metric)
+{
+    JudgedCell cell = cell_judge(samples, row.variant, row.point, metric);
+    return cell_has_equal_runs(&cell) && cell.estimate.low < cell.estimate.high;
+}
+
+/* Returns the widest interval of the rows that may vary, with its unit; or NULL.  Free the text. */
+static char *widest_interval(const Samples *samples, const ComparedQuantity *quantity)
+{
+    RowId widest = { 0 };
+    double width = 0;
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        RowId row = { i / samples->points->len, i % samples->points->len };
+        Estimate mean = cell_judge(samples, row.variant, row.point, quantity->metric).estimate;
+        if (differences_row_may_vary(samples, row, quantity->metric) && mean.high - mean.low > width) {
+            widest = row;
+            width = mean.high - mean.low;
+        }
+    }
+
+    g_auto(CellText) cell = cell_text(samples, widest.variant, widest.point, quantity->metric, quantity->scale);
+    return width > 0 && cell.interval ? value_with_unit(cell.interval, quantity->scale) : NULL;
+}
+
 char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity)
 {
     g_auto(CellText) cell = cell_text(samples, 0, 0, quantity->metric, quantity->scale);
     g_autofree char *name = column_heading(samples, quantity->metric);
     g_autofree char *value = value_with_unit(cell.value, quantity->scale);
-    return g_strdup_printf("no difference in \"%s\": it is %s %s", name, value, summary_all_rows(samples));
+    GString *words = g_string_new("");
+    g_string_printf(words, "no difference in \"%s\": it is %s %s", name, value, summary_all_rows(samples));
+
+    g_autofree char *interval = widest_interval(samples, quantity);
+    if (interval)
+        g_string_append_printf(words, ". More runs may show one, because the widest %s is %s", INTERVAL_HEADING,
+                               interval);
+    return g_string_free(words, FALSE);
 }
 
 void differences_explain_rows(const Samples *samples, Table *table)

@@ -78,7 +78,7 @@ void differences_explain_in_time(const DifferenceTable *content, const InTime *i
  * content->quantities. */
 bool differences_are_absent(const DifferenceTable *content, const ComparedQuantity *quantity);
 
-/* Returns "no difference in …", with that value.  Free the text. */
+/* Returns "no difference in …", with that value, and with its interval if more runs may differ.  Free the text. */
 char *differences_equal_words(const Samples *samples, const ComparedQuantity *quantity);
 
 /* Adds the notes on the marks of all rows. */

@@ -187,6 +187,67 @@ def formats():
     check("Compared with" not in text("compare", "out") + report("md"), "a sweep without variants has no answer")
 
 
+def compared(lines):
+    """Returns the output of `compare`, and its answer."""
+    run(scenario(lines), "-j", 1)
+    document = text("compare", "out", "--format", "md")
+    answer, = answers(document)
+    return one_line(markdown_text(document)), one_line(answer)
+
+
+def faster_needs_lower_latencies():
+    star = "[scenario] replications = 6; [overlay] kind = star; nodes = 9; "
+    cut = "[failure f] kind = link-cut; links = 0-1; at = 0 s; "
+    whole = "[variant whole] failure.f.at = 1 h; "
+    cases = (
+        ("fewer misses at the same latency", f"{star}{cut}[variant cut] {whole}", "delivers more in time"),
+        ("more misses", f"{star}{cut}{whole}[variant cut]", "delivers less in time"),
+        ("fewer misses and a lower latency", f"{star}{cut}[variant cut] {whole}network.latency = 5 ms", "is faster"),
+        ("a lower latency by chance",
+         f"{star}{cut}[network] latency = uniform(10 ms, 11 ms); [variant cut] {whole}link.0-1.latency = 1 ms; "
+         "network.jitter = uniform(0 ms, 0.01 ms)", "delivers more in time"),
+        ("a lower 99th percentile with a higher median",
+         f"{star}[variant one-far] link.0-1.latency = 50 ms; [variant even] network.latency = 20 ms",
+         "has a lower 99th percentile of latency"))
+    for what, lines, wanted in cases:
+        _, answer = compared(lines)
+        check(wanted in answer and bool(re.search("faster|slower", answer)) == (wanted == "is faster"),
+              f"{what}: {wanted}", answer)
+
+
+def missing_ratios_are_not_compared():
+    for victims in "nodes = 0", "fraction = 100 %":
+        _, answer = compared(f"[failure f] kind = crash; {victims}; at = 0 s; [variant flood] "
+                             "[variant tree] protocol.kind = tree")
+        check(answer.endswith("the delivery ratio could not be compared."), f"a crash with {victims}", answer)
+
+    _, answer = compared("[failure f] kind = crash; nodes = 0; at = 4.5 s; [variant flood] "
+                         "[variant tree] protocol.kind = tree")
+    check(re.search("; the delivery ratio from [0-9.]+ s on .*could not be compared", answer),
+          "a crash of the source in mid-stream leaves no ratio for its period", answer)
+
+
+def equal_runs_prove_no_equality():
+    """One crash never divides a ring.  An unseen one would cost at least one of 8 receivers in 3.69 of 10 runs."""
+    ring = ("[scenario] replications = 10; [overlay] kind = ring; nodes = 10; [variant ring] "
+            "[variant complete] overlay.kind = complete; [failure f] kind = crash; at = 0 s; ")
+    document, answer = compared(ring + "count = 1")
+    lowest = re.search(r"no difference in .delivery ratio.*? interval is ([\d.]+) to 100", document)
+    check(lowest and float(lowest[1]) <= 100 * (1 - 0.369 / 8) + 0.05, "a random crash leaves an interval", document)
+    check("same delivery ratio in these runs" in answer, "and the answer speaks only of these runs", answer)
+
+    document, answer = compared(ring + "nodes = 1")
+    check("same delivery ratio" in answer and "these runs" not in answer and "More runs" not in document,
+          "a named crash leaves no doubt", document)
+
+    document, _ = compared("[failure f] kind = crash; nodes = 1; at = 4.5 s; [variant flood] "
+                           "[variant tree] protocol.kind = tree")
+    check("it is >" not in document and "Still growing" in document, "equal lower bounds keep their note", document)
+
+
 generated()
 formats()
+faster_needs_lower_latencies()
+missing_ratios_are_not_compared()
+equal_runs_prove_no_equality()
 end()
