@@ -124,5 +124,13 @@ for seconds in 0.7, 1, 1.7:
     check(all(abs(count / (3 if start < 30 else 2) - 1) <= FLAT for start, count in per_publication),
           f"a publication every {seconds} s reaches 3 nodes, and 2 after the crash", per_publication)
 
+for seconds in 1, 1.7, 3:
+    stream = STREAM.format(arrivals=f"{seconds} s").replace("duration = 59 s", "publications = 12")
+    run(write("s.ini", f"[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 1 ms\n{stream}"))
+    text("plot", "out")
+    last_time, last_rate = points("rate")[-1]
+    check(abs(last_rate * seconds / 3 - 1) <= 0.1 and last_time <= 12 * seconds,
+          f"the last stair of a publication every {seconds} s has the rate of the stream", points("rate"))
+
 check(seen["gaps"] and seen["steady stairs"], f"both laws were tried: {dict(seen)}")
 end()

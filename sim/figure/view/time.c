@@ -320,20 +320,28 @@ static int step_at(const Binning *binning, double time)
     return (int)fmin(fmax(time / binning->length + TOLERANCE, 0) + 1, STEPS);
 }
 
-/* Joins the steps of a noisy curve of deliveries, if there is less than one publication per step; else returns false.
- * Parts of equal length would hold now one publication, now two. */
-static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning, RateStep *steps, int count)
+/* Returns the time between two publications for a noisy curve of deliveries with less than one per step; else 0. */
+static double slow_interval(Samples *samples, const PlotCell *cell, const Binning *binning)
 {
-    if (!binning->series.ends_with_stream || binning->joined <= 1 || count < 1)
-        return false;
+    if (!binning->series.ends_with_stream || binning->joined <= 1)
+        return 0;
 
     DueTimes stream = row_facts(samples, cell->variant, cell->point)->stream;
     double made = samples_value(samples, cell->variant, cell->point, "publications");
     double skipped = fmax(samples_value(samples, cell->variant, cell->point, "publications_skipped"), 0);
     double interval = (stream.last - stream.first) / (made + skipped - 1);
-    if (!isfinite(interval) || interval <= binning->length)
+    return isfinite(interval) && interval > binning->length ? interval : 0;
+}
+
+/* Joins the steps of a slow stream at its publications; returns false for other curves.  Parts of equal length would
+ * hold now one publication, now two. */
+static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning, RateStep *steps, int count)
+{
+    double interval = slow_interval(samples, cell, binning);
+    if (interval == 0 || count < 1)
         return false;
 
+    DueTimes stream = row_facts(samples, cell->variant, cell->point)->stream;
     for (int i = 0; i < count && stream.first + i * interval < count * binning->length; i++)
         steps[step_at(binning, stream.first + i * interval) - 1].is_due = true;
 
@@ -342,17 +350,24 @@ static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning
     return true;
 }
 
-/* Maps the id of each run to the last step in which it has a publication or a count above 0. */
+/* Returns the last step of a stream.  In a slow one, the last publication gets a whole interval like the others. */
+static int end_of_stream(const Binning *binning, double last_due, double interval)
+{
+    return step_at(binning, last_due + fmax(interval - binning->length, 0));
+}
+
+/* Maps the id of each run to the last step of its stream, or to a later one with a count above 0. */
 static GHashTable *ends_of_runs(Samples *samples, const PlotCell *cell, const Binning *binning, const GArray *all)
 {
     GHashTable *ends = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+    double interval = slow_interval(samples, cell, binning);
     g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point,
                                                    "SELECT id, last_due_s FROM run JOIN run_facts ON run = id "
                                                    "WHERE variant = ?1 AND point = ?2 AND last_due_s NOT NULL",
                                                    "");
     while (query_next(samples, rows)) {
         gint64 run = sqlite3_column_int64(rows, 0);
-        int step = step_at(binning, query_number(rows, 1));
+        int step = end_of_stream(binning, query_number(rows, 1), interval);
         g_hash_table_insert(ends, g_memdup2(&run, sizeof run), g_memdup2(&step, sizeof step));
     }
 
@@ -370,7 +385,8 @@ static GHashTable *ends_of_runs(Samples *samples, const PlotCell *cell, const Bi
 static void end_with_stream(Samples *samples, const PlotCell *cell, Binning *binning, GArray *all)
 {
     g_autoptr(GHashTable) ends = ends_of_runs(samples, cell, binning, all);
-    int stream_end = step_at(binning, row_facts(samples, cell->variant, cell->point)->stream.last);
+    double last_due = row_facts(samples, cell->variant, cell->point)->stream.last;
+    int stream_end = end_of_stream(binning, last_due, slow_interval(samples, cell, binning));
     int last = stream_end;
     for (guint i = 0; i < all->len; i++)
         if (g_array_index(all, Reading, i).value > 0)
