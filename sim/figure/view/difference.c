@@ -45,15 +45,23 @@ static void name_difference(Rows *rows)
                                           : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
+/* A lower bound that loses has no difference in `compare`, but the figure shows by how much it loses at least. */
+static Estimate difference_of(const Finding *finding)
+{
+    bool has_losing_bound = finding->is_void && finding->decision.obstacle == OBSTACLE_TOO_GOOD;
+    return (has_losing_bound ? finding->of_bounds : finding->paired).difference;
+}
+
 static Estimate shown_difference(const Rows *rows, const Finding *finding)
 {
-    Estimate difference = finding->paired.difference;
+    Estimate difference = difference_of(finding);
+    Estimate shown = difference;
     if (rows->frame.axis.missed) {
-        difference.value = 0 - difference.value; /* never -0 */
-        difference.low = 0 - finding->paired.difference.high;
-        difference.high = 0 - finding->paired.difference.low;
+        shown.value = 0 - difference.value; /* never -0 */
+        shown.low = 0 - difference.high;
+        shown.high = 0 - difference.low;
     }
-    return difference;
+    return shown;
 }
 
 /* ---- what `compare` says about the metric ---- */
@@ -162,13 +170,14 @@ static void add_row(Rows *rows, guint i, const Verdicts *verdicts, RunCount *pai
     const PlotCell *cell = plot_cell(rows->roles, i);
     guint index = cell->variant * rows->samples->points->len + cell->point;
     const Finding *finding = &verdicts->findings[index];
-    bool is_drawn = !finding->is_void && finding->paired.difference.count > 0;
+    guint count = (guint)difference_of(finding).count;
+    bool is_drawn = count > 0;
 
     FrameRow row = rows_start(rows, i);
     row.value = row.low = row.high = NAN;
     if (is_drawn) {
         set_difference(rows, &row, finding);
-        run_count_include(pairs, (guint)finding->paired.difference.count);
+        run_count_include(pairs, count);
     }
 
     Decision decision = finding->decision;

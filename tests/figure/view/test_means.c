@@ -62,6 +62,10 @@ static const FigureCase differences[] = {
       "x = difference; y = delivery_gap_max_ms; delivery_gap_max_ms: 5 6; delivery_gap_open: 1*2; "
       "row b; delivery_gap_max_ms: 8 9; delivery_gap_open: 0*2",
       "draws not comparable; draws No mark; xmax: 1" },
+    { "unless it loses",
+      "x = difference; y = delivery_gap_max_ms; delivery_gap_max_ms: 59 70 81; delivery_gap_open: 1*3; "
+      "row b; delivery_gap_max_ms: 10 20 30; delivery_gap_open: 0*3",
+      "value: -50; draws 50.0*; draws A value is a lower bound; omits No mark; omits not comparable" },
     { "two leads are probable", DIFFERENCE "12 23 34; row c; messages: 12 23 34",
       "draws probably a; says as does that" },
     { "a written line", DIFFERENCE "19 30 41; marks = far 50", "xmax: 54; says Far" },
