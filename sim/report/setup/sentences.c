@@ -76,8 +76,8 @@ static void add_wording(GPtrArray *sentences, Description *own, const Section *s
 GPtrArray *sentences_take_keys(const Description *setup, guint place, const Section *section, GPtrArray *keys)
 {
     static const SectionWording *const wordings[] = {
-        &scenario_wording, &overlay_wording, &count_wording,    &workload_wording, &audience_wording,
-        &group_wording,    &network_wording, &node_set_wording, &link_wording,
+        &scenario_wording, &overlay_wording, &own_workload_wording, &count_wording,    &workload_wording,
+        &audience_wording, &group_wording,   &network_wording,      &node_set_wording, &link_wording,
     };
     GPtrArray *sentences = g_ptr_array_new_with_free_func(sentence_free);
     g_auto(Description) own = description_of_variant(setup, place);

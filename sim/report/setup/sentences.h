@@ -20,7 +20,7 @@ typedef struct {
 
 /* They stand in setup.c, setup_model.c and setup_network.c. */
 extern const SectionWording scenario_wording, overlay_wording;
-extern const SectionWording count_wording, workload_wording, audience_wording, group_wording;
+extern const SectionWording own_workload_wording, count_wording, workload_wording, audience_wording, group_wording;
 extern const SectionWording network_wording, node_set_wording, link_wording;
 
 typedef struct {

@@ -219,6 +219,21 @@ static void add_packets(Description *setup, const char *section)
     phrase_shared(setup, ", of which a receiver needs any ", section, "needed");
 }
 
+/* Appends the name of a workload and its keys of `publish`. */
+static void add_publications(Description *setup, const Section *section, const Variant *kind)
+{
+    phrase_value(setup, "\"", section->name);
+    g_string_append(setup->text, "\":");
+    add_written_count(setup, section->title, kind);
+    add_size(setup, section->title, kind);
+    add_sources(setup, section->title);
+    add_group(setup, section->title);
+    add_pace(setup, section->title, kind);
+    add_span(setup, section->title);
+    description_tell(setup, section->title, "kind");
+    add_packets(setup, section->title);
+}
+
 /* Describes one of several workloads, or one of a plug-in. */
 static void add_workload(Description *setup, const Section *section)
 {
@@ -229,16 +244,8 @@ static void add_workload(Description *setup, const Section *section)
     }
 
     phrase_new_line(setup);
-    phrase_value(setup, "; \"", section->name);
-    g_string_append(setup->text, "\":");
-    add_written_count(setup, section->title, kind);
-    add_size(setup, section->title, kind);
-    add_sources(setup, section->title);
-    add_group(setup, section->title);
-    add_pace(setup, section->title, kind);
-    add_span(setup, section->title);
-    description_tell(setup, section->title, "kind");
-    add_packets(setup, section->title);
+    g_string_append(setup->text, "; ");
+    add_publications(setup, section, kind);
     phrase_other_keys(setup, section);
 }
 
@@ -308,6 +315,33 @@ void setup_add_planned_workloads(Description *setup)
 }
 
 /* ---- the keys of a variant ---- */
+
+static bool is_in_all_variants(const Samples *samples, const Section *section)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (!settings_section(settings_of_variant(samples, v), section->title))
+            return false;
+    return true;
+}
+
+static void own_workload_clause(Description *setup, const Section *section, const char *key)
+{
+    const Variant *kind = publishing_kind(setup, section);
+    if (!kind || is_in_all_variants(setup->samples, section))
+        return;
+
+    g_string_append(setup->text, "; workload ");
+    add_publications(setup, section, kind);
+}
+
+/* A workload that another variant lacks gets one whole sentence. */
+const SectionWording own_workload_wording = {
+    "workload", NULL,
+    (const Clause[]){ { "kind publications size source group interval rate burst burst-every start duration packets "
+                        "needed packet-groups",
+                        own_workload_clause },
+                      { 0 } }
+};
 
 static void add_workload_name(Description *setup, const Section *section)
 {

@@ -52,6 +52,13 @@ def variant_keys():
         check("error correction" not in main + own, "no claim of error correction", own)
 
 
+def own_workload():
+    keys = "; ".join(f"workload.bulk.{key}" for key in ("kind = publish", "size = 2 kB", "publications = 4", "source = 3"))
+    main, own = setup(f"{BASE}[variant plain]; [variant loaded] {keys}").split(" loaded ")
+    words = '"bulk": 4 publications of 2 kB from node 3, one every 1 s'
+    check(words in main and own == f"workload {words}", "a workload of one variant has one sentence", f"{main}\n{own}")
+
+
 def drawn_values():
     for keys, words in ((CALLS + "initial-backoff = 5 s", "backs off 0-5 s"),
                         (CALLS + "initial-backoff = 5 s; jitter = 20%", "backs off 4-6 s"),
@@ -72,5 +79,6 @@ def drawn_values():
 
 
 variant_keys()
+own_workload()
 drawn_values()
 end()
