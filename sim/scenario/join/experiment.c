@@ -143,8 +143,7 @@ static void write_title(Join *join)
     join_write_title(join, "scenario", "");
     for (guint v = 0; v < join->variant_count; v++) {
         const Section *section = ini_section(join->variants[v].setting, section_kind("scenario"), NULL);
-        if (section)
-            join_mark(join, v, section, NULL);
+        join_mark(join, v, section ? section : &(Section){ .title = "scenario", .line = 1 }, NULL);
     }
 }
 

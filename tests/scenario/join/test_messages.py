@@ -53,6 +53,8 @@ equal(banyan("check", "a.ini", "b.ini").returncode, 0, "two spellings of one swe
 
 pair("", "[process idle]\n")
 refused("an empty section in one file", at("b", "[process idle]"), "write one of its keys")
+pair("[process idle]\n", "[process idle]\n")
+check("cannot be joined" not in banyan("check", "a.ini", "b.ini").stderr, "but not in both")
 pair("", "[nodes slow.ones]\nmembers = 3..5\n")
 refused("a name that a variant cannot write", at("b", "members"), "without a dot")
 save("x, y/b.ini", COMMON.replace("uniform(10 ms, 100 ms)", "matrix(delays.csv, ms, rtt)"), MESH)
@@ -98,6 +100,8 @@ save("b.ini", COMMON, MESH.replace("kind = random-regular\ndegree = 4\n", ""))
 refused("a missing key", at("b", "[overlay]") + ": [overlay] kind:")
 save("b.ini", COMMON, MESH.split("[protocol]", maxsplit=1)[0])
 refused("a missing section", "b.ini:1: [protocol]")
+Path("b.ini").write_text(COMMON + MESH.split("[protocol]", maxsplit=1)[0], "utf-8")
+refused("the same in a file without [scenario]", "b.ini:1: [protocol]")
 
 save("b.ini", COMMON, MESH, "over-hwm = 5\n")
 names(2, "a warning with --strict", ["check", "a.ini", "b.ini", "--strict"],
