@@ -101,20 +101,6 @@ char *files_arguments(char *const *paths)
     return g_string_free(text, FALSE);
 }
 
-char *files_joined_text(char *const *paths, const Experiment *experiment)
-{
-    g_auto(Joined) joined = { 0 };
-    g_autoptr(GError) problem = NULL;
-    if (paths[1] && !join_files(&joined, paths, experiment->overrides, experiment->directory, &problem))
-        g_printerr("note: " JOINED_FILE " is not written: %s\n", problem->message);
-    return g_steal_pointer(&joined.text);
-}
-
-bool files_write_joined(const char *text, const Experiment *experiment, GError **error)
-{
-    return !text || output_write(experiment->directory, JOINED_FILE, OUTPUT_EXPORT, text, -1, error);
-}
-
 Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GError **error)
 {
     g_autofree char *files = files_arguments(paths);
@@ -126,8 +112,5 @@ Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GErro
     wanted.plugins = (const char *const *)plugin_paths;
     wanted.update_hint = update;
     merge_keep_replications(plan, &wanted);
-
-    g_autofree char *joined = files_joined_text(paths, &wanted);
-    g_autoptr(Samples) samples = run_to_samples(&wanted, error);
-    return samples && files_write_joined(joined, &wanted, error) ? g_steal_pointer(&samples) : NULL;
+    return run_to_samples(&wanted, error);
 }

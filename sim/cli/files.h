@@ -22,13 +22,6 @@ Plan *files_plan(char *const *paths, const char *const *overrides, GError **erro
 /* Returns the paths for a command to try next.  Free the text. */
 char *files_arguments(char *const *paths);
 
-/* Returns the content of joined.ini for the directory of an experiment; NULL for one file.  Call it before the runs,
- * during which the user may edit the files.  Free it. */
-char *files_joined_text(char *const *paths, const Experiment *experiment);
-
-/* Writes that text, unless it is NULL. */
-bool files_write_joined(const char *text, const Experiment *experiment, GError **error);
-
 /* Does the missing runs of the plan for another command than `run`, and reads all results.  `wanted` has the directory,
  * the overrides, and what to do after an edit. */
 Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GError **error);

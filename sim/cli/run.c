@@ -176,13 +176,11 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
     for (guint i = 0; i < sites->len; i++) g_printerr("note: %s\n", (char *)sites->pdata[i]);
     if (!fresh) merge_keep_replications(plan, &experiment);
-    g_autofree char *joined = files_joined_text(arguments, &experiment);
     g_auto(Outcome) outcome = { 0 };
     if (!experiment_run(&experiment, &outcome, error)) {
         if (outcome.disagrees) print_corrections(place);
         return false;
     }
-    if (!files_write_joined(joined, &experiment, error)) return false;
 
     bool is_default = source_is_default(arguments, place);
     g_autofree char *files = is_default ? files_arguments(arguments) : NULL;

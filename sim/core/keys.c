@@ -7,6 +7,7 @@
 #include "core/fault.h"
 #include "core/key_note.h"
 #include "core/line_map.h"
+#include "core/param_text.h"
 #include "core/warning.h"
 
 struct Faults {
@@ -177,6 +178,7 @@ struct Keys {
     Faults *faults;
     char *section, *directory;
     int line;
+    bool directory_was_asked;
     GArray *given;                  /* array of Given, in the order of the file */
     GStringChunk *strings;          /* owns all strings of this struct */
 };
@@ -218,7 +220,13 @@ const Faults *keys_faults(const Keys *keys)
 
 const char *keys_directory(const Keys *keys)
 {
+    ((Keys *)keys)->directory_was_asked = true;
     return keys->directory;
+}
+
+bool keys_directory_was_asked(const Keys *keys)
+{
+    return keys->directory_was_asked;
 }
 
 const char *keys_section(const Keys *keys)

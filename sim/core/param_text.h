@@ -9,3 +9,6 @@ bool params_is_absent(const Param *param, const char *text);
 /* Splits an argument of the form "name = value".  Returns the name (free it) and sets *value.  Returns NULL for other
  * arguments. */
 char *params_argument_name(const char *arg, const char **value);
+
+/* True if keys_directory() has been called for these keys.  keys.c defines this function. */
+bool keys_directory_was_asked(const Keys *keys);

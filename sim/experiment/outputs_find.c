@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "experiment/outputs_private.h"
+#include "scenario/join/join.h"
 
 #define CAPTION ".caption.md"
 
@@ -119,13 +120,18 @@ static void add_figures(Search *search, const char *subdirectory)
     }
 }
 
+static void add_export(Search *search, const char *name)
+{
+    g_auto(Output) output = output_at(search->directory, name);
+    if (output_state(&output, OUTPUT_EXPORT) != OUTPUT_UNKNOWN)
+        add_file(search, name, OUTPUT_EXPORT);
+}
+
 static void add_exports(Search *search)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++) {
-        g_auto(Output) output = output_at(search->directory, exports[i].name);
-        if (output_state(&output, OUTPUT_EXPORT) != OUTPUT_UNKNOWN)
-            add_file(search, exports[i].name, OUTPUT_EXPORT);
-    }
+    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++)
+        add_export(search, exports[i].name);
+    add_export(search, JOINED_FILE);
 }
 
 /* With `-o .`, report.tex can be the user's own document. */

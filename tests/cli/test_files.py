@@ -51,6 +51,13 @@ text("compare", *FILES)
 check(times(RESULTS)["my-tree"] == first["my-tree"] and runs(RESULTS)["mesh"] == runs_of(FILES[1])["default"],
       "an edit repeats only the runs of its file")
 check("degree = 6" in Path(RESULTS, "joined.ini").read_text("utf-8"), "joined.ini follows the edit")
+check("degree = 4" in Path(RESULTS, "earlier/1/joined.ini").read_text("utf-8"), "the earlier results keep theirs")
+
+text("run", *FILES, "-o", "reused")
+text("run", "reused/joined.ini", "-o", "reused", "--fresh")
+check(os.path.exists("reused/joined.ini"), "joined.ini stays while it is the scenario")
+text("run", FILES[0], "-o", "reused", "--fresh")
+check(not os.path.exists("reused/joined.ini"), "but not beside the results of another one")
 
 # ---- stored results name only files that exist
 text("report", RESULTS, "--format", "md")

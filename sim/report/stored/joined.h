@@ -3,10 +3,7 @@
 #pragma once
 #include <sqlite3.h>
 
-#include "core/line_map.h"
-
-/* The stored scenario as a file, next to the database. */
-#define JOINED_FILE "joined.ini"
+#include "scenario/join/join.h"
 
 /* Returns the absolute paths of the scenario files; NULL for the results of one file.  Free them with g_strfreev(). */
 char **joined_paths(sqlite3 *db);

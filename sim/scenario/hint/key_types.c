@@ -125,7 +125,7 @@ static bool read_text(char *const *paths, const char *const *overrides, char **b
     g_ptr_array_add(of_scenario, NULL);
 
     g_auto(Joined) joined = { 0 };
-    if (!join_files(&joined, paths, (const char *const *)of_scenario->pdata, NULL, error))
+    if (!join_files(&joined, paths, (const char *const *)of_scenario->pdata, error))
         return false;
 
     *length = strlen(joined.text);

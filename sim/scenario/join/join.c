@@ -168,7 +168,6 @@ static void write_text(Join *join)
 static GPtrArray *notes_of(const Join *join)
 {
     join_note_renamed_failures(join);
-    join_note_plugin_texts(join);
     join_note_settling(join);
 
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
@@ -198,14 +197,13 @@ static void join_clear(Join *join)
     }
     g_free(join->files);
 
-    g_free(join->directory);
     g_free(join->section);
     g_string_free(join->text, TRUE);
     line_map_unref(join->map);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Join, join_clear)
 
-bool join_files(Joined *joined, char *const *paths, const char *const *overrides, const char *directory, GError **error)
+bool join_files(Joined *joined, char *const *paths, const char *const *overrides, GError **error)
 {
     g_auto(GStrv) names = join_names(paths);
     guint count = g_strv_length(names);
@@ -222,7 +220,7 @@ bool join_files(Joined *joined, char *const *paths, const char *const *overrides
     if (!has_no_errors(&join, error))
         return false;
 
-    join.directory = directory ? path_absolute(directory, NULL) : g_strdup(join.files[0].directory);
+    join.directory = join.files[0].directory;
     make_variants(&join);
     write_text(&join);
     if (!has_no_errors(&join, error))
@@ -246,7 +244,7 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
         return plan_read(paths[0], overrides, error);
 
     g_auto(Joined) joined = { 0 };
-    if (!join_files(&joined, paths, overrides, NULL, error))
+    if (!join_files(&joined, paths, overrides, error))
         return NULL;
     if (notes)
         g_ptr_array_extend_and_steal(notes, g_steal_pointer(&joined.notes));

@@ -15,6 +15,9 @@
 #include "core/line_map.h"
 #include "scenario/plan.h"
 
+/* The joined scenario as a file, next to its results. */
+#define JOINED_FILE "joined.ini"
+
 typedef struct {
     char *path; /* as described above */
     char *text;
@@ -23,9 +26,8 @@ typedef struct {
 } Joined;
 
 /* Joins two or more files.  `overrides` are the values of --set, and may be NULL; the text does not contain them.  Its
- * relative paths start at `directory`; NULL: at that of the first file.  Errors are those of plan_read(). */
-bool join_files(Joined *joined, char *const *paths, const char *const *overrides, const char *directory,
-                GError **error);
+ * relative paths start at the directory of the first file.  Errors are those of plan_read(). */
+bool join_files(Joined *joined, char *const *paths, const char *const *overrides, GError **error);
 void joined_clear(Joined *joined);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Joined, joined_clear)
 
@@ -34,3 +36,6 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
 
 /* Returns Joined.path without reading a file, or the only path.  Free it. */
 char *join_path(char *const *paths);
+
+/* Returns the text of a joined plan for a file in `directory`.  Only its relative paths differ.  Free it. */
+char *join_text_in(const Plan *plan, const char *directory);

@@ -27,7 +27,7 @@ typedef struct {
     guint file_count;
     JoinVariant *variants;
     guint variant_count;
-    char *directory; /* absolute; relative paths of the text start here */
+    const char *directory; /* that of the first file; relative paths of the text start here */
 
     Ini *shared; /* the sections that stand outside the variants, with those of their keys that stand there too */
 
@@ -53,9 +53,31 @@ const char *join_variant_name(const Join *join, const JoinFile *file, const char
 
 /* ---- paths.c ---- */
 
-/* Returns the value of an entry with its relative paths changed to start at Join.directory; NULL if it has none.
- * `param` may be NULL.  The entry is an item of a list if it has LAYER_SWEEP.  Free the result. */
-char *join_moved_paths(const Join *join, const JoinFile *file, const Entry *entry, const Param *param);
+/* Changes the directory at which the relative paths of a scenario start. */
+typedef struct {
+    const Layers *layers;
+    const char *from, *to; /* absolute */
+} PathMove;
+
+static inline PathMove join_move_of(const Join *join, const JoinFile *file)
+{
+    return (PathMove){ file->layers, file->directory, join->directory };
+}
+
+/* Returns the value of an entry with its paths changed; NULL if it has none.  Free it. */
+char *join_moved_entry(PathMove move, const Section *section, const Entry *entry);
+
+/* Returns the values of a swept key with their paths changed.  *has_path tells whether one has changed.  Free them with
+ * g_strfreev(). */
+char **join_moved_axis(PathMove move, guint axis, bool *has_path);
+
+/* May return NULL. */
+const Param *join_axis_param(const Layers *layers, guint axis);
+
+/* ---- plugin_paths.c ---- */
+
+/* True if `param` is a text key of a plug-in, and the plug-in looks for this file next to the scenario. */
+bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text);
 
 /* ---- writer.c ---- */
 
@@ -93,5 +115,4 @@ void join_write_goals(Join *join);      /* requests.c */
 
 /* Adds notes to the files whose runs differ from those that the user probably expects. */
 void join_note_renamed_failures(const Join *join);
-void join_note_plugin_texts(const Join *join);
 void join_note_settling(const Join *join);

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Notes on joined files whose runs differ from those that the user probably expects. */
-#include "core/path.h"
-#include "registry/plugins.h"
 #include "scenario/defaults/supply.h"
 #include "scenario/hint/hint.h"
 #include "scenario/join/join_private.h"
@@ -43,44 +41,6 @@ void join_note_renamed_failures(const Join *join)
                     note_if_renamed(join, variant, variant->setting->sections->pdata[i], earlier);
         }
     }
-}
-
-static bool is_text_of_plugin(const Section *section, const char *key)
-{
-    Vocabulary words = section_vocabulary(section);
-    const Param *param = vocabulary_find(&words, key);
-    if (!param || param->type != PARAM_TEXT)
-        return false;
-
-    const Variant *const kinds[] = { words.variant, words.mesh };
-    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
-        if (kinds[i] && registry_is_added(kinds[i]) && params_find(kinds[i]->params, param->name) == param)
-            return true;
-    return false;
-}
-
-/* Only the plug-in knows whether its text is a path, and where that starts. */
-static void note_texts_of_section(const Join *join, const JoinFile *file, const Section *section)
-{
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = entry_at(section, i);
-        if (!is_text_of_plugin(section, entry->key))
-            continue;
-
-        g_autofree char *alone = path_absolute(entry->value, file->directory);
-        g_autofree char *joined = path_absolute(entry->value, join->directory);
-        if (*entry->value && g_file_test(alone, G_FILE_TEST_EXISTS) && !path_is_same_file(alone, joined))
-            faults_add(file->notes, entry->line, section->title, entry->key,
-                       "a plug-in that looks for '%s' next to the scenario now looks next to %s; if it does, write %s",
-                       entry->value, join->files[0].path, alone);
-    }
-}
-
-void join_note_plugin_texts(const Join *join)
-{
-    for (const JoinVariant *variant = join->variants; variant < join->variants + join->variant_count; variant++)
-        for (guint i = 0; i < variant->setting->sections->len; i++)
-            note_texts_of_section(join, variant->file, variant->setting->sections->pdata[i]);
 }
 
 /* Returns why the file does not settle by default, even alone; NULL if it does. */

@@ -9,7 +9,7 @@
 #include "scenario/join/join_private.h"
 
 typedef struct {
-    const char *from, *to;
+    PathMove between;
     bool is_in_list;
 } Move;
 
@@ -39,8 +39,8 @@ static char *moved_path(const Move *move, const char *text)
     if (g_path_is_absolute(plain) || g_str_has_prefix(plain, "~/"))
         return NULL;
 
-    g_autofree char *absolute = path_typed(text, move->from);
-    g_autofree char *relative = path_relative(absolute, move->to);
+    g_autofree char *absolute = path_typed(text, move->between.from);
+    g_autofree char *relative = path_relative(absolute, move->between.to);
     g_autofree char *item = move->is_in_list ? list_item(relative) : g_strdup(relative);
     return strpbrk(item, "#=") ? g_strdup_printf("\"%s\"", item) : g_steal_pointer(&item);
 }
@@ -102,7 +102,7 @@ static char *moved_value(Move *move, const Param *param, const char *value)
         return moved_table(move, value);
 
     /* `weights` takes a file, a number or a distribution. */
-    bool is_file = param && param->type == PARAM_FILE;
+    bool is_file = param && (param->type == PARAM_FILE || join_is_path_of_plugin(move->between, param, value));
     if (param == params_find(overlay_params, "weights"))
         is_file = !call && !parse_number(value, &(double){ 0 }, NULL);
     if (is_file)
@@ -115,8 +115,79 @@ static char *moved_value(Move *move, const Param *param, const char *value)
     return moved_arguments(move, network ? network->params : NULL, call, inner);
 }
 
-char *join_moved_paths(const Join *join, const JoinFile *file, const Entry *entry, const Param *param)
+char *join_moved_entry(PathMove move, const Section *section, const Entry *entry)
 {
-    Move move = { .from = file->directory, .to = join->directory, .is_in_list = entry->layer == LAYER_SWEEP };
-    return g_str_equal(move.from, move.to) ? NULL : moved_value(&move, param, entry->value);
+    if (!section->type->affects_runs || g_str_equal(move.from, move.to))
+        return NULL;
+
+    Vocabulary words = section_vocabulary(section);
+    return moved_value(&(Move){ move, .is_in_list = false }, vocabulary_find(&words, entry->key), entry->value);
+}
+
+const Param *join_axis_param(const Layers *layers, guint axis)
+{
+    const Section *swept = layers->swept->sections->pdata[axis];
+    return vocabulary_find(&(Vocabulary){ .kind = swept->type }, entry_at(swept, 0)->key);
+}
+
+char **join_moved_axis(PathMove move, guint axis, bool *has_path)
+{
+    char **values = g_strdupv(move.layers->axes[axis].values);
+    *has_path = false;
+    if (g_str_equal(move.from, move.to))
+        return values;
+
+    const Param *param = join_axis_param(move.layers, axis);
+    for (char **value = values; *value; value++) {
+        char *moved = moved_value(&(Move){ move, .is_in_list = true }, param, *value);
+        if (!moved)
+            continue;
+
+        g_free(*value);
+        *value = moved;
+        *has_path = true;
+    }
+    return values;
+}
+
+/* ---- a whole text ---- */
+
+/* `line` is from join_write_key(). */
+static void replace_value(char **line, const char *value)
+{
+    g_autofree char *old = *line;
+    *line = g_strdup_printf("%.*s= %s", (int)strcspn(old, "="), old, value);
+}
+
+static void move_section(PathMove move, const Section *section, char **lines)
+{
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = entry_at(section, i);
+        g_autofree char *moved = join_moved_entry(move, section, entry);
+        if (moved)
+            replace_value(&lines[entry->line - 1], moved);
+    }
+}
+
+char *join_text_in(const Plan *plan, const char *directory)
+{
+    g_autofree char *from = g_path_get_dirname(plan->path);
+    g_autofree char *to = path_absolute(directory, NULL);
+    PathMove move = { plan->layers, from, to };
+    g_auto(GStrv) lines = g_strsplit(plan->text, "\n", -1);
+
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        g_autoptr(Ini) setting = layers_merge_written(plan->layers, v, NULL);
+        for (guint i = 0; i < setting->sections->len; i++)
+            move_section(move, setting->sections->pdata[i], lines);
+    }
+
+    for (guint axis = 0; axis < plan->axis_count; axis++) {
+        bool has_path;
+        g_auto(GStrv) values = join_moved_axis(move, axis, &has_path);
+        g_autofree char *list = g_strjoinv(", ", values);
+        if (has_path)
+            replace_value(&lines[plan->axes[axis].line - 1], list);
+    }
+    return g_strjoinv("\n", lines);
 }

@@ -21,38 +21,13 @@ static int axis_find(const JoinFile *file, const char *key)
     return -1;
 }
 
-static const Param *axis_param(const JoinFile *file, int axis)
-{
-    const Section *swept = file->layers->swept->sections->pdata[axis];
-    return vocabulary_find(&(Vocabulary){ .kind = swept->type }, entry_at(swept, 0)->key);
-}
-
-/* Returns the values of an axis, with paths that start at Join.directory.  *has_path tells whether one has changed. */
-static char **axis_values(const Join *join, const JoinFile *file, int axis, bool *has_path)
-{
-    const Axis *swept = &file->layers->axes[axis];
-    char **values = g_strdupv(swept->values);
-    *has_path = false;
-    for (char **value = values; *value; value++) {
-        Entry item = { swept->key, *value, swept->line, LAYER_SWEEP };
-        char *moved = join_moved_paths(join, file, &item, axis_param(file, axis));
-        if (!moved)
-            continue;
-
-        g_free(*value);
-        *value = moved;
-        *has_path = true;
-    }
-    return values;
-}
-
 /* Returns a text that is equal for equal values, however they are written.  Free it. */
 static char *axis_identity(const Join *join, const JoinFile *file, int axis)
 {
-    g_auto(GStrv) values = axis_values(join, file, axis, &(bool){ false });
+    g_auto(GStrv) values = join_moved_axis(join_move_of(join, file), (guint)axis, &(bool){ false });
     GString *identity = g_string_new("");
     for (char **value = values; *value; value++) {
-        g_autofree char *stored = point_value(axis_param(file, axis), *value);
+        g_autofree char *stored = point_value(join_axis_param(file->layers, (guint)axis), *value);
         g_string_append_printf(identity, "%s\n", stored);
     }
     return g_string_free(identity, FALSE);
@@ -94,7 +69,7 @@ static char *written_values(const Join *join, const JoinFile *file, const Entry 
 {
     int axis = axis_find(file, entry->key);
     bool has_path = false;
-    g_auto(GStrv) values = axis < 0 ? NULL : axis_values(join, file, axis, &has_path);
+    g_auto(GStrv) values = axis < 0 ? NULL : join_moved_axis(join_move_of(join, file), (guint)axis, &has_path);
     return has_path ? g_strjoinv(", ", values) : join_typed_value(join, file, sweep_of(file), entry);
 }
 

@@ -48,25 +48,15 @@ char *join_comment_above(const JoinFile *file, int line)
     return g_string_free(comment, FALSE);
 }
 
-/* Returns NULL if the value has no path to change. */
-static char *moved_entry(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
-{
-    if (!section->type->affects_runs || g_str_equal(file->directory, join->directory))
-        return NULL;
-
-    Vocabulary words = section_vocabulary(section);
-    return join_moved_paths(join, file, entry, vocabulary_find(&words, entry->key));
-}
-
 char *join_typed_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
 {
-    char *moved = moved_entry(join, file, section, entry);
+    char *moved = join_moved_entry(join_move_of(join, file), section, entry);
     return moved ? moved : ini_line_value(file->lines[entry->line - 1]);
 }
 
 char *join_usual_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
 {
-    char *moved = moved_entry(join, file, section, entry);
+    char *moved = join_moved_entry(join_move_of(join, file), section, entry);
     return moved ? moved : g_strdup(entry->value);
 }
 

@@ -4,6 +4,7 @@
 import os
 import re
 import shutil
+import subprocess
 from pathlib import Path
 
 from lab import HERE, SLOW, banyan, check, end, equal, query, text, write
@@ -105,6 +106,12 @@ os.symlink(os.path.abspath("elsewhere"), "first try/linked")
 text("run", "first try/study.ini", "second try/study.ini", "-o", "first try/linked/out", "--format", "none")
 check(banyan("check", "first try/linked/out/joined.ini").returncode == 0, "joined.ini finds its files behind a link")
 
+STUDIES = "first try/study.ini", "second try/study.ini"
+for first in 0, 2:
+    text("run", *STUDIES, "--set", f"scenario.first-replication={first}", "-o", f"part{first}", "--format", "none")
+text("merge", "part0", "part2", "-o", "all/parts")
+equal(runs_of("all/parts/joined.ini", "--replications", 4), runs("all/parts"), "merge writes joined.ini for its place")
+
 for path in "x/one/s.ini", "y/one/s.ini", "y/two/s.ini", "y/t.ini":
     save(path, COMMON, TREE)
 equal(list(runs_of("x/one/s.ini", "y/one/s.ini", "y/two/s.ini", "y/t.ini")), ["x-one-s", "y-one-s", "two", "t"],
@@ -148,11 +155,42 @@ class Reader(banyan.Protocol):
     write("choice.txt", "1")
     reader = save("own/reader.ini", COMMON, MESH.replace("flood", "reader"), "table = choice.txt\n")
     gives_runs_alone("a plug-in's text", ["fixed", "reader"], fixed, reader, options=("--plugin", "reader.py"))
-    equal(banyan("check", fixed, reader, "--plugin", "reader.py").stderr, "", "it gets no note")
 
-    beside = os.path.abspath(write("own/choice.txt", "2"))
-    notes = banyan("check", fixed, reader, "--plugin", "reader.py").stderr
-    check(line_of(reader, "table") in notes and beside in notes, "unless it names a file next to its scenario", notes)
+    write("own/choice.txt", "2")
+    gives_runs_alone("a file of that name next to its scenario", ["fixed", "reader"], fixed, reader,
+                     options=("--plugin", "reader.py"))
+
+write("crash.c", """#include <stdio.h>
+#include "failure/failure.h"
+BANYAN_PLUGIN
+typedef struct { char *list; unsigned node; } Config;
+static const Param params[] = { { "list", PARAM_TEXT, offsetof(Config, list), NULL, 0, 0, "a file", NULL }, PARAM_END };
+static void check(void *data, const Keys *keys)
+{
+    Config *config = data;
+    g_autofree char *path = g_build_filename(keys_directory(keys), config->list, NULL);
+    g_autofree char *text = NULL;
+    if (!g_file_get_contents(path, &text, NULL, NULL) || sscanf(text, "%u", &config->node) != 1)
+        keys_fault(keys, "list", "cannot read %s", path);
+}
+static void plan(const void *config, FailureScope *scope)
+{
+    failure_node_down(scope, ((const Config *)config)->node, 0, 100 * SIM_S);
+}
+static const Failure listed = { .variant = { .name = "listed", .summary = "a test", .source = "a test", .check = check,
+                                             .params = params, .config_size = sizeof(Config) }, .plan = plan };
+const Failure *const banyan_failures[] = { &listed, NULL };
+""")
+glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
+subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../released/contract-13/include", *glib,
+                "crash.c", "-o", "crash.so"], check=True)
+for what, lines in (("a plug-in that looks next to the scenario", "kind = listed\n"),
+                    ("one that the sweep chooses", "[sweep]\nfailure.f.kind = crash, listed\n")):
+    for directory, node in ("inner", 1), ("leaf", 29):
+        save(f"{directory}/s.ini", COMMON, TREE, "[failure f]\nlist = node.txt\n", lines,
+             "failure.f.at = 0 s\nfailure.f.nodes = 5\n" * ("sweep" in lines))
+        write(f"{directory}/node.txt", f"{node}\n")
+    gives_runs_alone(what, ["inner", "leaf"], "inner/s.ini", "leaf/s.ini", options=("--plugin", "./crash.so"))
 
 # ---- the keys that all runs share
 one = save("one.ini", COMMON, TREE, scenario="title = Tree #1\nseed = 5\nreplications = 2\nanswer = hops_mean\n")

@@ -57,14 +57,12 @@ static char *input_checksums(const Plan *plan)
 }
 
 /* joined.ini stands in another directory, so only its paths may differ. */
-static void check_elsewhere(const Plan *original, char *const *paths, const char *scratch)
+static void check_elsewhere(const Plan *original, const Plan *joined, const char *scratch)
 {
     g_autoptr(GError) error = NULL;
-    g_auto(Joined) joined = { 0 };
-    g_assert_true(join_files(&joined, paths, NULL, scratch, &error));
-
+    g_autofree char *text = join_text_in(joined, scratch);
     g_autofree char *path = g_build_filename(scratch, "joined.ini", NULL);
-    g_autoptr(Plan) plan = plan_parse(joined.text, strlen(joined.text), path, NULL, &error);
+    g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, NULL, &error);
     g_assert_no_error(error);
 
     g_autofree char *inputs = input_checksums(plan);
@@ -94,7 +92,7 @@ static bool check_scenario(const char *path)
     g_assert_cmpstr(joined->hash, ==, original->hash);
     g_assert_cmpuint(joined->replications, ==, original->replications);
 
-    check_elsewhere(original, paths, scratch);
+    check_elsewhere(original, joined, scratch);
     temporary_directory_free(scratch);
     return true;
 }
