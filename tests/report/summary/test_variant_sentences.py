@@ -53,7 +53,8 @@ def variant_keys():
 
 
 def own_workload():
-    keys = "; ".join(f"workload.bulk.{key}" for key in ("kind = publish", "size = 2 kB", "publications = 4", "source = 3"))
+    lines = "kind = publish", "size = 2 kB", "publications = 4", "source = 3"
+    keys = "; ".join(f"workload.bulk.{line}" for line in lines)
     main, own = setup(f"{BASE}[variant plain]; [variant loaded] {keys}").split(" loaded ")
     words = '"bulk": 4 publications of 2 kB from node 3, one every 1 s'
     check(words in main and own == f"workload {words}", "a workload of one variant has one sentence", f"{main}\n{own}")
