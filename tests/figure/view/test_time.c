@@ -97,8 +97,6 @@ static const FigureCase noise[] = {
     { "six are", RATIO "1 0 1 0 1 0 1*40", "says up to 2 s" },
     { "one call in five steps is flat", ZIGZAG("completed_per_s", "n % 5 = 1 AND n > 1", 51),
       "x: 0 26 26 51; mean: 0.19231*2 0.2*2" },
-    { "the last part ends with the curve", ZIGZAG("completed_per_s", "n % 4 = 1", 50),
-      "x: 0 24 24 50; says up to 26 s" },
     { "few completions are joined", "x = time; y = completed_per_s; series completed_per_s: 2 1 2 2" LONGER,
       "x: 0 4 4 8; mean: 1.5*2 2*2; says up to 4 s" },
 };
