@@ -132,7 +132,8 @@ static Meaning decide(Sheet *table, guint row, guint column, const Numeral *nume
     Numeral whole = *numeral;
     numeral_as_thousands(&whole);
     g_autofree char *small = format_number(g_ascii_strtod(numeral->plain, NULL));
-    if (mark == COMMA || thousands || own.hundreds[mark])
+    bool expects_commas = table->separator == ';' && !table->json;
+    if (mark == COMMA || thousands || own.hundreds[mark] || expects_commas)
         sheet_note(table,
                    "'%s' is ambiguous and is read as %s, not as %s; to be sure, write numbers without a "
                    "separator of thousands",
