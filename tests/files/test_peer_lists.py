@@ -181,6 +181,8 @@ reads("or the peers of a peer", "node,peer,peers\nhub,a,[b]\nhub,b,[a]\n", {"hub
 reads("a second name of each node does not", "id,peer,peers\n1,a,[2]\n2,b,[3]\n", {2: [1, 3]})
 reads("nor does a lone title peer", "peer,peers\na,[b]\na,[c]\n", {"a": "bc"})
 reads("nor do coordinates", "node,x,y,peers\na,1,2,[b]\nb,2,4,[c]\n", {"b": "ac"})
+reads("a square table is no matrix", 'node,stake,delay,peers\n0,5,1,"1,2"\n1,7,2,"2,3"\n2,1,3,"3,1"\n3,1,3,"1,2"\n',
+      {0: [1, 2], 1: [2, 3], 2: [3]})
 reads("a count beside the lists", "node,peers,neighbors\na,2,b;c\nb,1,c\nc,0,\n", PEERS)
 reads("blanks between the columns", "node peers\n0 [1,2]\n1 [2]\n", {0: [1, 2], 1: [2]}, name="net.txt")
 for titles, deliveries in ("peers,node", 20), ("peers,target", 10):
