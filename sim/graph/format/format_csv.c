@@ -261,9 +261,12 @@ static bool check_rows(const Reader *reader)
         if (cell_is_quantity(sheet_cell(table, 0, c))) least = c + 1;
     for (guint row = 0; row < table->rows; row++) {
         if (!sheet_check_row(table, row, least, reader->draft->error)) return false;
-        if (!*end_of(reader, row, 0) || !*end_of(reader, row, 1))
-            return sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->draft->error,
-                               "link %u has an end without a name; write both nodes", row + 1);
+        if (*end_of(reader, row, 0) && *end_of(reader, row, 1)) continue;
+
+        sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->draft->error,
+                    "link %u has an end without a name; write both nodes", row + 1);
+        error_append(reader->draft->error, reader->peers.lists ? NULL : reader->peers.note);
+        return false;
     }
     return true;
 }
