@@ -130,6 +130,10 @@ reads("links that are named after their ends", 'source,target\n0,"(0, 1)"\n1,"(0
 reads("places in parentheses", 'source,target\na,"(Paris, TX)"\nb,"(Rome, NY)"\n',
       {"a": ["(Paris, TX)"], "b": ["(Rome, NY)"]})
 reads("pairs that are named after a node", "source,target\na,hub\nhub,\"('a', 'b')\"\n", {"hub": ["a", "('a', 'b')"]})
+reads("a row below a cell with several lines", 'node,peers\na,"b\nc"\nlone,\n', {"a": "bc", "lone": ""}, "!ignored")
+reads("but not below an empty line", 'node,peers\na,"b\nc"\n\nCrawled,\n', {"a": "bc"}, "is ignored")
+says(2, "title of its column to peers", "an empty cell beside doubtful lists", "topology",
+     write("net.csv", 'source,target\nb,\na,"b,x,y,z"\n'))
 reads("a remark stays one", "node,peers\na,[b]\nSource: our crawler,\n", {"a": "b"}, "is ignored")
 
 # ---- the note shows what was read, and its remedy works ----

@@ -127,6 +127,16 @@ static bool is_listed_above(const Sheet *table, const char *name)
     return false;
 }
 
+/* True if a line without cells precedes the row.  The cells above it can have several lines. */
+static bool stands_apart(const Sheet *table, guint row)
+{
+    unsigned next_line = sheet_row(table, row - 1)->line + 1;
+    for (guint column = 0; column < sheet_count(table, row - 1); column++)
+        for (const char *p = sheet_cell(table, row - 1, column); *p; p++)
+            next_line += *p == '\n';
+    return sheet_row(table, row)->line > next_line;
+}
+
 /* True if the last row is a remark such as "Source: …", or a sum. */
 static bool ends_with_remark(const Sheet *table)
 {
@@ -143,7 +153,7 @@ static bool ends_with_remark(const Sheet *table)
     if (cell_labels_sum(cell))
         return content.numbers && content.numbers + 1 == content.filled;
 
-    bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
+    bool apart = stands_apart(table, last);
     bool values = top.filled > 1 || (strchr(cell, ':') && summarize_row(table, last - 1).numbers);
     return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&
            (apart || (strchr(cell, ' ') && !strpbrk(cell, ",;\t")) || g_str_has_suffix(cell, ".")) &&
@@ -378,9 +388,8 @@ bool sheet_begins_section(const Sheet *table, guint row)
         return false;
 
     RowSummary content = summarize_row(table, row);
-    bool apart = sheet_row(table, row)->line > sheet_row(table, row - 1)->line + 1;
     return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
-           (apart || extent(table, row + 1) != extent(table, row - 1));
+           (stands_apart(table, row) || extent(table, row + 1) != extent(table, row - 1));
 }
 
 bool sheet_check_filled(const Sheet *table, GError **error)
