@@ -131,7 +131,11 @@ reads("places in parentheses", 'source,target\na,"(Paris, TX)"\nb,"(Rome, NY)"\n
       {"a": ["(Paris, TX)"], "b": ["(Rome, NY)"]})
 reads("pairs that are named after a node", "source,target\na,hub\nhub,\"('a', 'b')\"\n", {"hub": ["a", "('a', 'b')"]})
 reads("a row below a cell with several lines", 'node,peers\na,"b\nc"\nlone,\n', {"a": "bc", "lone": ""}, "!ignored")
-reads("but not below an empty line", 'node,peers\na,"b\nc"\n\nCrawled,\n', {"a": "bc"}, "is ignored")
+reads("a last node that is a single peer", "source,target\na,b;c\nb,San Jose\nc,a\nSan Jose,\n",
+      {"a": "bc", "b": ["San Jose"]}, "!ignored")
+reads("is a remark in a table without lists", "source,target\na,b\nb,San Jose\nSan Jose,\n", {"b": ["a", "San Jose"]},
+      "is ignored")
+reads("a row below an empty line", 'node,peers\na,"b\nc"\n\nCrawled,\n', {"a": "bc"}, "is ignored")
 says(2, "title of its column to peers", "an empty cell beside doubtful lists", "topology",
      write("net.csv", 'source,target\nb,\na,"b,x,y,z"\n'))
 reads("a remark stays one", "node,peers\na,[b]\nSource: our crawler,\n", {"a": "b"}, "is ignored")

@@ -9,7 +9,8 @@
 #include "core/table/split.h"
 #include "core/table/title_lines.h"
 
-enum { MAX_CAPTION_ROWS = 20 }; /* above the table, and again below it; more text is probably data */
+enum { MAX_CAPTION_ROWS = 20 };  /* above the table, and again below it; more text is probably data */
+enum { MAX_LIST_COLUMNS = 200 }; /* bounds the search in a wide matrix */
 
 typedef struct {
     guint filled;  /* cells that are not empty */
@@ -118,12 +119,18 @@ bool cell_labels_sum(const char *cell)
 /* True if the only cell of the last row is a name, as that of a node without peers is: a list above has it. */
 static bool is_listed_above(const Sheet *table, const char *name)
 {
-    for (guint row = 1; row + 1 < table->rows; row++)
-        for (guint column = 0; column < sheet_count(table, row); column++) {
+    for (guint column = 0; column < MIN(sheet_count(table, 0), MAX_LIST_COLUMNS); column++) {
+        bool has_name = false;
+        bool has_lists = title_means_peers(sheet_cell(table, 0, column));
+        for (guint row = 1; row + 1 < table->rows; row++) {
             const char *cell = sheet_cell(table, row, column);
-            if (strstr(cell, name) && (strcmp(cell, name) != 0 || title_means_peers(sheet_cell(table, 0, column))))
-                return true;
+            bool contains = strstr(cell, name) != NULL;
+            has_name |= contains;
+            has_lists |= contains ? strcmp(cell, name) != 0 : strpbrk(cell, "[{;|,\n") != NULL;
         }
+        if (has_name && has_lists)
+            return true;
+    }
     return false;
 }
 
