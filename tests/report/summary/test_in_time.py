@@ -121,6 +121,11 @@ def no_deliveries() -> None:
           "failure.g.at = 6.5 s; failure.f.nodes = 4")
     equal(verdicts(), ["not_comparable"], "a ratio that leaves out publications does not win")
 
+    study(CRASH + "[failure f] nodes = 0; recover-after = 2 s; [variant a]; [variant b] network.latency = 20 ms")
+    latencies = [row[1:3] for row in tables()[0].rows if "latency" in row[0]]
+    equal([[cell.rstrip("\\*") for cell in row] for row in latencies], [["40.0", "80.0"]],
+          "if the source is down in all rows, the latency of four hops stays beside the empty table")
+
     study(CRASH + "[failure f] nodes = 1; [variant a]; [variant b] network.latency = 20 ms")
     equal(lines(), [f"a 0.0 {BASELINE}", "b 0.0 neither"], "without any delivery, one column remains")
 
