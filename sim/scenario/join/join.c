@@ -168,6 +168,7 @@ static void write_text(Join *join)
 static GPtrArray *notes_of(const Join *join)
 {
     join_note_renamed_failures(join);
+    join_note_plugin_files(join);
     join_note_settling(join);
 
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);

@@ -76,6 +76,9 @@ const Param *join_axis_param(const Layers *layers, guint axis);
 
 /* ---- plugin_paths.c ---- */
 
+/* True if the section's kind is from a plug-in that looks for files next to the scenario, which is in `directory`. */
+bool join_section_asks_for_directory(const Section *section, const char *directory);
+
 /* True if `param` is a text key of a plug-in, and the plug-in looks for this file next to the scenario. */
 bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text);
 
@@ -115,4 +118,5 @@ void join_write_goals(Join *join);      /* requests.c */
 
 /* Adds notes to the files whose runs differ from those that the user probably expects. */
 void join_note_renamed_failures(const Join *join);
+void join_note_plugin_files(const Join *join);
 void join_note_settling(const Join *join);

@@ -43,6 +43,37 @@ void join_note_renamed_failures(const Join *join)
     }
 }
 
+static bool has_moved_text(PathMove move, const Section *section)
+{
+    Vocabulary words = section_vocabulary(section);
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = entry_at(section, i);
+        const Param *param = vocabulary_find(&words, entry->key);
+        if (param && join_is_path_of_plugin(move, param, entry->value))
+            return true;
+    }
+    return false;
+}
+
+/* A plug-in can also open a file whose name stands in no key.  The joined text cannot lead it there. */
+void join_note_plugin_files(const Join *join)
+{
+    for (const JoinVariant *variant = join->variants; variant < join->variants + join->variant_count; variant++) {
+        PathMove move = join_move_of(join, variant->file);
+        if (g_str_equal(move.from, move.to))
+            continue;
+
+        for (guint i = 0; i < variant->setting->sections->len; i++) {
+            const Section *section = variant->setting->sections->pdata[i];
+            if (join_section_asks_for_directory(section, move.from) && !has_moved_text(move, section))
+                faults_add(variant->file->notes, section->line, section->title, NULL,
+                           "its plug-in looks for files next to the scenario, and now looks next to %s; put the "
+                           "scenarios into one directory",
+                           join->files[0].path);
+        }
+    }
+}
+
 /* Returns why the file does not settle by default, even alone; NULL if it does. */
 static const char *settle_obstacle_of(const JoinFile *file)
 {

@@ -74,6 +74,19 @@ static bool check_asks_for_directory(const Variant *kind, const Keys *keys)
     return has_asked;
 }
 
+bool join_section_asks_for_directory(const Section *section, const char *directory)
+{
+    const Variant *kind = section->type->kind ? section_vocabulary(section).variant : NULL;
+    if (!kind || !registry_is_added(kind))
+        return false;
+
+    g_autoptr(Faults) ignored = faults_new("");
+    Keys *keys = section_keys(section, ignored, directory);
+    bool has_asked = check_asks_for_directory(kind, keys);
+    keys_free(keys);
+    return has_asked;
+}
+
 bool join_is_path_of_plugin(PathMove move, const Param *param, const char *text)
 {
     if (param->type != PARAM_TEXT)

@@ -168,7 +168,8 @@ static const Param params[] = { { "list", PARAM_TEXT, offsetof(Config, list), NU
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
-    g_autofree char *path = g_build_filename(keys_directory(keys), config->list, NULL);
+    const char *suffix = g_str_has_suffix(config->list, ".txt") ? "" : ".txt";
+    g_autofree char *path = g_strconcat(keys_directory(keys), "/", config->list, suffix, NULL);
     g_autofree char *text = NULL;
     if (!g_file_get_contents(path, &text, NULL, NULL) || sscanf(text, "%u", &config->node) != 1)
         keys_fault(keys, "list", "cannot read %s", path);
@@ -191,6 +192,13 @@ for what, lines in (("a plug-in that looks next to the scenario", "kind = listed
              "failure.f.at = 0 s\nfailure.f.nodes = 5\n" * ("sweep" in lines))
         write(f"{directory}/node.txt", f"{node}\n")
     gives_runs_alone(what, ["inner", "leaf"], "inner/s.ini", "leaf/s.ini", options=("--plugin", "./crash.so"))
+
+for listed, wanted in ("node.txt", 0), ("../inner/node.txt", 0), ("node", 1):
+    for directory in "inner", "leaf":
+        save(f"{directory}/s.ini", COMMON, TREE, f"[failure f]\nkind = listed\nlist = {listed}\n")
+    said = banyan("check", "inner/s.ini", "leaf/s.ini", "--plugin", "./crash.so").stderr
+    equal(len(re.findall(r"leaf/s.ini:\d+.*inner/s.ini", said)), wanted,
+          f"with list = {listed}, a note comes only if no key leads the plug-in to its own directory")
 
 # ---- the keys that all runs share
 one = save("one.ini", COMMON, TREE, scenario="title = Tree #1\nseed = 5\nreplications = 2\nanswer = hops_mean\n")
