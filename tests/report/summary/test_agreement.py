@@ -100,7 +100,11 @@ def check_figure(row, metrics):
         assert int(mark["hollow"]) == ("*" in cell), (mark, row)
 
     assert caption_names("Overload", row) == ("!" in row.marks), row
-    assert caption_names("Runs ended early", row) == any(">" in cells[mark["metric"]] for mark in marks), row
+
+    is_growing = caption_names("a queue was still growing", row)
+    is_lower_bound = any(">" in cells[mark["metric"]] for mark in marks)
+    assert (caption_names("Runs ended early", row) or is_growing) == is_lower_bound, row
+    assert "!" in row.marks or not is_growing, row
 
 
 def is_equal_in_all_rows(name, rows):
