@@ -46,6 +46,14 @@ static const Param params[] = {
 KEY_FACTS(params, { "format numbers directed no-link", KEY_NEVER_VARIED, NULL }, { "directed", KEY_SINCE, "0.8.0" },
           { "no-link", KEY_SINCE, "1.2.0" })
 
+/* Free the text. */
+static char *notes_in_one_line(const Topology *topology)
+{
+    g_autofree char *notes = g_strchomp(g_strdup(topology->notes->str));
+    g_auto(GStrv) lines = g_strsplit(notes, "\n", -1);
+    return g_strjoinv("; ", lines);
+}
+
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */
 static void check_components(const Topology *topology, const Keys *keys)
@@ -59,9 +67,12 @@ static void check_components(const Topology *topology, const Keys *keys)
     while (labels[apart] == labels[0]) apart++;
     g_autofree char *pair = topology->names ? g_strdup_printf("'%s' to '%s'", topology->names[0], topology->names[apart])
                                             : g_strdup_printf("0 to %u", apart);
+
+    /* A misread file often falls apart, so the user needs the reader's notes before following the advice. */
+    g_autofree char *notes = notes_in_one_line(topology);
     keys_fault(keys, rule ? "disconnected" : "path", "the graph has %u components; use 'disconnected = keep' for "
-               "all of them or 'disconnected = largest' for the largest one (there is no path from %s)", components,
-               pair);
+               "all of them or 'disconnected = largest' for the largest one (there is no path from %s)%s%s", components,
+               pair, *notes ? "; note that " : "", notes);
 }
 
 /* Sorts the nodes by the numbers of the file.  Then node 0, the default of many keys, is the file's lowest. */
@@ -160,8 +171,7 @@ static void check(void *config, const Keys *keys)
     if (g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0) c->largest = topology_largest(c->topology);
     index_nodes(c);
     g_autofree char *name = g_path_get_basename(c->file.path);
-    g_auto(GStrv) lines = g_strsplit(g_strchomp(c->topology->notes->str), "\n", -1);
-    g_autofree char *all = g_strjoinv("; ", lines);
+    g_autofree char *all = notes_in_one_line(c->topology);
     if (*all) c->notes = g_strdup_printf("%s: %s", name, all);
 }
 
