@@ -189,6 +189,12 @@ reads("or the peers of a peer", "node,peer,peers\nhub,a,[b]\nhub,b,[a]\n", {"hub
 reads("a second name of each node does not", "id,peer,peers\n1,a,[2]\n2,b,[3]\n", {2: [1, 3]})
 reads("nor does a lone title peer", "peer,peers\na,[b]\na,[c]\n", {"a": "bc"})
 reads("nor do coordinates", "node,x,y,peers\na,1,2,[b]\nb,2,4,[c]\n", {"b": "ac"})
+reads("also under u and v", "u,v,node,peers\n0.1,0.2,a,[b]\n0.3,0.4,b,[c]\n", {"b": "ac"})
+for titles in "peer,up", "u,v":
+    reads(f"{titles} do not displace the first columns", f"node,peers,{titles}\na,b;c,b,c\nb,c,a,c\nc,a,a,c\n", PEERS)
+write("net.csv", "u,v,id,peers\na,b,1,[2]\nc,d,2,[1]\n")
+says(2, "from = id, to = peers", "the refusal of a graph in two parts has the other reading", "check",
+     scenario("[overlay] kind = file; path = net.csv"))
 reads("a square table is no matrix", 'node,stake,delay,peers\n0,5,1,"1,2"\n1,7,2,"2,3"\n2,1,3,"3,1"\n3,1,3,"1,2"\n',
       {0: [1, 2], 1: [2, 3], 2: [3]})
 reads("a count beside the lists", "node,peers,neighbors\na,2,b;c\nb,1,c\nc,0,\n", PEERS)

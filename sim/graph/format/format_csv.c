@@ -138,12 +138,22 @@ static bool have_shared_nodes(const Sheet *table, guint a, guint b)
     return g_hash_table_size(names) < 2 * (gsize)table->rows;
 }
 
+/* True for a number such as 59.9 or -3, which is hardly the name of a node. */
+static bool is_coordinate(const char *cell)
+{
+    uint64_t id;
+    Numeral numeral;
+    return numeral_read(cell, &numeral) && !*numeral.rest && !cell_whole(cell, &id) && (numeral.mark || *cell == '-');
+}
+
 /* True if titles such as u and v, or node and peer, name both ends; then sets these.  Beside lists of peers, x and y
  * are a place, and start and end are times. */
 static bool take_other_ends(Reader *reader, guint owners)
 {
     const Sheet *table = &reader->table;
-    if (reader->named) return !title_match(table->titles[reader->ends[0]], "x|start");
+    if (reader->named)
+        return !title_match(table->titles[reader->ends[0]], "x|start") &&
+               !is_coordinate(sheet_cell(table, 0, reader->ends[0]));
 
     guint peer = sheet_find_title(table, SHEET_NONE, "peer");
     guint node = sheet_find_title(table, SHEET_NONE, "node");
@@ -163,7 +173,9 @@ static bool take_ends_beside_peers(Reader *reader)
     reader->peers = peer_lists_find(table, &owners, &column);
     if (!reader->peers.lists) return false;
 
-    if (take_other_ends(reader, owners)) {
+    /* Titles such as u and v are too weak to displace the first two columns. */
+    bool are_first = owners == 0 && column == 1;
+    if (!are_first && take_other_ends(reader, owners)) {
         peer_lists_clear(&reader->peers);
         sheet_note(table, "the lists of peers give no links; to use them, write table(FILE, from = %s, to = %s)",
                    table->titles[owners], table->titles[column]);
@@ -241,10 +253,7 @@ static bool check_ends(const Reader *reader)
 {
     for (guint end = 0; end < 2 && reader->table.rows && !reader->named; end++) {
         const char *cell = end_of(reader, 0, end);
-        uint64_t id;
-        Numeral numeral;
-        if (!numeral_read(cell, &numeral) || *numeral.rest || cell_whole(cell, &id) ||
-            (!numeral.mark && *cell != '-')) continue;
+        if (!is_coordinate(cell)) continue;
         return sheet_fault(&reader->table, 0, SIM_ERROR_SYNTAX, reader->draft->error, "'%s' in column %u is not a node "
                            "id; rename the two columns with the nodes of a link to source and target", cell,
                            reader->ends[end] + 1);
