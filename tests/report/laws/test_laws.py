@@ -9,8 +9,8 @@ SAMPLE = {"multicast": (0, 4, 5), "messaging": (0, 6, 14, 15), "closed-loop": (0
 
 
 def holds(what: str, *words: object) -> None:
-    done = subprocess.run([sys.executable, f"{HERE}/laws.py", BANYAN, *map(str, words)], capture_output=True, text=True,
-                          check=False)
+    done = subprocess.run([sys.executable, "-B", f"{HERE}/laws.py", BANYAN, *map(str, words)], capture_output=True,
+                          text=True, check=False)
     check(done.returncode == 0, what, done.stdout + done.stderr)
 
 
