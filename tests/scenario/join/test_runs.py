@@ -193,6 +193,14 @@ for what, lines in (("a plug-in that looks next to the scenario", "kind = listed
         write(f"{directory}/node.txt", f"{node}\n")
     gives_runs_alone(what, ["inner", "leaf"], "inner/s.ini", "leaf/s.ini", options=("--plugin", "./crash.so"))
 
+# `merge` loads no plug-ins, so it cannot move their paths.
+PLUGGED = ("--plugin", "./crash.so", "--format", "none")
+text("run", "inner/s.ini", "leaf/s.ini", *PLUGGED, "-o", "part")
+text("merge", "part", "-o", "merged")
+text("run", "inner/s.ini", "leaf/s.ini", *PLUGGED, "-o", "merged")
+text("run", "merged/joined.ini", *PLUGGED, "-o", "again", "--fresh")
+check(runs("again") == runs("part"), "after `merge`, a run with the plug-in repairs joined.ini")
+
 for listed, wanted in ("node.txt", 0), ("../inner/node.txt", 0), ("node", 1):
     for directory in "inner", "leaf":
         save(f"{directory}/s.ini", COMMON, TREE, f"[failure f]\nkind = listed\nlist = {listed}\n")
