@@ -48,8 +48,9 @@ char *home_bridge(GError **error)
                   host_python);
     else
         error_set(error, SIM_ERROR_FILE,
-                  "this banyan was built without Python; install libpython3-dev (`make deps` "
-                  "does it), then run `make` again, and `make install` if you use it");
+                  "this banyan was built without Python, or copied without its file python-bridge.so; "
+                  "install libpython3-dev (`make deps` does it), run `make` again, and copy the program only with "
+                  "`make install`");
     return NULL;
 }
 

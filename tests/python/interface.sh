@@ -129,6 +129,7 @@ shows 2 'contains no protocol' "a file without a protocol" ring
 shows 2 'cannot read the file: No such file' "a missing file" "$BANYAN" list protocols --plugin none.py
 cp "$BANYAN" alone
 shows 2 'install libpython3-dev' "without the bridge, the program says what to install" ./alone list --plugin mine.py
+shows 2 'copied without its file python-bridge.so' "and that a copy needs the bridge" ./alone list --plugin mine.py
 
 mine <<'END'
 divisor: int = 1
