@@ -21,7 +21,6 @@ typedef enum {
     TRANSFER_NEVER,
     TRANSFER_ON_REQUEST, /* it also needs a message from the receiver */
     TRANSFER_UNASKED,
-    TRANSFER_BYPASS, /* the receiver does not want it, but lets the nodes behind it learn of the sender */
 } TransferMode;
 
 typedef struct {
@@ -36,8 +35,9 @@ typedef struct {
     /* How an offered piece can get from the sender to the receiver in some later round, if no message is lost. */
     TransferMode (*transfer)(const Encounter *encounter);
 
-    /* The nodes learn of their contacts through a tree, so the rules hold only if no failure lasts. */
-    bool needs_tree;
+    /* (optional) For nodes that learn of their contacts through a tree, and not from the overlay.  Returns the parent
+     * of a node, which may be down; the node itself if it is a root, and NODE_NONE if it will have none. */
+    NodeId (*parent)(Node *self);
 } ContactRules;
 
 extern const ContactRules gossip_contact_rules;

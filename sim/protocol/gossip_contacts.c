@@ -53,4 +53,4 @@ static TransferMode transfer(const Encounter *encounter)
     return (pulls || wants) && !is_too_old(receiver, publication) ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
 }
 
-const ContactRules gossip_contact_rules = { &protocol_gossip, find, offers, transfer, .needs_tree = false };
+const ContactRules gossip_contact_rules = { &protocol_gossip, find, offers, transfer, NULL };

@@ -322,7 +322,7 @@ static TransferMode transfer(const Encounter *encounter)
     return receiver->mode == MODE_PULL && encounter->receiver_knows ? TRANSFER_ON_REQUEST : TRANSFER_NEVER;
 }
 
-const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, transfer, .needs_tree = false };
+const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, transfer, NULL };
 
 KIND_PHRASE(protocol_rumour, "")
 

@@ -108,21 +108,6 @@ void lasting_failures_free(LastingFailures *lasting)
     g_free(lasting);
 }
 
-bool lasting_failures_any(const LastingFailures *lasting)
-{
-    const World *world = lasting->world;
-    for (NodeId v = 0; v < world->nodes; v++)
-        if (takes_part(world, v) && !bit_get(lasting->spared, v))
-            return true;
-
-    const Disturbances *all = world->disturbances;
-    for (guint i = 0; i < all->active->len; i++)
-        if (disturbance_blocks(&active_at(all, i)->what) && !heals(lasting, active_at(all, i)->failure))
-            return true;
-
-    return lasting->partitions->len > 0 || g_hash_table_size(lasting->cuts) > 0;
-}
-
 const uint64_t *lasting_failures_spared(const LastingFailures *lasting)
 {
     return lasting->spared;

@@ -10,9 +10,6 @@ LastingFailures *lasting_failures_new(const World *world, SimTime patience);
 void lasting_failures_free(LastingFailures *lasting);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(LastingFailures, lasting_failures_free)
 
-/* True if a failure has stopped a node, or blocks some messages, for good. */
-bool lasting_failures_any(const LastingFailures *lasting);
-
 /* One bit per node: it is up or will restart, and is not paused for ever. */
 const uint64_t *lasting_failures_spared(const LastingFailures *lasting);
 

@@ -8,6 +8,7 @@
 #include "world/availability.h"
 #include "world/kept.h"
 #include "world/live/live_overlay.h"
+#include "world/observe/contact_tree.h"
 #include "world/observe/lasting_failures.h"
 #include "world/observe/patience.h"
 #include "world/publications.h"
@@ -27,8 +28,10 @@ typedef struct {
 typedef struct {
     World *world;
     const ContactRules *rules;
-    LastingFailures *failures;
-    const Graph *graph; /* NULL for a complete overlay */
+    const LastingFailures *failures;
+    const Graph *graph;      /* NULL if any two nodes can be contacts */
+    const ContactTree *tree; /* unless it is NULL, it decides which of them can */
+    uint64_t *present;       /* one bit per node: it takes part in later contacts */
     int64_t futile_pairs_left;
 
     /* The search for one publication, or one of its packets. */
@@ -74,6 +77,8 @@ static TransferMode transfer_find(const Search *search, const Sender *sender, No
     Message payload = node_message(&sending, sender->piece.publication, sender->piece.hops, 0);
     if (lasting_failures_block(search->failures, from, to, &payload) || !node_link_leads(&sending, from, to))
         return TRANSFER_NEVER;
+    if (search->tree && !contact_tree_introduces(search->tree, to, from))
+        return TRANSFER_NEVER;
 
     Encounter encounter = { .sender = &sending,
                             .receiver = &receiving,
@@ -82,7 +87,7 @@ static TransferMode transfer_find(const Search *search, const Sender *sender, No
                             .sender_knows = !world->live || live_is_neighbor(world, from, to),
                             .receiver_knows = !world->live || live_is_neighbor(world, to, from) };
     TransferMode transfer = search->rules->transfer(&encounter);
-    bool needs_reply = transfer == TRANSFER_ON_REQUEST || transfer == TRANSFER_BYPASS;
+    bool needs_reply = transfer == TRANSFER_ON_REQUEST;
     return needs_reply && lasting_failures_block(search->failures, to, from, &bare_packet) ? TRANSFER_NEVER : transfer;
 }
 
@@ -100,10 +105,8 @@ static bool visit(Search *search, const Sender *sender, NodeId node)
         return false;
 
     bit_clear(search->unseen, node);
-    if (transfer != TRANSFER_BYPASS) {
-        search->awaited_count -= bit_get(search->awaited, node);
-        bit_clear(search->awaited, node);
-    }
+    search->awaited_count -= bit_get(search->awaited, node);
+    bit_clear(search->awaited, node);
 
     Piece piece = { .publication = sender->piece.publication, .hops = (uint16_t)(sender->piece.hops + 1) };
     sender_add(search, &(Sender){ node, piece, .is_new = true });
@@ -136,13 +139,12 @@ static void search_begin(Search *search, uint32_t index)
 {
     World *world = search->world;
     const PublicationState *publication = &world->publications[index];
-    const uint64_t *spared = lasting_failures_spared(search->failures);
     g_array_set_size(search->senders, 0);
     g_array_set_size(search->lacking, 0);
     memset(search->unseen, 0, world->words * sizeof *search->unseen);
 
     for (NodeId v = 0; v < world->nodes; v++) {
-        if (!bit_get(spared, v))
+        if (!bit_get(search->present, v))
             continue;
 
         Sender sender = { .node = v };
@@ -177,7 +179,7 @@ static void search_run(Search *search, uint32_t index)
 static uint64_t members_reached(Search *search, const PublicationState *publication)
 {
     const World *world = search->world;
-    uint64_t open = members_open(world, publication, lasting_failures_spared(search->failures), search->awaited);
+    uint64_t open = members_open(world, publication, search->present, search->awaited);
     uint32_t first = publication->packets ? publication->first : (uint32_t)(publication - world->publications);
 
     search->awaited_count = open;
@@ -186,37 +188,54 @@ static uint64_t members_reached(Search *search, const PublicationState *publicat
     return open - search->awaited_count;
 }
 
-Awaited slow_contacts_find(World *world, const Outstanding *left,
-                           bool (*is_enough)(const Outstanding *left, const Awaited *found))
+/* ---- all publications ---- */
+
+static uint64_t *present_nodes(const Search *search)
 {
+    const World *world = search->world;
+    uint64_t *present = g_memdup2(lasting_failures_spared(search->failures), world->words * sizeof *present);
+    for (NodeId v = 0; search->tree && v < world->nodes; v++)
+        if (!contact_tree_has(search->tree, v))
+            bit_clear(present, v);
+    return present;
+}
+
+/* `search` has only its first five members. */
+static Awaited search_all(Search search, const Outstanding *left, AwaitedTest *is_enough)
+{
+    World *world = search.world;
+    g_autofree uint64_t *present = search.present = present_nodes(&search);
+    g_autoptr(GArray) senders = search.senders = g_array_new(FALSE, FALSE, sizeof(Sender));
+    g_autoptr(GArray) lacking = search.lacking = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree uint64_t *unseen = search.unseen = g_new(uint64_t, world->words);
+    g_autofree uint64_t *awaited = search.awaited = g_new(uint64_t, world->words);
+    search.futile_pairs_left = FUTILE_PAIRS;
+
     Awaited found = { 0 };
-    const ContactRules *rules = rules_of(world);
-    if (!rules || !world->protocol->state_size || !left->open.members)
-        return found;
-
-    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
-    if (rules->needs_tree && lasting_failures_any(lasting))
-        return found;
-
-    g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
-    g_autoptr(GArray) senders = g_array_new(FALSE, FALSE, sizeof(Sender));
-    g_autoptr(GArray) lacking = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    g_autofree uint64_t *unseen = g_new(uint64_t, world->words);
-    g_autofree uint64_t *awaited = g_new(uint64_t, world->words);
-    Search search = { .world = world,
-                      .rules = rules,
-                      .failures = lasting,
-                      .graph = views ? views : world->graph,
-                      .futile_pairs_left = FUTILE_PAIRS,
-                      .senders = senders,
-                      .lacking = lacking,
-                      .unseen = unseen,
-                      .awaited = awaited };
-
     for (guint i = 0; i < world->publishing->due->len && !is_enough(left, &found); i++) {
         const PublicationState *publication = publication_due(world, i);
         if (may_gain_deliveries(world, publication))
             awaited_add(&found, publication, members_reached(&search, publication));
     }
     return found;
+}
+
+Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *is_enough)
+{
+    const ContactRules *rules = rules_of(world);
+    if (!rules || !world->protocol->state_size || !left->open.members)
+        return (Awaited){ 0 };
+
+    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    Search search = { .world = world, .rules = rules, .failures = lasting };
+
+    if (rules->parent) {
+        g_autoptr(ContactTree) tree = contact_tree_new(world, rules, lasting);
+        search.tree = tree;
+        return search_all(search, left, is_enough);
+    }
+
+    g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
+    search.graph = views ? views : world->graph;
+    return search_all(search, left, is_enough);
 }

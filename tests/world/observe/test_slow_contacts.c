@@ -16,6 +16,7 @@
     "overlay.kind = chain;protocol.kind = tree;protocol.repair = grandparent;protocol.recover = yes;" \
     "protocol.retry = 1 s;"
 #define FROM_ROOT REPAIRED_CHAIN "workload.w.source = 0;"
+#define LOSSY_CHAIN "protocol.kind = tree-mesh;overlay.kind = chain;overlay.nodes = 30;network.loss = 15 %;"
 #define FAILURE "[failure f];kind = "
 
 static bool has_note_on_end(const RunResult *result)
@@ -112,6 +113,29 @@ static void a_run_waits_for_peers_beyond_a_restarted_node(void)
     }
 }
 
+/* The failures leave the epochs a way to the members, but few epochs get to the end of the chain. */
+static void a_run_waits_for_peers_although_a_failure_lasts(void)
+{
+    static const char *const rows[] = {
+        LOSSY_CHAIN FAILURE "mute;nodes = 3",
+        LOSSY_CHAIN FAILURE "crash;nodes = 29;at = 0 s",
+        LOSSY_CHAIN "protocol.repair = grandparent;" FAILURE "crash;nodes = 29;at = 0 s",
+        LOSSY_CHAIN FAILURE "partition;nodes = 20..29;at = 0 s;until = 1 s",
+
+        /* Only the root learns of its descendants, and so of the source. */
+        "protocol.kind = tree-mesh;overlay.kind = chain;overlay.nodes = 10;network.loss = 20 %;"
+        "workload.w.source = 9;" FAILURE "mute;nodes = 8",
+    };
+
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(Plan) plan = plan_variant(COMMON, rows[i]);
+        for (uint32_t replication = 0; replication < 4; replication++) {
+            g_autoptr(RunResult) result = run_plan(plan, replication, false);
+            g_assert_cmpfloat(metric_value(result, "delivery_ratio_stayed"), ==, 1);
+        }
+    }
+}
+
 /* In each row, the deliveries end within two seconds, and some members lack a publication that another node stores. */
 static void a_run_does_not_wait_in_vain(void)
 {
@@ -135,6 +159,13 @@ static void a_run_does_not_wait_in_vain(void)
         "protocol.mode = pull;protocol.fanout = 99;overlay.kind = cyclon;" FAILURE "partition;nodes = 5;at = 0 s",
         "protocol.kind = rumour;protocol.mode = pull;" FAILURE "partition;nodes = 1;at = 0 s",
         "protocol.kind = tree-mesh;overlay.kind = chain;scenario.settle = 0 s;" FAILURE "crash;nodes = 5;at = 0 s",
+        "protocol.kind = tree-mesh;overlay.kind = chain;scenario.settle = 0 s;" FAILURE "mute;nodes = 5;keeps = all",
+        "protocol.kind = tree-mesh;protocol.repair = grandparent;" FAILURE "partition;nodes = 5..9;at = 0 s",
+        "protocol.kind = tree-mesh;overlay.kind = erdos-renyi;overlay.degree = 2", /* it has several components */
+
+        /* Nodes 1 to 4 learn only of the nodes above them.  The root restarts, and wants nothing old. */
+        "protocol.kind = tree-mesh;protocol.backlog = 0 s;overlay.kind = chain;workload.w.source = 9;[failure root];"
+        "kind = crash;nodes = 0;at = 1 ms;recover-after = 1 ms;" FAILURE "mute;nodes = 5",
         "protocol.kind = tree-mesh;protocol.mesh-degree = 0;network.loss = 50 %",
         "protocol.kind = tree-mesh;protocol.backlog = 0 s;" FAILURE "crash;nodes = 2..9;at = 1 ms;recover-after = 1 s",
         FROM_ROOT FAILURE "partition;nodes = 60;at = 0 s",
@@ -204,6 +235,7 @@ int main(int argc, char **argv)
     ADD(a_run_waits_for_a_file_among_small_publications);
     ADD(a_run_waits_for_a_restarted_source_to_relay);
     ADD(a_run_waits_for_peers_beyond_a_restarted_node);
+    ADD(a_run_waits_for_peers_although_a_failure_lasts);
     ADD(a_run_does_not_wait_in_vain);
     ADD(a_pull_needs_both_directions);
     ADD(a_run_waits_for_an_orphan_with_many_ancestors);
