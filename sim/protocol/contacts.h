@@ -43,3 +43,15 @@ typedef struct {
 extern const ContactRules gossip_contact_rules;
 extern const ContactRules rumour_contact_rules;
 extern const ContactRules tree_mesh_contact_rules;
+
+/* With `repair` and `recover`, a node of the protocol `tree` makes a new contact only by accident: it wrongly suspects
+ * its parent, moves, and fetches what it lacks. */
+extern const ContactRules tree_contact_rules;
+
+typedef struct {
+    NodeId parent; /* NODE_NONE for a root or an orphan */
+    SimTime heartbeat, timeout;
+} ParentWatch;
+
+/* For such a node that is up. */
+ParentWatch tree_parent_watch(Node *self);

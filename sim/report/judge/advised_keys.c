@@ -43,6 +43,7 @@ static const struct {
     { REMARK_ROUNDS_LEFT, "scenario", "drain duration" },
     { REMARK_NOTE "drain", "scenario", "drain" },
     { REMARK_NOTE "restarts", "scenario", "drain" },
+    { REMARK_NOTE "suspicions", "scenario", "drain" },
     { REMARK_RESTART_CUTS_COST, "scenario", "cost-window" },
     { REMARK_NOTE "first floods", "scenario", "warmup" },
     { REMARK_NOTE "failure in warm-up", "scenario", "warmup" },

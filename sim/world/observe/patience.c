@@ -123,13 +123,17 @@ static bool candidate_may_help(const void *data, NodeId orphan, NodeId candidate
     return false;
 }
 
+bool tree_fetches_from_new_parents(const Scenario *scenario)
+{
+    return condition_holds(&(Subject){ .scenario = scenario },
+                           "protocol.kind = tree and protocol.repair != none and protocol.recover = yes") &&
+           !registry_is_added(scenario->protocol.variant);
+}
+
 SimTime orphans_patience(World *world)
 {
     enum { PASSES = 2 };
-    const Scenario *scenario = world->scenario;
-    if (!condition_holds(&(Subject){ .scenario = scenario },
-                         "protocol.kind = tree and protocol.repair != none and protocol.recover = yes") ||
-        registry_is_added(scenario->protocol.variant))
+    if (!tree_fetches_from_new_parents(world->scenario))
         return 0;
 
     g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));

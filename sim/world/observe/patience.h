@@ -14,6 +14,9 @@ SimTime protocol_patience(const World *world);
 /* From all timers of the protocol, the overlay and the connections, because a repair can wait for any of them. */
 SimTime repair_patience(const World *world);
 
+/* True for the built-in protocol `tree` with `repair` and `recover`. */
+bool tree_fetches_from_new_parents(const Scenario *scenario);
+
 /* The time in which the present orphans of a tree can ask all their candidates twice; 0 unless they would then fetch
  * what they have missed.  Call it after the run. */
 SimTime orphans_patience(World *world);

@@ -5,10 +5,12 @@
 
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
+#include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/kept.h"
 #include "world/live/live_overlay.h"
 #include "world/observe/contact_tree.h"
+#include "world/observe/false_suspicions.h"
 #include "world/observe/lasting_failures.h"
 #include "world/observe/patience.h"
 #include "world/publications.h"
@@ -17,6 +19,9 @@
 /* A complete overlay that has fallen apart has too many pairs to try them all.  So the search tries only so many in
  * vain, and per publication so many more for each node. */
 enum { FUTILE_PAIRS = 1000000, FUTILE_PAIRS_PER_NODE = 4 };
+
+/* False suspicions are ignored if not even one is expected in this time, which the tries of drain = auto can reach. */
+#define ACCIDENTS_HORIZON (SIM_S * 3 * 3600)
 
 /* A node that has the publication, or would get it. */
 typedef struct {
@@ -237,5 +242,18 @@ Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *i
 
     g_autoptr(Graph) views = world->live ? views_as_graph(world) : NULL;
     search.graph = views ? views : world->graph;
+    return search_all(search, left, is_enough);
+}
+
+Awaited accidental_contacts_find(World *world, const Outstanding *left, AwaitedTest *is_enough)
+{
+    if (!tree_fetches_from_new_parents(world->scenario) || !left->open.members)
+        return (Awaited){ 0 };
+    if (false_suspicions_rate(world) * (double)ACCIDENTS_HORIZON < 1)
+        return (Awaited){ 0 };
+
+    g_autoptr(LastingFailures) lasting = lasting_failures_new(world, repair_patience(world));
+    const Graph *graph = protocol_has_trait(world->scenario, TRAIT_KEEPS_TO_LINKS) ? world->graph : NULL;
+    Search search = { .world = world, .rules = &tree_contact_rules, .failures = lasting, .graph = graph };
     return search_all(search, left, is_enough);
 }

@@ -12,3 +12,6 @@ typedef bool AwaitedTest(const Outstanding *left, const Awaited *found);
 /* Counts the members of Outstanding.open that a longer run would reach; nothing for a protocol without ContactRules.
  * Stops counting when `is_enough` returns true.  Call it after outstanding_find(), which has given `left`. */
 Awaited slow_contacts_find(World *world, const Outstanding *left, AwaitedTest *is_enough);
+
+/* The same for the members of a tree that could fetch from other parents, if the loss causes false suspicions. */
+Awaited accidental_contacts_find(World *world, const Outstanding *left, AwaitedTest *is_enough);

@@ -43,6 +43,19 @@ def draw(rng):
             + (f"[failure f]\n{failure}\n" if failure else ""))
 
 
+def draw_lossy_tree(rng):
+    """Rare events need loss and depth, which draw() seldom combines."""
+    protocols = [*TREE_PROTOCOLS[1:], "kind = tree-mesh\nrepair = grandparent",
+                 "kind = tree\nrepair = root\nrecover = yes\nrecover-last = no"]
+    failure = rng.choice(FAILURES).format(at=rng.choice([1, 8]))
+    return ("[scenario]\ndefaults = 3\nreplications = 1\n[record]\nseries = no\n"
+            f"[network]\nlatency = uniform(10 ms, 100 ms)\nloss = {rng.choice([10, 15])} %\n"
+            f"[overlay]\nnodes = {rng.choice([20, 30])}\n{rng.choice(TREES[1:3])}\n"
+            f"[protocol]\n{rng.choice(protocols)}\n"
+            f"[workload w]\nkind = publish\npublications = 1\nsource = {rng.choice([0, 7])}\n"
+            + (f"[failure f]\n{failure}\n" if failure else ""))
+
+
 def outcome(text, *words):
     """Returns the delivery ratio and whether a note doubts the end, or None if the scenario is refused."""
     if banyan("run", write("s.ini", text), "-o", "out", "--fresh", "--format", "none", "-j", 1, *words).returncode:
@@ -54,10 +67,10 @@ def outcome(text, *words):
 
 
 rng = random.Random(1)
-count = 1000 if SLOW else 60
+scenarios = [draw(rng) for _ in range(1000 if SLOW else 60)]
+scenarios += [draw_lossy_tree(rng) for _ in range(300 if SLOW else 20)]
 tried = 0
-for number in range(count):
-    scenario = draw(rng)
+for number, scenario in enumerate(scenarios):
     found = outcome(scenario)
     if not found:
         continue
@@ -68,5 +81,5 @@ for number in range(count):
     check(longer - ratio <= TOLERANCE, f"scenario {number}",
           f"{ratio} with drain = auto, {longer} with 1000 s\n{scenario}")
 
-check(tried >= 0.6 * count, "most scenarios are valid", tried)
+check(tried >= 0.6 * len(scenarios), "most scenarios are valid", tried)
 end()

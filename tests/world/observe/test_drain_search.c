@@ -131,6 +131,7 @@ static void a_run_waits_for_timers_and_costs(void)
         { "40 1000", 1000, .reports = { { WAITS(1000) }, { MORE } } },
         { "40 140", 140, .reports = { { COSTS(140), .misses_are_final = true } } },
         { "40", 40, { { .awaits_restarts = true } }, .remark = REMARK_NOTE "restarts" },
+        { "40", 40, { { .awaits_accidents = true } }, .remark = REMARK_NOTE "suspicions" },
 
         /* A run of 25 times the length would have half of the allowed events. */
         { "40", 40, { { WAITS(2440), .misses_are_final = true, .events = 400000 } }, .has_end_remark = true },
