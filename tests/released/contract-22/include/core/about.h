@@ -1,0 +1,1 @@
+../../../contract-15/include/core/about.h

@@ -1,0 +1,1 @@
+../../../contract-8/include/core/keys.h

@@ -1,0 +1,1 @@
+../../../contract-10/include/core/nodes.h

@@ -1,0 +1,1 @@
+../../../contract-9/include/core/warning.h

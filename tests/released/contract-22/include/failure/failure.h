@@ -1,0 +1,1 @@
+../../../contract-20/include/failure/failure.h

@@ -1,0 +1,1 @@
+../../../contract-14/include/graph/topology.h

@@ -1,0 +1,1 @@
+../../../contract-21/include/metric/metric.h

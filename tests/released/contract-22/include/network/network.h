@@ -1,0 +1,1 @@
+../../../contract-19/include/network/network.h

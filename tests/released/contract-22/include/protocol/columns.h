@@ -1,0 +1,1 @@
+../../../contract-13/include/protocol/columns.h

@@ -1,0 +1,1 @@
+../../../contract-15/include/protocol/connection.h

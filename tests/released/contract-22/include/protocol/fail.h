@@ -1,0 +1,1 @@
+../../../contract-9/include/protocol/fail.h

@@ -1,0 +1,1 @@
+../../../contract-10/include/protocol/note.h

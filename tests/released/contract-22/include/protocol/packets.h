@@ -1,0 +1,1 @@
+../../../contract-12/include/protocol/packets.h

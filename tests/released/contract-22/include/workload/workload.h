@@ -1,0 +1,1 @@
+../../../contract-11/include/workload/workload.h
