@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import numbers
 import re
-from typing import Any, Iterable, Mapping
+from typing import Any, Callable, Iterable, Mapping
 from xml.etree import ElementTree
 
-from ._settings import with_keys, written_keys
+from ._settings import with_keys, without_keys, written_keys
 from .results import Error
 
 _NAME = "LABEL"     # the reader takes the first attribute called label or name, in any case, for the names of the nodes
@@ -81,11 +81,12 @@ def graphml(graph: Any) -> str:
     return ElementTree.tostring(root, "unicode") + "\n"
 
 
-def use_graph(graph: Any, path: str, scenario: str, changed: set[str], has_mesh: bool,
+def use_graph(graph: Any, path: str, scenario: str, changed: set[str], known: Callable[[str, set[str]], set[str]],
               is_alone: bool) -> tuple[str, list[str]]:
     """Return the scenario and the options that use the graph in the file `path`.  `changed` has the keys of `set`.
 
-    `has_mesh`: the kind in [overlay] is built on a mesh, as a spanning tree is.  The graph is then that mesh.
+    `known(scenario, keys)` returns those of the keys that the kind in [overlay] has.  If that kind is built on a mesh,
+    as a spanning tree is, the graph becomes that mesh.
     `is_alone`: the experiment has no other scenario, to which the options would apply too.
     """
     keys = {"kind": "file", "path": path}
@@ -93,14 +94,18 @@ def use_graph(graph: Any, path: str, scenario: str, changed: set[str], has_mesh:
         keys["numbers"] = "file"
 
     written = written_keys(scenario, "overlay")
-    if has_mesh or "mesh" in written:
+    of_old_kind = known(scenario, written | {"mesh"})
+    if "mesh" in of_old_kind | written:
         keys["mesh"] = keys.pop("kind")
 
     has_other_overlays = re.search(r"^\s*overlay\.(kind|mesh)\b", scenario, re.M | re.I)
     if not (has_other_overlays or "mesh" in written or changed & {"overlay.kind", "overlay.mesh"}):
         if is_alone:
             return scenario, [f"--set=overlay.{key}={value}" for key, value in keys.items()]
-        return with_keys(scenario, "overlay", keys), []
+
+        # Like --set, the new kind drops the keys that only the old one has.
+        edited = with_keys(scenario, "overlay", keys)
+        return without_keys(edited, "overlay", of_old_kind - known(edited, of_old_kind)), []
 
     # --set would replace these overlays.  They keep their kinds, and get the nodes of the graph.
     if "node-table" not in written:

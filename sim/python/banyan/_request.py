@@ -2,6 +2,8 @@
 """Gives scenarios to the program, with their plug-ins and their graph."""
 from __future__ import annotations
 
+import copy
+import functools
 import json
 import os
 import re
@@ -101,16 +103,20 @@ class Request:
         self.options = [f"--plugin={file}" for file in _plugin_files(plugins, inputs)]
         self.inputs, self.scratch = inputs, scratch
 
+    def _known_overlay_keys(self, file: _File, text: str, keys: set[str]) -> set[str]:
+        draft = copy.copy(file)
+        draft.text = text
+        names = sorted(keys)
+        types = self.key_types([f"--set=overlay.{name}=file" for name in names], [draft])
+        return {name for name, kind in zip(names, types) if kind["of_file"]}
+
     def add_graph(self, graph: Any, settings: Settings) -> None:
         from ._graph import graphml, use_graph
         absolute = self.inputs.add("graph.graphml", graphml(graph))
         for file in self.files:
             path = absolute.removeprefix(f"{os.path.dirname(_absolute(file.path))}/")   # so the project can move
-            text = file.content()
-            has_mesh = self.key_types(["--set=overlay.mesh=file"], [file])[0]["of_file"]
-
-            # An option would apply to all files.
-            file.text, options = use_graph(graph, path, text, settings.keys(), has_mesh, len(self.files) == 1)
+            known = functools.partial(self._known_overlay_keys, file)
+            file.text, options = use_graph(graph, path, file.content(), settings.keys(), known, len(self.files) == 1)
             self.options += options
 
     def add_sweep(self, keys: Mapping[str, str]) -> None:

@@ -67,6 +67,16 @@ def with_keys(scenario: str, section: str, keys: Mapping[str, str]) -> str:
     return scenario[:found.start()] + "\n".join([*kept, *lines, ""]) + scenario[found.end():]
 
 
+def without_keys(scenario: str, section: str, keys: set[str]) -> str:
+    """Return the scenario without these keys of a section.  The other lines keep their numbers."""
+    found = _find_section(scenario, section)
+    if not found:
+        return scenario
+
+    lines = ["" if _key_of(line).lower() in keys else line for line in found[0].split("\n")]
+    return scenario[:found.start()] + "\n".join(lines) + scenario[found.end():]
+
+
 class Settings:
     def __init__(self, given: Mapping[str, object] | Iterable[str]) -> None:
         self._settings: list[_Setting] = []
