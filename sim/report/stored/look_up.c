@@ -17,6 +17,24 @@ bool look_up_stored(const Samples *samples, const char *name, GArray *found)
     return found->len > before;
 }
 
+static bool variant_has(const Samples *samples, guint variant, guint metric)
+{
+    guint count = 0;
+    for (guint point = 0; !count && point < samples->points->len; point++)
+        (void)samples_of(samples, variant, point, metric, &count);
+    return count > 0;
+}
+
+bool look_up_in_variant(const Samples *samples, guint variant, const char *name, GArray *found)
+{
+    guint before = found->len;
+    (void)look_up_stored(samples, name, found);
+    for (guint i = found->len; i-- > before;)
+        if (!variant_has(samples, variant, g_array_index(found, guint, i)))
+            g_array_remove_index(found, i);
+    return found->len > before;
+}
+
 bool look_up_metric(Samples *samples, const char *name, GArray *found)
 {
     if (look_up_stored(samples, name, found))

@@ -10,5 +10,8 @@
  * - if only sections have it, that of each section, such as rpc_utilisation[api] for rpc_utilisation. */
 bool look_up_stored(const Samples *samples, const char *name, GArray *found);
 
+/* The same for the sections that one variant has. */
+bool look_up_in_variant(const Samples *samples, guint variant, const char *name, GArray *found);
+
 /* Also finds a count that runs store only if it is above 0, and adds it to `samples`. */
 bool look_up_metric(Samples *samples, const char *name, GArray *found);
