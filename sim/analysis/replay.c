@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "experiment/database/schema.h"
+#include "experiment/metric_changes.h"
+#include "experiment/rows.h"
 #include "experiment/workers/budget.h"
 #include "experiment/workers/machine.h"
 #include "experiment/meta.h"
@@ -68,6 +70,7 @@ Plan *replay_plan(Samples *samples, GError **error)
         return NULL;
     }
 
+    joined_read_origins(samples->db, plan->layers);
     g_autofree char *changed = meta_changed_files(samples->db, plan);
     if (!*changed || meta_matches(samples->db, plan))
         return choices_read(samples, plan, error) ? g_steal_pointer(&plan) : NULL;
@@ -382,4 +385,22 @@ Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, 
     asked.run_trials = run_trials;
     asked.runner = trials ? trials : here;
     return why_run(run, &asked, machine_free_memory(), error);
+}
+
+char *replay_run_differs(const Samples *samples, const WhyRun *run, const WhyMemo *memo)
+{
+    const RunResult *repeated = why_memo_result(memo, run);
+    if (!repeated)
+        return NULL;
+
+    g_autoptr(RunResult) stored = rows_read_metrics(samples->db, (uint64_t)stored_id(run));
+    g_autoptr(GArray) changes = metric_changes_find(stored, repeated);
+    if (!changes->len)
+        return NULL;
+
+    const MetricChange *change = &g_array_index(changes, MetricChange, 0);
+    g_autofree char *values = metric_change_text(change);
+    return g_strdup_printf("the repeated run differs from the stored run (%s: %s), so this explanation may not fit the "
+                           "stored results; run the scenario with --update",
+                           change->name, values);
 }

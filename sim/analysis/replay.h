@@ -47,6 +47,10 @@ Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, 
 /* Returns the first run of the table whose misses are not those that are stored, as a text; else NULL.  Free it. */
 char *replay_table_differs(const Samples *samples, const MissTable *table);
 
+/* Returns the first metric in which the memo's result of a run differs from the stored one, as a text; else NULL.  Free
+ * it. */
+char *replay_run_differs(const Samples *samples, const WhyRun *run, const WhyMemo *memo);
+
 /* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
 double replay_stored_misses(const Samples *samples, const WhyRun *run);
 

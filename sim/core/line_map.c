@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/line_map.h"
 
+#include <stdlib.h>
+
 typedef struct {
     const char *section; /* the generated one */
     GArray *origins;     /* of LineOrigin; NULL if there are none */
@@ -84,12 +86,17 @@ void line_map_prefer(LineMap *map, guint variant)
     map->preferred = variant;
 }
 
+static int compare_variants(const void *variant, const void *origin)
+{
+    guint wanted = *(const guint *)variant;
+    guint found = ((const LineOrigin *)origin)->variant;
+    return (wanted > found) - (wanted < found);
+}
+
 static LineOrigin preferred_origin(const LineMap *map, const GArray *origins)
 {
-    for (guint i = 0; i < origins->len; i++)
-        if (g_array_index(origins, LineOrigin, i).variant == map->preferred)
-            return g_array_index(origins, LineOrigin, i);
-    return g_array_index(origins, LineOrigin, 0);
+    const LineOrigin *found = bsearch(&map->preferred, origins->data, origins->len, sizeof *found, compare_variants);
+    return found ? *found : g_array_index(origins, LineOrigin, 0);
 }
 
 LineOrigin line_map_find(const LineMap *map, int line, const char *section, const char *key)

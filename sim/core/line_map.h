@@ -23,7 +23,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(LineMap, line_map_unref)
 /* Names the file of the next variant.  The variants of one file follow each other. */
 void line_map_add_variant(LineMap *map, const char *path);
 
-/* Adds an origin to a line, which stands in the generated section `section`.  Copies all texts. */
+/* Adds an origin to a line, which stands in the generated section `section`.  The origins of a line are added in
+ * the order of their variants.  Copies all texts. */
 void line_map_add(LineMap *map, int line, const char *section, LineOrigin origin);
 
 /* Makes line_map_find() prefer the origins of this variant, or of ANY_VARIANT. */

@@ -3,6 +3,7 @@
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
  * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/verdict.h).
  * - files: the absolute paths of the scenario files, one in each line, if there are several.
+ * - origins: the file of each of their variants (scenario/place.h).
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
@@ -22,6 +23,8 @@
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
+#include "scenario/layers.h"
+#include "scenario/own/own.h"
 #include "scenario/place.h"
 
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
@@ -55,6 +58,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *phrases = phrases_json(plan);
     g_autofree char *later_metrics = columns_later_json();
     g_autofree char *files = joined_files_of(plan);
+    g_autofree char *origins = files && plan->layers->origins ? g_strjoinv("\n", plan->layers->origins) : NULL;
     const char *const rows[][2] = {
         { "scenario", plan->text },
         { "hash", plan->hash },
@@ -74,6 +78,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { META_PHRASES, phrases },
         { "later_metrics", later_metrics },
         { "files", files },
+        { "origins", origins },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
@@ -140,10 +145,15 @@ bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides)
     return has_value(db, "scenario", plan->text) && has_value(db, "overrides", overrides);
 }
 
+bool meta_has_hash(sqlite3 *db, const Plan *plan)
+{
+    return has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
+}
+
 bool meta_matches(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *replaced = meta_replaced_files(db, plan);
-    return !*replaced && has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
+    return !*replaced && meta_has_hash(db, plan);
 }
 
 char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
@@ -157,4 +167,30 @@ char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
         return g_strdup("has results of other sections, plug-ins or another order of variants\n");
     return g_strdup_printf("has results of other %s:\n%s%s", *settings ? "settings (- earlier, + now)" : "input files",
                            settings, files);
+}
+
+char *meta_edits(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *stored = database_meta(db, "scenario");
+    g_autofree char *text = g_utf8_make_valid(stored ? stored : "", -1);
+    g_autofree char *settings = settings_difference(text, "", plan->text, "");
+    if (!*settings && settings_sections_differ(text, plan->text))
+        return g_strdup("  sections were added, removed or reordered\n");
+    return g_steal_pointer(&settings);
+}
+
+Plan *meta_stored_plan(sqlite3 *db, const Plan *plan)
+{
+    g_autofree char *text = database_meta(db, "scenario");
+    g_autofree char *set = database_meta(db, "overrides");
+    if (!text || !set)
+        return NULL;
+
+    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
+    g_autoptr(GError) ignored = NULL;
+    g_autoptr(Plan) stored = plan_parse(text, strlen(text), plan->path, (const char *const *)overrides, &ignored);
+
+    /* Parsing has declared the [metric] sections of the stored text. */
+    ratios_declare(plan->layers->file);
+    return stored && meta_matches(db, stored) ? g_steal_pointer(&stored) : NULL;
 }

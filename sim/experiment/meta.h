@@ -30,5 +30,16 @@ bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides);
 /* True if the stored runs have the settings and input files of the plan. */
 bool meta_matches(sqlite3 *db, const Plan *plan);
 
+/* The same, without looking at the files that plug-ins read during a run. */
+bool meta_has_hash(sqlite3 *db, const Plan *plan);
+
 /* Says how complete results that do not match differ from the plan.  The text ends with a line break; free it. */
 char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides);
+
+/* Lists the edits of the scenario's text that can change runs, also those that --set overrides; "" if there are none.
+ * Free the text. */
+char *meta_edits(sqlite3 *db, const Plan *plan);
+
+/* Returns the stored scenario with its options, read in the place of `plan`; NULL if its input files or plug-ins have
+ * changed. */
+Plan *meta_stored_plan(sqlite3 *db, const Plan *plan);

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "scenario/ini.h"
 #include "scenario/inputs.h"
+#include "scenario/layers.h"
 
 enum { MOST_LINES = 40 };
 
@@ -25,11 +25,9 @@ static GPtrArray *settings_of(const char *scenario, const char *set)
         }
     }
     g_auto(GStrv) lines = g_strsplit(set, "\n", -1);
-    for (char **line = lines; *line; line++) {
-        g_auto(GStrv) words = g_strsplit_set(*line, ". \t=", 3);        /* section, key, rest */
-        if (words[0] && (!words[1] || settings_change_runs(words[0], words[1])))
+    for (char **line = lines; *line; line++)
+        if (**line && settings_override_changes_runs(*line))
             g_ptr_array_add(found, g_strdup_printf("--set %s", *line));
-    }
     return found;
 }
 
@@ -53,6 +51,54 @@ char *settings_difference(const char *then, const char *set_then, const char *no
     add_missing(out, &count, '-', old, new);
     add_missing(out, &count, '+', new, old);
     return g_string_free(out, FALSE);
+}
+
+static int by_text(gconstpointer a, gconstpointer b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+/* Returns the titles of the sections that affect runs.  Those of variants are sorted, because their order changes no
+ * result.  Free the text. */
+static char *sections_of(const char *text)
+{
+    Faults *ignored = faults_new("");
+    g_autoptr(Ini) file = ini_parse(text, strlen(text), ignored);
+    faults_free(ignored);
+
+    g_autoptr(GPtrArray) variants = g_ptr_array_new();
+    GString *titles = g_string_new("");
+    for (guint i = 0; file && i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
+        if (strcmp(section->kind, "variant") == 0)
+            g_ptr_array_add(variants, (char *)section->title);
+        else if (section->name && section->type && section->type->affects_runs)
+            g_string_append_printf(titles, "[%s]", section->title);
+    }
+
+    g_ptr_array_sort(variants, by_text);
+    for (guint i = 0; i < variants->len; i++)
+        g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
+    return g_string_free(titles, FALSE);
+}
+
+bool settings_sections_differ(const char *then, const char *now)
+{
+    g_autofree char *old = sections_of(then);
+    g_autofree char *new = sections_of(now);
+    return strcmp(old, new) != 0;
+}
+
+bool settings_override_changes_runs(const char *override)
+{
+    Faults *ignored = faults_new("");
+    Layers *layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
+    const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
+    bool changes = !set || settings_change_runs(set->kind, g_array_index(set->entries, Entry, 0).key);
+
+    layers_free(layers);
+    faults_free(ignored);
+    return changes;
 }
 
 static char *goals_of(const char *scenario)

@@ -18,3 +18,9 @@ char *settings_replaced_files(const char *then, const char *now);
 
 /* True if two scenarios differ in their [expect] sections. */
 bool settings_goals_differ(const char *then, const char *now);
+
+/* True if sections that affect runs were added, removed or reordered. */
+bool settings_sections_differ(const char *then, const char *now);
+
+/* False for a value of --set that only selects or describes runs, such as scenario.replications=5. */
+bool settings_override_changes_runs(const char *override);

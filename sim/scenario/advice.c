@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenario/layers.h"
+#include "scenario/place.h"
 
 bool edits_have_same_key(const Edit *one, const Edit *other)
 {
@@ -32,11 +33,11 @@ static bool kind_lacks_key(const Ini *ini, const Edit *edit)
 }
 
 /* True if the key belongs to a kind that `layer` chooses, so that the section in the file would refuse it. */
-static bool needs_kind_of(const Layers *layers, const Ini *layer, const Edit *edit)
+static bool needs_kind_of(const Ini *file, const Ini *layer, const Edit *edit)
 {
     Edit kind = { .section = edit->section, .name = edit->name, .key = "kind" };
     Edit mesh = { .section = edit->section, .name = edit->name, .key = "mesh" };
-    return (index_in(layer, &kind) >= 0 || index_in(layer, &mesh) >= 0) && kind_lacks_key(layers->file, edit);
+    return (index_in(layer, &kind) >= 0 || index_in(layer, &mesh) >= 0) && kind_lacks_key(file, edit);
 }
 
 Layer advice_layer(const Layers *layers, const Edit *edit)
@@ -48,7 +49,19 @@ Layer advice_layer(const Layers *layers, const Edit *edit)
     if (ini_section(layers->file, section_kind("variant"), layers->variants[0]))
         return LAYER_VARIANT;
 
-    bool is_refused = needs_kind_of(layers, layers->sets, edit) || needs_kind_of(layers, layers->swept, edit);
+    bool is_refused =
+        needs_kind_of(layers->file, layers->sets, edit) || needs_kind_of(layers->file, layers->swept, edit);
+    return is_refused ? LAYER_SET : LAYER_FILE;
+}
+
+Layer advice_written_layer(const Layers *layers, uint32_t variant, const Edit *edit)
+{
+    Layer layer = advice_layer(layers, edit);
+    if (layer != LAYER_VARIANT || layers_origin(layers, variant).variant)
+        return layer;
+
+    g_autoptr(Ini) file = layers_merge_written(layers, variant, NULL);
+    bool is_refused = needs_kind_of(file, layers->sets, edit) || needs_kind_of(file, layers->swept, edit);
     return is_refused ? LAYER_SET : LAYER_FILE;
 }
 
@@ -59,8 +72,8 @@ bool advice_is_overridden(const Layers *layers, uint32_t variant, const Edit *ed
         return layer != LAYER_FILE;
 
     const Ini *own = layers->of_variants->pdata[variant];
-    return index_in(own, edit) >= 0 || needs_kind_of(layers, own, edit) || needs_kind_of(layers, layers->swept, edit) ||
-           needs_kind_of(layers, layers->sets, edit);
+    return index_in(own, edit) >= 0 || needs_kind_of(layers->file, own, edit) ||
+           needs_kind_of(layers->file, layers->swept, edit) || needs_kind_of(layers->file, layers->sets, edit);
 }
 
 char *advice_place(Layer layer, const char *variant, const Edit *edit)
@@ -74,6 +87,16 @@ char *advice_place(Layer layer, const char *variant, const Edit *edit)
 
     g_autofree char *title = g_strjoin(" ", edit->section, edit->name, NULL);
     return g_strdup_printf("in [%s]", title);
+}
+
+char *advice_written_place(const Layers *layers, uint32_t variant, const Edit *edit)
+{
+    Layer layer = advice_written_layer(layers, variant, edit);
+    VariantOrigin origin = layers_origin(layers, variant);
+    g_autofree char *place = advice_place(layer, origin.variant, edit);
+    if (!origin.file || layer == LAYER_SET)
+        return g_steal_pointer(&place);
+    return g_strconcat(place, " of ", layer == LAYER_SWEEP ? "each file" : origin.file, NULL);
 }
 
 char *advice_path(const Edit *edit)
@@ -135,7 +158,7 @@ const char *advice_replaced(const Plan *plan, uint32_t point, const Edit *edit)
     return plan->axes[axis].zipped ? plan->points[point].values[axis] : NULL;
 }
 
-const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit)
+char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *edit)
 {
     const char *replaced = advice_replaced(plan, point, edit);
     if (!replaced)
@@ -147,7 +170,7 @@ const char *advice_orphaned_goal(const Plan *plan, uint32_t point, const Edit *e
             return NULL;
 
     const Expect *goal = goal_at(plan, &plan->axes[axis], replaced);
-    return goal ? goal->name : NULL;
+    return goal ? plan_goal_title(plan, goal) : NULL;
 }
 
 static char *option_text(const Edit *edit)
@@ -158,9 +181,9 @@ static char *option_text(const Edit *edit)
     return g_strconcat("--set ", quoted, NULL);
 }
 
-char *advice_line(const Plan *plan, uint32_t point, const Edit *edit)
+char *advice_line(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edit)
 {
-    Layer layer = advice_layer(plan->layers, edit);
+    Layer layer = advice_written_layer(plan->layers, variant, edit);
     g_autofree char *path = advice_path(edit);
     if (layer == LAYER_SET)
         return option_text(edit);
@@ -176,9 +199,9 @@ char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit
     if (replaced)
         return g_strdup_printf("%s = %s instead of %s in [sweep]", path, edit->value, replaced);
 
-    Layer layer = advice_layer(plan->layers, edit);
-    g_autofree char *line = advice_line(plan, point, edit);
-    g_autofree char *place = layer == LAYER_SET ? NULL : advice_place(layer, plan->variants[variant], edit);
+    Layer layer = advice_written_layer(plan->layers, variant, edit);
+    g_autofree char *line = advice_line(plan, variant, point, edit);
+    g_autofree char *place = layer == LAYER_SET ? NULL : advice_written_place(plan->layers, variant, edit);
     return g_strjoin(" ", line, place, NULL);
 }
 
@@ -219,6 +242,13 @@ static bool line_reaches(const Plan *plan, uint32_t variant, uint32_t point, con
     return has_section && !kind_lacks_key(setting, line);
 }
 
+static char *variant_text(VariantOrigin origin)
+{
+    if (!origin.variant)
+        return g_strdup(origin.file);
+    return g_strconcat("[variant ", origin.variant, "]", origin.file ? " of " : NULL, origin.file, NULL);
+}
+
 char *advice_conflict(const Plan *plan, uint32_t variant, uint32_t point, const GArray *lines)
 {
     for (uint32_t other = 0; plan->scenarios[other]; other++) {
@@ -234,7 +264,7 @@ char *advice_conflict(const Plan *plan, uint32_t variant, uint32_t point, const 
         g_autoptr(Edited) edited = plan_edit(plan, v, p, &g_array_index(edits, Edit, 0), edits->len);
         if (!edited->scenario)
             return v == variant ? g_strconcat("the sweep point ", plan->points[p].label, NULL)
-                                : g_strdup_printf("[variant %s]", plan->variants[v]);
+                                : variant_text(layers_origin(plan->layers, v));
     }
     return NULL;
 }

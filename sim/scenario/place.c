@@ -2,6 +2,7 @@
 #include "scenario/place.h"
 
 #include "core/line_map.h"
+#include "scenario/layers.h"
 
 static LineMap *map_of(const Plan *plan)
 {
@@ -30,8 +31,32 @@ char *plan_place(const Plan *plan, uint32_t variant, int line)
     return g_strdup_printf("%s:%d", line_map_path(map, origin.variant), origin.line);
 }
 
+char *plan_goal_title(const Plan *plan, const Expect *goal)
+{
+    g_autofree char *title = g_strconcat("expect ", goal->name, NULL);
+    return g_strdup(map_of(plan) ? line_map_find(map_of(plan), goal->line, title, NULL).section : title);
+}
+
 char *plan_goal_place(const Plan *plan, const Expect *goal)
 {
     g_autofree char *place = plan_place(plan, ANY_VARIANT, goal->line);
-    return g_strdup_printf("%s: [expect %s]", place, goal->name);
+    g_autofree char *title = plan_goal_title(plan, goal);
+    return g_strdup_printf("%s: [%s]", place, title);
+}
+
+VariantOrigin layers_origin(const Layers *layers, uint32_t variant)
+{
+    if (!layers->origins)
+        return (VariantOrigin){ NULL, layers->variants[variant] };
+
+    char *const *lines = &layers->origins[2 * (size_t)variant];
+    return (VariantOrigin){ lines[0], *lines[1] ? lines[1] : NULL };
+}
+
+void layers_set_origins(Layers *layers, const char *text)
+{
+    g_autofree char *valid = g_utf8_make_valid(text ? text : "", -1);
+    g_auto(GStrv) lines = g_strsplit(valid, "\n", -1);
+    if (g_strv_length(lines) == 2 * g_strv_length(layers->variants))
+        layers->origins = g_steal_pointer(&lines);
 }

@@ -12,5 +12,19 @@ char *plan_files_text(const Plan *plan);
 /* Returns "FILE:LINE" for a line of plan->text.  If several files have the line, prefers that of `variant`.  Free it. */
 char *plan_place(const Plan *plan, uint32_t variant, int line);
 
+/* Returns "expect NAME", with the name that the goal has in the user's file.  Free it. */
+char *plan_goal_title(const Plan *plan, const Expect *goal);
+
 /* Returns "FILE:LINE: [expect NAME]".  Free it. */
 char *plan_goal_place(const Plan *plan, const Expect *goal);
+
+/* Where the user has written a variant.  The layers own the texts. */
+typedef struct {
+    const char *file;    /* NULL unless files are joined */
+    const char *variant; /* the name of its section there; NULL if the variant is the whole file */
+} VariantOrigin;
+
+VariantOrigin layers_origin(const Layers *layers, uint32_t variant);
+
+/* `text` has two lines for each variant: its file, and its name there or nothing.  Any other text, or NULL, is ignored. */
+void layers_set_origins(Layers *layers, const char *text);

@@ -250,7 +250,7 @@ static void explain_places(Document *document, const Sensitivity *answer)
         if (!advice_is_overridden(plan->layers, effect->variant, key))
             continue;
 
-        g_autofree char *place = advice_place(advice_layer(plan->layers, key), plan->variants[effect->variant], key);
+        g_autofree char *place = advice_written_place(plan->layers, effect->variant, key);
         document_note(document, "", "To change %s, set it %s.", effect->variation->key, place);
     }
 }

@@ -7,20 +7,21 @@
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/summary/cell_text.h"
+#include "scenario/place.h"
 
 enum { PRICES = 2 }; /* the latency and the cost */
 
 /* ---- the lines ---- */
 
 /* Only a line for the variant or for --set stands without its section.  A zipped key shows only its new value.  Free the text. */
-static char *line_text(const MissTable *table, const Edit *edit)
+static char *line_text(const MissTable *table, uint32_t variant, const Edit *edit)
 {
-    Layer layer = advice_layer(table->plan->layers, edit);
+    Layer layer = advice_written_layer(table->plan->layers, variant, edit);
     g_autofree char *section = suspect_title(&(Edit){ .section = edit->section, .name = edit->name });
     g_autofree char *path = advice_path(edit);
     g_autofree char *line = advice_replaced(table->plan, table->point, edit)
                                 ? g_strconcat(path, " = ", edit->value, NULL)
-                                : advice_line(table->plan, table->point, edit);
+                                : advice_line(table->plan, variant, table->point, edit);
 
     GString *text = g_string_new("");
     if (layer == LAYER_FILE || layer == LAYER_SWEEP)
@@ -30,11 +31,11 @@ static char *line_text(const MissTable *table, const Edit *edit)
     return g_string_free(text, FALSE);
 }
 
-static char *change_text(const MissTable *table, const Remedy *remedy)
+static char *change_text(const MissTable *table, uint32_t variant, const Remedy *remedy)
 {
     GString *text = g_string_new("");
     for (guint i = 0; i < remedy->lines->len; i++) {
-        g_autofree char *line = line_text(table, &g_array_index(remedy->lines, Edit, i));
+        g_autofree char *line = line_text(table, variant, &g_array_index(remedy->lines, Edit, i));
         g_string_append_printf(text, "%s%s", i ? " with " : "", line);
     }
     return g_string_free(text, FALSE);
@@ -46,16 +47,18 @@ static void add_instruction(Document *document, const MissTable *table, const Mi
     for (guint i = 0; i < column->remedies->helpful->len; i++) {
         const Remedy *remedy = column->remedies->helpful->pdata[i];
         for (guint k = 0; k < remedy->lines->len; k++)
-            layers |= 1U << advice_layer(table->plan->layers, &g_array_index(remedy->lines, Edit, k));
+            layers |= 1U << advice_written_layer(table->plan->layers, column->variant,
+                                                 &g_array_index(remedy->lines, Edit, k));
     }
 
+    VariantOrigin origin = layers_origin(table->plan->layers, column->variant);
+    g_autofree char *of_file = g_strconcat(origin.file ? " of " : "", origin.file, NULL);
     g_autoptr(GString) text = g_string_new("Each change was tried alone.");
     if (layers & 1U << LAYER_VARIANT)
-        g_string_append_printf(text, " To use one, set it in [variant" NO_BREAK "%s]%s.",
-                               table->plan->variants[column->variant],
+        g_string_append_printf(text, " To use one, set it in [variant" NO_BREAK "%s]%s%s.", origin.variant, of_file,
                                layers == 1U << LAYER_VARIANT ? "" : ", unless it names another place");
     else if (layers != 1U << LAYER_SET)
-        g_string_append(text, " To use one, set it in the section that it names.");
+        g_string_append_printf(text, " To use one, set it in the section%s that it names.", of_file);
     if (layers & 1U << LAYER_SET)
         g_string_append(text, " Add --set to the end of the command that runs the scenario.");
     document_line(document, "%s", text->str);
@@ -66,23 +69,23 @@ static void add_conflicts(Document *document, const MissTable *table, const Miss
     for (guint i = 0; i < column->remedies->helpful->len; i++) {
         const Remedy *remedy = column->remedies->helpful->pdata[i];
         g_autofree char *conflict = advice_conflict(table->plan, column->variant, table->point, remedy->lines);
-        g_autofree char *change = change_text(table, remedy);
+        g_autofree char *change = change_text(table, column->variant, remedy);
         if (conflict)
             document_line(document, "To use %s, first remove the settings in which it is invalid, such as %s.", change,
                           conflict);
 
         for (guint k = 0; k < remedy->lines->len; k++) {
-            const char *goal = advice_orphaned_goal(table->plan, table->point, &g_array_index(remedy->lines, Edit, k));
+            g_autofree char *goal =
+                advice_orphaned_goal(table->plan, table->point, &g_array_index(remedy->lines, Edit, k));
             if (goal)
-                document_line(document,
-                              "To use %s, also update each \"where\" that names the old value, as in [expect %s].",
+                document_line(document, "To use %s, also update each \"where\" that names the old value, as in [%s].",
                               change, goal);
         }
     }
 }
 
 /* Zipped keys need equal numbers of values, so the line to paste is longer than that of the table. */
-static void add_zipped_lines(Document *document, const MissTable *table, const Remedy *remedy)
+static void add_zipped_lines(Document *document, const MissTable *table, uint32_t variant, const Remedy *remedy)
 {
     for (guint i = 0; i < remedy->lines->len; i++) {
         const Edit *edit = &g_array_index(remedy->lines, Edit, i);
@@ -90,7 +93,7 @@ static void add_zipped_lines(Document *document, const MissTable *table, const R
         if (!replaced)
             continue;
 
-        g_autofree char *line = advice_line(table->plan, table->point, edit);
+        g_autofree char *line = advice_line(table->plan, variant, table->point, edit);
         document_paragraph(document, "The sweep has \"zip\", so %s replaces only %s. The whole line is:", edit->value,
                            replaced);
         document_code(document, line);
@@ -124,10 +127,10 @@ static const char *latency_metric(const MissTable *table, const Remedies *remedi
 }
 
 /* A wrapped line could not be copied, so each has a row. */
-static void add_further_lines(Table *rows, const MissTable *table, const Remedy *remedy)
+static void add_further_lines(Table *rows, const MissTable *table, uint32_t variant, const Remedy *remedy)
 {
     for (guint i = 1; i < remedy->lines->len; i++) {
-        g_autofree char *line = line_text(table, &g_array_index(remedy->lines, Edit, i));
+        g_autofree char *line = line_text(table, variant, &g_array_index(remedy->lines, Edit, i));
         table_take(rows, g_strconcat("with ", line, NULL));
         for (int cell = 0; cell < 1 + PRICES; cell++)
             table_add(rows, "");
@@ -141,8 +144,9 @@ static guint marks_of_misses(const Remedies *remedies, guint row)
     return marks_of_row(remedies->samples, row, 0) | (of_ratio & (1U << MARK_ABSENCE | 1U << MARK_WHOLE_STREAM));
 }
 
-static Table *remedy_table(const MissTable *table, const Remedies *remedies)
+static Table *remedy_table(const MissTable *table, const MissColumn *column)
 {
+    const Remedies *remedies = column->remedies;
     const Samples *samples = remedies->samples;
     bool covers_more = table->during_failure && remedies->workload;
     Table *rows = table_new("");
@@ -160,7 +164,8 @@ static Table *remedy_table(const MissTable *table, const Remedies *remedies)
     guint marks = 0;
     for (guint v = 0; v <= remedies->helpful->len; v++) {
         const Remedy *remedy = v ? remedies->helpful->pdata[v - 1] : NULL;
-        table_take(rows, remedy ? line_text(table, &g_array_index(remedy->lines, Edit, 0)) : g_strdup("none"));
+        table_take(rows, remedy ? line_text(table, column->variant, &g_array_index(remedy->lines, Edit, 0))
+                                : g_strdup("none"));
 
         /* After the change, the mark of the row would look like a part of its value. */
         g_autofree char *missed = why_percent_text(remedy ? remedy->missed : remedies->missed);
@@ -173,7 +178,7 @@ static Table *remedy_table(const MissTable *table, const Remedies *remedies)
             marks |= cell_judge(samples, v, 0, prices[m]).marks;
         }
         if (remedy)
-            add_further_lines(rows, table, remedy);
+            add_further_lines(rows, table, column->variant, remedy);
     }
 
     explain_effects(rows, remedies);
@@ -204,17 +209,18 @@ static void add_helpful(Document *document, const MissTable *table, const MissCo
     }
 
     add_scope(document, table, column->remedies, question);
-    document_table(document, NULL, remedy_table(table, column->remedies));
+    document_table(document, NULL, remedy_table(table, column));
     for (guint i = 0; i < column->remedies->helpful->len; i++)
-        add_zipped_lines(document, table, column->remedies->helpful->pdata[i]);
+        add_zipped_lines(document, table, column->variant, column->remedies->helpful->pdata[i]);
 }
 
-static void add_rejected(Document *document, const MissTable *table, const Remedies *remedies,
+static void add_rejected(Document *document, const MissTable *table, const MissColumn *column,
                          const WhyQuestion *question)
 {
+    const Remedies *remedies = column->remedies;
     g_autoptr(GPtrArray) changes = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < remedies->rejected->len; i++)
-        g_ptr_array_add(changes, change_text(table, remedies->rejected->pdata[i]));
+        g_ptr_array_add(changes, change_text(table, column->variant, remedies->rejected->pdata[i]));
 
     g_autofree char *list = layout_list(changes);
     document_line(document, "Banyan tried %s, but %s %.0f" NO_BREAK "%% of the misses in the repeated runs.", list,
@@ -235,7 +241,7 @@ void remedies_add(Document *document, const MissTable *table, const WhyQuestion 
         if (remedies->helpful->len)
             add_helpful(document, table, column, question);
         else
-            add_rejected(document, table, remedies, question);
+            add_rejected(document, table, column, question);
     }
 }
 

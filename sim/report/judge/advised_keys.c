@@ -63,14 +63,19 @@ static void append_key(GString *text, const Layers *layers, const GArray *varian
     for (guint i = 0; i < variants->len && (layer == LAYER_VARIANT || !places->len); i++) {
         uint32_t variant = g_array_index(variants, uint32_t, i);
         if (advice_is_overridden(layers, variant, key))
-            g_ptr_array_add(places, advice_place(layer, layers->variants[variant], key));
+            g_ptr_array_add(places, advice_written_place(layers, variant, key));
     }
     if (!places->len)
         return;
 
     g_autofree char *path = advice_path(key);
-    g_autofree char *list = places->len > PLACES_MOST ? g_strdup("in each [variant]") : layout_list(places);
-    g_string_append_printf(text, " In this scenario, change %s %s, which overrides [%s].", path, list, key->section);
+    const char *everywhere = layers->origins ? "in each file" : "in each [variant]";
+    g_autofree char *list = places->len > PLACES_MOST ? g_strdup(everywhere) : layout_list(places);
+    if (layers->origins)
+        g_string_append_printf(text, " Change %s %s.", path, list);
+    else
+        g_string_append_printf(text, " In this scenario, change %s %s, which overrides [%s].", path, list,
+                               key->section);
 }
 
 static void append_section(GString *text, const Layers *layers, const GArray *variants, const char *kind,

@@ -3,11 +3,14 @@
 
 #include "experiment/database/database.h"
 #include "scenario/inputs.h"
+#include "scenario/place.h"
 
 char **joined_paths(sqlite3 *db)
 {
     g_autofree char *files = database_meta(db, "files");
-    return files ? g_strsplit(files, "\n", -1) : NULL;
+
+    /* A line break that no absolute path follows is part of a name. */
+    return files ? g_regex_split_simple("\n(?=/)", files, G_REGEX_RAW, 0) : NULL;
 }
 
 void joined_name_lines(sqlite3 *db, Faults *faults)
@@ -23,8 +26,14 @@ void joined_name_lines(sqlite3 *db, Faults *faults)
     g_autoptr(LineMap) map = line_map_new();
     line_map_add_variant(map, inputs_name(file, current));
 
-    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
-    for (int line = 1; lines[line - 1]; line++)
-        line_map_add(map, line, NULL, (LineOrigin){ .line = line });
+    g_autofree char *set = database_meta(db, "overrides");
+    g_auto(GStrv) overrides = g_strsplit(set ? set : "", "\n", -1);
+    join_map_lines(map, text, (const char *const *)overrides);
     faults_set_line_map(faults, map);
+}
+
+void joined_read_origins(sqlite3 *db, Layers *layers)
+{
+    g_autofree char *origins = database_meta(db, "origins");
+    layers_set_origins(layers, origins);
 }

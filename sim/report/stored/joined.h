@@ -10,3 +10,6 @@ char **joined_paths(sqlite3 *db);
 
 /* Makes messages about the stored scenario name the lines of JOINED_FILE.  Does nothing for the results of one file. */
 void joined_name_lines(sqlite3 *db, Faults *faults);
+
+/* Makes advice on the stored scenario name the user's files. */
+void joined_read_origins(sqlite3 *db, Layers *layers);

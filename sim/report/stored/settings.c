@@ -6,6 +6,7 @@
 
 #include "core/units.h"
 #include "experiment/database/database.h"
+#include "report/stored/joined.h"
 #include "scenario/layers.h"
 #include "scenario/look.h"
 #include "scenario/own/own.h"
@@ -66,6 +67,7 @@ void settings_load(Samples *samples, char *const *overrides)
     g_auto(GStrv) sets = all_overrides(samples->db, overrides);
     Layers *layers = layers_read(file ? file : ini_new(), (const char *const *)sets, ignored);
     g_ptr_array_add(layers->of_variants, ini_new());
+    joined_read_origins(samples->db, layers);
     faults_free(ignored);
 
     g_autofree char *supplied = database_meta(samples->db, "defaults");

@@ -14,18 +14,36 @@ typedef struct {
     const Entry *entry;
 } Written;
 
+/* Its entry is NULL if the file does not set the key. */
+static Written line_in(const JoinFile *file, const char *key)
+{
+    const Section *section = ini_section(file->layers->file, section_kind("scenario"), NULL);
+    return (Written){ file, section, section ? section_entry(section, key) : NULL };
+}
+
 /* Returns the lines (Written) that set a key. */
 static GArray *lines_of(const Join *join, const char *key)
 {
     GArray *lines = g_array_new(FALSE, FALSE, sizeof(Written));
     for (guint i = 0; i < join->file_count; i++) {
-        const JoinFile *file = &join->files[i];
-        const Section *section = ini_section(file->layers->file, section_kind("scenario"), NULL);
-        Written line = { file, section, section ? section_entry(section, key) : NULL };
+        Written line = line_in(&join->files[i], key);
         if (line.entry)
             g_array_append_val(lines, line);
     }
     return lines;
+}
+
+static const char *value_in(const JoinFile *file, const char *key)
+{
+    const Entry *entry = line_in(file, key).entry;
+    return entry ? entry->value : params_find(settings_params, key)->fallback;
+}
+
+/* Returns 0 for an invalid value, which check_values() reports. */
+static uint64_t count_in(const JoinFile *file, const char *key)
+{
+    uint64_t count = 0;
+    return parse_count(value_in(file, key), &count, NULL) ? count : 0;
 }
 
 static void write_as_typed(Join *join, const Written *line)
@@ -50,12 +68,8 @@ static void write_titles(Join *join, const GArray *lines)
         return;
     }
 
-    /* Outside quotes, # would start a comment. */
-    if (strchr(titles->str, '#')) {
-        g_strdelimit(titles->str, "\"", '\'');
-        g_string_append_c(g_string_prepend_c(titles, '"'), '"');
-    }
-    join_write_key(join, "title", titles->str);
+    g_autofree char *quoted = join_quoted("title", titles->str);
+    join_write_key(join, "title", quoted);
 }
 
 static void write_answers(Join *join, const GArray *lines)
@@ -76,21 +90,6 @@ static void write_answers(Join *join, const GArray *lines)
     }
 }
 
-static void write_largest(Join *join, const GArray *lines)
-{
-    const Written *largest = &g_array_index(lines, Written, 0);
-    uint64_t most = 0;
-    for (guint i = 0; i < lines->len; i++) {
-        const Written *line = &g_array_index(lines, Written, i);
-        uint64_t count = 0;
-        if (parse_count(line->entry->value, &count, NULL) && count > most) {
-            most = count;
-            largest = line;
-        }
-    }
-    write_as_typed(join, largest);
-}
-
 static bool is_overridden(const Join *join, const char *key)
 {
     const GPtrArray *sets = join->files[0].layers->sets->sections;
@@ -102,11 +101,69 @@ static bool is_overridden(const Join *join, const char *key)
     return false;
 }
 
+static bool has_precision(const Join *join)
+{
+    g_autoptr(GArray) lines = lines_of(join, "precision");
+    return lines->len || is_overridden(join, "precision");
+}
+
+/* Gives a note to each file that would have another value alone than it gets from `source`. */
+static void note_other_runs(const Join *join, const Param *param, const JoinFile *source, const char *value)
+{
+    bool needs_precision = g_str_equal(param->name, "precision-metric") || g_str_equal(param->name, "replications-max");
+    if (is_overridden(join, param->name) || (needs_precision && !has_precision(join)))
+        return;
+
+    g_autofree char *shared = point_value(param, value);
+    for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
+        const Entry *entry = line_in(file, param->name).entry;
+        g_autofree char *own = point_value(param, value_in(file, param->name));
+        if (!g_str_equal(own, shared))
+            faults_add(file->notes, entry ? entry->line : 1, NULL, param->name,
+                       "is %s instead of %s, because of %s; all files share this key, so the runs differ from those of "
+                       "this file alone",
+                       value, value_in(file, param->name), source->path);
+    }
+}
+
+static const JoinFile *file_with_most_replications(const Join *join)
+{
+    const JoinFile *most = join->files;
+    for (const JoinFile *file = join->files; file < join->files + join->file_count; file++)
+        if (count_in(file, "replications") > count_in(most, "replications"))
+            most = file;
+    return most;
+}
+
+static void write_replications(Join *join, const Param *param)
+{
+    Written largest = line_in(file_with_most_replications(join), param->name);
+    if (largest.entry)
+        write_as_typed(join, &largest);
+    note_other_runs(join, param, largest.file, value_in(largest.file, param->name));
+}
+
+/* Raises a `replications-max` that suits its own file, but not the replications of another.  Returns whether it has. */
+static bool write_raised_maximum(Join *join, const Param *param, const JoinFile *file)
+{
+    const JoinFile *most = file_with_most_replications(join);
+    uint64_t maximum = count_in(file, param->name);
+    bool is_too_low = maximum >= count_in(file, "replications") && maximum < count_in(most, "replications");
+    if (!is_too_low || !has_precision(join) || is_overridden(join, "replications"))
+        return false;
+
+    join_write_key(join, param->name, value_in(most, "replications"));
+    return true;
+}
+
 static void write_equal(Join *join, const Param *param, const GArray *lines)
 {
     const Written *first = &g_array_index(lines, Written, 0);
     g_autofree char *value = point_value(param, first->entry->value);
-    write_as_typed(join, first);
+    if (!g_str_equal(param->name, "replications-max") || !write_raised_maximum(join, param, first->file)) {
+        write_as_typed(join, first);
+        note_other_runs(join, param, first->file, first->entry->value);
+    }
 
     for (guint i = 1; i < lines->len && !is_overridden(join, param->name); i++) {
         const Written *line = &g_array_index(lines, Written, i);
@@ -161,7 +218,7 @@ void join_write_experiment(Join *join)
         else if (g_str_equal(param->name, "answer"))
             write_answers(join, lines);
         else if (g_str_equal(param->name, "replications"))
-            write_largest(join, lines);
+            write_replications(join, param);
         else
             write_equal(join, param, lines);
     }

@@ -8,6 +8,7 @@
 #include "core/path.h"
 #include "scenario/hint/hint.h"
 #include "scenario/join/join_private.h"
+#include "scenario/place.h"
 
 /* ---- reading ---- */
 
@@ -180,6 +181,16 @@ static GPtrArray *notes_of(const Join *join)
     return notes;
 }
 
+static char *origins_of(const Join *join)
+{
+    GString *lines = g_string_new("");
+    for (const JoinVariant *variant = join->variants; variant < join->variants + join->variant_count; variant++) {
+        g_autofree char *file = g_strdelimit(error_text(variant->file->path), "\n", '?');
+        g_string_append_printf(lines, "%s%s\n%s", lines->len ? "\n" : "", file, variant->own ? variant->own->name : "");
+    }
+    return g_string_free(lines, FALSE);
+}
+
 static void join_clear(Join *join)
 {
     ini_free(join->shared);
@@ -227,7 +238,8 @@ bool join_files(Joined *joined, char *const *paths, const char *const *overrides
     if (!has_no_errors(&join, error))
         return false;
 
-    *joined = (Joined){ join_path(paths), g_strdup(join.text->str), line_map_ref(join.map), notes_of(&join) };
+    *joined = (Joined){ join_path(paths), g_strdup(join.text->str), line_map_ref(join.map), origins_of(&join),
+                        notes_of(&join) };
     return true;
 }
 
@@ -235,6 +247,7 @@ void joined_clear(Joined *joined)
 {
     g_clear_pointer(&joined->path, g_free);
     g_clear_pointer(&joined->text, g_free);
+    g_clear_pointer(&joined->origins, g_free);
     g_clear_pointer(&joined->map, line_map_unref);
     g_clear_pointer(&joined->notes, g_ptr_array_unref);
 }
@@ -252,5 +265,8 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
 
     Faults *faults = faults_new(joined.path);
     faults_set_line_map(faults, joined.map);
-    return plan_parse_with(faults, joined.text, strlen(joined.text), joined.path, overrides, error);
+    Plan *plan = plan_parse_with(faults, joined.text, strlen(joined.text), joined.path, overrides, error);
+    if (plan)
+        layers_set_origins(plan->layers, joined.origins);
+    return plan;
 }

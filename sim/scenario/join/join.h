@@ -22,6 +22,7 @@ typedef struct {
     char *path; /* as described above */
     char *text;
     LineMap *map;
+    char *origins;    /* for layers_set_origins() */
     GPtrArray *notes; /* of char *: how joining changes what a file says */
 } Joined;
 
@@ -37,5 +38,9 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
 /* Returns Joined.path without reading a file, or the only path.  Free it. */
 char *join_path(char *const *paths);
 
-/* Returns the text of a joined plan for a file in `directory`.  Only its relative paths differ.  Free it. */
+/* Returns the text of JOINED_FILE in `directory`: that of the plan, with its values of --set, and with relative paths
+ * that start there.  Free it. */
 char *join_text_in(const Plan *plan, const char *directory);
+
+/* Maps the lines of a joined text to those that they have in JOINED_FILE. */
+void join_map_lines(LineMap *map, const char *text, const char *const *overrides);

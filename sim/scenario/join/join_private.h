@@ -42,7 +42,23 @@ static inline const Entry *entry_at(const Section *section, guint i)
     return &g_array_index(section->entries, Entry, i);
 }
 
+/* True for a key that decides which other keys its section has. */
+static inline bool join_is_kind(const Entry *entry)
+{
+    return g_str_equal(entry->key, "kind") || g_str_equal(entry->key, "mesh");
+}
+
+/* True for a key that all runs share, such as `seed`. */
+static inline bool join_is_of_experiment(const Section *section, const Entry *entry)
+{
+    return section->type->params == settings_params && settings_are_common(entry->key);
+}
+
 /* ---- names.c ---- */
+
+/* Returns the name of each variant for readers.  A repeated label gets the name of its file.  Free them with
+ * g_strfreev(). */
+char **join_distinct_labels(const Join *join);
 
 /* Returns a name for each file, which is valid for a section.  Two are equal only if the paths leave no choice.  Free
  * them with g_strfreev(). */
@@ -91,6 +107,9 @@ void join_mark(Join *join, guint variant, const Section *section, const Entry *e
 
 /* Appends a line that stands for no line of a file. */
 void join_write_line(Join *join, const char *line);
+
+/* Returns the value, in quotes if a # in it would start a comment.  Free it. */
+char *join_quoted(const char *key, const char *value);
 
 /* Returns the comment directly above a line of the file, with its line ends; "" if there is none.  Free it. */
 char *join_comment_above(const JoinFile *file, int line);

@@ -9,7 +9,7 @@ static bool is_failure_missing_in(const Section *section, const JoinVariant *var
     return g_str_equal(section->kind, "failure") && !ini_section(variant->setting, section->type, section->name);
 }
 
-static void note_if_renamed(const Join *join, const JoinVariant *variant, const Section *failure,
+static bool note_if_renamed(const Join *join, const JoinVariant *variant, const Section *failure,
                             const JoinVariant *earlier)
 {
     const GPtrArray *sections = earlier->setting->sections;
@@ -25,22 +25,28 @@ static void note_if_renamed(const Join *join, const JoinVariant *variant, const 
                        "equals [%s] in %s:%d, but another name draws other random nodes and times; use one name to "
                        "compare under the same failures",
                        other->title, earlier->file->path, other->line);
-            return;
+            return true;
         }
+    }
+    return false;
+}
+
+/* Only the first files are compared, so that the cost stays linear. */
+static void note_first_equal(const Join *join, const JoinVariant *variant, const Section *failure)
+{
+    enum { FILES_COMPARED = 20 };
+    for (const JoinFile *file = join->files; file < variant->file && file - join->files < FILES_COMPARED; file++) {
+        const JoinVariant *earlier = &join->variants[file->first_variant];
+        if (is_failure_missing_in(failure, earlier) && note_if_renamed(join, variant, failure, earlier))
+            return;
     }
 }
 
 void join_note_renamed_failures(const Join *join)
 {
-    for (guint v = 0; v < join->variant_count; v++) {
-        const JoinVariant *variant = &join->variants[v];
-        for (const JoinFile *file = join->files; file < variant->file; file++) {
-            const JoinVariant *earlier = &join->variants[file->first_variant];
-            for (guint i = 0; i < variant->setting->sections->len; i++)
-                if (is_failure_missing_in(variant->setting->sections->pdata[i], earlier))
-                    note_if_renamed(join, variant, variant->setting->sections->pdata[i], earlier);
-        }
-    }
+    for (const JoinVariant *variant = join->variants; variant < join->variants + join->variant_count; variant++)
+        for (guint i = 0; i < variant->setting->sections->len; i++)
+            note_first_equal(join, variant, variant->setting->sections->pdata[i]);
 }
 
 static bool has_moved_text(PathMove move, const Section *section)

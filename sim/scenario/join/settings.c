@@ -5,6 +5,8 @@
  * follow the shared ones.  So of each kind, only the sections with which all variants begin can be shared. */
 #include <string.h>
 
+#include "core/condition.h"
+#include "core/defaults.h"
 #include "scenario/join/join_private.h"
 
 /* ---- which sections are shared ---- */
@@ -61,11 +63,6 @@ static const Section *section_in(const JoinVariant *variant, const Section *sect
     return ini_section(variant->setting, section->type, section->name);
 }
 
-static bool is_of_experiment(const Section *section, const Entry *entry)
-{
-    return section->type->params == settings_params && settings_are_common(entry->key);
-}
-
 static const Param *param_in(const Section *section, const char *key)
 {
     Vocabulary words = section_vocabulary(section);
@@ -102,8 +99,8 @@ static void find_shared_keys(Join *join, bool kinds)
         const Section *first = section_in(&join->variants[0], shared);
         for (guint k = 0; k < first->entries->len; k++) {
             const Entry *entry = entry_at(first, k);
-            bool is_kind = g_str_equal(entry->key, "kind") || g_str_equal(entry->key, "mesh");
-            if (is_kind == kinds && !is_of_experiment(first, entry) && is_same_everywhere(join, shared, entry))
+            if (join_is_kind(entry) == kinds && !join_is_of_experiment(first, entry) &&
+                is_same_everywhere(join, shared, entry))
                 g_array_append_vals(shared->entries, entry, 1);
         }
     }
@@ -156,23 +153,12 @@ void join_write_shared(Join *join)
 static const Param *key_with_default(const Section *section)
 {
     for (const Param *param = section->type->params; param && param->type; param++)
-        if (param->fallback && *param->fallback)
+        if (param->fallback && *param->fallback && !key_condition(param, 0) && !key_default(param, DEFAULTS_NEWEST))
             return param;
     return NULL;
 }
 
-/* A variant adds a section by setting one of its keys. */
-static void refuse_empty_section(const JoinFile *file, const Section *section)
-{
-    const Param *key = key_with_default(section);
-    g_autofree char *example = key ? g_strdup_printf(", such as %s = %s", key->name, key->fallback) : g_strdup("");
-    faults_add(file->errors, section->line, section->title, NULL,
-               "a section without keys cannot be joined, unless all files have it in the same place; write one of its "
-               "keys%s",
-               example);
-}
-
-static void write_own_key(Join *join, guint v, const Section *section, const Entry *entry)
+static void write_own_key(Join *join, guint v, const Section *section, const Entry *entry, const char *value)
 {
     const JoinFile *file = join->variants[v].file;
     g_autofree char *prefix = g_strjoin(".", section->kind, section->name, NULL);
@@ -185,27 +171,41 @@ static void write_own_key(Join *join, guint v, const Section *section, const Ent
         return;
     }
 
-    g_autofree char *value = join_typed_value(join, file, section, entry);
     join_write_key(join, path, value);
     join_mark(join, v, section, entry);
+}
+
+/* A variant adds a section by setting one of its keys. */
+static void write_empty_section(Join *join, guint v, const Section *section)
+{
+    const Param *key = key_with_default(section);
+    if (key)
+        write_own_key(join, v, section, &(Entry){ .key = key->name, .line = section->line }, key->fallback);
+    else
+        faults_add(
+            join->variants[v].file->errors, section->line, section->title, NULL,
+            "a section without keys cannot be joined, unless all files have it in the same place; write one of its keys");
 }
 
 static void write_own_section(Join *join, guint v, const Section *section)
 {
     const Section *shared = ini_section(join->shared, section->type, section->name);
     if (!shared && section->name && !section->entries->len && !is_metric(section))
-        refuse_empty_section(join->variants[v].file, section);
+        write_empty_section(join, v, section);
 
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = entry_at(section, i);
         bool is_elsewhere =
             is_metric(section) ? entry->layer == LAYER_FILE : shared && section_entry(shared, entry->key);
-        if (!is_elsewhere && !is_of_experiment(section, entry))
-            write_own_key(join, v, section, entry);
+        if (is_elsewhere || join_is_of_experiment(section, entry))
+            continue;
+
+        g_autofree char *value = join_typed_value(join, join->variants[v].file, section, entry);
+        write_own_key(join, v, section, entry, value);
     }
 }
 
-static void write_look(Join *join, guint v)
+static void write_look(Join *join, guint v, const char *label)
 {
     const JoinVariant *variant = &join->variants[v];
     for (const Param *param = variant_params; variant->own && param->type; param++) {
@@ -213,7 +213,9 @@ static void write_look(Join *join, guint v)
         if (!entry)
             continue;
 
-        g_autofree char *value = join_typed_value(join, variant->file, variant->own, entry);
+        bool is_renamed = g_str_equal(entry->key, "label") && !g_str_equal(entry->value, label);
+        g_autofree char *value =
+            is_renamed ? join_quoted(entry->key, label) : join_typed_value(join, variant->file, variant->own, entry);
         join_write_key(join, entry->key, value);
         join_mark(join, v, variant->own, entry);
     }
@@ -221,6 +223,7 @@ static void write_look(Join *join, guint v)
 
 void join_write_variants(Join *join)
 {
+    g_auto(GStrv) labels = join_distinct_labels(join);
     for (guint v = 0; v < join->variant_count; v++) {
         const JoinVariant *variant = &join->variants[v];
         g_autofree char *title = g_strconcat("variant ", variant->name, NULL);
@@ -228,7 +231,7 @@ void join_write_variants(Join *join)
         join_write_title(join, title, comment);
         join_mark(join, v, variant->own ? variant->own : &(Section){ .line = 1 }, NULL);
 
-        write_look(join, v);
+        write_look(join, v, labels[v]);
         for (guint i = 0; i < variant->setting->sections->len; i++)
             write_own_section(join, v, variant->setting->sections->pdata[i]);
     }

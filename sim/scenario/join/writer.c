@@ -34,16 +34,32 @@ void join_mark(Join *join, guint variant, const Section *section, const Entry *e
     line_map_add(join->map, join->line, join->section, origin);
 }
 
+char *join_quoted(const char *key, const char *value)
+{
+    g_autofree char *line = g_strconcat(key, " = ", value, NULL);
+    g_autofree char *read = ini_line_value(line);
+    if (g_str_equal(read, value))
+        return g_strdup(value);
+
+    g_autofree char *inner = g_strdelimit(g_strdup(value), "\"", '\'');
+    return g_strconcat("\"", inner, "\"", NULL);
+}
+
+static bool is_comment(const char *line)
+{
+    return line[strspn(line, " \t")] == '#';
+}
+
 char *join_comment_above(const JoinFile *file, int line)
 {
-    GString *comment = g_string_new("");
-    for (int above = line - 1; above > 0; above--) {
-        g_autofree char *text = g_strstrip(g_strdup(file->lines[above - 1]));
-        if (*text != '#')
-            break;
+    int first = line;
+    while (first > 1 && is_comment(file->lines[first - 2]))
+        first--;
 
-        g_string_prepend_c(comment, '\n');
-        g_string_prepend(comment, text);
+    GString *comment = g_string_new("");
+    for (int above = first; above < line; above++) {
+        g_autofree char *text = g_strstrip(g_strdup(file->lines[above - 1]));
+        g_string_append_printf(comment, "%s\n", text);
     }
     return g_string_free(comment, FALSE);
 }

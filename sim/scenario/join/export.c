@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Makes a joined text a file that gives the same runs by itself.  The stored text lacks the values of --set, so that
+ * these can be told from an edit. */
+#include <string.h>
+
+#include "core/fault.h"
+#include "core/path.h"
+#include "scenario/join/join_private.h"
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Layers, layers_free)
+
+static Layers *layers_of(const char *text, const char *const *overrides)
+{
+    g_autoptr(Faults) ignored = faults_new("");
+    Ini *file = ini_parse(text, strlen(text), ignored);
+    return layers_read(file ? file : ini_new(), overrides, ignored);
+}
+
+/* `line` is from join_write_key(). */
+static void replace_value(char **line, const char *value)
+{
+    g_autofree char *old = *line;
+    *line = g_strdup_printf("%.*s= %s", (int)strcspn(old, "="), old, value);
+}
+
+/* ---- the values of --set ---- */
+
+/* Replaces the key's line in a section of the text.  A new key is appended to the section's last line. */
+static void put_key(char **lines, const Section *section, const char *key, const char *value)
+{
+    g_autofree char *quoted = join_quoted(key, value);
+    const Entry *old = section_entry(section, key);
+    guint count = section->entries->len;
+    int last = count ? entry_at(section, count - 1)->line : section->line;
+
+    char **line = &lines[(old ? old->line : last) - 1];
+    g_autofree char *before = *line;
+    if (old)
+        *line = g_strconcat(key, " = ", quoted, strchr(before, '\n'), NULL);
+    else
+        *line = g_strconcat(before, "\n", key, " = ", quoted, NULL);
+}
+
+/* Returns the settings (Ini *) of a variant at so many sweep points that each swept value occurs. */
+static GPtrArray *settings_of(const Layers *layers, uint32_t variant)
+{
+    GPtrArray *settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
+    guint axes = layers->swept->sections->len;
+    g_autofree char **values = g_new0(char *, axes + 1);
+    g_autofree guint *next = g_new0(guint, axes + 1);
+    for (bool has_more = true; has_more;) {
+        has_more = false;
+        for (guint i = 0; i < axes; i++) {
+            values[i] = layers->axes[i].values[next[i]];
+            bool is_last = !layers->axes[i].values[next[i] + 1];
+            next[i] += !is_last;
+            has_more |= !is_last;
+        }
+        g_ptr_array_add(settings, layers_merge(layers, variant, values, NULL));
+    }
+    return settings;
+}
+
+/* `given` has one key of a variant or of --set.  Returns its entry in the first setting that has it, or NULL. */
+static const Entry *effective_entry(const GPtrArray *settings, const Section *given)
+{
+    for (guint i = 0; i < settings->len; i++) {
+        const Section *section = ini_section(settings->pdata[i], given->type, given->name);
+        const Entry *entry = section ? section_entry(section, entry_at(given, 0)->key) : NULL;
+        if (entry)
+            return entry;
+    }
+    return NULL;
+}
+
+/* Returns the shared section that takes a value of --set; NULL if the variants do.  Only there does a new kind drop
+ * the keys of the old one. */
+static const Section *shared_section_for(const Layers *layers, const Section *set)
+{
+    const Section *shared = ini_section(layers->file, set->type, set->name);
+    const Entry *entry = entry_at(set, 0);
+    if (!shared || join_is_kind(entry))
+        return NULL;
+
+    /* A variant can override a key of [metric], although that section is shared. */
+    bool is_shared = section_entry(shared, entry->key) && set->type->params != ratio_params;
+    return is_shared || join_is_of_experiment(set, entry) ? shared : NULL;
+}
+
+static void put_into_variant(char **lines, const Layers *layers, uint32_t variant, GHashTable *written)
+{
+    g_autoptr(GPtrArray) settings = settings_of(layers, variant);
+    const GPtrArray *own = ((const Ini *)layers->of_variants->pdata[variant])->sections;
+    for (guint i = 0; i < own->len; i++)
+        if (!effective_entry(settings, own->pdata[i]))
+            *lines[entry_at(own->pdata[i], 0)->line - 1] = '\0';
+
+    for (guint i = 0; i < layers->sets->sections->len; i++) {
+        const Section *set = layers->sets->sections->pdata[i];
+        const Entry *entry = effective_entry(settings, set);
+        if (!entry)
+            continue;
+
+        const Section *shared = shared_section_for(layers, set);
+        const Section *section =
+            shared ? shared : ini_section(layers->file, section_kind("variant"), layers->variants[variant]);
+        g_autofree char *path = g_strdelimit(g_strconcat(set->title, ".", entry->key, NULL), " ", '.');
+        if (section && g_hash_table_add(written, g_strconcat(section->title, " ", path, NULL)))
+            put_key(lines, section, shared ? entry->key : path, entry->value);
+    }
+}
+
+/* Returns what becomes of each line of the text; that can be several lines.  Free them with g_strfreev(). */
+static char **lines_with_options(const char *text, const Layers *layers)
+{
+    char **lines = g_strsplit(text, "\n", -1);
+    g_autoptr(GHashTable) written = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (uint32_t v = 0; layers->sets->sections->len && layers->variants[v]; v++)
+        put_into_variant(lines, layers, v, written);
+    return lines;
+}
+
+void join_map_lines(LineMap *map, const char *text, const char *const *overrides)
+{
+    /* Even in a damaged text, the lines must be those of the parser. */
+    g_autoptr(Faults) ignored = faults_new("");
+    g_autofree char *mended = ini_text(text, strlen(text), ignored);
+    if (!mended)
+        return;
+
+    g_autoptr(Layers) layers = layers_of(mended, overrides);
+    g_auto(GStrv) lines = lines_with_options(mended, layers);
+    int added = 0;
+    for (int line = 1; lines[line - 1]; line++) {
+        line_map_add(map, line, NULL, (LineOrigin){ .line = line + added });
+        for (const char *at = lines[line - 1]; *at; at++)
+            added += *at == '\n';
+    }
+}
+
+/* ---- relative paths ---- */
+
+static void move_section(PathMove move, const Section *section, char **lines)
+{
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = entry_at(section, i);
+        g_autofree char *moved = join_moved_entry(move, section, entry);
+        if (moved)
+            replace_value(&lines[entry->line - 1], moved);
+    }
+}
+
+char *join_text_in(const Plan *plan, const char *directory)
+{
+    g_auto(GStrv) with_options = lines_with_options(plan->text, plan->layers);
+    g_autofree char *text = g_strjoinv("\n", with_options);
+    g_autoptr(Layers) layers = layers_of(text, NULL);
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+
+    g_autofree char *from = g_path_get_dirname(plan->path);
+    g_autofree char *to = path_absolute(directory, NULL);
+    PathMove move = { layers, from, to };
+    for (uint32_t v = 0; layers->variants[v]; v++) {
+        g_autoptr(Ini) setting = layers_merge_written(layers, v, NULL);
+        for (guint i = 0; i < setting->sections->len; i++)
+            move_section(move, setting->sections->pdata[i], lines);
+    }
+
+    for (guint axis = 0; layers->axes[axis].key; axis++) {
+        bool has_path;
+        g_auto(GStrv) values = join_moved_axis(move, axis, &has_path);
+        g_autofree char *list = g_strjoinv(", ", values);
+        if (has_path)
+            replace_value(&lines[layers->axes[axis].line - 1], list);
+    }
+    return g_strjoinv("\n", lines);
+}
