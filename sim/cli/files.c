@@ -2,12 +2,11 @@
 #include "cli/files.h"
 
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/plugin.h"
 #include "cli/print.h"
+#include "core/error.h"
+#include "core/path.h"
 #include "experiment/database/database.h"
-#include "experiment/merge.h"
 #include "experiment/outputs.h"
 #include "experiment/workers/ranks.h"
 #include "report/format/layout.h"
@@ -16,46 +15,69 @@
 #include "scenario/inputs.h"
 #include "scenario/join/join.h"
 
-char **files_of_results(sqlite3 *db)
+bool files_is_scenario(const char *path)
 {
-    g_auto(GStrv) joined = joined_paths(db);
-    g_autofree char *path = database_meta(db, "path");
-    char *const one[] = { path, NULL };
-    if (!path)
-        return NULL;
-
-    g_autofree char *current = g_get_current_dir();
-    g_autoptr(GStrvBuilder) files = g_strv_builder_new();
-    for (char *const *file = joined ? joined : one; *file; file++)
-        g_strv_builder_add(files, inputs_name(*file, current));
-    return g_strv_builder_end(files);
+    if (g_str_has_suffix(path, ".db"))
+        return false;
+    if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
+        return g_str_has_suffix(path, ".ini") && !g_file_test(path, G_FILE_TEST_EXISTS);
+    return !is_results(path);
 }
 
-static bool all_exist(char *const *paths)
+char *files_default_results(char *const *paths, bool also_beside)
 {
-    while (*paths && g_file_test(*paths, G_FILE_TEST_EXISTS))
+    g_autofree char *scenario = join_path(paths);
+    g_autofree char *stem = g_path_get_basename(scenario), *beside = g_path_get_dirname(scenario);
+    char *dot = strrchr(stem, '.');
+    if (dot && dot > stem)
+        *dot = '\0';
+
+    g_autofree char *here = g_build_filename("results", stem, NULL), *there = g_build_filename(beside, here, NULL);
+    bool only_there = also_beside && !g_file_test(here, G_FILE_TEST_EXISTS) && g_file_test(there, G_FILE_TEST_EXISTS);
+    return only_there ? g_steal_pointer(&there) : g_steal_pointer(&here);
+}
+
+bool files_are_regular(char *const *paths)
+{
+    while (*paths && g_file_test(*paths, G_FILE_TEST_IS_REGULAR))
         paths++;
     return !*paths;
 }
 
-/* Returns the scenario files that have made these results, for a command; NULL if they are gone.  Appends the options
- * for their plug-ins.  Free the text. */
-static char *arguments_of_results(const char *results, GString *options)
+/* ---- results among several arguments ---- */
+
+static gboolean is_same_file(gconstpointer one, gconstpointer other)
+{
+    return path_is_same_file(one, other);
+}
+
+static void add_once(GPtrArray *files, const char *path)
+{
+    if (!g_ptr_array_find_with_equal_func(files, path, is_same_file, NULL))
+        g_ptr_array_add(files, g_strdup(path));
+}
+
+/* Adds the scenario files that have made these results, and appends the options for their plug-ins. */
+static void add_files_of_results(GPtrArray *files, const char *results, GString *options)
 {
     sqlite3 *db = database_read(results, NULL);
-    if (!db)
-        return NULL;
-
-    g_auto(GStrv) files = files_of_results(db);
+    g_auto(GStrv) several = db ? joined_paths(db) : NULL;
+    g_autofree char *path = db ? database_meta(db, "path") : NULL;
     g_autofree char *plugins = plugin_options_here(db);
     sqlite3_close(db);
     if (!strstr(options->str, plugins))
         g_string_append(options, plugins);
-    if (files && all_exist(files))
-        return files_arguments(files);
 
-    g_autofree char *joined = g_build_filename(results, JOINED_FILE, NULL);
-    return g_file_test(joined, G_FILE_TEST_EXISTS) ? layout_shell_path(joined) : NULL;
+    char *const *stored = several ? several : (char *const[]){ path, NULL };
+    if (!*stored || !files_are_regular(stored)) {
+        g_autofree char *joined = g_build_filename(results, JOINED_FILE, NULL);
+        add_once(files, g_file_test(joined, G_FILE_TEST_EXISTS) ? joined : "SCENARIO");
+        return;
+    }
+
+    g_autofree char *current = g_get_current_dir();
+    for (; *stored; stored++)
+        add_once(files, inputs_name(*stored, current));
 }
 
 bool files_check(char *const *arguments, const char *command, GError **error)
@@ -66,51 +88,60 @@ bool files_check(char *const *arguments, const char *command, GError **error)
     if (!*results || !arguments[1])
         return true;
 
-    g_autoptr(GString) remedy = g_string_new("");
+    g_autoptr(GPtrArray) files = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GString) options = g_string_new("");
     for (char *const *argument = arguments; *argument; argument++) {
-        g_autofree char *quoted =
-            is_results(*argument) ? arguments_of_results(*argument, options) : layout_shell_path(*argument);
-        g_string_append_printf(remedy, " %s", quoted ? quoted : "SCENARIO");
+        if (is_results(*argument))
+            add_files_of_results(files, *argument, options);
+        else
+            add_once(files, *argument);
     }
+
+    g_ptr_array_add(files, NULL);
+    g_autofree char *remedy = files_arguments((char *const *)files->pdata, NULL);
     return error_set(error, SIM_ERROR_SYNTAX,
                      "%s: is not a scenario file, and stored results cannot be joined; name the scenario files:\n"
-                     "  banyan %s%s%s",
-                     *results, command, remedy->str, options->str);
+                     "  banyan %s %s%s",
+                     *results, command, remedy, options->str);
+}
+
+/* ---- reading and naming the files ---- */
+
+void files_announce(char *const *paths, const GPtrArray *notes)
+{
+    for (guint i = 0; ranks_number() == 0 && i < notes->len; i++)
+        g_printerr("note: %s\n", (char *)notes->pdata[i]);
+
+    for (char *const *path = paths; paths[1] && *path; path++)
+        outputs_protect(*path);
 }
 
 Plan *files_plan(char *const *paths, const char *const *overrides, GError **error)
 {
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
     Plan *plan = join_plan(paths, overrides, notes, error);
-    for (guint i = 0; plan && ranks_number() == 0 && i < notes->len; i++)
-        g_printerr("note: %s\n", (char *)notes->pdata[i]);
-
-    for (char *const *path = paths; paths[1] && *path; path++)
-        outputs_protect(*path);
+    if (plan)
+        files_announce(paths, notes);
     return plan;
 }
 
-char *files_arguments(char *const *paths)
+char *files_arguments(char *const *paths, const char *const *overrides)
 {
     GString *text = g_string_new("");
-    for (char *const *path = paths; *path; path++) {
+    for (char *const *path = paths; path && *path; path++) {
         g_autofree char *quoted = layout_shell_path(*path);
         g_string_append_printf(text, "%s%s", text->len ? " " : "", quoted);
+    }
+    for (const char *const *override = overrides; override && *override; override++) {
+        g_autofree char *quoted = layout_shell(*override);
+        g_string_append_printf(text, "%s--set %s", text->len ? " " : "", quoted);
     }
     return g_string_free(text, FALSE);
 }
 
-Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GError **error)
+char *files_command_line(char *const *paths, const char *const *overrides)
 {
-    g_autofree char *files = files_arguments(paths);
+    g_autofree char *arguments = files_arguments(paths, overrides);
     g_autofree char *plugins = plugin_options_here(NULL);
-    g_autofree char *directory = layout_shell(wanted.directory);
-    g_autofree char *update = g_strdup_printf("'banyan run %s%s -o %s --update'", files, plugins, directory);
-    wanted.plan = plan;
-    wanted.progress = isatty(STDERR_FILENO);
-    wanted.plugins = (const char *const *)plugin_paths;
-    wanted.update_hint = update;
-    merge_keep_replications(plan, &wanted);
-    return run_to_samples(&wanted, error);
+    return g_strconcat(arguments, plugins, NULL);
 }

@@ -2,26 +2,33 @@
 /* The scenario files of a command line.  Several files are one scenario (scenario/join/join.h).  All lists of paths end
  * with NULL. */
 #pragma once
-#include "experiment/experiment.h"
-#include "report/stored/samples.h"
+#include "scenario/plan.h"
 
 /* For the help of a command that accepts several files. */
 #define FILES_HELP \
     "Several scenario files are one experiment, in which each file is a variant; the first is the baseline."
 
-/* Returns the scenario files of results, as seen from the current directory; NULL if none is stored.  Free them with
- * g_strfreev(). */
-char **files_of_results(sqlite3 *db);
+/* Tells a scenario from results.  A missing .ini file counts as a scenario, so that it is reported as one. */
+bool files_is_scenario(const char *path);
+
+/* False if a file is missing, or is a pipe, which can be read only once. */
+bool files_are_regular(char *const *paths);
+
+/* Returns results/NAME in the current directory.  With `also_beside`, returns that next to the first file if the
+ * results are only there.  Free it. */
+char *files_default_results(char *const *paths, bool also_beside);
 
 /* Fails if results are among several arguments, and names the command for their scenario files. */
 bool files_check(char *const *arguments, const char *command, GError **error);
 
-/* Like plan_read().  Prints the notes on joining, and keeps outputs from replacing a file. */
+/* Prints the notes of join_plan(), and keeps outputs from replacing a file. */
+void files_announce(char *const *paths, const GPtrArray *notes);
+
+/* Calls join_plan() and files_announce(). */
 Plan *files_plan(char *const *paths, const char *const *overrides, GError **error);
 
-/* Returns the paths for a command to try next.  Free the text. */
-char *files_arguments(char *const *paths);
+/* Returns the paths and the values of --set, for a command to try next.  Both may be NULL.  Free the text. */
+char *files_arguments(char *const *paths, const char *const *overrides);
 
-/* Does the missing runs of the plan for another command than `run`, and reads all results.  `wanted` has the directory,
- * the overrides, and what to do after an edit. */
-Samples *files_simulate(char *const *paths, Plan *plan, Experiment wanted, GError **error);
+/* The same, followed by the plug-ins of this command. */
+char *files_command_line(char *const *paths, const char *const *overrides);

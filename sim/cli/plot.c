@@ -5,14 +5,13 @@
 
 #include "analysis/sensitivity/sensitivity_picture.h"
 #include "cli/files.h"
-#include "cli/plugin.h"
 #include "cli/print.h"
 #include "cli/source.h"
 #include "experiment/outputs.h"
-#include "experiment/workers/budget.h"
 #include "figure/plot.h"
 #include "report/format/layout.h"
 #include "report/format/table.h"
+#include "report/stored/plugins.h"
 
 static char *directory, *format, *style, *results;
 static char **metric_lists;
@@ -33,8 +32,7 @@ static const GOptionEntry options[] = {
       "width of the figures: 1 or 2 columns of a paper (default: chosen for each figure)", "N" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
       "with a scenario: use the results in this directory, and simulate nothing", "DIR" },
-    FORCE_OPTION,
-    PLUGIN_OPTION,
+    SOURCE_OPTIONS,
     { 0 }
 };
 
@@ -91,8 +89,9 @@ static bool has_table(const GArray *entries)
 
 static void add_next_commands(Document *document, char *const *arguments)
 {
-    g_autofree char *word = files_arguments(arguments), *stored = results ? layout_shell(results) : NULL;
-    g_autofree char *source = g_strjoin(" --results ", word, stored, NULL);
+    g_autofree char *word = source_arguments(arguments), *stored = results ? layout_shell(results) : NULL;
+    g_autofree char *plugins = plugin_options_here(NULL);
+    g_autofree char *source = g_strconcat(word, plugins, stored ? " --results " : NULL, stored, NULL);
     if (!metric_lists)
         document_command(document, "draw any other metric", "banyan plot %s --metric NAME", source);
     if (!metric_lists && !format)
@@ -135,15 +134,17 @@ static bool run(char **arguments, GError **error)
     if (animate && metric_lists)
         return error_set(error, SIM_ERROR_SYNTAX, "--animate draws no metric; use either --animate or --metric");
 
+    PlotOrder given = { .directory = directory, .format = format, .style = style, .animate = animate };
+    SourceOrder wanted = { "plot", SOURCE_DRAW, arguments, results, .output = directory, .metrics = metric_lists };
     g_auto(ResultsSource) source = { 0 };
-    if (!plugins_load(error) || !files_check(arguments, "plot", error) ||
-        !source_find(&source, arguments, results, error))
+    if (!plot_check_order(&given, error) || !source_find(&source, &wanted, error))
         return false;
 
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(PlotEntry));
-    PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
+    PlotOrder order = { .results = source.results, .scenario = source.plan ? source.plan->text : NULL,
+                        .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
                         .advice = advice, .entries = entries, .only_metrics = metric_lists,
                         .add_figures = plot_choice_sensitivity };

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/print.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
@@ -17,7 +16,6 @@
 #include "report/stored/look_up.h"
 #include "report/stored/unmeasured.h"
 #include "report/summary/listing.h"
-#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/summary/blocks.h"
 #include "report/judge/violation.h"
@@ -52,53 +50,6 @@ bool is_results(const char *path)
     size_t got = file ? fread(head, 1, sizeof head, file) : 0;
     if (file) fclose(file);
     return got == sizeof head && memcmp(head, "SQLite format 3", sizeof head) == 0;
-}
-
-double printed_imprecision(sqlite3 *db, const Plan *plan)
-{
-    const double with_too_few_runs = 1.2;       /* rare failures that no run has sampled can lie outside the interval */
-    g_autoptr(Samples) samples = samples_borrow(db, plan->text, SAMPLES_ALL, NULL);
-    if (!samples) return NAN;
-
-    /* Unless the scenario names a metric, it means the delivery ratio whose interval the summary prints. */
-    const char *metric = plan->precision_metric;
-    if (!settings_of_experiment(samples, "precision-metric") && headline_has(samples, headline_metric(samples)))
-        metric = headline_metric(samples);
-
-    samples_add_zeros(samples, metric);
-    Estimate mean = samples_reported(samples, 0, 0, metric);
-    double wanted = plan->precision * (measure_is_share(metric) ? 1 : fabs(mean.value));
-    bool is_always_zero = wanted == 0 && mean.variance == 0;    /* no number of runs gives it a relative precision */
-    double width = estimate_half_width(&mean), excess = width == 0 || is_always_zero ? 0 : width / wanted;
-    return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
-}
-
-Samples *outcome_samples(const Outcome *outcome, const char *directory, GError **error)
-{
-    if (outcome->unused)
-        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
-                   "replications; plot, report and banyan.load() use all stored runs\n", outcome->unused);
-
-    SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };
-    return samples_read(directory, range, error);
-}
-
-Samples *run_to_samples(const Experiment *experiment, GError **error)
-{
-    g_auto(Outcome) outcome = { 0 };
-    Experiment judged = *experiment;
-    judged.imprecision = printed_imprecision;
-    if (!experiment_run(&judged, &outcome, error)) return NULL;
-    g_autoptr(Samples) samples = outcome_samples(&outcome, experiment->directory, error);
-    if (!samples) return NULL;
-
-    /* A look at some of the stored runs must not shrink the exports of `run`. */
-    if (outcome.changed || !outcome.unused) {
-        g_autoptr(GArray) verdicts = export_finish(experiment->plan, samples, experiment->directory, error);
-        if (!verdicts) return NULL;
-    }
-    if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), NULL;
-    return g_steal_pointer(&samples);
 }
 
 /* True if the scenario has the [failure] section that a metric such as failure_NAME_links is about. */

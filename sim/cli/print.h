@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What several commands share: running an experiment, and printing its results in the format that the user chose. */
+/* What several commands share: reading options, and printing results in the format that the user chose. */
 #pragma once
 #include "experiment/experiment.h"
 #include "report/judge/baseline.h"
@@ -45,16 +45,6 @@ bool option_count(const char *option, const char *text, unsigned least, unsigned
 
 /* True if `path` is a directory or an SQLite database, not a scenario file. */
 bool is_results(const char *path);
-
-/* For Experiment.imprecision. */
-double printed_imprecision(sqlite3 *db, const Plan *plan);
-
-/* Reads the runs that an experiment has asked for.  Prints a note if further ones are stored. */
-Samples *outcome_samples(const Outcome *outcome, const char *directory, GError **error);
-
-/* Does the missing runs of an experiment, reads its results and exports them.  If any run fails, returns NULL and sets
- * *error. */
-Samples *run_to_samples(const Experiment *experiment, GError **error);
 
 /* Returns the indices of the chosen metrics in `samples`, as a GArray of guint.  If a metric is unknown, returns
  * NULL and sets *error (SIM_ERROR_UNKNOWN). */

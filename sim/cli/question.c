@@ -8,8 +8,6 @@
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "core/warning.h"
-#include "report/format/layout.h"
-#include "report/stored/plugins.h"
 #include "scenario/place.h"
 
 QuestionOptions question_options;
@@ -99,20 +97,7 @@ void question_notes(const GPtrArray *remarks, const char *variant)
 
 char *question_arguments(const char *path, const char *const *overrides)
 {
-    return question_arguments_of_files((char *const[]){ (char *)path, NULL }, overrides);
-}
-
-char *question_arguments_of_files(char *const *paths, const char *const *overrides)
-{
-    g_autofree char *files = files_arguments(paths);
-    GString *text = g_string_new(files);
-    for (const char *const *override = overrides; override && *override; override++) {
-        g_autofree char *quoted = layout_shell(*override);
-        g_string_append_printf(text, " --set %s", quoted);
-    }
-
-    g_autofree char *plugins = plugin_options_here(NULL);
-    return g_string_free(g_string_append(text, plugins), FALSE);
+    return files_command_line((char *const[]){ (char *)path, NULL }, overrides);
 }
 
 bool question_wants_json(void)

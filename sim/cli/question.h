@@ -51,7 +51,6 @@ void question_notes(const GPtrArray *remarks, const char *variant);
 
 /* Returns the scenario with its values of --set and its plug-ins, for a command to try next.  Free the text. */
 char *question_arguments(const char *path, const char *const *overrides);
-char *question_arguments_of_files(char *const *paths, const char *const *overrides);
 
 bool question_wants_json(void);
 

@@ -6,12 +6,10 @@
 #include <unistd.h>
 
 #include "cli/files.h"
-#include "cli/plugin.h"
 #include "cli/source.h"
 #include "core/file_write.h"
 #include "core/path.h"
 #include "experiment/outputs.h"
-#include "experiment/workers/budget.h"
 #include "web/page/page.h"
 
 static char *file, *format, *results;
@@ -24,8 +22,7 @@ static const GOptionEntry options[] = {
       "FORMAT" },
     { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
       "with a scenario: use the results in this directory, and simulate nothing", "DIR" },
-    FORCE_OPTION,
-    PLUGIN_OPTION,
+    SOURCE_OPTIONS,
     { 0 }
 };
 
@@ -55,6 +52,20 @@ static bool has_room_for_figures(const char *path)
     return !path_is_same_file(directory, "/dev") && !path_is_same_file(directory, "/proc/self/fd");
 }
 
+/* The runs create the directory of their results, and those above it. */
+static bool check_file(const ResultsSource *source, GError **error)
+{
+    if (!file) return true;
+    if (g_file_test(file, G_FILE_TEST_IS_DIR) && !g_file_test(file, G_FILE_TEST_IS_SYMLINK))
+        return error_set(error, SIM_ERROR_FILE, "%s is a directory; name a file", file);
+
+    g_autofree char *directory = g_path_get_dirname(file);
+    g_autofree char *needed = path_absolute(directory, NULL), *created = path_absolute(source->results, NULL);
+    bool is_created = g_str_has_prefix(created, needed) && strcspn(created + strlen(needed), "/") == 0;
+    return is_created || g_file_test(directory, G_FILE_TEST_IS_DIR) ||
+           error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, directory);
+}
+
 static bool run(char **arguments, GError **error)
 {
     const char *dot = file ? strrchr(file, '.') : NULL, *ending = format ? format : dot ? dot + 1 : "";
@@ -66,18 +77,18 @@ static bool run(char **arguments, GError **error)
         return error_set(error, SIM_ERROR_FILE, "%s is a device or descriptor, but the format %s needs its figures "
                          "next to it; name a regular file or a named pipe, or use --format html", file, endings[chosen]);
 
+    g_autofree char *output = file ? g_path_get_dirname(file) : NULL;
+    SourceOrder wanted = { "report", SOURCE_DRAW, arguments, results, .output = output, .check = check_file };
     g_auto(ResultsSource) source = { 0 };
-    if (!plugins_load(error) || !files_check(arguments, "report", error) ||
-        !source_find(&source, arguments, results, error))
+    if (!source_find(&source, &wanted, error) || (!source.plan && !check_file(&source, error)))
         return false;
 
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);
     g_autofree char *beside = file ? g_path_get_dirname(file)
                               : g_file_test(source.results, G_FILE_TEST_IS_DIR) ? g_strdup(source.results)
                                                                                 : g_path_get_dirname(source.results);
-    if (file && !g_file_test(beside, G_FILE_TEST_IS_DIR))
-        return error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, beside);
-    PageOrder order = { source.results, source.scenario, beside, chosen, .progress = isatty(STDERR_FILENO) };
+    PageOrder order = { source.results, source.plan ? source.plan->text : NULL, beside, chosen,
+                        .progress = isatty(STDERR_FILENO) };
     g_autofree char *text = page_report(&order, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);

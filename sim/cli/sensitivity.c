@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/question.h"
+#include "cli/simulate.h"
 #include "core/duration.h"
 #include "core/units.h"
 #include "experiment/store.h"
@@ -172,7 +173,7 @@ static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GErr
         return false;
     announce(experiment, sensitivity, workers, 1, &told);
 
-    g_autoptr(Samples) samples = run_to_samples(experiment, error);
+    g_autoptr(Samples) samples = simulate_to_samples(experiment, error);
     if (!samples || !choose_question(samples, sensitivity, error))
         return false;
     g_autoptr(GPtrArray) remarks = remark_texts(samples);

@@ -1,290 +1,375 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/source.h"
 
-#include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "analysis/choose/question.h"
 #include "cli/files.h"
+#include "cli/print.h"
+#include "cli/stored.h"
 #include "cli/warnings.h"
-#include "core/error.h"
 #include "core/path.h"
-#include "experiment/database/database.h"
-#include "experiment/database/inventory.h"
+#include "experiment/merge.h"
 #include "experiment/meta.h"
-#include "experiment/numbering.h"
 #include "experiment/outputs.h"
-#include "experiment/settings.h"
 #include "experiment/update/update.h"
+#include "experiment/workers/ranks.h"
 #include "report/format/layout.h"
 #include "report/stored/plugins.h"
-#include "scenario/ini.h"
 #include "scenario/join/join.h"
+#include "scenario/nodes/selectors.h"
+
+SourceOptions source_options;
+
+/* The state of one call of source_find(). */
+typedef struct {
+    const SourceOrder *order;
+    ResultsSource *source;
+    Experiment experiment;
+    sqlite3 *db;        /* the stored results, until the runs begin; NULL if there are none, and for SOURCE_RUN */
+    char *kept_options; /* those that the plan has from the stored results, for a note; may be NULL */
+} Search;
+
+static void search_clear(Search *search)
+{
+    sqlite3_close(search->db);
+    g_free(search->kept_options);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Search, search_clear)
 
 void source_clear(ResultsSource *source)
 {
+    simulated_clear(&source->simulated);
     if (source->results)
         drawing_unlock(&source->lock);
     g_clear_pointer(&source->results, g_free);
-    g_clear_pointer(&source->scenario, g_free);
+    g_clear_pointer(&source->plan, plan_free);
+    g_clear_pointer(&source->overrides, g_strfreev);
 }
 
-/* Tells a scenario from results.  A missing .ini file counts as a scenario, so that it is reported as one. */
-static bool is_scenario(const char *path)
+/* ---- the options ---- */
+
+static char **typed_overrides(void)
 {
-    static const char database[] = "SQLite format 3";
-    if (g_str_has_suffix(path, ".db"))
+    return overrides_new(NULL, source_options.sets, source_options.seed, source_options.replications);
+}
+
+char *source_arguments(char *const *arguments)
+{
+    g_auto(GStrv) overrides = typed_overrides();
+    return files_arguments(arguments, (const char *const *)overrides);
+}
+
+static bool has_own_settings(const SourceOrder *order)
+{
+    return order->use == SOURCE_RUN || source_options.sets || source_options.seed;
+}
+
+static bool names_results(const SourceOrder *order)
+{
+    if (order->use == SOURCE_RUN || order->arguments[1])
         return false;
-    if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
-        return g_str_has_suffix(path, ".ini") && !g_file_test(path, G_FILE_TEST_EXISTS);
-
-    char start[sizeof database] = "";
-    FILE *file = fopen(path, "rb");
-    if (!file)
-        return false;
-    size_t length = fread(start, 1, sizeof start, file);
-    (void)fclose(file);
-    return length != sizeof start || memcmp(start, database, sizeof start) != 0;
+    return order->use == SOURCE_DRAW ? !files_is_scenario(order->arguments[0]) : is_results(order->arguments[0]);
 }
 
-char *source_default_results(char *const *paths)
+static bool may_simulate(const SourceOrder *order)
 {
-    g_autofree char *scenario = join_path(paths);
-    g_autofree char *stem = g_path_get_basename(scenario), *beside = g_path_get_dirname(scenario);
-    char *dot = strrchr(stem, '.');
-    if (dot && dot > stem)
-        *dot = '\0';
-
-    g_autofree char *here = g_build_filename("results", stem, NULL), *there = g_build_filename(beside, here, NULL);
-    bool only_there = !g_file_test(here, G_FILE_TEST_EXISTS) && g_file_test(there, G_FILE_TEST_EXISTS);
-    return only_there ? g_steal_pointer(&there) : g_steal_pointer(&here);
+    return !names_results(order) && !(order->use == SOURCE_DRAW && order->directory);
 }
 
-static char *meta_text(sqlite3 *db, const char *key)
+static bool read_options(Search *search, GError **error)
 {
-    g_autofree char *value = database_meta(db, key);
-    return g_utf8_make_valid(value ? value : "", -1);
+    const SourceOptions *given = &source_options;
+    bool has_any = given->sets || given->seed || given->replications || given->jobs || given->threads || given->update;
+    if (has_any && !may_simulate(search->order))
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "--set, --seed, --replications, -j, --threads and --update do not apply to stored results; %s",
+                         names_results(search->order) ? "name the scenario file" : "remove them, or --results");
+
+    Experiment *experiment = &search->experiment;
+    experiment->update = given->update;
+    experiment->follows_edits = !search->order->directory && !experiment->only;
+    experiment->plugins = (const char *const *)plugin_paths;
+
+    /* A debugger may need the terminal. */
+    experiment->progress = isatty(STDERR_FILENO) && !(experiment->only && plugin_paths);
+    return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) &&
+           option_count("--threads", given->threads, 1, THREADS_MOST, &experiment->threads, error);
 }
 
-static int by_text(gconstpointer a, gconstpointer b)
+/* ---- the plan ---- */
+
+/* True if the files have an edit that changes runs, and the results may follow it. */
+static bool follows_edit(const Search *search, const Plan *plan)
 {
-    return strcmp(*(char *const *)a, *(char *const *)b);
+    g_autofree char *edits = meta_edits(search->db, plan);
+    bool is_implied = search->experiment.follows_edits && update_is_of_same_study(search->db, plan);
+    return *edits && (source_options.update || is_implied);
 }
 
-/* Returns the titles of the sections that affect runs.  Those of variants are sorted, because their order changes no
- * result.  Free the text. */
-static char *sections_of(const char *text)
+/* Reads the files with the stored options.  Returns false if there are none, or if they no longer apply. */
+static bool read_with_stored_options(Search *search)
 {
-    Faults *ignored = faults_new("");
-    g_autoptr(Ini) file = ini_parse(text, strlen(text), ignored);
-    faults_free(ignored);
-
-    g_autoptr(GPtrArray) variants = g_ptr_array_new();
-    GString *titles = g_string_new("");
-    for (guint i = 0; file && i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
-        if (strcmp(section->kind, "variant") == 0)
-            g_ptr_array_add(variants, (char *)section->title);
-        else if (section->name && section->type && section->type->affects_runs)
-            g_string_append_printf(titles, "[%s]", section->title);
-    }
-
-    g_ptr_array_sort(variants, by_text);
-    for (guint i = 0; i < variants->len; i++)
-        g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
-    return g_string_free(titles, FALSE);
-}
-
-/* Lists what the plan changes in the runs of the results; "" if nothing.  Free the text. */
-static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
-{
-    g_autofree char *text = meta_text(db, "scenario");
-    if (meta_matches(db, plan))
-        return g_strdup("");
-
-    g_autofree char *settings = settings_difference(text, set, plan->text, set);
-    g_autofree char *files = meta_changed_files(db, plan);
-    g_autofree char *then = sections_of(text), *now = sections_of(plan->text);
-    if (*settings || *files || strcmp(then, now) == 0)
-        return g_strconcat(settings, files, NULL);
-    return g_strdup("  sections were added, removed or reordered\n");
-}
-
-bool source_is_default(char *const *paths, const char *results)
-{
-    for (char *const *path = paths; *path; path++)
-        if (!g_file_test(*path, G_FILE_TEST_IS_REGULAR) || !is_scenario(*path))
-            return false;
-
-    g_autofree char *usual = source_default_results(paths);
-    g_autofree char *one = path_absolute(usual, NULL);
-    g_autofree char *other = path_absolute(results, NULL);
-    return strcmp(one, other) == 0;
-}
-
-/* ---- stored results, compared with the files ---- */
-
-typedef struct {
-    Plan *plan;       /* of the files, with the stored overrides */
-    char **overrides; /* the stored values of --set */
-    char *changes;    /* from changes_of() */
-    bool is_edited;   /* `run` would update the results by itself */
-    bool lacks_runs;
-} Stored;
-
-static void stored_clear(Stored *stored)
-{
-    plan_free(stored->plan);
-    g_strfreev(stored->overrides);
-    g_free(stored->changes);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Stored, stored_clear)
-
-/* Failed runs are not missing.  The results of another version, or of a search, stay as they are. */
-static bool lacks_runs(sqlite3 *db, const Plan *plan)
-{
-    g_autofree char *version = database_version(db);
-    if (g_strcmp0(version, BANYAN_VERSION) != 0 || inventory_is_of_search(db))
+    const SourceOrder *order = search->order;
+    if (!search->db || has_own_settings(order) || !files_are_regular(order->arguments))
         return false;
 
-    g_autoptr(sqlite3_stmt) count =
-        sql_prepare(db, "SELECT count(*) FROM run WHERE replication >= ? AND replication < ?");
-    sqlite3_bind_int64(count, 1, plan->first_replication);
-    sqlite3_bind_int64(count, 2, (int64_t)plan->first_replication + plan->replications);
-    return sql_next(count) && (uint64_t)sqlite3_column_int64(count, 0) < numbering_groups(plan) * plan->replications;
-}
-
-static bool stored_read(Stored *stored, const char *results, char *const *paths, GError **error)
-{
-    sqlite3 *db = database_read(results, error);
-    if (!db)
+    g_auto(GStrv) kept = stored_overrides(search->db, order->use == SOURCE_DRAW && !source_options.replications);
+    if (!*kept || (may_simulate(order) && stored_runs_all_failed(search->db)))
         return false;
 
-    g_autofree char *set = meta_text(db, "overrides");
-    stored->overrides = g_strsplit(set, "\n", -1);
-    if (plugins_are_named(db, results, error))
-        stored->plan = files_plan(paths, (const char *const *)stored->overrides, error);
-    if (stored->plan) {
-        stored->changes = changes_of(db, stored->plan, set);
-        stored->is_edited = update_follows_edit(db, stored->plan);
+    g_auto(GStrv) overrides = overrides_new(NULL, kept, NULL, source_options.replications);
+    g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(Plan) plan = join_plan(order->arguments, (const char *const *)overrides, notes, NULL);
+    if (!plan || follows_edit(search, plan))
+        return false;
 
-        /* An edit that keeps all settings can only have asked for another series. */
-        stored->lacks_runs = lacks_runs(db, stored->plan) || (stored->is_edited && meta_matches(db, stored->plan));
-    }
-
-    sqlite3_close(db);
-    return stored->plan != NULL;
+    files_announce(order->arguments, notes);
+    search->kept_options = files_arguments(NULL, (const char *const *)kept);
+    search->source->plan = g_steal_pointer(&plan);
+    search->source->overrides = g_steal_pointer(&overrides);
+    return true;
 }
 
-static bool refuse_changes(const Stored *stored, const char *results, char *const *paths, GError **error)
+static bool read_with_typed_options(ResultsSource *source, char *const *paths, GError **error)
 {
-    g_autofree char *files = files_arguments(paths);
-    g_autofree char *place = layout_shell(results);
-    g_autofree char *plugins = plugin_options_here(NULL);
-    g_autoptr(GString) options = g_string_new(plugins);
-    for (char **line = stored->overrides; *line; line++) {
-        g_autofree char *quoted = layout_shell(*line);
-        g_string_append_printf(options, " --set %s", quoted);
-    }
+    source->overrides = typed_overrides();
+    const char *const *overrides = (const char *const *)source->overrides;
+    source->plan = files_plan(paths, overrides, error);
+    if (source->plan || paths[1] || !question_is_open(paths[0], overrides))
+        return source->plan != NULL;
 
-    return error_set(error, SIM_ERROR_RESULT,
-                     "%s has results of other settings (- earlier, + now):\n%sstart "
-                     "'banyan run %s%s -o %s --update', or use %s in place of %s to see the earlier results",
-                     results, stored->changes, files, options->str, place, place, files);
-}
-
-static bool refuse_no_results(const char *results, char *const *paths, GError **error)
-{
-    g_autoptr(Plan) plan = files_plan(paths, NULL, error);
-    g_autofree char *files = files_arguments(paths);
-    return plan && error_set(error, SIM_ERROR_FILE,
-                             "%s has no results in %s; name their directory, or remove --results to simulate the runs",
-                             files, results);
+    g_autofree char *errors = (*error)->message;
+    g_autofree char *arguments = files_command_line(paths, overrides);
+    (*error)->message =
+        g_strdup_printf("%s\nTo find a protocol that meets the goal: banyan choose %s", errors, arguments);
+    return false;
 }
 
 /* ---- simulating ---- */
 
-static void take_scenario(ResultsSource *source, const Plan *plan)
+static void note_input(const Plan *plan, SourceUse use)
 {
-    outputs_protect_scenario(plan->path, plan->inputs);
-    source->scenario = g_strdup(plan->text);
+    /* `compare` prints Plan.unlike below its tables. */
+    for (guint i = 0; i < plan->notes->len; i++)
+        if (use != SOURCE_COMPARE || plan->notes->pdata[i] != plan->unlike)
+            g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+
+    g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
+    for (guint i = 0; i < sites->len; i++)
+        g_printerr("note: %s\n", (char *)sites->pdata[i]);
 }
 
-/* The lock is released meanwhile, because the runs move outdated figures away. */
-static bool simulate(ResultsSource *source, char *const *paths, Plan *plan, Experiment wanted, GError **error)
+/* Returns what a refusal tells the user to type.  It goes on to name --fresh and -o, which are options of `run`. */
+static char *update_hint(const Search *search)
 {
+    if (search->order->use == SOURCE_RUN)
+        return g_strdup(search->experiment.only ? "without --only, --update" : "--update");
+
+    g_autofree char *arguments = files_command_line(search->order->arguments, search->experiment.overrides);
+    g_autofree char *directory = layout_shell(search->source->results);
+    return g_strdup_printf("'banyan run %s -o %s --update'", arguments, directory);
+}
+
+static bool simulate_missing(Search *search, GError **error)
+{
+    const SourceOrder *order = search->order;
+    ResultsSource *source = search->source;
+    if ((warnings_strict || ranks_number() == 0) && !warnings_of_plan(source->plan, error))
+        return false;
+    if (ranks_number() > 0) {
+        experiment_serve(&search->experiment, NULL);
+        return true;
+    }
+
+    g_clear_pointer(&search->db, sqlite3_close);
+    note_input(source->plan, order->use);
+    g_autofree char *hint = update_hint(search);
+    Experiment experiment = search->experiment;
+    experiment.update_hint = hint;
+    if (!experiment.fresh)
+        merge_keep_replications(source->plan, &experiment);
+    if (!simulate(&source->simulated, &experiment, order->use == SOURCE_RUN, &source->lock, error))
+        return false;
+    if (order->use == SOURCE_RUN)
+        return true;
+    return simulated_conclude(&source->simulated, source->plan, error);
+}
+
+/* ---- results to draw ---- */
+
+static bool open_stored(Search *search, GError **error)
+{
+    ResultsSource *source = search->source;
     drawing_unlock(&source->lock);
-    wanted.directory = source->results;
-    g_autoptr(Samples) samples = warnings_of_plan(plan, error) ? files_simulate(paths, plan, wanted, error) : NULL;
-
-    outputs_describe(source->results);
-    return samples && drawing_lock_share(&source->lock, source->results, error);
-}
-
-/* Simulates as `compare` does, which knows no stored overrides.  Takes over the plan, which may be NULL. */
-static bool simulate_anew(ResultsSource *source, char *const *paths, Plan *taken, GError **error)
-{
-    g_autoptr(Plan) plan = taken;
-    if (!plan || !simulate(source, paths, plan, (Experiment){ .follows_edits = true }, error))
+    if (!drawing_lock_share(&source->lock, source->results, error))
         return false;
 
-    take_scenario(source, plan);
-    return true;
+    search->db = database_read(source->results, error);
+    return search->db != NULL;
 }
 
-/* Adds runs to results of the same settings.  If that fails, for example because `run` is still writing them, the
- * stored runs remain worth a look. */
-static bool complete(ResultsSource *source, char *const *paths, const Stored *stored, GError **error)
+static bool check_unchanged(const Search *search, GError **error)
 {
-    Experiment wanted = { .overrides = (const char *const *)stored->overrides, .update = stored->is_edited };
-    g_autoptr(GError) problem = NULL;
-    if (simulate(source, paths, stored->plan, wanted, &problem))
+    const ResultsSource *source = search->source;
+    g_autofree char *changes = stored_changes(search->db, source->plan, source->overrides);
+    if (!*changes)
         return true;
-    if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED))
-        return g_propagate_error(error, g_steal_pointer(&problem)), false;
+
+    g_autofree char *files = files_arguments(search->order->arguments, NULL);
+    g_autofree char *place = layout_shell(source->results);
+    g_autofree char *hint = update_hint(search);
+    return error_set(
+        error, SIM_ERROR_RESULT,
+        "%s has results of other settings (- earlier, + now):\n%sstart %s, or use %s in place of %s to see "
+        "the earlier results",
+        source->results, changes, hint, place, files);
+}
+
+/* Completes results of the same settings.  If that fails, for example because `run` is still writing them, the stored
+ * runs remain worth a look. */
+static bool complete(Search *search, GError **error)
+{
+    g_autoptr(GError) problem = NULL;
+    if (simulate_missing(search, &problem))
+        return true;
+    if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED)) {
+        g_propagate_error(error, g_steal_pointer(&problem));
+        return false;
+    }
 
     g_printerr("note: only the stored runs are shown: %s\n", problem->message);
-    return drawing_lock_share(&source->lock, source->results, error);
+    return open_stored(search, error) && check_unchanged(search, error);
 }
 
-static bool has_results(const char *results)
+/* True if the command line or an edit asks for other runs than the stored ones. */
+static bool asks_for_other_runs(const Search *search)
 {
-    g_autofree char *file = g_build_filename(results, "results.db", NULL);
-    return g_file_test(g_file_test(results, G_FILE_TEST_IS_DIR) ? file : results, G_FILE_TEST_EXISTS);
+    const Plan *plan = search->source->plan;
+    if (!search->db || source_options.update)
+        return true;
+    if (meta_matches(search->db, plan))
+        return false;
+    if (has_own_settings(search->order) || stored_runs_all_failed(search->db))
+        return true;
+    return !check_unchanged(search, NULL) && update_follows_edit(search->db, plan);
 }
 
-bool source_find(ResultsSource *source, char *const *arguments, const char *results, GError **error)
+static bool provide_for_drawing(Search *search, GError **error)
+{
+    const ResultsSource *source = search->source;
+    if (!may_simulate(search->order))
+        return check_unchanged(search, error);
+    if (asks_for_other_runs(search))
+        return simulate_missing(search, error);
+    if (!check_unchanged(search, error))
+        return false;
+
+    bool has_work =
+        search->experiment.update || stored_is_incomplete(search->db, source->results, source->plan, source->overrides);
+    return !has_work || complete(search, error);
+}
+
+/* ---- all together ---- */
+
+static void note_choice(const Search *search)
+{
+    const SourceOrder *order = search->order;
+    if (search->kept_options)
+        g_printerr("note: the options of the stored results still apply: %s\n", search->kept_options);
+    if (!order->output)
+        return;
+
+    g_autofree char *other = g_build_filename(order->output, "results.db", NULL);
+    g_autofree char *drawn = database_path(search->source->results);
+    if (!g_file_test(other, G_FILE_TEST_EXISTS) || path_is_same_file(other, drawn))
+        return;
+
+    g_autofree char *place = layout_shell(search->source->results);
+    g_autofree char *output = layout_shell(order->output);
+    g_printerr(
+        "note: the results in %s are drawn, because -o only says where to write; for those in %s, use --results %s\n",
+        place, output, output);
+}
+
+/* Results that cannot be read count as missing.  The simulation continues an empty database, and reports any other. */
+static bool find_stored(Search *search, GError **error)
+{
+    const SourceOrder *order = search->order;
+    const char *results = search->source->results;
+    if (may_simulate(order)) {
+        if (order->use != SOURCE_RUN && !open_stored(search, NULL))
+            sql_forget();
+    } else if (!g_file_test(results, G_FILE_TEST_EXISTS)) {
+        g_autofree char *files = files_arguments(order->arguments, NULL);
+        return read_with_typed_options(search->source, order->arguments, error) &&
+               error_set(error, SIM_ERROR_FILE,
+                         "%s has no results in %s; name their directory, or remove --results to simulate the runs",
+                         files, results);
+    } else if (!open_stored(search, error)) {
+        return false;
+    }
+
+    bool needs_plugins = search->db && order->use == SOURCE_DRAW && !source_options.update;
+    return !needs_plugins || plugins_are_named(search->db, results, error);
+}
+
+static bool find_for_files(Search *search, GError **error)
+{
+    const SourceOrder *order = search->order;
+    ResultsSource *source = search->source;
+    source->results = order->directory ? g_strdup(order->directory)
+                                       : files_default_results(order->arguments, order->use == SOURCE_DRAW);
+    if (!plugins_load(error) || !files_check(order->arguments, order->command, error) || !find_stored(search, error))
+        return false;
+    if (!read_with_stored_options(search) && !read_with_typed_options(source, order->arguments, error))
+        return false;
+    if (!stored_check_metrics(source->results, source->plan, order->metrics, error) ||
+        (order->check && !order->check(source, error)))
+        return false;
+
+    note_choice(search);
+    outputs_protect_scenario(source->plan->path, source->plan->inputs);
+    search->experiment.plan = source->plan;
+    search->experiment.overrides = (const char *const *)source->overrides;
+    search->experiment.directory = source->results;
+    if (search->db && search->experiment.follows_edits)
+        search->experiment.update |= update_adds_series(search->db, source->plan);
+    return order->use == SOURCE_DRAW ? provide_for_drawing(search, error) : simulate_missing(search, error);
+}
+
+static bool take_named_results(ResultsSource *source, const SourceOrder *order, GError **error)
+{
+    source->results = g_strdup(order->arguments[0]);
+    if (order->use == SOURCE_DRAW && order->directory)
+        return error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",
+                         source->results);
+    if (order->use == SOURCE_DRAW)
+        return plugins_load(error) && drawing_lock_share(&source->lock, source->results, error);
+
+    /* A plug-in only describes its metrics here, so the results can be read without it. */
+    g_autoptr(GError) failure = NULL;
+    if (!plugins_load(&failure))
+        g_printerr("note: %s\n", failure->message);
+    source->simulated.samples = samples_read(source->results, SAMPLES_ALL, error);
+    return source->simulated.samples != NULL;
+}
+
+bool source_find(ResultsSource *source, const SourceOrder *order, GError **error)
 {
     *source = (ResultsSource){ .lock = DRAWING_LOCK_NONE };
-    if (!arguments[1] && !is_scenario(arguments[0])) {
-        source->results = g_strdup(arguments[0]);
+    g_auto(Search) search = { .order = order, .source = source, .experiment = order->experiment };
+    if (!read_options(&search, error))
+        return false;
+    if (names_results(order) ? !take_named_results(source, order, error) : !find_for_files(&search, error))
+        return false;
+
+    if (order->use == SOURCE_DRAW) {
+        simulated_clear(&source->simulated);
         outputs_describe(source->results);
-        if (results)
-            return error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",
-                             arguments[0]);
-        return drawing_lock_share(&source->lock, source->results, error);
+    } else {
+        drawing_unlock(&source->lock); /* a table can wait in a pager for any time */
     }
-
-    source->results = results ? g_strdup(results) : source_default_results(arguments);
-    outputs_describe(source->results);
-    if (results && !g_file_test(results, G_FILE_TEST_EXISTS))
-        return refuse_no_results(results, arguments, error);
-    if (!results && !has_results(source->results))
-        return simulate_anew(source, arguments, files_plan(arguments, NULL, error), error);
-
-    g_auto(Stored) stored = { 0 };
-    if (!drawing_lock_share(&source->lock, source->results, error) ||
-        !stored_read(&stored, source->results, arguments, error))
-        return false;
-
-    if (*stored.changes && (results || !stored.is_edited))
-        return refuse_changes(&stored, source->results, arguments, error);
-    if (*stored.changes) {
-        Plan *plan = *stored.overrides ? join_plan(arguments, NULL, NULL, error) : g_steal_pointer(&stored.plan);
-        return simulate_anew(source, arguments, plan, error);
-    }
-    if (!results && stored.lacks_runs && !complete(source, arguments, &stored, error))
-        return false;
-
-    take_scenario(source, stored.plan);
     return true;
 }

@@ -1,28 +1,67 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds or simulates the results of scenario files, so that figures and reports can use the files as they are now.  All
- * lists of paths end with NULL. */
+/* Provides the results for `run`, `compare`, `plot` and `report`: it finds the stored ones, and simulates what is
+ * missing.  docs/results.md says which results a command line means. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
-
-#include "experiment/drawing_lock.h"
+#include "cli/plugin.h"
+#include "cli/simulate.h"
+#include "experiment/workers/budget.h"
 
 typedef struct {
-    char *results;    /* a directory of results, or its results.db */
-    char *scenario;   /* text of the scenario; NULL: use the text that is stored with the results */
-    DrawingLock lock; /* keeps the results from being replaced; valid if `results` is set */
+    char **sets;
+    char *seed, *replications, *jobs, *threads;
+    gboolean update;
+} SourceOptions;
+
+extern SourceOptions source_options;
+
+/* clang-format off */
+#define SOURCE_OPTIONS \
+    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &source_options.sets, \
+      "set a key of the scenario; may be repeated", "section.key=value" }, \
+    { "seed", 0, 0, G_OPTION_ARG_STRING, &source_options.seed, "the same as --set scenario.seed=N", "N" }, \
+    { "replications", 0, 0, G_OPTION_ARG_STRING, &source_options.replications, \
+      "number of runs of each variant and sweep point; sets scenario.replications", "N" }, \
+    { "jobs", 'j', 0, G_OPTION_ARG_STRING, &source_options.jobs, \
+      "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
+    { "threads", 0, 0, G_OPTION_ARG_STRING, &source_options.threads, \
+      "number of threads for each run (default: 1); more threads make large runs faster, with the same results", "N" }, \
+    { "update", 0, 0, G_OPTION_ARG_NONE, &source_options.update, \
+      "if the stored results have other settings, simulate only what differs, and move them to earlier/", NULL }, \
+    FORCE_OPTION, \
+    PLUGIN_OPTION
+/* clang-format on */
+
+typedef enum {
+    SOURCE_RUN,     /* has exactly the options of the command line; failed runs are left to the caller */
+    SOURCE_COMPARE, /* keeps the stored options that change runs, and uses the replications of the file */
+    SOURCE_DRAW,    /* keeps all stored options, and leaves complete results untouched; the caller reads them */
+} SourceUse;
+
+typedef struct {
+    char *results;       /* a directory of results, or its results.db */
+    Plan *plan;          /* of the scenario files; NULL if the command has named results */
+    char **overrides;    /* of the plan */
+    Simulated simulated; /* empty for SOURCE_DRAW; without a plan, it has only the samples */
+    DrawingLock lock;    /* keeps the results from being replaced while they are drawn; valid if `results` is set */
 } ResultsSource;
 
-/* `arguments` name results, or scenario files.  The results of these are in the directory `results`.  If that is NULL,
- * they are where `banyan run` puts them by default, and missing runs are simulated.  Fails if a file has errors, or if
- * the results remain those of other settings. */
-bool source_find(ResultsSource *source, char *const *arguments, const char *results, GError **error);
+typedef struct {
+    const char *command;
+    SourceUse use;
+    char *const *arguments; /* scenario files or results, ended by NULL */
+    const char *directory;  /* of the results; NULL: the default.  With one, SOURCE_DRAW simulates nothing */
+    const char *output;     /* the directory that the user has named for the figures or the report; may be NULL */
+    char *const *metrics;   /* the values of --metric; may be NULL */
+    Experiment experiment;  /* the options that only `run` has */
 
-/* Returns results/NAME in the current directory; or next to the first file, if the results are only there.  Free it. */
-char *source_default_results(char *const *paths);
+    /* (optional) Checks the command's own options before any run.  `source` has its plan and directory. */
+    bool (*check)(const ResultsSource *source, GError **error);
+} SourceOrder;
 
-/* True if source_find() finds the directory `results` from these scenario files alone. */
-bool source_is_default(char *const *paths, const char *results);
-
+/* Loads the plug-ins, and provides the results.  An MPI rank other than 0 only does runs, and gets no results. */
+bool source_find(ResultsSource *source, const SourceOrder *order, GError **error);
 void source_clear(ResultsSource *source);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ResultsSource, source_clear)
+
+/* Returns the arguments with this command's --set, --seed and --replications, for a command to try next.  Free it. */
+char *source_arguments(char *const *arguments);

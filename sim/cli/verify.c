@@ -6,6 +6,7 @@
 
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "cli/simulate.h"
 #include "core/duration.h"
 #include "core/file.h"
 #include "experiment/version.h"
@@ -185,7 +186,7 @@ static bool run(char **arguments, GError **error)
                               .progress = isatty(STDERR_FILENO), .adds_variants = true };
     announce(plan);
     if (address && !invite(plan, &meeting, (const char *const *)overrides, error)) return false;
-    g_autoptr(Samples) samples = run_to_samples(&experiment, error);
+    g_autoptr(Samples) samples = simulate_to_samples(&experiment, error);
     if (!samples) return false;
     g_autoptr(GArray) chosen = NULL;
     if ((order.metrics || order.all) && !(chosen = print_metrics(samples, &order, error))) return false;

@@ -20,7 +20,7 @@ typedef struct {
     unsigned threads;                   /* threads per run; 0: one */
     bool fresh;                         /* delete earlier results */
     bool update;                        /* archive earlier results of other settings, and reuse their unchanged runs */
-    bool follows_edits;                 /* an edit of the scenario's file implies `update` */
+    bool follows_edits;                 /* an edit or other options can imply `update` (update/update.h) */
     const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */

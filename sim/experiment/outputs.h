@@ -61,6 +61,9 @@ bool output_results_have_tag(const char *directory, const char *tag);
 /* True for summary.csv and the other exports. */
 bool output_is_export(const char *name);
 
+/* True if the directory lacks one of them.  `is_joined`: the results are those of several scenario files. */
+bool outputs_lack_export(const char *results, bool is_joined);
+
 /* Removes the file, if it exists. */
 bool output_remove(const char *directory, const char *name, OutputKind kind, GError **error);
 

@@ -40,6 +40,20 @@ bool output_is_export(const char *name)
     return false;
 }
 
+static bool is_missing(const char *results, const char *name)
+{
+    g_autofree char *path = g_build_filename(results, name, NULL);
+    return !g_file_test(path, G_FILE_TEST_EXISTS);
+}
+
+bool outputs_lack_export(const char *results, bool is_joined)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++)
+        if (is_missing(results, exports[i].name))
+            return true;
+    return is_joined && is_missing(results, JOINED_FILE);
+}
+
 void outputs_adopt_exports(const char *results)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(exports); i++) {

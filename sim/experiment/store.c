@@ -208,10 +208,10 @@ static bool prepare(Store *store, GError **error)
     store->options.update |= !finished;
     if (!meta_is_complete(store->writer.db))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
-    if (!store->options.update && store->options.follows_edits && update_follows_edit(store->writer.db, plan)) {
-        store->options.update = true;
-        update_note_dropped_options(store->writer.db);
-    }
+    if (!store->options.update && store->options.follows_edits)
+        store->options.update = update_follows_edit(store->writer.db, plan);
+    if (store->options.update && store->options.follows_edits && !is_up_to_date(store))
+        update_note_dropped_options(store->writer.db, store->options.overrides);
     if (store->options.update && !writer_unshare(&store->writer, error)) return false;
     if (store->options.update && !is_up_to_date(store) && !update_results(&store->writer, plan, store->set, error))
         return false;

@@ -36,6 +36,17 @@ static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **er
     return g_steal_pointer(&formats);
 }
 
+bool plot_check_order(const PlotOrder *order, GError **error)
+{
+    if (order->style && !g_file_test(order->style, G_FILE_TEST_EXISTS))
+        return error_set(error, SIM_ERROR_FILE, "--style: %s: file not found", order->style);
+    if (order->directory && g_file_test(order->directory, G_FILE_TEST_IS_REGULAR))
+        return error_set(error, SIM_ERROR_FILE, "-o: %s is a file; name a directory", order->directory);
+
+    g_auto(GStrv) formats = formats_of(order, &(PlotAsk){ 0 }, error);
+    return formats != NULL;
+}
+
 /* Returns the directory for the figures.  The default, plots/ next to the results, must not be a symbolic link: in
  * untrusted results, such a link could point to any directory. */
 static char *directory_of(const PlotOrder *order, GError **error)

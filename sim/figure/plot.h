@@ -51,6 +51,9 @@ typedef struct {
     void *why_data;             /* becomes its PlotAsk.data */
 } PlotOrder;
 
+/* Checks the format, the style and the directory, which needs no results. */
+bool plot_check_order(const PlotOrder *order, GError **error);
+
 /* Draws the figures and adds the path of each listed image to `drawn` (an array of char *).  If some cannot be
  * drawn, draws the others, returns false and sets *error, with a line for each reason.  Its code is that of the
  * first: SIM_ERROR_RESULT or SIM_ERROR_FILE if the results cannot be used, SIM_ERROR_UNKNOWN if a [plot] section

@@ -63,13 +63,25 @@ check(not os.path.exists("reused/joined.ini"), "but not beside the results of an
 text("report", RESULTS, "--format", "md")
 command = shlex.split(re.search(r"^banyan run (.*)", Path(RESULTS, "report.md").read_text("utf-8"), re.M)[1])
 check(command[:2] == list(FILES) and runs_of(*command) == runs(RESULTS), "the command in a report works", command)
-check("my tree.ini, other/mesh.ini" in " ".join(text("why", RESULTS).split()), "why names the files")
+for source in FILES, [RESULTS]:
+    advice = " ".join(text("why", *source).split())
+    check("of my tree.ini" in advice and "[variant" not in advice, f"the remedies of why {source} name a file", advice)
 done = banyan("compare", f"{RESULTS}/results.db", "third.ini")
 check(shlex.split(done.stderr.splitlines()[-1])[2:] == [*FILES, "third.ini"], "so does a refusal", done.stderr)
+done = banyan("compare", FILES[0], RESULTS)
+check(shlex.split(done.stderr.splitlines()[-1])[2:] == list(FILES), "it names each file once", done.stderr)
+
+text("run", FILES[0], save("new\nline.ini", COMMON, MESH), "-o", "broken")
+done = banyan("compare", FILES[0], "broken")
+check(done.stderr.endswith(" $'new\\012line.ini'\n"), "a line break stays part of a name", done.stderr)
+
+stored = times(RESULTS)
+text("run", f"{RESULTS}/joined.ini", "--fresh", "--replications", 1)
+check(times(RESULTS) == stored and os.path.exists("results/joined/summary.csv"), "joined.ini has its own results")
 
 Path("links.edgelist").write_text("0 1\n1 2\n", "utf-8")
 save("own.ini", COMMON, "[overlay]\nkind = file\npath = links.edgelist\n[protocol]\nkind = flood\n")
-text("run", "own.ini", save("plain.ini", COMMON, TREE))
+text("run", "own.ini", save("plain.ini", COMMON, TREE), "--seed", 3)
 os.remove("links.edgelist")
 done = banyan("why", "results/own+plain")
 check(line_of("results/own+plain/joined.ini", "overlay.path") + ":" in done.stderr,

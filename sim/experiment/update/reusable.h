@@ -27,6 +27,9 @@ bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const 
 void reusable_clear(ReusableRuns *reusable);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ReusableRuns, reusable_clear)
 
+/* True if, after an update to `plan`, a return to the stored scenario and options would reuse all these runs. */
+bool reusable_later(sqlite3 *db, const Plan *plan);
+
 /* Returns the name of a series that a [plot] section of the plan draws, and that stored runs have not recorded; NULL if
  * there is none.  Free it. */
 char *reusable_missing_series(sqlite3 *db, const Plan *plan);

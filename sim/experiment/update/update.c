@@ -19,6 +19,7 @@
 #include "experiment/update/reusable.h"
 #include "experiment/update/sources.h"
 #include "experiment/update/verdict.h"
+#include "scenario/layers.h"
 
 bool update_has_earlier_runs(sqlite3 *db)
 {
@@ -26,16 +27,39 @@ bool update_has_earlier_runs(sqlite3 *db)
     return database_number(db, "results.db", "SELECT EXISTS (SELECT 1 FROM origin)", &found, NULL) && found;
 }
 
-bool update_follows_edit(sqlite3 *db, const Plan *plan)
+bool update_is_of_same_study(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *version = database_version(db);
     g_autofree char *path = database_meta(db, "path");
+    return g_strcmp0(version, BANYAN_VERSION) == 0 && g_strcmp0(path, plan->path) == 0 && !update_has_earlier_runs(db);
+}
+
+static bool has_other_text(sqlite3 *db, const Plan *plan)
+{
     g_autofree char *text = database_meta(db, "scenario");
-    if (g_strcmp0(version, BANYAN_VERSION) != 0 || g_strcmp0(path, plan->path) != 0 || g_strcmp0(text, plan->text) == 0)
+    return g_strcmp0(text, plan->text) != 0;
+}
+
+bool update_adds_series(sqlite3 *db, const Plan *plan)
+{
+    if (!update_is_of_same_study(db, plan) || !has_other_text(db, plan) || !meta_matches(db, plan))
         return false;
 
     g_autofree char *missing = reusable_missing_series(db, plan);
-    return (missing || !meta_matches(db, plan)) && !update_has_earlier_runs(db);
+    return missing != NULL;
+}
+
+bool update_follows_edit(sqlite3 *db, const Plan *plan)
+{
+    if (!update_is_of_same_study(db, plan))
+        return false;
+
+    bool has_options = plan->layers->sets->sections->len > 0;
+    if (meta_matches(db, plan))
+        return !has_options && update_adds_series(db, plan);
+
+    /* An option is quickly tried, so it may only move runs that can come back. */
+    return (!has_options && has_other_text(db, plan)) || reusable_later(db, plan);
 }
 
 bool update_continues(const Writer *writer, const Plan *plan)
@@ -58,15 +82,27 @@ void update_note_missing_series(sqlite3 *db, const Plan *plan)
                    missing);
 }
 
-void update_note_dropped_options(sqlite3 *db)
+static bool sets_same_key(const char *const *overrides, const char *override)
+{
+    size_t length = strcspn(override, "=") + 1;
+    for (const char *const *other = overrides; other && *other; other++)
+        if (strncmp(*other, override, length) == 0)
+            return true;
+    return false;
+}
+
+void update_note_dropped_options(sqlite3 *db, const char *const *overrides)
 {
     g_autofree char *stored = database_meta(db, "overrides");
-    if (!stored || !*stored)
+    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
+    g_autoptr(GString) list = g_string_new("");
+    for (char **line = lines; *line; line++)
+        if (!sets_same_key(overrides, *line))
+            g_string_append_printf(list, "%s%s", list->len ? ", " : "", *line);
+    if (!list->len)
         return;
 
-    g_auto(GStrv) overrides = g_strsplit(stored, "\n", -1);
-    g_autofree char *list = g_strjoinv(", ", overrides);
-    g_autofree char *shown = error_text(list);
+    g_autofree char *shown = error_text(list->str);
     g_printerr("note: the options of the previous results no longer apply (%s); to keep them, write them into the "
                "scenario\n",
                shown);

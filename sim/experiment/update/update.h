@@ -10,8 +10,13 @@
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool update_has_earlier_runs(sqlite3 *db);
 
-/* True if all stored runs are those of this version and of the plan's file, but no longer match it after an edit, or
- * lack a series that it asks for. */
+/* True if all stored runs are those of this version and of the plan's file. */
+bool update_is_of_same_study(sqlite3 *db, const Plan *plan);
+
+/* True if such runs still match the plan, but an edit asks for a series that they lack. */
+bool update_adds_series(sqlite3 *db, const Plan *plan);
+
+/* True if an edit or other options update such runs in the default directory without --update. */
 bool update_follows_edit(sqlite3 *db, const Plan *plan);
 
 /* For results without a finished run: true if they must be updated, not deleted, because a copy has runs of the plan, or
@@ -21,8 +26,8 @@ bool update_continues(const Writer *writer, const Plan *plan);
 /* For results that are not updated: prints a note if they lack a series that the plan asks for. */
 void update_note_missing_series(sqlite3 *db, const Plan *plan);
 
-/* For an update by a command without options: names those of the stored results, if they have any. */
-void update_note_dropped_options(sqlite3 *db);
+/* Names the options of the stored results whose keys `overrides` (may be NULL) does not set again. */
+void update_note_dropped_options(sqlite3 *db, const char *const *overrides);
 
 /* `overrides` has the values of --set, one per line.  Starts the writer, and prints a note. */
 bool update_results(Writer *writer, const Plan *plan, const char *overrides, GError **error);

@@ -61,25 +61,11 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Comparison, comparison_clear)
 
 /* ---- which runs belong together ---- */
 
-/* Returns the plan of the earlier results, as this version reads it; NULL if it has other input files by now. */
-static Plan *earlier_plan(sqlite3 *db, const Plan *plan)
-{
-    g_autofree char *text = database_meta(db, "scenario");
-    g_autofree char *set = database_meta(db, "overrides");
-    if (!text || !set)
-        return NULL;
-
-    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
-    g_autoptr(GError) ignored = NULL;
-    g_autoptr(Plan) earlier = plan_parse(text, strlen(text), plan->path, (const char *const *)overrides, &ignored);
-    return earlier && meta_matches(db, earlier) ? g_steal_pointer(&earlier) : NULL;
-}
-
 /* Fingerprints would not do, because they include the defaults that a version has chosen. */
 static void match_edited_rows(Comparison *comparison)
 {
     const Plan *plan = comparison->plan;
-    g_autoptr(Plan) earlier = earlier_plan(comparison->then, plan);
+    g_autoptr(Plan) earlier = meta_stored_plan(comparison->then, plan);
     g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
     comparison->earlier_rows = earlier ? numbering_groups(earlier) : 0;
     for (uint64_t row = 0; row < comparison->earlier_rows; row++)

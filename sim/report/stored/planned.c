@@ -37,8 +37,10 @@ static bool write_plan(sqlite3 *db, const Plan *plan, uint32_t point, GError **e
         return false;
 
     for (uint32_t v = 0; v < plan->variant_count; v++)
-        if (!add_pending_run(db, plan->variants[v], plan->points[point].json, error))
-            return false;
+        for (uint32_t p = 0; p < plan->point_count; p++)
+            if ((p == point || point == PLANNED_ALL_POINTS) &&
+                !add_pending_run(db, plan->variants[v], plan->points[p].json, error))
+                return false;
     return true;
 }
 

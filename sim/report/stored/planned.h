@@ -4,5 +4,8 @@
 #include "report/stored/samples.h"
 #include "scenario/plan.h"
 
-/* They have all variants at one sweep point, and exist only in memory.  On failure returns NULL and sets *error. */
+#define PLANNED_ALL_POINTS UINT32_MAX
+
+/* They have all variants at one sweep point or at all, and exist only in memory.  On failure returns NULL and sets
+ * *error. */
 Samples *samples_of_plan(const Plan *plan, uint32_t point, GError **error);

@@ -144,7 +144,7 @@ static void add_next_commands(Document *document, const Samples *samples, const 
     g_autofree char *stored = layout_shell_path(directory);
     g_autofree char *plugins = plugin_options_here(samples->db);
 
-    /* Given a scenario file, `compare` would simulate it without the stored values of --set. */
+    /* Given a scenario file, `run` would simulate it without the stored values of --set. */
     g_autofree char *overrides = database_meta(samples->db, "overrides");
     bool names_files = files && !(overrides && *overrides);
     const char *source = names_files ? files : stored;

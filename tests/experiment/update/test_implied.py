@@ -44,8 +44,7 @@ text("run", "s.ini")
 check(Path(PLACE, "plots/summary.svg").exists(), "an edit that changes no run leaves the figures in place")
 
 restore()
-for option in (("-o", PLACE), ("--seed", 2), ("--replications", 4), ("--set", "overlay.nodes=50"),
-               ("--only", "mesh:0:0")):
+for option in ("-o", PLACE), ("--only", "mesh:0:0"):
     refuses(option[0], "run", "s.ini", *option)
 refuses("compare -o", "compare", "s.ini", "-o", PLACE)
 
@@ -57,7 +56,8 @@ refuses("another version", "run", "s.ini")
 
 restore(BASE)
 text("run", "s.ini", "--fresh", "--seed", 2)
-refuses("an option was dropped, but nothing edited", "run", "s.ini")
+ends(banyan("run", "s.ini"), 0, "scenario.seed=2", "a dropped option counts as an edit")
+text("run", "s.ini", "--seed", 2)
 write("s.ini", EDITED)
 ends(banyan("compare", "s.ini"), 0, "scenario.seed=2", "after an edit, a note names the dropped option")
 end()

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/simulate.h"
+
+#include <math.h>
+
+#include "core/error.h"
+#include "experiment/meta.h"
+#include "experiment/outputs.h"
+#include "report/export.h"
+#include "report/stored/headline.h"
+#include "report/stored/settings.h"
+#include "scenario/place.h"
+
+static double printed_imprecision(sqlite3 *db, const Plan *plan)
+{
+    const double with_too_few_runs = 1.2; /* rare failures that no run has sampled can lie outside the interval */
+    g_autoptr(Samples) samples = samples_borrow(db, plan->text, SAMPLES_ALL, NULL);
+    if (!samples)
+        return NAN;
+
+    /* Unless the scenario names a metric, it means the delivery ratio whose interval the summary prints. */
+    const char *metric = plan->precision_metric;
+    if (!settings_of_experiment(samples, "precision-metric") && headline_has(samples, headline_metric(samples)))
+        metric = headline_metric(samples);
+
+    samples_add_zeros(samples, metric);
+    Estimate mean = samples_reported(samples, 0, 0, metric);
+    double wanted = plan->precision * (measure_is_share(metric) ? 1 : fabs(mean.value));
+    bool is_always_zero = wanted == 0 && mean.variance == 0; /* no number of runs gives it a relative precision */
+    double width = estimate_half_width(&mean), excess = width == 0 || is_always_zero ? 0 : width / wanted;
+    return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
+}
+
+static bool read_samples(Simulated *simulated, const Experiment *experiment, GError **error)
+{
+    const Outcome *outcome = &simulated->outcome;
+    if (outcome->unused)
+        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
+                   "replications; plot, report and banyan.load() use all stored runs\n",
+                   outcome->unused);
+
+    SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };
+    simulated->samples = samples_read(experiment->directory, range, error);
+    if (!simulated->samples)
+        return false;
+    if (!meta_has_hash(simulated->samples->db, experiment->plan))
+        return error_set(error, SIM_ERROR_RESULT,
+                         "%s: another command has just replaced these results; try again when it has ended",
+                         experiment->directory);
+
+    /* The results of an earlier version keep their own options. */
+    settings_load(simulated->samples, (char *const *)experiment->overrides);
+    return true;
+}
+
+bool simulate(Simulated *simulated, const Experiment *experiment, bool always_exports, DrawingLock *lock,
+              GError **error)
+{
+    const char *directory = experiment->directory;
+    Outcome *outcome = &simulated->outcome;
+    Experiment judged = *experiment;
+    judged.imprecision = printed_imprecision;
+
+    /* The runs move outdated figures away, for which they need the lock themselves. */
+    drawing_unlock(lock);
+    if (!experiment_run(&judged, outcome, error)) {
+        /* Reading results prints the note on their version, which names the page that explains changed values. */
+        if (outcome->disagrees)
+            simulated->samples = samples_read(directory, SAMPLES_ALL, NULL);
+        return false;
+    }
+    if (!drawing_lock_share(lock, directory, error) || !read_samples(simulated, experiment, error))
+        return false;
+
+    bool is_partial_look = outcome->unused && !outcome->changed && !always_exports;
+    if (is_partial_look && !outputs_lack_export(directory, plan_joined_files(experiment->plan) != NULL))
+        return true;
+
+    simulated->verdicts = export_finish(experiment->plan, simulated->samples, directory, error);
+    return simulated->verdicts != NULL;
+}
+
+void simulated_clear(Simulated *simulated)
+{
+    g_clear_pointer(&simulated->verdicts, g_array_unref);
+    g_clear_pointer(&simulated->samples, samples_free);
+    outcome_clear(&simulated->outcome);
+}
+
+bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error)
+{
+    Outcome *outcome = &simulated->outcome;
+    if (outcome->one_thread)
+        g_printerr("note: --threads: one thread was used, because %s\n", outcome->one_thread);
+    if (outcome->capped)
+        g_printerr("note: precision %g was not reached after %u replications; increase replications-max\n",
+                   plan->precision, outcome->last - outcome->first + 1);
+    if (!outcome->problem)
+        return true;
+
+    g_propagate_error(error, g_steal_pointer(&outcome->problem));
+    return false;
+}
+
+Samples *simulate_to_samples(const Experiment *experiment, GError **error)
+{
+    g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
+    g_auto(Simulated) simulated = { 0 };
+    if (!simulate(&simulated, experiment, false, &lock, error) ||
+        !simulated_conclude(&simulated, experiment->plan, error))
+        return NULL;
+    return g_steal_pointer(&simulated.samples);
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Does the missing runs of an experiment, reads the runs that it asks for, and exports them. */
+#pragma once
+#include "experiment/drawing_lock.h"
+#include "experiment/experiment.h"
+#include "report/stored/samples.h"
+
+typedef struct {
+    Outcome outcome;
+    Samples *samples;
+    GArray *verdicts; /* of the expectations; NULL if nothing was exported */
+} Simulated;
+
+/* Failed runs are no error; Outcome.problem lists them.  Unless `always_exports` is set, a look at only some of the
+ * stored runs leaves complete exports as they are.  Afterwards, *lock keeps the results from being replaced. */
+bool simulate(Simulated *simulated, const Experiment *experiment, bool always_exports, DrawingLock *lock,
+              GError **error);
+void simulated_clear(Simulated *simulated);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Simulated, simulated_clear)
+
+/* Prints the notes on threads and precision.  Returns false and sets *error if runs have failed. */
+bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error);
+
+/* Returns only the samples.  If any run fails, returns NULL and sets *error. */
+Samples *simulate_to_samples(const Experiment *experiment, GError **error);

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Compares stored results with a command line.  `overrides` are the values of --set with which `plan` was read. */
+#pragma once
+#include <sqlite3.h>
+
+#include "scenario/plan.h"
+
+/* Returns the stored values of --set: all, or only those that change runs.  Free them with g_strfreev(). */
+char **stored_overrides(sqlite3 *db, bool all);
+
+/* Lists what the plan changes in the stored runs; "" if nothing.  Free the text. */
+char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides);
+
+/* False if there is no run at all. */
+bool stored_runs_all_failed(sqlite3 *db);
+
+/* True if results without such changes lack runs, exports or the present options.  Failed runs are not missing.  The
+ * results of another version, or of a search, count as complete. */
+bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides);
+
+/* Fails if a value of --metric names a metric that neither a run can report nor the results have.  These need not
+ * exist, and `lists` may be NULL. */
+bool stored_check_metrics(const char *results, const Plan *plan, char *const *lists, GError **error);
+
+/* For `why`, which simulates the files as they are: prints a note if their stored results have other settings. */
+void stored_note_difference(char *const *paths, const Plan *plan, char *const *overrides);
