@@ -351,9 +351,16 @@ equal(list(banyan.run([pathlib.Path("circle.ini"), CHAIN], output="pair")["varia
 table = banyan.run({"flood": FLOOD, "tree": FLOOD.replace("flood", "tree") + "[overlay]\nkind = spanning-tree\n"},
                    graph=networkx.cycle_graph(5))
 equal(list(table["messages"]), [6, 4], "each of them uses the graph")
+REGULAR = FLOOD + "[overlay]\nkind = random-regular\ndegree = 4\n"
+equal(list(banyan.run([REGULAR, REGULAR], graph=networkx.path_graph(6))["messages"]), [5, 5],
+      "the graph replaces the keys of their own overlays")
 if shutil.which("gnuplot"):
     svg = banyan.figures([write("line.ini", CHAIN), pathlib.Path("circle.ini")])["summary"].svg
     check(">line<" in svg and ">circle<" in svg, "figures() draws a list of files")
+    banyan.run(["line.ini", "circle.ini"], set={"overlay.nodes": 7}, output="results/line+circle", update=True)
+    with contextlib.redirect_stderr(io.StringIO()) as notes:
+        caption = banyan.figures(["line.ini", "circle.ini"])["summary"].caption
+    check("7 nodes" in caption and "overlay.nodes=7" in notes.getvalue(), "with a note on their stored options", caption)
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 

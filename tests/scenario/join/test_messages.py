@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 from lab import banyan, check, end, equal, text
-from files import COMMON, CRASHES, MESH, TREE, line_of, save
+from files import COMMON, CRASHES, MESH, TREE, line_of, save, times
 
 
 def names(status, what, words, *parts):
@@ -52,9 +52,7 @@ pair(TWO_KEYS, "[sweep]\noverlay.nodes = 20 .. 30 step 10\nnetwork.loss = 0, 0.1
 equal(banyan("check", "a.ini", "b.ini").returncode, 0, "two spellings of one sweep are equal")
 
 pair("", "[process idle]\n")
-refused("an empty section in one file", at("b", "[process idle]"), "write one of its keys")
-pair("[process idle]\n", "[process idle]\n")
-check("cannot be joined" not in banyan("check", "a.ini", "b.ini").stderr, "but not in both")
+equal(banyan("check", "a.ini", "b.ini").returncode, 0, "an empty section in one file is no conflict")
 pair("", "[nodes slow.ones]\nmembers = 3..5\n")
 refused("a name that a variant cannot write", at("b", "members"), "without a dot")
 save("x, y/b.ini", COMMON.replace("uniform(10 ms, 100 ms)", "matrix(delays.csv, ms, rtt)"), MESH)
@@ -123,6 +121,34 @@ for command in "check", "compare":
 pair(CRASHES, CRASHES.replace("crashes", "outage").replace("20", "30"))
 equal(banyan("check", "a.ini", "b.ini").stderr, "", "different failures get no note")
 
+many = [save(f"s{i}.ini", COMMON, TREE, CRASHES.replace("crashes", f"c{i}")) for i in range(30)]
+equal(banyan("check", *many).stderr.count("use one name"), 29, "each file gets one such note")
+
+SWEEP = "[sweep]\nfailure.crashes.fraction = 0 %, 30 %\n"
+pair(CRASHES + SWEEP, SWEEP)
+names(0, "compare notes a sweep that misses one file", ["compare", "a.ini", "b.ini"], "failure.crashes.fraction", ": b")
+
+save("a.ini", COMMON, TREE, scenario="")
+for lines in "seed = 2\n", "first-replication = 10\n", "precision = 5 %\n":
+    save("b.ini", COMMON, MESH, scenario=lines)
+    names(0, f"{lines.split()[0]} changes the other file", ["check", "a.ini", "b.ini"], f"a.ini:1: {lines.split()[0]}")
+save("b.ini", COMMON, MESH, scenario="seed = 1\nreplications = 10\n")
+equal(banyan("check", "a.ini", "b.ini").stderr, "", "a written default does not")
+for lines in "", "precision = 5 %\nreplications-max = 4\n":
+    save("b.ini", COMMON, MESH, scenario="replications = 2\n" + lines)
+    names(0, "the default counts as a number of replications", ["run", "a.ini", "b.ini"], at("b", "replications"))
+    equal([len(seconds) for seconds in times("results/a+b").values()], [10, 10], "so both files get 10 runs")
+
+LABELS = "[variant x]\nlabel = Fast\n[variant y]\nlabel = {}\nnetwork.latency = 200 ms\n"
+pair(LABELS.format("Slow"), LABELS.format("Far"))
+screen = text("compare", "a.ini", "b.ini")
+check("Fast (a)" in screen and "Fast (b)" in screen and "Slow (a)" not in screen, "equal labels get their file", screen)
+
+LATE = TREE + "repair = grandparent\nheartbeat = {} s\n" + CRASHES.replace("0 s", "1 s")
+save("a.ini", COMMON, LATE.format(3))
+save("b.ini", COMMON, LATE.format(2), "[variant x]\n")
+names(0, "advice names the user's sections", ["run", "a.ini", "b.ini"], "[protocol] of a.ini", "[variant x] of b.ini")
+
 PLOT = "[plot p]\ny = hops_mean\n"
 RATIO = "[metric waste]\nof = duplicates\nper = messages\n"
 pair(PLOT + RATIO, "[plot p]\ny = messages\n[plot q]\ny = waste\n" + RATIO.replace("messages", "second"))
@@ -145,7 +171,7 @@ def verdicts(*paths):
 GOAL = "[expect cheap]\nmetric = duplicates\nop = eq\nvalue = 0\n"
 pair(GOAL, GOAL)
 equal(verdicts("a.ini", "b.ini"), [("a-cheap", "a", True), ("b-cheap", "b", False)], "a goal applies to its own file")
-names(3, "a missed goal", ["run", "a.ini", "b.ini"], at("b", "[expect") + ": [expect b-cheap]")
+names(3, "a missed goal", ["run", "a.ini", "b.ini"], at("b", "[expect") + ": [expect cheap]")
 
 pair(GOAL, "[variant x]\n[variant y]\noverlay.degree = 8\n[plot p]\ny = messages\nvariants = y, x\n" + GOAL
      + "[expect more]\nmetric = messages\nagainst = x\nop = gt\n")
@@ -161,5 +187,15 @@ for name, calls in ("a", 3), ("b", 4):
 equal(verdicts("a.ini", "b.ini"), [("a-all", "a", True), ("b-all", "b", False)], "so does a goal for one section")
 save("desk.ini", HOSTS, CALLS.format(3), OF_OBJECT.replace("of = orders\n", ""), scenario="duration = 20 s\n")
 names(2, "a file with the name of a section", ["check", "a.ini", "desk.ini"], at("desk", "[expect"), "rename the file")
+
+BUSY = "[expect idle]\nmetric = rpc_utilisation\nop = lt\nvalue = 0.9\n"
+for name in "a", "b":
+    save(f"{name}.ini", HOSTS, CALLS.format(3).replace("desk", f"desk-{name}"), BUSY, scenario="duration = 20 s\n")
+equal(verdicts("a.ini", "b.ini"), [("a-idle", "a", True), ("b-idle", "b", True)], "a goal sees only its own sections")
+
+for crashes in CRASHES, "":
+    save("b.ini", COMMON, TREE, crashes)
+    found = [json.loads(text("why", *files, "--format", "json")) for files in (("a.ini", "b.ini"), ("b.ini", "a.ini"))]
+    equal([one["variant"] for one in found], ["b", "b"], "why finds the file with publications in any order")
 
 end()

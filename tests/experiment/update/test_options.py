@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`run`, `compare`, `plot` and `report` share their options, their notes and their recovery."""
+import os
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+from lab import ask, banyan, check, end, equal, query, text, write
+from stored import BASE, STAR, alter, each_in_its_directory, ends, everything, exports, swept
+
+PLACE = "results/s"
+PLOT = "plot", "--metric", "hops_mean"
+REPORT = "report", "--format", "md"
+COMMANDS = ("run",), ("compare",), PLOT, REPORT
+SMALLER = "--set", "overlay.nodes=20"
+GRAPH = STAR.replace("kind = star\nnodes = 11", "kind = file\npath = g.csv") + "[variant a]\n[variant b]\n"
+
+
+def stored(what):
+    return query(PLACE)(f"SELECT {what} FROM run ORDER BY id")
+
+
+def receivers():
+    """Of STAR, which has one publication."""
+    return {count for count, in query(PLACE)("SELECT denominator FROM metric WHERE name = 'delivery_ratio'")}
+
+
+def is_refused(what, *words):
+    before = everything(PLACE)
+    done = banyan(*words)
+    check(done.returncode == 2 and "--update" in done.stderr and everything(PLACE) == before, f"refused: {what}", done)
+    return done.stderr
+
+
+def options_and_notes():
+    write("g.csv", "source,target,delay\nOslo,Riga,50\nRiga,Kiel,70\nkiel,Oslo,90\n")
+    write("s.ini", GRAPH)
+    for command in COMMANDS:
+        shutil.rmtree("results", ignore_errors=True)
+        done = banyan(*command, "s.ini", "-j", 1, "--threads", 1, "--seed", 4, "--replications", 1, "--update")
+        ends(done, 0, "kiel", f"{command[0]} takes the options, and says how it has read the input")
+        equal(stored("replication"), [(0,), (0,)], "with one run of each variant")
+
+    for words in ("compare", PLACE, "-j", 1), ("plot", PLACE, *SMALLER), ("report", "s.ini", "--results", PLACE,
+                                                                          "--update"):
+        ends(banyan(*words), 2, "stored results", f"{words} cannot simulate")
+
+
+def going_back():
+    write("s.ini", BASE)
+    first, times = text("compare", "s.ini", *SMALLER), stored("wall_s")
+    other = text("compare", "s.ini", "--set", "overlay.nodes=30")
+    check("20 nodes" in first and "30 nodes" in other, "another value takes one command")
+    check(text("compare", "s.ini", *SMALLER) == first and stored("wall_s") == times, "going back simulates nothing")
+
+    done = banyan("why", "s.ini", "--only", "mesh:0:0", "--format", "json")
+    check("overlay.nodes=20" in done.stderr and f"banyan why {PLACE}\n" in done.stderr, "why names other results", done)
+    done = banyan("why", "s.ini", "--only", "mesh:0:0", "--format", "json", *SMALLER)
+    check(PLACE not in done.stderr, "but not equal ones", done)
+
+    screen = text("compare", "s.ini", "--replications", 2, "--set", "network.loss=1 %")
+    step = re.search(r"^  banyan (compare.*?)(   |$)", screen, re.M)[1]
+    equal(ask(*shlex.split(step))["replications"], 2, "the next step has the same runs")
+
+
+def edits():
+    text("run", write("s.ini", STAR), *SMALLER, "--replications", 3)
+    write("s.ini", STAR + "[plot mine]\nx = variant\ny = hops_mean\n")
+    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a note names the stored options")
+    check(receivers() == {19} and len(stored("id")) == 3 and not os.path.exists(f"{PLACE}/earlier"),
+          "a new [plot] keeps them")
+
+    for edited, wanted in (STAR.replace("11", "31"), {30}), (STAR + "[sweep]\noverlay.nodes = 5, 7\n", {4, 6}):
+        text("run", write("s.ini", STAR), *SMALLER)
+        ends(banyan(*PLOT, write("s.ini", edited)), 0, "no longer apply (overlay.nodes=20)", "an edit drops them")
+        equal(receivers(), wanted, "also if they would hide it")
+
+    text("run", write("s.ini", STAR.replace("nodes = 11\n", "")), *SMALLER)
+    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a file that needs its options is drawn")
+
+    ratio = "[metric mine]\nof = messages\nper = second\n"
+    text("run", write("s.ini", STAR + ratio), "--seed", 2)
+    check(query(PLACE)("SELECT value FROM metric WHERE name = 'mine'"), "an edit with an option gets its new [metric]")
+
+
+def replications():
+    text("run", write("s.ini", BASE), "--replications", 2)
+    equal(ask("compare", "s.ini")["replications"], 3, "compare adds the replications of the file")
+    for count in 5, 2:
+        text("run", "s.ini", "--replications", count)
+    equal(ask("compare", "s.ini")["replications"], 3, "and uses only these")
+    text("run", "s.ini", "--set", "scenario.first-replication=100")
+    check(len(stored("id")) == 2 * (5 + 3) and not os.path.exists(f"{PLACE}/earlier"), "replications move no run")
+
+
+def protected_results():
+    write("g.csv", "source,target\na,b\nb,c\n")
+    text("run", write("s.ini", GRAPH))
+    is_refused("--only", "run", "s.ini", "--only", "a:0:0", "--seed", 2)
+    is_refused("a named directory", "compare", "s.ini", "-o", PLACE, "--seed", 2)
+    os.mkdir("other")
+    is_refused("another file", *PLOT, write("other/s.ini", STAR), "--seed", 2)
+
+    write("g.csv", "source,target\na,b\na,c\n")
+    advice = is_refused("a changed input", "compare", "s.ini", "--set", "network.loss=1 %")
+    text(*shlex.split(re.search(r"'banyan (run .*--update)'", advice)[1]))
+    ends(banyan("compare", "s.ini"), 0, "network.loss=1 %", "the advised command has the option")
+
+    alter(PLACE, "UPDATE meta SET value = '1.5.0' WHERE key = 'version'")
+    is_refused("another version", "run", "s.ini", "--seed", 3)
+    ends(banyan(*PLOT, "s.ini", "--update"), 0, "network.loss=1 %", "--update repeats its runs, with their options")
+
+    text("run", write("s.ini", STAR + "[record]\ntrace = t.txt\n"), "--fresh")
+    is_refused("runs that could not be reused", "run", "s.ini", "--seed", 2)
+
+
+def other_results_in_the_output():
+    text("run", write("s.ini", STAR), *SMALLER, "-o", "other")
+    for command, output in (PLOT, "other"), (REPORT, "other/report.md"):
+        ends(banyan(*command, "s.ini", "-o", output), 0, "--results other", f"{command[0]} -o selects no results")
+    done = banyan(*PLOT, "s.ini", "-o", "other", "--results", "other")
+    check(done.returncode == 0 and "--results" not in done.stderr, "--results does", done)
+
+
+def recovery():
+    os.makedirs(PLACE)
+    Path(PLACE, "results.db").touch()
+    text(*PLOT, write("s.ini", STAR))
+    equal(receivers(), {10}, "an empty database is continued")
+
+    before = exports(PLACE), stored("wall_s")
+    os.remove(f"{PLACE}/runs.csv")
+    text(*PLOT, "s.ini")
+    equal((exports(PLACE), stored("wall_s")), before, "a missing export is written, without a run")
+
+
+def wrong_options():
+    write("s.ini", BASE)
+    for *words, wrong in [("plot", "--format", "jpg"), ("plot", "--animate", "--format", "pdf"),
+                          ("plot", "--style", "no.gp"), ("plot", "-o", "s.ini"), ("plot", "--metric", "hops_men"),
+                          ("run", "--metric", "hops_men"), ("compare", "--metric", "hops_men"),
+                          ("compare", "--against", "three"), ("compare", "-j", "none"), ("report", "--threads", "0"),
+                          ("report", "-o", "res/report.html"), ("report", "-o", ".")]:
+        done = banyan(*words, wrong, "s.ini")
+        check(done.returncode == 2 and wrong in done.stderr and not os.path.exists("results"),
+              f"{words} {wrong} is refused before any run", done)
+
+    write("s.ini", STAR + swept(0, 10).removeprefix(BASE))
+    done = banyan("compare", "s.ini", "--against", "5%")
+    check(done.returncode == 2 and not os.path.exists("results"), "so is a baseline outside the sweep", done)
+    ends(banyan(*REPORT, "s.ini", "-o", f"{PLACE}/mine.md"), 0, "", "the runs can create the directory of a report")
+    ends(banyan("compare", "s.ini", "--against", "10%"), 0, "", "a swept value is a baseline")
+
+
+def repeated_run():
+    text("run", write("s.ini", STAR))
+    alter(PLACE, "UPDATE meta SET value = '1.5.0' WHERE key = 'version'")
+    check("differs" not in text("why", PLACE), "why says nothing about an equal run of another version")
+
+    alter(PLACE, "UPDATE meta SET value = replace(value, '10 ms', '30 ms') WHERE key = 'scenario'")
+    check("10 then, 30 now" in " ".join(text("why", PLACE).split()), "but names a change that is no miss")
+
+
+each_in_its_directory([options_and_notes, going_back, edits, replications, protected_results,
+                       other_results_in_the_output, recovery, wrong_options, repeated_run], [])
+end()
