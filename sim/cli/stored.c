@@ -109,7 +109,7 @@ bool stored_check_metrics(const char *results, const Plan *plan, char *const *li
 
         g_autoptr(GPtrArray) known = metrics_of_scenario(plan->layers);
         g_autofree char *hint = metric_hint(*name, known);
-        return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the scenario has no metric '%s'%s", *name, hint);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the results have no metric '%s'%s", *name, hint);
     }
     return true;
 }
