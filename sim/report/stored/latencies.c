@@ -28,6 +28,7 @@ typedef struct {
     RowLatencies *rows; /* the index is variant × number of points + point */
     guint count;
     bool is_complete;
+    bool has_other_cases; /* some histogram counts more or fewer cases than the ratio */
 } Latencies;
 
 /* ---- reading ---- */
@@ -118,6 +119,7 @@ static bool read_runs(const Samples *samples, Latencies *latencies, const char *
 
         /* Before 1.1.0, the histogram of all publications left out the deliveries after a restart. */
         bool is_usable = deliveries == run->numerator || (!of_failure && deliveries > 0);
+        latencies->has_other_cases |= deliveries != run->numerator;
         if (!is_usable || !(run->denominator > 0))
             return false;
     }
@@ -145,6 +147,13 @@ static const RowLatencies *latencies_of_row(const Samples *samples, const char *
 bool latencies_are_stored(const Samples *samples, const char *ratio)
 {
     return latencies_of(samples, ratio)->is_complete;
+}
+
+bool latencies_match_ratio(const Samples *samples, const char *ratio)
+{
+    static const char *const with_histogram[] = { "delivery_ratio", HEADLINE_OF_FAILURE, WORK_COMPLETED, NULL };
+    return g_strv_contains(with_histogram, ratio) && latencies_are_stored(samples, ratio) &&
+           !latencies_of(samples, ratio)->has_other_cases;
 }
 
 const char *latencies_ratio(const Samples *samples)
@@ -188,6 +197,50 @@ GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, S
         g_array_append_val(shares, run);
     }
     return shares;
+}
+
+static bool reaches_share(const RowLatencies *latencies, double share, SimTime limit)
+{
+    double sum = 0;
+    for (guint i = 0; i < latencies->count; i++)
+        sum += count_within(latencies->buckets[i], limit) / latencies->runs[i].denominator;
+    return latencies->count && sum >= share * latencies->count * (1 - 1e-12);
+}
+
+static SimTime bucket_end(uint32_t bucket)
+{
+    return (SimTime)(histogram_lower_limit(bucket + 1) - 1);
+}
+
+/* Of the times in a bucket, returns the one with the fewest digits.  So a latency of 50 ms is not printed as 49.8. */
+static SimTime roundest_time(uint32_t bucket)
+{
+    SimTime end = bucket_end(bucket);
+    SimTime step = 1000 * SIM_S;
+    while (end - end % step < (SimTime)histogram_lower_limit(bucket))
+        step /= 10;
+    return end - end % step;
+}
+
+SimTime latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share)
+{
+    const RowLatencies *latencies = latencies_of_row(samples, ratio, row);
+    if (!reaches_share(latencies, share, SIM_NEVER))
+        return SIM_NEVER;
+
+    uint32_t low = 0;
+    uint32_t high = histogram_position(latencies->pooled.most).bucket;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (reaches_share(latencies, share, bucket_end(middle)))
+            high = middle;
+        else
+            low = middle + 1;
+    }
+
+    SimTime time = roundest_time(low);
+    SimTime deadline = row_deadline(samples, row);
+    return MIN(time, deadline);
 }
 
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share)
@@ -239,5 +292,16 @@ Paired latencies_difference(const Samples *samples, const char *ratio, RowPair r
 {
     g_autoptr(GArray) runs = shares_against(samples, ratio, rows.other, rows.base, limit);
     g_autoptr(GArray) partners = shares_against(samples, ratio, rows.base, rows.other, limit);
+    return row_pair_subtract(samples, rows, ratio, runs, partners, false);
+}
+
+Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, double share)
+{
+    SimTime own = latencies_time_to(samples, ratio, rows.other, share);
+    SimTime base = latencies_time_to(samples, ratio, rows.base, share);
+    SimTime earlier = bucket_end(histogram_position((uint64_t)MIN(own, base)).bucket);
+
+    g_autoptr(GArray) runs = latencies_within(samples, ratio, rows.other, earlier);
+    g_autoptr(GArray) partners = latencies_within(samples, ratio, rows.base, earlier);
     return row_pair_subtract(samples, rows, ratio, runs, partners, false);
 }

@@ -12,6 +12,9 @@
  * functions need it to be true. */
 bool latencies_are_stored(const Samples *samples, const char *ratio);
 
+/* True if the histograms have exactly the cases that the ratio counts.  It may be any metric. */
+bool latencies_match_ratio(const Samples *samples, const char *ratio);
+
 /* The ratio by which rows are compared in time: headline_metric(), or else that of all publications; NULL if neither has
  * its histograms. */
 const char *latencies_ratio(const Samples *samples);
@@ -22,6 +25,12 @@ GArray *latencies_within(const Samples *samples, const char *ratio, RowId row, S
 
 /* Subtracts these shares as row_pair_difference() subtracts a metric.  The limit is at most the smaller deadline. */
 Paired latencies_difference(const Samples *samples, const char *ratio, RowPair rows, SimTime limit);
+
+/* The time at which the mean of these shares reaches `share`; SIM_NEVER if it stays below. */
+SimTime latencies_time_to(const Samples *samples, const char *ratio, RowId row, double share);
+
+/* Subtracts the shares of two rows at the time when the first of them reaches `share`, or else at the end. */
+Paired latencies_race(const Samples *samples, const char *ratio, RowPair rows, double share);
 
 /* The nearest-rank quantile of the deliveries of all runs together; SIM_NEVER if there are none. */
 SimTime latencies_quantile(const Samples *samples, const char *ratio, RowId row, double share);
