@@ -7,6 +7,7 @@
 #include "core/compare.h"
 #include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
+#include "report/stored/lower_bound.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -72,7 +73,7 @@ static const Sample *find_run(const void *runs, guint count, uint32_t replicatio
 }
 
 /* Returns the number of deliveries in the histogram. */
-static double read_buckets(sqlite3_stmt *query, GArray *buckets, Histogram *pooled)
+static double read_buckets(sqlite3_stmt *query, GArray *buckets)
 {
     double deliveries = 0;
     while (sql_next(query)) {
@@ -82,7 +83,6 @@ static double read_buckets(sqlite3_stmt *query, GArray *buckets, Histogram *pool
             continue;
 
         g_array_append_vals(buckets, &(Bucket){ low, (uint64_t)count }, 1);
-        histogram_add_times(pooled, histogram_lower_limit(histogram_position((uint64_t)low).bucket), (uint64_t)count);
         deliveries += (double)count;
     }
 
@@ -115,7 +115,7 @@ static bool read_runs(const Samples *samples, Latencies *latencies, const char *
         bool is_during = of_failure && sqlite3_column_int(stored, 4);
         sqlite3_bind_int64(buckets, 1, sqlite3_column_int64(stored, 0));
         sqlite3_bind_text(buckets, 2, is_during ? HISTOGRAM_LATENCY_DURING : of_all, -1, SQLITE_STATIC);
-        double deliveries = read_buckets(buckets, row->buckets[run - row->runs], &row->pooled);
+        double deliveries = read_buckets(buckets, row->buckets[run - row->runs]);
 
         /* Before 1.1.0, the histogram of all publications left out the deliveries after a restart. */
         bool is_usable = deliveries == run->numerator || (!of_failure && deliveries > 0);
@@ -124,6 +124,41 @@ static bool read_runs(const Samples *samples, Latencies *latencies, const char *
             return false;
     }
     return stored != NULL;
+}
+
+/* Returns the latency of a run if all its deliveries have the same; else -1. */
+static SimTime only_latency(const Samples *samples, guint row, uint32_t replication)
+{
+    RunOfRow run = { samples, { row / samples->points->len, row % samples->points->len }, replication };
+    double longest = metric_in_stored_run(&run, "latency_max_ms");
+    return longest == metric_in_stored_run(&run, "latency_mean_ms") ? llround(longest * SIM_MS) : -1;
+}
+
+static bool all_times_are_known(const Samples *samples, const Latencies *latencies)
+{
+    for (guint i = 0; i < latencies->count; i++) {
+        const RowLatencies *row = &latencies->rows[i];
+        for (guint run = 0; run < row->count; run++)
+            if (row->buckets[run]->len && only_latency(samples, i, row->runs[run].replication) < 0)
+                return false;
+    }
+    return true;
+}
+
+/* Known times replace the lower ends of the buckets in all rows or in none, so that rounding favors no row. */
+static void pool_runs(const Samples *samples, Latencies *latencies, bool uses_known_times)
+{
+    for (guint i = 0; i < latencies->count; i++) {
+        RowLatencies *row = &latencies->rows[i];
+        for (guint run = 0; run < row->count; run++) {
+            for (guint k = 0; k < row->buckets[run]->len; k++) {
+                Bucket *bucket = &g_array_index(row->buckets[run], Bucket, k);
+                if (uses_known_times)
+                    bucket->low = only_latency(samples, i, row->runs[run].replication);
+                histogram_add_times(&row->pooled, (uint64_t)bucket->low, bucket->count);
+            }
+        }
+    }
 }
 
 static const Latencies *latencies_of(const Samples *samples, const char *ratio)
@@ -135,6 +170,8 @@ static const Latencies *latencies_of(const Samples *samples, const char *ratio)
     latencies = latencies_new(samples, ratio);
     latencies->is_complete = samples_find(samples->metrics, ratio) >= 0 && measure_is_built_in(ratio) &&
                              read_runs(samples, latencies, ratio);
+    pool_runs(samples, latencies, !g_str_equal(ratio, WORK_COMPLETED) && all_times_are_known(samples, latencies));
+
     g_dataset_set_data_full(samples, ratio, latencies, latencies_free);
     return latencies;
 }
