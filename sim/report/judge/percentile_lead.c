@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "core/metric_text.h"
+#include "report/interval/delivery_interval.h"
 #include "report/judge/comparison.h"
+#include "report/stored/absence.h"
 #include "report/stored/latencies.h"
 #include "report/stored/lower_bound.h"
 
@@ -108,4 +110,17 @@ bool lead_comes_from_misses(const Samples *samples, const char *metric, RowId wi
         return false;
 
     return !keeps_lead(&(Percentile){ samples, metric, level_of(metric), times, (guint)ratio }, rows);
+}
+
+bool lead_comes_from_few_cases(const Samples *samples, const char *metric, RowId winner, RowId rival)
+{
+    const char *times = metric_text(measure_find(metric), METRIC_TIMES_OF);
+    bool has_fewer = 2 * row_members(samples, winner) <= row_members(samples, rival);
+    if (!has_fewer || !times || !is_delivery_ratio(times) || strchr(metric, '[') || !latencies_match_ratio(samples, times))
+        return false;
+
+    RowPair rows = { .other = winner, .base = rival };
+    Paired paired = latencies_race(samples, times, rows, level_of(metric));
+    Finding finding = finding_of_difference(samples, rows, times, paired);
+    return !(paired.difference.value > 0 && finding_is_significant(&finding));
 }

@@ -116,6 +116,8 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
 /* A smaller interruption or percentile can have another cause than a better protocol. */
 static Obstacle obstacle_of_lead(const Samples *samples, const char *metric, RowId low, RowId high)
 {
+    if (lead_comes_from_few_cases(samples, metric, low, high))
+        return OBSTACLE_FEW_CASES;
     if (!is_interruption(metric))
         return lead_comes_from_misses(samples, metric, low, high) ? OBSTACLE_MISSES : OBSTACLE_NONE;
     if (lead_has_shorter_stream(samples, low, high))

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Why a delivery ratio has no value, or leaves out publications: their source was down, or no receiver was up. */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/stored/row_pair.h"
 
 #define ABSENCE_SOURCE "source down"
 #define ABSENCE_RECEIVER "no receiver"
 #define ABSENCE_PUBLICATION "no publication"
 
 typedef enum { ABSENT_NOTHING, ABSENT_SOURCE, ABSENT_RECEIVER, ABSENT_PUBLICATION } Absent;
+
+/* The mean number of members to which a publication is addressed, whether they are up or not; NaN if none was made. */
+double row_members(const Samples *samples, RowId row);
 
 /* Says why no run of the row has a value of a delivery ratio. */
 Absent absence_of(const Samples *samples, guint variant, guint point, const char *metric);
