@@ -12,6 +12,7 @@
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
+#include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "scenario/quantity.h"
 #include "world/result.h"
@@ -116,19 +117,41 @@ static bool queues_keep_growing(const Samples *samples, RowId row)
     return 2 * growing > count;
 }
 
-/* A longer stream cannot raise a latency that has reached the deadline, or that of a failure which has ended. */
-static bool latency_keeps_growing(const char *metric, const RunsOfRow *runs)
+/* True if the recorded series of a latency is as low in the second half of the stream as in the first.  A few slow
+ * receivers hardly move a mean, so the maximum stands for it. */
+static bool series_is_steady(const Samples *samples, RowId row, const char *metric)
 {
-    const MetricName *declared = measure_find(metric);
-    if (!metric_is_delivery_latency(declared) || !queues_keep_growing(runs->samples, runs->row))
+    static const char sql[] = "SELECT avg(value) FILTER (WHERE time_s > ?7) / avg(value) FILTER (WHERE time_s <= ?7) "
+                              "FROM run CROSS JOIN series ON series.run = run.id "
+                              "WHERE name = ?4 AND variant = ?5 AND point = ?6 AND " QUERY_RUNS;
+    const double noise = 0.01;
+    bool is_percentile = metric_text(measure_find(metric), METRIC_PERCENTILE) != NULL;
+    g_autofree char *maximum = g_strconcat("latency_max_ms", strchr(metric, '['), NULL);
+    g_autoptr(sqlite3_stmt) growth = query_of_runs(samples, sql, is_percentile ? metric : maximum);
+    if (!growth)
         return false;
 
-    const RowFacts *facts = row_facts(runs->samples, runs->row.variant, runs->row.point);
+    DueTimes stream = row_facts(samples, row.variant, row.point)->stream;
+    sqlite3_bind_text(growth, 5, samples_variant(samples, row.variant), -1, SQLITE_STATIC);
+    sqlite3_bind_text(growth, 6, samples_point(samples, row.point), -1, SQLITE_STATIC);
+    sqlite3_bind_double(growth, 7, (stream.first + stream.last) / 2);
+    return sql_next(growth) && fabs(query_number(growth, 0) - 1) < noise;
+}
+
+/* A longer stream cannot raise a latency that has reached the deadline, or that of a failure which has ended. */
+bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric)
+{
+    const MetricName *declared = measure_find(metric);
+    if (!metric_is_delivery_latency(declared) || !queues_keep_growing(samples, row))
+        return false;
+
+    const RowFacts *facts = row_facts(samples, row.variant, row.point);
     if (g_str_equal(metric_cases(declared)->share, HEADLINE_OF_FAILURE) && facts->during.last < facts->stream.last)
         return false;
 
     const double near = 0.9;
-    return !(SIM_MS * mean_in_row(runs, "latency_max_ms") > near * (double)row_deadline(runs->samples, runs->row));
+    double longest = SIM_MS * mean_in_row(&(RunsOfRow){ samples, row }, "latency_max_ms");
+    return !(longest > near * (double)row_deadline(samples, row)) && !series_is_steady(samples, row, metric);
 }
 
 Bound row_bound(const Samples *samples, RowId row, const char *metric)
@@ -146,5 +169,5 @@ Bound row_bound(const Samples *samples, RowId row, const char *metric)
         return BOUND_UNENDED;
     if (validity->ended_early && (time_omits_receivers(metric, mean_in_row, &runs) || ratio_has_misses(metric, &runs)))
         return BOUND_PENDING;
-    return latency_keeps_growing(metric, &runs) ? BOUND_QUEUEING : BOUND_NONE;
+    return latency_keeps_growing(samples, row, metric) ? BOUND_QUEUEING : BOUND_NONE;
 }

@@ -17,6 +17,9 @@ typedef enum {
 /* It reads only the runs, because the table of estimates takes `cut` from here. */
 Bound row_bound(const Samples *samples, RowId row, const char *metric);
 
+/* True if BOUND_QUEUEING applies, even if another reason comes first. */
+bool latency_keeps_growing(const Samples *samples, RowId row, const char *metric);
+
 /* Returns a metric of one run, or its mean over several runs; NaN if it has no value. */
 typedef double MetricLookup(const void *runs, const char *metric);
 
