@@ -15,6 +15,7 @@ typedef struct {
     guint gap;                  /* table_line(): the spaces before the column */
     guint width;                /* table_line(): a longer cell moves the rest of its row */
     bool is_prose;              /* a screen wraps its cells before it divides the table; needs the alignment 'l' */
+    guint hyphen;               /* a screen may hyphenate the heading after so many bytes before it divides the table */
 } TableColumn;
 
 /* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells

@@ -45,6 +45,9 @@ Finding finding_of_difference(const Samples *samples, RowPair rows, const char *
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
 
+/* The same for the findings of baseline_pairings().  A pair that repeats another counts once. */
+void findings_correct_pairs(Finding *findings, const Pairing *pairings, guint count);
+
 /* Compares all rows with the baseline by one metric, and corrects the p-values with Holm's method.  The index in the
  * result is variant × number of points + point.  Free the array. */
 Finding *baseline_findings(DifferenceKind kind, const Samples *samples, Baseline baseline, guint metric);

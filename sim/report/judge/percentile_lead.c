@@ -116,7 +116,8 @@ bool lead_comes_from_few_cases(const Samples *samples, const char *metric, RowId
 {
     const char *times = metric_text(measure_find(metric), METRIC_TIMES_OF);
     bool has_fewer = 2 * row_members(samples, winner) <= row_members(samples, rival);
-    if (!has_fewer || !times || !is_delivery_ratio(times) || strchr(metric, '[') || !latencies_match_ratio(samples, times))
+    if (!has_fewer || !times || !is_delivery_ratio(times) || strchr(metric, '[') ||
+        !latencies_match_ratio(samples, times))
         return false;
 
     RowPair rows = { .other = winner, .base = rival };

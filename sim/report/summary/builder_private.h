@@ -62,4 +62,4 @@ void failure_add_other_phases(TableBuilder *builder, GPtrArray *legend);
 void failure_add_interruption(TableBuilder *builder, GPtrArray *legend);
 
 /* Appends a footnote if some rows of the table on the failure have none. */
-void failure_table_explain(const Summary *summary, GPtrArray *legend);
+void failure_table_explain(const Samples *samples, GPtrArray *legend);

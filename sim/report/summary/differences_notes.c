@@ -75,7 +75,7 @@ static void explain_unseen_failure(const Samples *samples, RowId row, const char
                metric_is_delivery_latency(declared) ? "latency" : "cost");
 }
 
-static void explain_values(const DifferenceTable *content, const char *metric, Table *table)
+void differences_explain_values(const DifferenceTable *content, const char *metric, Table *table)
 {
     const Samples *samples = content->samples;
     g_autoptr(GPtrArray) notes = notices_new();
@@ -215,14 +215,18 @@ static void tests_add(Tests *tests, const Samples *samples, const ComparedQuanti
     tests->is_provisional |= finding->decision.is_provisional;
 }
 
-static void explain_tests(const DifferenceTable *content, const Tests *tests, Table *table)
+static void explain_unpaired_runs(const DifferenceTable *content, const Tests *tests, Table *table)
 {
     if (tests->has_unpaired_runs)
         table_note(table, "", "A difference covers only the runs that both values have (%s).",
                    run_count_text(tests->pairs));
     if (tests->has_unpaired_runs && tests->largest_gap.quantity)
         explain_gap(content->samples, &tests->largest_gap, table);
+}
 
+static void explain_tests(const DifferenceTable *content, const Tests *tests, Table *table)
+{
+    explain_unpaired_runs(content, tests, table);
     if (tests->has_test)
         table_note(table, "", "The last column names a %s only if the difference is unlikely to be chance.",
                    content->baseline.is_swept ? "setting" : "variant");
@@ -260,13 +264,26 @@ static void explain_differences(const DifferenceTable *content, const ComparedQu
         table_note(table, "", "A difference is that of the means, also beside a median.");
 }
 
+void differences_explain_pairing(const DifferenceTable *content, const char *metric, Table *table)
+{
+    int index = samples_find(content->samples->metrics, metric);
+    if (index < 0)
+        return;
+
+    g_autofree Finding *findings = decided_findings(content->samples, content->baseline, (guint)index);
+    ComparedQuantity quantity = { metric, .scale = cell_scale(content->samples, metric), .findings = findings };
+    Tests tests = { 0 };
+    explain_differences(content, &quantity, &tests, table);
+    explain_unpaired_runs(content, &tests, table);
+}
+
 void differences_explain(const DifferenceTable *content, Table *table)
 {
     Tests tests = { 0 };
     for (guint q = 0; q < content->quantities->len; q++) {
         const ComparedQuantity *quantity = content->quantities->pdata[q];
         if (!quantity->shows_counts)
-            explain_values(content, quantity->metric, table);
+            differences_explain_values(content, quantity->metric, table);
         if (quantity->findings)
             explain_differences(content, quantity, &tests, table);
     }

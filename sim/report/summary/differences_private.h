@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The content of the tables of `compare`. */
 #pragma once
+#include "report/format/value.h"
 #include "report/judge/in_time.h"
 #include "report/judge/winner.h"
 #include "report/summary/differences.h"
@@ -44,6 +45,10 @@ Table *differences_make_table(const DifferenceTable *content);
 
 /* The name of a row's variant, or its value of the compared key.  Free it. */
 char *differences_name(const DifferenceTable *content, RowId row);
+char *differences_colored_name(const DifferenceTable *content, RowId row);
+
+/* The difference with its interval; empty if the decision has an obstacle. */
+CellText differences_cell(const Samples *samples, const Finding *finding, Scale scale);
 
 /* False if the headings say only "baseline", so that the title has to name it. */
 bool differences_headings_have_names(const DifferenceTable *content);
@@ -88,6 +93,10 @@ void differences_explain_rows(const Samples *samples, Table *table);
 
 /* Adds the notes on the marks, words and verdicts of a table. */
 void differences_explain(const DifferenceTable *content, Table *table);
+
+/* Add only those on the values of one metric, or on the runs that its differences leave out. */
+void differences_explain_values(const DifferenceTable *content, const char *metric, Table *table);
+void differences_explain_pairing(const DifferenceTable *content, const char *metric, Table *table);
 
 /* Adds only those on the row labels, and on the marks and words of one metric. */
 void differences_explain_cells(const DifferenceTable *content, const char *metric, Table *table);

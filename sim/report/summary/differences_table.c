@@ -52,7 +52,7 @@ char *differences_name(const DifferenceTable *content, RowId row)
     return g_strdup(samples_label(samples, row.variant));
 }
 
-static char *colored_name(const DifferenceTable *content, RowId row)
+char *differences_colored_name(const DifferenceTable *content, RowId row)
 {
     g_autofree char *name = differences_name(content, row);
     return content->baseline.is_swept ? g_steal_pointer(&name) : layout_variant(name, row.variant);
@@ -164,7 +164,7 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
 void differences_add_labels(Table *table, const DifferenceTable *content, RowPair rows)
 {
     add_point(table, content, rows);
-    table_take(table, colored_name(content, rows.other));
+    table_take(table, differences_colored_name(content, rows.other));
 }
 
 static void add_value(Table *table, const Samples *samples, const ComparedQuantity *quantity, RowId row)
@@ -186,7 +186,7 @@ static double shown_value(const Samples *samples, RowId row, const char *metric)
     return cell_judge(samples, row.variant, row.point, metric).estimate.value;
 }
 
-static CellText difference_cell(const Samples *samples, const Finding *finding, Scale scale)
+CellText differences_cell(const Samples *samples, const Finding *finding, Scale scale)
 {
     if (finding->decision.obstacle != OBSTACLE_NONE)
         return value_missing("");
@@ -208,8 +208,8 @@ static bool is_switch(const char *value)
 
 char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Decision decision)
 {
-    g_autofree char *base = colored_name(content, rows.base);
-    g_autofree char *other = colored_name(content, rows.other);
+    g_autofree char *base = differences_colored_name(content, rows.base);
+    g_autofree char *other = differences_colored_name(content, rows.other);
     if (!content->baseline.is_swept)
         return decision_text(decision, base, other);
 
@@ -237,14 +237,14 @@ static void add_row(Table *table, const DifferenceTable *content, Columns has, c
 
     /* A variant's own value stands next to its name. */
     if (has.rival)
-        table_take(table, colored_name(content, rows.other));
+        table_take(table, differences_colored_name(content, rows.other));
     add_value(table, content->samples, quantity, has.rival ? rows.other : rows.base);
     add_value(table, content->samples, quantity, has.rival ? rows.base : rows.other);
     if (!quantity->findings)
         return;
 
     const Finding *finding = differences_finding(content, quantity, pair);
-    g_auto(CellText) difference = difference_cell(content->samples, finding, quantity->scale);
+    g_auto(CellText) difference = differences_cell(content->samples, finding, quantity->scale);
     if (has.difference)
         table_add_value(table, &difference, has.interval);
     table_take(table, verdict_text(content, finding, has));

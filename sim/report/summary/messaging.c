@@ -445,15 +445,20 @@ static GPtrArray *common_senders(const Samples *samples)
     return first;
 }
 
-GPtrArray *messaging_headline(const Samples *samples)
+GPtrArray *messaging_compared_senders(const Samples *samples)
 {
     enum { MAX_COMPARED = 4 };
-    g_autoptr(GPtrArray) senders = common_senders(samples);
+    GPtrArray *senders = common_senders(samples);
     if (senders->len < 2 || senders->len > MAX_COMPARED) {
         g_ptr_array_set_size(senders, 0);
         g_ptr_array_add(senders, NULL);
     }
+    return senders;
+}
 
+GPtrArray *messaging_headline(const Samples *samples)
+{
+    g_autoptr(GPtrArray) senders = messaging_compared_senders(samples);
     GPtrArray *names = g_ptr_array_new();
     for (const char *const *metric = work_metrics(samples); *metric; metric++)
         for (guint i = 0; i < senders->len; i++)

@@ -15,7 +15,10 @@ GPtrArray *messaging_leftovers(const Samples *samples);
 /* Appends the table of drops, backlog and duplicates, without the metrics in the set `shown`. */
 void messaging_add_leftovers(Summary *summary, GHashTable *shown);
 
-/* Returns the leading metrics (interned, ended by NULL), for each sender if all rows have the same few.  Free it. */
+/* Returns the senders if all rows have the same few, and else one NULL for the whole run.  Free the array. */
+GPtrArray *messaging_compared_senders(const Samples *samples);
+
+/* Returns the leading metrics (interned, ended by NULL) for each of these.  Free the array. */
 GPtrArray *messaging_headline(const Samples *samples);
 
 /* ---- messaging_notes.c: these append footnotes ---- */

@@ -88,7 +88,7 @@ static void add_failure_table(TableBuilder *builder)
         builder_add_named(builder, HEADLINE_LATENCY, NULL, heading);
     }
     failure_add_interruption(builder, legend);
-    failure_table_explain(builder->summary, legend);
+    failure_table_explain(builder->samples, legend);
 
     lead_with_answers(builder);
     SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));

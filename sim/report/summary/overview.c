@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Selects the columns and rows of the overview, and computes its cells and tests. */
+#include "report/summary/overview.h"
+
+#include <math.h>
+
+#include "report/answer/answer.h"
+#include "report/judge/winner.h"
+#include "report/stored/account.h"
+#include "report/stored/headline.h"
+#include "report/stored/latencies.h"
+#include "report/stored/lower_bound.h"
+#include "report/stored/work.h"
+#include "report/summary/messaging.h"
+
+#define MEDIAN "latency_p50_ms"
+
+static guint row_index(const Samples *samples, RowId row)
+{
+    return row.variant * samples->points->len + row.point;
+}
+
+/* ---- cells ---- */
+
+/* A time grows with the stream if the same percentile of `run` does. */
+static guint marks_of_growth(const Samples *samples, const OverviewColumn *column, RowId row)
+{
+    if (g_str_equal(column->metric, WORK_COMPLETED))
+        return row_bound(samples, row, WORK_TIME) == BOUND_BACKLOG ? 1U << MARK_BACKLOG : 0;
+
+    const char *percentile = column->level == OVERVIEW_HALF ? MEDIAN : "latency_p99_ms";
+    bool grows = latency_keeps_growing(samples, row, percentile) &&
+                 latency_keeps_growing(samples, row, headline_latency(samples));
+    return grows ? 1U << MARK_QUEUEING : 0;
+}
+
+JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    const Samples *samples = overview->samples;
+    JudgedCell cell = cell_judge(samples, row.variant, row.point, column->metric);
+    if (column->kind != OVERVIEW_TIME || cell.marks & 1U << MARK_NO_VALUE)
+        return cell;
+
+    SimTime time = latencies_time_to(samples, column->metric, row, column->level);
+    if (time == SIM_NEVER)
+        return (JudgedCell){ .estimate.value = INFINITY };
+
+    guint growth = marks_of_growth(samples, column, row);
+    return (JudgedCell){ .estimate = { .value = (double)time / SIM_MS, .cut = growth != 0 },
+                         .marks = (cell.marks & MARKS_STARRED) | growth };
+}
+
+CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    JudgedCell cell = overview_cell(overview, column, row);
+    if (column->kind != OVERVIEW_TIME || cell.marks & 1U << MARK_NO_VALUE)
+        return cell_text(overview->samples, row.variant, row.point, column->metric, column->scale);
+    if (isinf(cell.estimate.value))
+        return (CellText){ .value = g_strdup("–"), .mark = "" };
+    return value_cell(&cell.estimate, column->scale, summary_symbols(cell.marks & MARKS_STARRED));
+}
+
+/* ---- tests ---- */
+
+static Finding *findings_of_times(const Samples *samples, Baseline baseline, const OverviewColumn *column)
+{
+    guint count = samples->variants->len * samples->points->len;
+    g_autofree Pairing *pairings = baseline_pairings(samples, baseline);
+    Finding *findings = g_new0(Finding, count + 1);
+    for (guint i = 0; i < count; i++) {
+        RowPair rows = pairings[i].rows;
+        findings[i] = finding_of_difference(samples, rows, column->metric,
+                                            latencies_race(samples, column->metric, rows, column->level));
+    }
+
+    findings_correct_pairs(findings, pairings, count);
+    for (guint i = 0; i < count; i++) {
+        Winner leader = findings[i].paired.difference.value > 0 ? WINNER_OTHER : WINNER_BASE;
+        findings[i].decision.winner = finding_is_significant(&findings[i]) ? leader : WINNER_UNCLEAR;
+    }
+    return findings;
+}
+
+const Finding *overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows)
+{
+    const Samples *samples = overview->samples;
+    int metric = samples_find(samples->metrics, column->metric);
+    if (metric < 0)
+        return NULL;
+
+    Baseline baseline = overview->baseline;
+    baseline.variant = rows.base.variant;
+    guint rival = baseline.variant;
+    if (baseline.is_swept) {
+        baseline.point = sweep_value(samples, rows.base.point, baseline.key)->first;
+        rival = baseline.point;
+    }
+
+    Finding *findings = g_hash_table_lookup(column->findings, GUINT_TO_POINTER(rival));
+    if (!findings) {
+        findings = column->kind == OVERVIEW_TIME ? findings_of_times(samples, baseline, column)
+                                                 : decided_findings(samples, baseline, (guint)metric);
+        g_hash_table_insert(column->findings, GUINT_TO_POINTER(rival), findings);
+    }
+
+    const Finding *finding = &findings[row_index(samples, rows.other)];
+    return finding->rows.base.point == rows.base.point ? finding : NULL;
+}
+
+/* ---- columns ---- */
+
+static void column_free(gpointer data)
+{
+    OverviewColumn *column = data;
+    g_hash_table_unref(column->findings);
+    g_free(column);
+}
+
+static void add_column(Overview *overview, OverviewColumn column)
+{
+    column.findings = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    g_ptr_array_add(overview->columns, g_memdup2(&column, sizeof column));
+}
+
+/* Only a share has a column even if no run has measured it: its cells say why. */
+static void add_metric(Overview *overview, OverviewKind kind, const char *metric)
+{
+    if (kind != OVERVIEW_SHARE && samples_find(overview->samples->metrics, metric) < 0)
+        return;
+    for (guint i = 0; i < overview->columns->len; i++)
+        if (g_str_equal(((const OverviewColumn *)overview->columns->pdata[i])->metric, metric))
+            return;
+
+    add_column(overview, (OverviewColumn){ kind, metric, .scale = cell_scale(overview->samples, metric) });
+}
+
+/* Adds the times that some row reaches, in one unit.  Without a histogram of the share, `substitute` takes their place. */
+static void add_times(Overview *overview, const char *share, const char *substitute)
+{
+    const Samples *samples = overview->samples;
+    if (!latencies_match_ratio(samples, share)) {
+        add_metric(overview, OVERVIEW_METRIC, substitute);
+        return;
+    }
+
+    const double levels[] = { OVERVIEW_HALF, OVERVIEW_NEARLY_ALL };
+    size_t reached = 0;
+    double shortest = INFINITY;
+    double longest = 0;
+    for (size_t k = 0; k < G_N_ELEMENTS(levels); k++) {
+        for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+            SimTime time = latencies_time_to(samples, share, overview->pairings[i].rows.other, levels[k]);
+            if (time == SIM_NEVER)
+                continue;
+
+            reached = k + 1;
+            shortest = fmin(shortest, (double)time / SIM_MS);
+            longest = fmax(longest, (double)time / SIM_MS);
+        }
+    }
+
+    Scale scale = measure_scale(MEDIAN, measure_typical(MEDIAN, shortest > 0 ? shortest : 1, longest));
+    for (size_t k = 0; k < reached; k++)
+        add_column(overview, (OverviewColumn){ OVERVIEW_TIME, share, levels[k], .scale = scale });
+}
+
+static void add_multicast_columns(Overview *overview, bool has_answer)
+{
+    const Samples *samples = overview->samples;
+    add_metric(overview, OVERVIEW_SHARE, headline_metric(samples));
+    if (has_answer)
+        return;
+
+    add_times(overview, headline_metric(samples), headline_latency(samples));
+    if (headline_has(samples, HEADLINE_INTERRUPTION))
+        add_metric(overview, OVERVIEW_METRIC, HEADLINE_INTERRUPTION);
+    add_metric(overview, OVERVIEW_METRIC, headline_cost(samples));
+}
+
+static void add_work_columns(Overview *overview, bool has_answer)
+{
+    const char *const *metrics = work_metrics(overview->samples);
+    const char *time = metrics[g_strv_length((char **)metrics) - 1];
+    g_autoptr(GPtrArray) senders = messaging_compared_senders(overview->samples);
+
+    for (guint i = 0; i < senders->len; i++) {
+        const char *sender = senders->pdata[i];
+        for (const char *const *share = metrics; measure_is_share(*share); share++)
+            add_metric(overview, OVERVIEW_SHARE, account_metric(*share, sender));
+        if (!has_answer)
+            add_times(overview, account_metric(metrics[0], sender), account_metric(time, sender));
+    }
+}
+
+const char *overview_share(const Samples *samples)
+{
+    if (exchange_leads_with_work(samples))
+        return work_metrics(samples)[0];
+    return samples_has_value(samples, "delivery_ratio") || headline_is_absent(samples) ? headline_metric(samples)
+                                                                                       : NULL;
+}
+
+static void select_columns(Overview *overview, const GArray *detailed)
+{
+    const Samples *samples = overview->samples;
+    g_autoptr(GArray) asked = choice_answer(samples);
+    if (exchange_leads_with_work(samples))
+        add_work_columns(overview, asked->len);
+    else if (overview_share(samples))
+        add_multicast_columns(overview, asked->len);
+
+    const GArray *further = asked->len || overview->columns->len ? asked : detailed;
+    for (guint i = 0; i < further->len; i++)
+        add_metric(overview, OVERVIEW_METRIC, samples_metric(samples, g_array_index(further, guint, i)));
+}
+
+/* ---- rows ---- */
+
+RowId overview_baseline(const Overview *overview, RowId row)
+{
+    return overview->pairings[row_index(overview->samples, row)].rows.base;
+}
+
+static void select_groups(Overview *overview)
+{
+    const Samples *samples = overview->samples;
+    g_autofree GArray **by_baseline = g_new0(GArray *, samples->points->len);
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        RowId row = { i % samples->variants->len, samples->order[i / samples->variants->len] };
+        GArray **group = &by_baseline[overview_baseline(overview, row).point];
+        if (!*group) {
+            *group = g_array_new(FALSE, FALSE, sizeof(RowId));
+            g_ptr_array_add(overview->groups, *group);
+        }
+        g_array_append_val(*group, row);
+    }
+}
+
+Overview *overview_new(const Comparison *comparison)
+{
+    Overview *overview = g_new(Overview, 1);
+    *overview = (Overview){
+        .samples = comparison->samples,
+        .baseline = comparison->baseline,
+        .columns = g_ptr_array_new_with_free_func(column_free),
+        .groups = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref),
+        .pairings = baseline_pairings(comparison->samples, comparison->baseline),
+    };
+
+    select_columns(overview, comparison->metrics);
+    select_groups(overview);
+    return overview;
+}
+
+void overview_free(Overview *overview)
+{
+    g_ptr_array_unref(overview->columns);
+    g_ptr_array_unref(overview->groups);
+    g_free(overview->pairings);
+    g_free(overview);
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The one table of `compare`: delivery, two times and cost for each variant and sweep point.  The answer quotes its
+ * cells (report/answer/quote.h). */
+#pragma once
+#include "report/judge/comparison.h"
+#include "report/summary/cell_text.h"
+#include "report/summary/differences.h"
+
+#define OVERVIEW_HALF 0.5
+#define OVERVIEW_NEARLY_ALL 0.99
+
+typedef enum {
+    OVERVIEW_SHARE, /* the delivered or completed share; its difference stands beside it */
+    OVERVIEW_TIME,  /* the time that this share needs to reach a level */
+    OVERVIEW_METRIC,
+} OverviewKind;
+
+typedef struct {
+    OverviewKind kind;
+    const char *metric; /* for a time: that of its share */
+    double level;
+    Scale scale;
+    GHashTable *findings; /* the cache of overview_finding() */
+} OverviewColumn;
+
+typedef struct {
+    const Samples *samples;
+    Baseline baseline;
+    GPtrArray *columns; /* OverviewColumn *; a share, if there is one, is the first */
+
+    /* Each group is a GArray of the RowId that compete: the variants at one sweep point, or else the values of the
+     * baseline's key.  The groups are in the order of their swept values. */
+    GPtrArray *groups;
+    Pairing *pairings;
+} Overview;
+
+/* The delivered or completed share of all senders together; NULL if the study has none. */
+const char *overview_share(const Samples *samples);
+
+Overview *overview_new(const Comparison *comparison);
+void overview_free(Overview *overview);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Overview, overview_free)
+
+static inline RowId group_row(const GArray *group, guint index)
+{
+    return g_array_index(group, RowId, index);
+}
+
+/* A time is in ms, and is infinite if the share stays below the level. */
+JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column, RowId row);
+CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);
+
+/* Compares two rows of a group, with Holm's correction, as if rows.base were the baseline.  For a time, the difference
+ * is that of the shares at the earlier one.  Returns NULL if there is no such comparison. */
+const Finding *overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
+
+/* Returns the row of the baseline in the group of this row. */
+RowId overview_baseline(const Overview *overview, RowId row);
+
+/* Adds the table with its notes, and the label "overview". */
+void overview_add_table(Document *document, const Overview *overview, bool has_title);

@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Writes the overview as a table with notes. */
+#include <math.h>
+
+#include "report/format/layout.h"
+#include "report/stored/final_losses.h"
+#include "report/stored/headline.h"
+#include "report/stored/sweep_mean.h"
+#include "report/stored/work.h"
+#include "report/summary/builder_private.h"
+#include "report/summary/differences_private.h"
+#include "report/summary/overview.h"
+
+/* ---- headings ---- */
+
+/* The usual columns have short headings, so that they fit on one screen.  Free the text. */
+static char *heading_of(const Samples *samples, const OverviewColumn *column)
+{
+    if (column->kind == OVERVIEW_TIME)
+        return g_strdup_printf("time to %.0f" NO_BREAK "%% (%s)", 100 * column->level, column->scale.unit);
+    if (column->kind == OVERVIEW_SHARE && g_str_equal(column->metric, headline_metric(samples)))
+        return g_strdup("delivered (%)");
+    if (g_str_equal(column->metric, "bytes_per_byte"))
+        return g_strdup("bytes per byte");
+    if (is_interruption(column->metric))
+        return g_strdup_printf("interruption (%s)", column->scale.unit);
+    return cell_heading(samples, column->metric, column->scale);
+}
+
+static void add_headings(Table *table, const Overview *overview)
+{
+    for (guint c = 0; c < overview->columns->len; c++) {
+        const OverviewColumn *column = overview->columns->pdata[c];
+        g_autofree char *heading = heading_of(overview->samples, column);
+        TableColumn layout = { .align = 'r', .hyphen = is_interruption(column->metric) ? sizeof "inter" - 1 : 0 };
+        table_add_column(table, layout, heading);
+        if (column->kind == OVERVIEW_SHARE)
+            table_column(table, 'l', "difference in points (95" NO_BREAK "%" NO_BREAK "interval)", "");
+    }
+    table_join_last_columns(table, 1);
+}
+
+/* ---- cells ---- */
+
+static void add_difference(Table *table, const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    RowPair rows = { row, overview_baseline(overview, row) };
+    const Finding *finding = overview_finding(overview, column, rows);
+    if (row_pair_is_one_row(rows) || !finding || finding->decision.obstacle != OBSTACLE_NONE) {
+        table_add(table, row_pair_is_one_row(rows) ? "baseline" : "not comparable");
+        return;
+    }
+
+    g_auto(CellText) cell = differences_cell(overview->samples, finding, column->scale);
+    g_autoptr(GString) interval = g_string_new("");
+    if (cell.interval && !g_str_equal(cell.interval, INTERVAL_EXACT) &&
+        !g_str_equal(cell.interval, INTERVAL_EQUAL_RUNS))
+        g_string_printf(interval, " (%s)", cell.interval);
+    g_string_replace(interval, "+", "", 0);
+
+    bool is_doubtful = !decision_is_certain(finding->decision) && finding->paired.difference.value != 0;
+    table_take(table, g_strconcat(cell.value, interval->str, is_doubtful ? "?" : "", NULL));
+    if (is_doubtful)
+        table_note(table, "?", "This difference may be chance.");
+}
+
+/* The marks of a row follow its first value.  A reason for missing values is given once. */
+static void add_row(Table *table, const Overview *overview, RowId row)
+{
+    const char *row_marks = summary_symbols(marks_of_row(overview->samples, row.variant, row.point));
+    for (guint c = 0; c < overview->columns->len; c++) {
+        const OverviewColumn *column = overview->columns->pdata[c];
+        g_auto(CellText) cell = overview_text(overview, column, row);
+        g_autofree char *marks = g_strconcat(cell.mark, c ? "" : row_marks, NULL);
+
+        table_add_marked(table, cell.is_empty && column->kind == OVERVIEW_TIME ? "" : cell.value, marks);
+        if (column->kind == OVERVIEW_SHARE)
+            add_difference(table, overview, column, row);
+    }
+}
+
+/* ---- notes ---- */
+
+/* They follow their share. */
+static bool has_times(const Overview *overview)
+{
+    return overview->columns->len > 1 && ((const OverviewColumn *)overview->columns->pdata[1])->kind == OVERVIEW_TIME;
+}
+
+static void explain_times(Table *table, const Overview *overview)
+{
+    const Samples *samples = overview->samples;
+    const char *share = NULL;
+    bool has_dash = false;
+    guint marks = 0;
+    for (guint c = 0; c < overview->columns->len; c++) {
+        const OverviewColumn *column = overview->columns->pdata[c];
+        for (guint i = 0; column->kind == OVERVIEW_TIME && i < samples->variants->len * samples->points->len; i++) {
+            JudgedCell cell = overview_cell(overview, column, overview->pairings[i].rows.other);
+            share = column->metric;
+            has_dash |= isinf(cell.estimate.value);
+            marks |= cell.marks & MARKS_LOWER_BOUND;
+        }
+    }
+    if (!share)
+        return;
+
+    g_autoptr(GPtrArray) notes = notices_new();
+    marks_explain(samples, marks, notes);
+    table_add_notes(table, notes);
+    table_note(table, "", "%s%s",
+               g_str_equal(share, WORK_COMPLETED)
+                   ? "Unlike those of \"run\", the times count failed work as never completed."
+                   : "Unlike the latencies of \"run\", the times count a miss as never arriving.",
+               has_dash ? " A dash means that the share is not reached." : "");
+}
+
+static void add_notes(Table *table, const Overview *overview, const DifferenceTable *content)
+{
+    const Samples *samples = overview->samples;
+    if (headline_is_of_failure(samples)) {
+        g_autoptr(GPtrArray) notes = notices_new();
+        notices_add(notes, NOTICE_FOOTNOTE, "\"Delivered\" %s only the publications sent %s.",
+                    has_times(overview) ? "and its times cover" : "covers", failure_period_words(samples));
+        failure_table_explain(samples, notes);
+        table_add_notes(table, notes);
+    }
+
+    explain_times(table, overview);
+    differences_explain_study(samples, table);
+    for (guint c = 0; c < overview->columns->len; c++) {
+        const OverviewColumn *column = overview->columns->pdata[c];
+        if (column->kind != OVERVIEW_TIME)
+            differences_explain_values(content, column->metric, table);
+        if (column->kind == OVERVIEW_SHARE)
+            differences_explain_pairing(content, column->metric, table);
+    }
+}
+
+/* ---- the table ---- */
+
+/* Where a key does not affect the baseline, its row still stands among its rivals. */
+static void add_labels(Table *table, const DifferenceTable *content, RowId row)
+{
+    const Samples *samples = content->samples;
+    for (guint key = 0; key < samples->keys->len; key++)
+        if (!content->baseline.is_swept || key != content->baseline.key)
+            table_add(table, sweep_short_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
+    table_take(table, differences_colored_name(content, row));
+}
+
+void overview_add_table(Document *document, const Overview *overview, bool has_title)
+{
+    if (!overview->columns->len)
+        return;
+
+    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(RowPair));
+    DifferenceTable content = { .samples = overview->samples, .baseline = overview->baseline, .pairs = pairs };
+    Table *table = table_new("");
+    differences_add_label_columns(table, &content);
+    add_headings(table, overview);
+
+    for (guint g = 0; g < overview->groups->len; g++) {
+        const GArray *group = overview->groups->pdata[g];
+        for (guint i = 0; i < group->len; i++) {
+            RowPair rows = { group_row(group, i), overview_baseline(overview, group_row(group, i)) };
+            add_labels(table, &content, rows.other);
+            add_row(table, overview, rows.other);
+            if (!row_pair_is_one_row(rows))
+                g_array_append_val(pairs, rows);
+        }
+    }
+
+    add_notes(table, overview, &content);
+    document_table(document, has_title ? "Overview" : NULL, table);
+    document_table_label(document, "overview");
+}
