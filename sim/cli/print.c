@@ -192,9 +192,8 @@ void print_findings(const Samples *samples, const GArray *findings, const GArray
     if (is_format(order, "none")) return;
 
     bool is_csv = is_format(order, "csv");
-    g_autoptr(InTime) in_time = baseline && !is_csv ? in_time_new(samples, *baseline) : NULL;
     g_autofree char *text = is_csv ? export_findings_csv(samples, findings, pooled)
-                                   : export_findings_json(samples, findings, pooled, in_time);
+                                   : export_findings_json(samples, findings, pooled, baseline);
     fputs(text, stdout);
 }
 

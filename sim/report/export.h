@@ -6,7 +6,6 @@
 #pragma once
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
-#include "report/judge/in_time.h"
 #include "report/stored/samples.h"
 #include "report/format/table.h"
 
@@ -22,10 +21,10 @@ char *export_csv_of(const Samples *samples, const GArray *chosen);
 char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts);
 
 /* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  `findings` has the differences of
- * the means, and `pooled` the same comparisons by DIFFERENCE_REPORTED; only costs get its fields.  `in_time` may
- * be NULL.  Free the text. */
+ * the means, and `pooled` the same comparisons by DIFFERENCE_REPORTED; only costs get its fields.  Unless `baseline`
+ * is NULL, JSON also has the deliveries in time, and the two times.  Free the text. */
 char *export_findings_csv(const Samples *samples, const GArray *findings, const GArray *pooled);
-char *export_findings_json(const Samples *samples, const GArray *findings, const GArray *pooled, const InTime *in_time);
+char *export_findings_json(const Samples *samples, const GArray *findings, const GArray *pooled, const Baseline *baseline);
 
 /* The text of runs.csv: one line per run.  The columns are the variant, each swept key, the replication, and each
  * metric except those that measure the speed of the machine.  Free it. */

@@ -34,6 +34,12 @@ static void add_value(GString *out, double value)
     g_string_append(out, text);
 }
 
+static void add_swept_values(GString *out, const Samples *samples, guint point, char **paths)
+{
+    for (char **path = paths; *path; path++)
+        add_text(out, sweep_value(samples, point, (guint)sweep_find(samples, *path))->raw);
+}
+
 /* Adds a line with the names of a variant, a sweep point and a metric, followed by `count` numbers. */
 static void add_line(GString *out, const Samples *samples, guint variant, guint point, guint metric,
                      const double *values, guint count)
@@ -81,7 +87,11 @@ char *export_findings_csv(const Samples *samples, const GArray *findings, const 
                                 "significant,pooled,pooled_against,pooled_difference,pooled_ci_low,pooled_ci_high,"
                                 "pooled_p,pooled_significant");
     bool compares_points = samples->variants->len == 1;
-    g_string_append(out, compares_points ? ",point_against\n" : "\n");
+    g_string_append(out, compares_points ? ",point_against" : "");
+    g_auto(GStrv) paths = sweep_paths(samples);
+    for (char **path = paths; *path; path++)
+        add_text(out, *path);
+    g_string_append_c(out, '\n');
 
     for (guint i = 0; i < findings->len; i++) {
         const Finding *finding = &g_array_index(findings, Finding, i);
@@ -96,6 +106,7 @@ char *export_findings_csv(const Samples *samples, const GArray *findings, const 
         add_pooled(out, &g_array_index(pooled, Finding, i));
         if (compares_points)
             add_text(out, samples_point(samples, finding->rows.base.point));
+        add_swept_values(out, samples, finding->rows.other.point, paths);
         g_string_append_c(out, '\n');
     }
     return g_string_free(out, FALSE);
@@ -177,8 +188,7 @@ static void write_runs(const Samples *samples, guint variant, guint point, char 
             if (all[i].count) replication = MIN(replication, all[i].next->replication);
         if (replication == UINT64_MAX) return;
         add_text(out, samples_variant(samples, variant));
-        for (char **path = paths; *path; path++)
-            add_text(out, sweep_value(samples, point, (guint)sweep_find(samples, *path))->raw);
+        add_swept_values(out, samples, point, paths);
         g_string_append_printf(out, ",%u", (uint32_t)replication);
         for (MetricColumn *c = all; c < all + columns->len; c++) {
             double value = NAN;
