@@ -71,18 +71,6 @@ typedef struct {
     InTime *in_time;   /* NULL unless `compare` prints the deliveries in time in place of the metric */
 } Verdicts;
 
-static bool is_replaced_by_in_time(const Samples *samples, Baseline baseline, guint metric)
-{
-    g_autoptr(GArray) metrics = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_array_append_val(metrics, metric);
-
-    g_autoptr(GArray) cells = differences_decisions(&(Comparison){ samples, baseline, metrics, .are_named = false });
-    for (guint i = 0; i < cells->len; i++)
-        if (!g_array_index(cells, TableDecision, i).is_in_time)
-            return false;
-    return cells->len > 0;
-}
-
 static Verdicts verdicts_of(const Rows *rows, const char *name)
 {
     Verdicts verdicts = { 0 };
@@ -92,7 +80,7 @@ static Verdicts verdicts_of(const Rows *rows, const char *name)
         return verdicts;
 
     verdicts.findings = decided_findings(rows->samples, baseline, (guint)metric);
-    if (is_replaced_by_in_time(rows->samples, baseline, (guint)metric))
+    if (differences_replace_by_in_time(rows->samples, baseline, (guint)metric))
         verdicts.in_time = in_time_new(rows->samples, baseline);
     return verdicts;
 }

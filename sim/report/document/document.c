@@ -119,6 +119,12 @@ void document_line(Document *document, const char *format, ...)
     add_block(document, BLOCK_LINE, text);
 }
 
+void document_lead_in(Document *document, const char *format, ...)
+{
+    FORMAT_TEXT(format);
+    add_block(document, BLOCK_PARAGRAPH, text)->is_lead_in = true;
+}
+
 void document_code(Document *document, const char *lines)
 {
     g_autofree char *trimmed = g_strchomp(g_strdup(lines));

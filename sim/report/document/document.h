@@ -46,6 +46,9 @@ void document_paragraph(Document *document, const char *format, ...) G_GNUC_PRIN
 /* The same, but the terminal leaves no blank line above it. */
 void document_line(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
+/* Like document_paragraph(), but the terminal leaves no blank line below it. */
+void document_lead_in(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
 /* Adds lines that are never wrapped, such as a part of a scenario that the user may copy. */
 void document_code(Document *document, const char *lines);
 

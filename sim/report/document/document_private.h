@@ -35,6 +35,7 @@ typedef struct Block {
     char *caption;     /* follows the title of a table, or NULL */
     GPtrArray *labels; /* of a table (char *) */
     GArray *spans;     /* of a passage */
+    bool is_lead_in;   /* a paragraph introduces the next block */
     bool is_wide;      /* of a figure */
 } Block;
 

@@ -188,7 +188,8 @@ static void write_blocks(GString *out, const DocumentSection *section, guint wid
     guint text_width = MIN(width, MAX_TEXT_WIDTH);
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
-        if (block->kind != BLOCK_LINE && block->kind != BLOCK_HTML)
+        bool is_introduced = i > 0 && ((const Block *)section->blocks->pdata[i - 1])->is_lead_in;
+        if (block->kind != BLOCK_LINE && block->kind != BLOCK_HTML && !is_introduced)
             begin_block(out);
 
         switch (block->kind) {

@@ -32,6 +32,9 @@ GPtrArray *setup_variant_lines(const Samples *samples);
 /* Appends footnotes on the transport, and on catching up after a restart. */
 void notes_on_rules(const Samples *samples, GPtrArray *footnotes);
 
+/* True if one of these says that a default or a shared key treats the variants differently. */
+bool setup_is_unfair(const Samples *samples);
+
 /* The title of the table on the publications sent during the failure.  The text is interned. */
 const char *failure_table_title(const Samples *samples);
 

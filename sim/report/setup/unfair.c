@@ -184,3 +184,11 @@ void explain_unfair_settings(const Description *setup, GPtrArray *footnotes)
         explain_network_key(setup, param, footnotes);
     explain_timeouts(setup, footnotes);
 }
+
+bool setup_is_unfair(const Samples *samples)
+{
+    g_auto(Description) setup = description_new(samples, NULL, NULL);
+    g_autoptr(GPtrArray) footnotes = notices_new();
+    explain_unfair_settings(&setup, footnotes);
+    return footnotes->len > 0;
+}

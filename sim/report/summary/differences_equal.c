@@ -33,7 +33,8 @@ bool differences_are_absent(const DifferenceTable *content, const ComparedQuanti
     return quantity->findings && has_only_ties(content, quantity) && has_one_value(content->samples, quantity);
 }
 
-bool differences_row_may_vary(const Samples *samples, RowId row, const char *metric)
+/* True if all runs of a row have the same value, but `run` prints an interval, because others may well differ. */
+static bool row_may_vary(const Samples *samples, RowId row, const char *metric)
 {
     JudgedCell cell = cell_judge(samples, row.variant, row.point, metric);
     return cell_has_equal_runs(&cell) && cell.estimate.low < cell.estimate.high;
@@ -47,7 +48,7 @@ static char *widest_interval(const Samples *samples, const ComparedQuantity *qua
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         RowId row = { i / samples->points->len, i % samples->points->len };
         Estimate mean = cell_judge(samples, row.variant, row.point, quantity->metric).estimate;
-        if (differences_row_may_vary(samples, row, quantity->metric) && mean.high - mean.low > width) {
+        if (row_may_vary(samples, row, quantity->metric) && mean.high - mean.low > width) {
             widest = row;
             width = mean.high - mean.low;
         }

@@ -69,7 +69,7 @@ static void list_figures(PageFigures *figures)
     g_assert(figures->entries->len == figures->captions->len);
     for (guint i = 0; i < figures->entries->len; i++) {
         const ReportCaption *caption = figures->captions->pdata[i];
-        ReportFigure figure = { &g_array_index(figures->entries, PlotEntry, i), caption->sheet, caption->text };
+        ReportFigure figure = { &g_array_index(figures->entries, PlotEntry, i), caption->sheet, caption->text, false };
         g_array_append_val(figures->list, figure);
     }
 }

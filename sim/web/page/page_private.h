@@ -39,6 +39,7 @@ typedef struct {
     const PlotEntry *entry;
     const PlotSheet *sheet;
     const char *caption;
+    bool is_added; /* by page_add_first_figure() */
 } ReportFigure;
 
 /* Adds sentences on whether the rate of completed work returns to its level before the failure, if the figure shows that. */
@@ -85,6 +86,9 @@ typedef enum {
     SUBJECT_STATES,
     SUBJECT_EXAMPLE,
 } FigureSubject;
+
+/* Adds the figure that would come first, and sentences on it.  page_add_figures() then leaves it out. */
+void page_add_first_figure(const Page *page);
 
 /* Adds the figures on a subject, and sentences on each to `introduction`.  Leaves out those that add nothing. */
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction);

@@ -3,7 +3,7 @@
 #include "experiment/database/history.h"
 #include "experiment/database/inventory.h"
 #include "report/answer/answer.h"
-#include "report/answer/sentence.h"
+#include "report/answer/quote.h"
 #include "report/judge/expectation.h"
 #include "report/stored/headline.h"
 #include "report/summary/blocks.h"
@@ -28,6 +28,22 @@ static bool introduce_tables(const Page *page, Passage *passage, guint first, co
     passage_cite(passage, FLOAT_TABLE, first, last);
     passage_text(passage, " %s%s ", verb, first == last ? "s" : "");
     return true;
+}
+
+/* ---- the answer ---- */
+
+static void add_answer(const Page *page, const Comparison *comparison)
+{
+    g_autoptr(Overview) overview = overview_new(comparison);
+    document_section(page->document, "Answer", false);
+    answer_add(page->document, overview);
+    page_add_first_figure(page);
+
+    Passage *passage = document_passage(page->document);
+    guint first = next_table(page);
+    overview_add_table(page->document, overview, true);
+    if (introduce_tables(page, passage, first, "list"))
+        passage_text(passage, "the values that the answer quotes.");
 }
 
 /* ---- set-up ---- */
@@ -82,13 +98,9 @@ static void add_goals(const Page *page)
                      " These runs come from a search, so an expectation fails if any tried setting misses it.");
 }
 
-/* `comparison` may be NULL. */
-static void add_results(const Page *page, const Comparison *comparison)
+static void add_results(const Page *page)
 {
     document_section(page->document, "Results", false);
-    if (comparison)
-        answer_add_sentences(page->document, comparison);
-
     for (FigureSubject subject = SUBJECT_OWN; subject <= SUBJECT_SUMMARY; subject++)
         page_add_figures(page, subject, document_passage(page->document));
 
@@ -193,8 +205,10 @@ void page_add_sections(const Page *page)
         !inventory_is_of_search(page->samples->db) && baseline_find(page->samples, NULL, &comparison.baseline, NULL);
 
     page_add_question(page);
+    if (compares)
+        add_answer(page, &comparison);
     add_setup(page);
-    add_results(page, compares ? &comparison : NULL);
+    add_results(page);
     if (page->replay) {
         document_section(page->document, "Replay", false);
         document_html(page->document, page->replay);

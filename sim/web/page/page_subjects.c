@@ -144,13 +144,34 @@ static void add_group(const Page *page, GPtrArray *group, Passage *introduction)
     g_ptr_array_set_size(group, 0);
 }
 
+static bool is_due(const Page *page, const ReportFigure *figure, FigureSubject subject)
+{
+    return !figure->is_added && !g_str_has_suffix(figure->entry->name, PLOT_NARROW) &&
+           subject_of(page->samples, figure->entry) == subject;
+}
+
+void page_add_first_figure(const Page *page)
+{
+    const GArray *figures = page_figures_list(page->figures);
+    g_autoptr(GPtrArray) group = g_ptr_array_new();
+    for (FigureSubject subject = SUBJECT_OWN; subject <= SUBJECT_RESULTS; subject++) {
+        for (guint i = 0; i < figures->len && !group->len; i++) {
+            ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
+            figure->is_added = is_due(page, figure, subject) && !adds_nothing(page, figure);
+            if (figure->is_added)
+                g_ptr_array_add(group, figure);
+        }
+    }
+    add_group(page, group, document_passage(page->document));
+}
+
 void page_add_figures(const Page *page, FigureSubject subject, Passage *introduction)
 {
     const GArray *figures = page_figures_list(page->figures);
     g_autoptr(GPtrArray) group = g_ptr_array_new();
     for (guint i = 0; i < figures->len; i++) {
         ReportFigure *figure = &g_array_index(figures, ReportFigure, i);
-        if (g_str_has_suffix(figure->entry->name, PLOT_NARROW) || subject_of(page->samples, figure->entry) != subject)
+        if (!is_due(page, figure, subject))
             continue;
         if (adds_nothing(page, figure)) {
             document_keep_label(page->document, FLOAT_FIGURE, figure->entry->name);

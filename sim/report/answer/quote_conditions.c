@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The conditions that a reader of the answer must know before its values. */
+#include <math.h>
+
+#include "report/answer/quote_private.h"
+#include "report/format/layout.h"
+#include "report/setup/setup.h"
+#include "report/setup/setup_words.h"
+#include "report/stored/absence.h"
+#include "report/stored/account.h"
+#include "report/stored/drawn_values.h"
+#include "report/stored/headline.h"
+#include "report/stored/latencies.h"
+#include "report/stored/row_facts.h"
+#include "report/stored/settings.h"
+#include "report/stored/work.h"
+#include "scenario/ini.h"
+
+typedef bool RowPredicate(const Samples *samples, RowId row);
+
+/* Returns a sentence that names the rows for which the predicate holds, unless these are all; NULL if there are none. */
+static char *sentence_on_rows(const Overview *overview, const GArray *group, RowPredicate *holds, const char *statement)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < group->len; i++)
+        if (holds(overview->samples, group_row(group, i)))
+            g_ptr_array_add(names, answer_name(overview, group_row(group, i)));
+    if (!names->len)
+        return NULL;
+
+    g_autofree char *list = answer_list(names);
+    return names->len == group->len ? g_strdup(statement) : g_strdup_printf("for %s, %s", list, statement);
+}
+
+/* ---- conditions of single rows ---- */
+
+static bool source_was_down(const Samples *samples, RowId row)
+{
+    return samples_value(samples, row.variant, row.point, "publications_skipped") > 0;
+}
+
+static char *describe_source(const Overview *overview, const GArray *group)
+{
+    return sentence_on_rows(overview, group, source_was_down,
+                            "the source is down when publications are due; the delivery ratio leaves these out.");
+}
+
+static bool is_overloaded(const Samples *samples, RowId row)
+{
+    return marks_of_row(samples, row.variant, row.point) & (1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD);
+}
+
+static char *describe_overload(const Overview *overview, const GArray *group)
+{
+    return sentence_on_rows(overview, group, is_overloaded, "a link or processor is overloaded.");
+}
+
+static bool lacks_failure_period(const Samples *samples, RowId row)
+{
+    return row_facts(samples, row.variant, row.point)->due_during == 0;
+}
+
+static char *describe_period(const Overview *overview, const GArray *group)
+{
+    if (!group_covers_failure(overview->samples, group))
+        return NULL;
+    return sentence_on_rows(overview, group, lacks_failure_period,
+                            "nothing fails in mid-stream, so all publications count.");
+}
+
+static bool has_several_workloads(const Samples *samples, RowId row)
+{
+    const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
+    guint count = 0;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (section->type != section_kind("workload"))
+            continue;
+
+        g_autofree char *ratio = g_strdup_printf("delivery_ratio[workload.%s]", section->name);
+        count += samples_named(samples, row.variant, row.point, ratio).count > 0;
+    }
+    return count > 1;
+}
+
+static bool has_several_senders(const Samples *samples, RowId row)
+{
+    g_autoptr(GPtrArray) senders = account_senders(samples, row.variant, row.point);
+    return senders->len > 1;
+}
+
+static char *describe_workloads(const Overview *overview, const GArray *group)
+{
+    const OverviewColumn *first = overview->columns->pdata[0];
+    if (g_str_equal(first->metric, WORK_COMPLETED))
+        return sentence_on_rows(overview, group, has_several_senders, "several senders are counted together.");
+    return sentence_on_rows(overview, group, has_several_workloads, "several workloads are counted together.");
+}
+
+static char *describe_deadline(const Overview *overview, const GArray *group)
+{
+    const Samples *samples = overview->samples;
+    g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
+    SimTime first = row_deadline(samples, group_row(group, 0));
+    bool are_equal = true;
+    for (guint i = 0; i < group->len; i++) {
+        SimTime deadline = row_deadline(samples, group_row(group, i));
+        are_equal &= deadline == first;
+        if (deadline == SIM_NEVER)
+            continue;
+
+        g_autofree char *time = decision_time_text(deadline);
+        g_autofree char *name = answer_name(overview, group_row(group, i));
+        g_ptr_array_add(limits, g_strconcat(time, " for ", name, NULL));
+    }
+    if (!limits->len || !samples_has_value(samples, "delivery_ratio"))
+        return NULL;
+
+    g_autofree char *list = are_equal ? decision_time_text(first) : answer_list(limits);
+    return g_strdup_printf("a delivery counts only within the deadline of %s.", list);
+}
+
+/* ---- unequal conditions ---- */
+
+/* Returns the set of the lines in the sections of a kind, without their defaults, in one spelling.
+ * The names of the sections do not matter. */
+static GHashTable *lines_of(const Samples *samples, RowId row, const char *kind)
+{
+    const Ini *settings = settings_of(samples, row.variant, row.point);
+    GHashTable *lines = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint s = 0; s < settings->sections->len; s++) {
+        const Section *section = settings->sections->pdata[s];
+        for (guint e = 0; g_str_equal(section->kind, kind) && e < section->entries->len; e++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, e);
+            const Param *param = setting_param(settings, section, entry->key, true);
+            if (entry->layer == LAYER_SUPPLIED || (param && value_is_default(param, entry->value)))
+                continue;
+
+            double number = value_constant(entry->value);
+            g_autofree char *value = isnan(number) ? g_strdup(entry->value) : format_number(number);
+            g_hash_table_add(lines, g_strconcat(entry->key, "=", value, NULL));
+        }
+    }
+    return lines;
+}
+
+static gboolean is_missing_in(gpointer line, gpointer value, gpointer lines)
+{
+    return !g_hash_table_contains(lines, line);
+}
+
+static bool sections_differ(const Samples *samples, const GArray *group, const char *kind)
+{
+    g_autoptr(GHashTable) first = lines_of(samples, group_row(group, 0), kind);
+    for (guint i = 1; i < group->len; i++) {
+        g_autoptr(GHashTable) other = lines_of(samples, group_row(group, i), kind);
+        if (g_hash_table_size(other) != g_hash_table_size(first) || g_hash_table_find(other, is_missing_in, first))
+            return true;
+    }
+    return false;
+}
+
+static double planned_work(const Samples *samples, RowId row)
+{
+    return samples_value(samples, row.variant, row.point, ACCOUNT_PLANNED);
+}
+
+static bool counts_differ(const Samples *samples, const GArray *group, double (*count_of)(const Samples *, RowId))
+{
+    const double random_variation = 1.1;
+    double fewest = NAN;
+    double most = NAN;
+    for (guint i = 0; i < group->len; i++) {
+        fewest = fmin(fewest, count_of(samples, group_row(group, i)));
+        most = fmax(most, count_of(samples, group_row(group, i)));
+    }
+    return most > random_variation * fewest;
+}
+
+static void list_unequal_settings(const Samples *samples, const GArray *group, GPtrArray *subjects)
+{
+    if (counts_differ(samples, group, row_members))
+        g_ptr_array_add(subjects, "the number of receivers");
+    if (sections_differ(samples, group, "network") || sections_differ(samples, group, "link"))
+        g_ptr_array_add(subjects, "the network");
+    if (sections_differ(samples, group, "nodes"))
+        g_ptr_array_add(subjects, "the node sets");
+    if (sections_differ(samples, group, "workload"))
+        g_ptr_array_add(subjects, "the workload");
+    if (counts_differ(samples, group, planned_work))
+        g_ptr_array_add(subjects, "the number of calls or messages");
+    if (sections_differ(samples, group, "failure"))
+        g_ptr_array_add(subjects, "the failures");
+    if (samples_has_value(samples, "delivery_ratio") && setup_is_unfair(samples))
+        g_ptr_array_add(subjects, "a setting that the notes of the table name");
+}
+
+static char *describe_inequality(const Overview *overview, const GArray *group)
+{
+    const Samples *samples = overview->samples;
+    g_autoptr(GPtrArray) subjects = g_ptr_array_new();
+    if (!overview->baseline.is_swept)
+        list_unequal_settings(samples, group, subjects);
+    for (guint key = 0; key < samples->keys->len; key++)
+        if (key != overview->baseline.key && !group_shares_key(overview, group, key))
+            g_ptr_array_add(subjects, sweep_key(samples, key)->heading);
+    if (!subjects->len)
+        return NULL;
+
+    g_autofree char *list = layout_list(subjects);
+    return g_strdup_printf("the %s differ in %s.", overview->baseline.is_swept ? "settings also" : "variants", list);
+}
+
+const AnswerCondition answer_conditions[] = {
+    { "Source", describe_source },
+    { "Overload", describe_overload },
+    { "Unequal", describe_inequality },
+    { "Period", describe_period },
+    { "Workloads", describe_workloads },
+    { "Deadline", describe_deadline },
+    { 0 },
+};

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Orders the rows of a group by one column, and tests this order. */
+#include <math.h>
+
+#include "report/answer/quote_private.h"
+
+/* Returns 1 if lower values are better, -1 if higher ones are, and else 0. */
+static int direction_of(const OverviewColumn *column)
+{
+    const MetricName *declared = measure_find(column->metric);
+    if (column->kind == OVERVIEW_TIME || (declared && declared->better == BETTER_LOWER))
+        return 1;
+    return declared && declared->better == BETTER_HIGHER ? -1 : 0;
+}
+
+static const char *why_not_ranked(const OverviewColumn *column, guint marks)
+{
+    if (!direction_of(column))
+        return "no better direction";
+    if (marks & (1U << MARK_GROWING | 1U << MARK_BACKLOG | 1U << MARK_QUEUEING))
+        return "still growing";
+    if (marks & MARKS_LOWER_BOUND)
+        return "lower bound";
+    if (marks & 1U << MARK_ENDLESS)
+        return "no end in some runs";
+    if (marks & 1U << MARK_DELIVERED_ONLY)
+        return "misses left out";
+    return marks & MARKS_STARRED ? "cases left out" : NULL;
+}
+
+static Placing placing_of(const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    JudgedCell cell = overview_cell(overview, column, row);
+    if (cell.marks & 1U << MARK_NO_VALUE)
+        return (Placing){ row, STANDING_NO_VALUE, .score = NAN };
+
+    if (isinf(cell.estimate.value)) {
+        double share = samples_value(overview->samples, row.variant, row.point, column->metric);
+        return (Placing){ row, STANDING_NOT_REACHED, .score = -share };
+    }
+
+    const char *reason = why_not_ranked(column, cell.marks);
+    return (Placing){ row, reason ? STANDING_NOT_RANKED : STANDING_RANKED, reason,
+                      direction_of(column) * cell.estimate.value };
+}
+
+/* The sort is stable, so rows without a rank keep the order of the table. */
+static int by_standing(gconstpointer a, gconstpointer b)
+{
+    const Placing *x = a, *y = b;
+    if (x->standing != y->standing)
+        return (int)x->standing - (int)y->standing;
+    if (x->standing >= STANDING_NOT_RANKED)
+        return g_strcmp0(x->reason, y->reason);
+    return (x->score > y->score) - (x->score < y->score);
+}
+
+/* A pair with the baseline has the verdict of the tables. */
+static const Finding *finding_of(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+{
+    bool baseline_is_behind = row_pair_is_one_row((RowPair){ behind, overview_baseline(overview, behind) });
+    return overview_finding(overview, column,
+                            baseline_is_behind ? (RowPair){ ahead, behind } : (RowPair){ behind, ahead });
+}
+
+/* Returns why the lead of a row over one of the later ones does not count; NULL if all do. */
+static const char *why_not_comparable(const Overview *overview, const OverviewColumn *column, const GArray *ranking,
+                                      guint index)
+{
+    for (guint i = index + 1; i < ranking->len && ranking_at(ranking, i)->standing == STANDING_RANKED; i++) {
+        const Finding *finding =
+            finding_of(overview, column, ranking_at(ranking, index)->row, ranking_at(ranking, i)->row);
+        if (finding && finding->decision.winner == WINNER_NONE)
+            return obstacle_reason(finding->decision.obstacle);
+    }
+    return NULL;
+}
+
+GArray *ranking_new(const Overview *overview, const OverviewColumn *column, const GArray *group)
+{
+    GArray *ranking = g_array_new(FALSE, FALSE, sizeof(Placing));
+    for (guint i = 0; i < group->len; i++) {
+        Placing placing = placing_of(overview, column, group_row(group, i));
+        g_array_append_val(ranking, placing);
+    }
+    g_array_sort(ranking, by_standing);
+
+    /* Only a metric can lead for a false reason, and only the first rows are quoted. */
+    guint confirmed = 0;
+    for (guint i = 0; column->kind == OVERVIEW_METRIC && i < ranking->len && confirmed < MAX_QUOTED; i++) {
+        const char *reason = why_not_comparable(overview, column, ranking, i);
+        if (reason) {
+            ranking_at(ranking, i)->standing = STANDING_NOT_RANKED;
+            ranking_at(ranking, i)->reason = reason;
+        } else {
+            confirmed++;
+        }
+    }
+    g_array_sort(ranking, by_standing);
+    return ranking;
+}
+
+OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+{
+    const Finding *finding = finding_of(overview, column, ahead, behind);
+    if (!finding)
+        return ORDER_MAY_BE_CHANCE;
+
+    RowId winner = finding->decision.winner == WINNER_BASE ? finding->rows.base : finding->rows.other;
+    if (decision_is_certain(finding->decision) && row_pair_is_one_row((RowPair){ winner, ahead }))
+        return ORDER_SHOWN;
+
+    const Estimate *difference = &finding->paired.difference;
+    bool lacks_runs = difference->count < MIN_CONSTANT_PAIRS && estimate_is_constant(difference);
+    return lacks_runs ? ORDER_UNTESTED : ORDER_MAY_BE_CHANCE;
+}
