@@ -138,9 +138,11 @@ static bool all_times_are_known(const Samples *samples, const Latencies *latenci
 {
     for (guint i = 0; i < latencies->count; i++) {
         const RowLatencies *row = &latencies->rows[i];
-        for (guint run = 0; run < row->count; run++)
-            if (row->buckets[run]->len && only_latency(samples, i, row->runs[run].replication) < 0)
+        for (guint run = 0; run < row->count; run++) {
+            guint buckets = row->buckets[run]->len;
+            if (buckets > 1 || (buckets == 1 && only_latency(samples, i, row->runs[run].replication) < 0))
                 return false;
+        }
     }
     return true;
 }
