@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""In random studies, each line of the answer has the values of its column, the best first."""
+import collections
+import random
+import re
+
+from answer_reader import read
+from by_hand import scenario
+from document_reader import NUMBER, VALUE, detailed_tables, number
+from lab import SLOW, check, end, run, text
+
+DESIGNS = ["overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree",
+           "overlay.kind = kary-tree; overlay.arity = 8; protocol.kind = tree",
+           "overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; protocol.repair = grandparent",
+           "overlay.kind = random-regular; overlay.degree = 4", "overlay.kind = random-regular; overlay.degree = 5",
+           "overlay.kind = random-regular; overlay.degree = 8; protocol.kind = gossip; protocol.fanout = 2",
+           "overlay.kind = random-regular; overlay.degree = 4; protocol.kind = plumtree", "overlay.kind = star"]
+CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 %, 100 %; ",
+              "[failure f] kind = crash; at = 0 s; [sweep] failure.f.fraction = 5 %, 20 %, 40 %; ",
+              "[failure f] kind = crash; at = 1.55 s; fraction = 20 %; ", "[scenario] deadline = 130 ms; ",
+              "[failure f] kind = crash; at = 1.55 s; [sweep] failure.f.fraction = 10 %, 30 %; ",
+              "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
+              "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; "]
+NAMES = [f"design-{letter}" for letter in "abcdefgh"]
+BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
+        "[workload w] interval = 100 ms; publications = 30; ")
+seen = collections.Counter()
+
+
+def check_line(label, line, cells, shares):
+    """`cells` and `shares` have a text for each variant."""
+    seen.update(re.findall("stays at|ot ranked|o value|may be chance|times as|…", line))
+    if re.match("neither|none", line):
+        assert set(cells.values()) == {"–"}, line
+        return
+
+    words = re.sub(r" 99 %(?= within)|, or \S+ times| The order.*|sent from \S+", "", line)
+    named, ranked, is_ranked = [], [], True
+    for clause in re.split("[;.] ", words.replace("; …", "")):
+        names = re.findall("design-.", clause) or list(cells)
+        named += names
+        is_short = re.search("(stays?|run) at", clause)
+        is_ranked &= not (is_short or re.search("ot ranked|o value", clause))
+        values = re.findall(rf">?{NUMBER}[*#]*", clause)
+        for name in names:
+            cell = shares[name] if is_short else cells[name]
+            assert values == ([cell] if VALUE.fullmatch(cell) else []), (clause, cell)
+            assert bool(is_short) == (cells[name] == "–"), clause
+        if is_ranked:
+            ranked.append(number(values[0].rstrip("#"))[0])
+
+    assert ranked == sorted(ranked, reverse=label == "Delivery"), line
+    assert len(named) == len(set(named)) and len(named) in (len(cells), 6), line
+    assert len(set(re.findall("design-.", line))) <= 6, line
+
+
+def check_answer(document):
+    answer = read(document)
+    name = answer.table.headings.index("variant")
+    columns = [name + 1, *range(name + 3, len(answer.table.headings))]
+    assert len(answer.points) == 1 + name
+
+    for point in answer.points:
+        rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows
+                if not name or f" {row[0]}" in point.title]
+        for (label, line), column in zip(point.lines, columns, strict=True):
+            check_line(label, line, *({row[name]: row[c] for row in rows} for c in (column, name + 1)))
+
+
+def check_differences(document):
+    """The first detailed table has the same differences, unless there are none."""
+    overview = read(document).table
+    column = overview.headings.index("variant") + 2
+    cells = [row[column] for row in overview.rows if row[column] != "baseline"]
+    if not re.search(r"^\*\*Delivery ratio", document, re.M):
+        return
+
+    for cell, row in zip(cells, detailed_tables(document)[0].rows, strict=True):
+        parts = re.findall(r"[^()?]+", cell.replace("+", ""))
+        assert {part.strip() for part in parts} <= {one.replace("+", "") for one in row}, (cell, row)
+        if row[-1] in NAMES or cell[0] in "+−":
+            assert cell.endswith("?") == (row[-1] not in NAMES), (cell, row)
+
+
+rng = random.Random(1)
+for _ in range(400 if SLOW else 40):
+    lines = (f"[scenario] replications = {rng.choice([1, 3, 5, 8])}; seed = {rng.randrange(1000)}; " + BASE
+             + rng.choice(CONDITIONS)
+             + "".join(f"[variant {name}] {rng.choice(DESIGNS)}; " for name in NAMES[:rng.choice([2, 2, 3, 8])]))
+    run(scenario(lines), "-j", 1)
+    printed = text("compare", "out", "--format", "md")
+    try:
+        check_answer(printed)
+        check_differences(printed)
+        check(True, lines)
+    except AssertionError as fault:
+        check(False, lines, f"{fault}\n{printed}")
+
+check(len(seen) == 6, f"the studies have all kinds of clauses: {dict(seen)}")
+end()

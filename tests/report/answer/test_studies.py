@@ -1,0 +1,164 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The answer has sizes, places and conditions, in studies where mere directions mislead."""
+import re
+
+from answer_reader import numbers, read
+from by_hand import scenario
+from document_reader import markdown_tables
+from lab import HERE, ask, check, end, equal, near, run, says, text
+
+
+def markdown(name, *options):
+    return text("compare", f"{HERE}/studies/{name}.ini", "--format", "md", *options)
+
+
+def lines_of(answer, point=-1):
+    return {**answer.points[point].conditions, **dict(answer.points[point].lines)}
+
+
+def study(name):
+    return lines_of(read(markdown(name)))
+
+
+def by_hand(lines, *options):
+    run(scenario(lines), "-j", 1)
+    return read(text("compare", "out", "--format", "md", *options))
+
+
+def has(words, pattern, what):
+    check(re.search(pattern, words), what, words)
+
+
+def sizes():
+    """A flood sends one copy over each link but the one that brought it."""
+    tree, standby, two_feeds, mesh = numbers(study("standby-parents")["Cost"])
+    check(tree <= standby < 1.02 and 1.8 < two_feeds <= 2 and 5 < mesh < 5.1, "one, two and five copies per node")
+
+    lines = study("churn")
+    check(min(numbers(lines["Delivery"])) > 99.9, "a tiny difference is seen to be tiny", lines)
+    tree, mesh, factor = numbers(lines["Cost"])
+    near(factor, mesh / tree, "two costs get their factor", absolute=0.05)
+
+    lines = study("anti-entropy")
+    has(lines["Speed"], r"^tree .* or \d\d times as long", "delivering more does not hide being slow")
+    equal(len(numbers(lines["Cost"])), 2, "similar costs get no factor")
+
+    lines = study("call-or-queue")
+    equal(list(lines), ["Completed", "Speed", "Tail"], "the throughput does not repeat the completed share")
+    has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc stays at 8\d", "an outage of 10 s in 60 s delays or fails orders")
+
+    lines = study("crossing-curves")
+    equal([lines[label].split()[0] for label in ("Speed", "Tail", "Delivery")], ["tree", "mesh", "tree"],
+          "curves that cross twice")
+
+    lines = study("exact")
+    equal((numbers(lines["Speed"]), numbers(lines["Tail"])), ([50, 30 * 50, 30], [50, 59 * 50, 59]),
+          "a star needs one hop, and a chain 30 or 59")
+
+
+def sweeps():
+    answer = read(markdown("changing-lead"))
+    has(answer.text, "tree at 0 %; gossip at 10 % to 40 %", "the points of each lead are named")
+    has(str([point.title for point in answer.points]), "no nodes crashed.*40 % of", "both ends are quoted")
+    equal(lines_of(answer)["Tail"], "neither delivers 99 %.", "a level that no variant reaches at this point")
+
+    answer = read(markdown("attack"))
+    check("attack" in answer.points[1].title and "The lead" not in answer.text, "one variant leads throughout")
+    has(read(markdown("two-keys")).points[1].title, "30 % .* and 10 % ", "a point has both keys")
+    has(study("sweep-only")["Delivery"], "crashed 0 %.*crashed 10 %.*crashed 30 %", "swept values replace variants")
+
+    answer = read(text("compare", f"{HERE}/../../../scenarios/tree-or-mesh.ini", "--format", "md"))
+    has(answer.text, "tree at 2.3 Mbit/s; pull at 3.5 Mbit/s; flood.* at 5 Mbit/s", "the winner of each bandwidth")
+    has(lines_of(answer, 0)["Overload"], "^for flood,", "three copies of 1 Mbit/s overload 2.3 Mbit/s")
+    check("Overload" not in lines_of(answer, 1), "but not 5 Mbit/s")
+
+    answer = by_hand("[overlay] nodes = 9; [variant chain] [variant star] overlay.kind = star; "
+                     "[sweep] network.loss = 0 %, 40 %, 95 %, 99 %, 100 %")
+    has(str([point.title for point in answer.points]), "40 %.*100 %", "the widest gap, and the end farthest from it")
+
+    lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
+    equal(re.findall(r"nodes (\d)", lines["Tail"]), list("234569"), "of many, the best five and the worst")
+    has(lines["Delivery"], "^all deliver 100", "equal values need no names")
+
+
+def conditions():
+    has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
+    has(study("deadline-tight")["Deadline"], "120 ms", "the deadline is named")
+    has(study("groups")["Unequal"], "in the number of receivers.$", "so are unequal groups")
+    has(study("sizes")["Unequal"], "in the workload.$", "and unequal sizes")
+    has(study("workloads")["Workloads"], "together", "two workloads are counted together")
+
+    lines = study("source-crash")
+    check(list(lines)[0] == "Source" and not numbers(lines["Delivery"]), "a source that is down comes first", lines)
+
+    lines = study("nofail")
+    check("healthy" in lines["Period"] and min(numbers(lines["Speed"])) > 10, "a variant without a failure", lines)
+
+    answer = by_hand("[variant a] network.loss = 0 %; [variant b] network.latency = 0.01 s")
+    equal(answer.points[0].conditions, {}, "a default or another spelling is no inequality")
+    has(lines_of(by_hand("[variant a] scenario.deadline = 15 ms; [variant b]"))["Deadline"], "15 ms for a.$",
+        "the deadline of one variant")
+
+
+def values_without_rank():
+    has(study("open")["Interruption"], r"^repaired .*Not ranked .*thin >", "a growing interruption follows")
+    has(study("starred-metric")["Time"], r"not ranked .*\* ms; .*\* ms.$", "starred latencies have no order or factor")
+    equal(study("nothing"), {"Delivery": "both deliver 0.0 % of the publications."}, "nothing is delivered")
+    says(2, "nothing to compare", "one variant", "compare", f"{HERE}/studies/one-variant.ini")
+
+    (_, rate), *_ = read(markdown("membership")).points[0].lines
+    equal(numbers(rate), [2, 10], "without a share: a request and a reply in each period")
+
+    lines = lines_of(by_hand("[workload w] publications = 40; [variant full] network.upload = 6 kbit/s; [variant far] "
+                             "network.latency = 100 s"))
+    has(lines["Speed"], r"^far .*Not ranked .*full within >", "a time that grows under overload does not win")
+
+    answer = by_hand("[scenario] answer = publications; [variant b] workload.w.publications = 5; [variant a] "
+                     "[variant c] workload.w.publications = 2")
+    equal(numbers(answer.points[0].lines[1][1]), [5, 10, 2], "a metric without a direction keeps the order")
+
+    for victims in "nodes = 0", "fraction = 100 %":
+        answer = by_hand(f"[failure f] kind = crash; {victims}; at = 0 s; [variant a] [variant b]")
+        has(lines_of(answer)["Delivery"], "^no value", f"a crash with {victims}")
+
+
+def chance():
+    equal(read(markdown("one-run")).text.count("too few"), 1, "one run allows no test")
+    check("chance" not in read(markdown("exact")).text, "an exact one needs none")
+
+    answer = read(markdown("twins"))
+    has(lines_of(answer)["Speed"], "stays at .* may be chance", "only one twin reaches half")
+    check(answer.table.rows[1][2].endswith("?") and not answer.points[0].conditions, "and the table doubts it too")
+
+
+def verdict(name, metric):
+    return markdown_tables(markdown(name, "--metric", metric))[0].rows[0][-1]
+
+
+def percentiles():
+    lines = study("small-group")
+    check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs have no order", lines)
+    equal(verdict("small-group", "latency_p99_ms"), "not comparable", "nor has their 99th percentile")
+
+    with open(f"{HERE}/studies/small-group.ini", encoding="utf-8") as file, open("p99.ini", "w") as copy:
+        copy.write(file.read().replace("[scenario]", "[scenario]\nanswer = latency_p99_ms"))
+    has(lines_of(read(text("compare", "p99.ini", "--format", "md")))["Time"], "Not ranked .*receivers.*multicast",
+        "the answer follows that verdict")
+
+    metrics = "latency_p50_ms", "latency_max_ms[nodes.others]", "latency_mean_ms", "latency_p50_ms[nodes.weak]"
+    equal([verdict("slow-leaf", metric) for metric in metrics], ["wide"] * 2 + ["not comparable"] * 2,
+          "one slow leaf marks only the latencies that it raises")
+    equal(verdict("two-speeds", "latency_p50_ms[workload.votes]"), "near", "0.1 % of misses do not move a median")
+    equal(verdict("one-bucket", "latency_p99_ms"), "fast", "a lead within one bucket remains")
+
+    in_time = ask("compare", "results/one-bucket")["in_time"]
+    equal((in_time["limits_ms"][0], in_time["rows"][0]["shares"][0]), (10, 0), "10.02 ms are not within 10 ms")
+
+
+sizes()
+sweeps()
+conditions()
+values_without_rank()
+chance()
+percentiles()
+end()

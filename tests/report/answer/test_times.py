@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The times to 50 and 99 % agree with those of single recorded deliveries and calls."""
+import contextlib
+import csv
+import math
+import sqlite3
+from fractions import Fraction
+from pathlib import Path
+
+from answer_reader import read
+from by_hand import scenario
+from document_reader import number
+from lab import HERE, ask, check, end, equal, run, text, write
+
+NODES = 40
+FAMILIES = (f"[network] latency = uniform(10 ms, 100 ms); [overlay] kind = random-regular; degree = 4; nodes = {NODES};"
+            "[scenario] replications = 4; [record] deliveries = yes; [variant tree] protocol.kind = tree; "
+            "[variant repaired] protocol.kind = tree; protocol.repair = neighbor; protocol.recover = yes; "
+            "[variant flood]; [variant pull] protocol.kind = mesh-pull; ")
+FAILURES = {
+    "no failure": ("", range(10)),
+    "runs of unequal size": ("[failure f] kind = crash; probability = 30 %; at = 0 s", range(10)),
+    "a crash in mid-stream": ("[failure f] kind = crash; fraction = 20 %; at = 2.5 s", range(3, 10)),
+    "a partition and a deadline": ("[failure f] kind = partition; nodes = 1..5; at = 2.5 s; until = 5.5 s; "
+                                   "[scenario] deadline = 450 ms", range(3, 6)),
+}
+CALLS = Path(HERE, "studies/call-or-queue.ini").read_text(encoding="utf-8").partition("[variant")[0] + """
+[rpc orders]\nserver = office\nservice-time = exponential(20 ms)
+[rpc-client caller]\nprocesses = shop\nrpc = orders\ncalls = 300\nloop = open\narrivals = 5 /s\ndeadline = 1 s
+[variant outage]\n[variant healthy]\nfailure.outage.nodes = 2\n"""
+
+
+def time_to(percent, runs):
+    """Each run is a list of times, in which a miss is infinite.  All runs have the same weight."""
+    share = 0
+    for time, count in sorted((time, len(times)) for times in runs for time in times):
+        share += Fraction(100, count * len(runs))
+        if share >= percent:
+            return time
+
+
+def check_times(what, runs_of):
+    table = read(text("compare", "out", "--format", "md")).table
+    for row, cells in zip(ask("compare", "out")["times"]["rows"], table.rows, strict=True):
+        for percent in 50, 99:
+            wanted = time_to(percent, runs_of(row["variant"]))
+            cell = dict(zip(table.headings, cells)).get(f"time to {percent} % (ms)", "–")
+            got = row[f"time_to_{percent}_ms"] or math.inf, math.inf if cell == "–" else number(cell)[0]
+            check(all(math.isclose(time, wanted, rel_tol=0.015) for time in got),
+                  f"{what}: {row['variant']} reaches {percent} % after {wanted:.1f} ms", got)
+
+
+def latencies(rows, run_id, seconds, deadline):
+    times = []
+    for second in seconds:
+        down = {node for node, in rows("SELECT node FROM event WHERE run = ? AND kind = 'down' AND time_s <= ?",
+                                       run_id, second)}
+        arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second))
+        times += [1000 * (arrivals.get(node, math.inf) - second) for node in set(range(1, NODES)) - down]
+    return [time if time <= deadline else math.inf for time in times]
+
+
+def deliveries(what, failure, seconds):
+    rows = run(scenario(FAMILIES + failure), "-j", 1)
+    deadline = 450 if "deadline" in failure else math.inf
+    check_times(what, lambda variant: [latencies(rows, run_id, seconds, deadline)
+                                       for run_id, in rows("SELECT id FROM run WHERE variant = ?", variant)])
+
+
+def call_times(trace):
+    sent, answered = {}, {}
+    for time, event, *fields in csv.reader(trace.read_text().splitlines(), delimiter="\t"):
+        if event == "rpc.send":
+            sent.setdefault(fields[3], int(time))
+        if event == "rpc.status" and fields[5].lower() == "ok":
+            answered[fields[3]] = int(time)
+    return [(answered.get(call, math.inf) - time) / 1e6 for call, time in sent.items()]
+
+
+def calls():
+    run(write("calls.ini", CALLS + "[record]\ntrace = t.tsv\n"), "-j", 1, "--replications", 3)
+    check_times("calls", lambda variant: list(map(call_times, Path("out").rglob(f"t-{variant}-*.tsv"))))
+
+    run(write("calls.ini", CALLS + "[rpc-client other]\nprocesses = shop\nrpc = orders\ncalls = 5\n"), "-j", 1)
+    table = read(text("compare", "out", "--format", "md")).table
+    check("caller: mean time" in table.headings[3] and table.rows[0][3].endswith("*") and "other" in table.headings[4],
+          "two senders share a histogram, so each has its mean time with its mark", table)
+
+
+def without_histogram():
+    run(scenario(FAMILIES + FAILURES["a crash in mid-stream"][0]), "-j", 1)
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
+        db.execute("DELETE FROM histogram WHERE name = 'latency_during'")
+
+    table = read(text("compare", "out", "--format", "md")).table
+    check("99th percentile" in table.headings[3] and table.rows[0][3].endswith("*"),
+          "the histogram of all publications does not stand for that of the failure", table)
+    equal(ask("compare", "out").get("times"), None, "nor in JSON")
+
+
+for name, study in FAILURES.items():
+    deliveries(name, *study)
+calls()
+without_histogram()
+end()
