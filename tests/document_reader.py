@@ -14,7 +14,7 @@ VALUE = re.compile(rf"(?P<bound>>?)(?P<number>{NUMBER})(?P<marks>[*#!]*)")
 INTERVAL = re.compile(rf"({NUMBER}) to ({NUMBER})")
 LATEX_SYMBOLS = {r"\textgreater": ">", r"\textless": "<", r"\ensuremath{-}": "−", r"\ensuremath{\geq}": "≥",
                  r"\ensuremath{\leq}": "≤", "``": '"', "''": '"', "~": " ", "\\\\": " ", "\\ ": " ",
-                 "`": "'", r"\textasciigrave": "`", r"\ldots": "…"}
+                 "`": "'", r"\textasciigrave": "`", r"\ldots": "…", "--": "–"}
 
 
 def one_line(text):
@@ -43,6 +43,15 @@ def markdown_tables(document):
                               for line in block.splitlines()]
         tables.append(Table(headings, rows))
     return tables
+
+
+def without_overview(document):
+    """Returns the output of `compare`, as text or Markdown, up to the table that the answer quotes."""
+    return re.split(r"^\**Overview\**$", document, flags=re.M)[0]
+
+
+def detailed_tables(document):
+    return markdown_tables(without_overview(document))
 
 
 def is_in_time(table):

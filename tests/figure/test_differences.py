@@ -10,7 +10,7 @@ import re
 import shutil
 import sys
 
-from document_reader import INTERVAL, VALUE, is_in_time, markdown_tables, number, one_line
+from document_reader import INTERVAL, VALUE, detailed_tables, is_in_time, number, one_line
 from drawn import data, table
 from lab import SLOW, check, end, run, text, write
 
@@ -61,7 +61,7 @@ def drawn_rows(figure):
 
 
 def printed_tables(*options):
-    return markdown_tables(text("compare", "out", "--format", "md", *options))
+    return detailed_tables(text("compare", "out", "--format", "md", *options))
 
 
 def difference_in(cells):

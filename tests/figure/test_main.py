@@ -175,7 +175,7 @@ study(RING, "hops_mean, latency_p99_ms")
 first, second = tables()[:2]
 equal([float(row[1]) for row in first.rows], [2.5, 1.5], "the table of answer comes first")
 equal([float(row[1]) for row in second.rows], [100, 100], "and the usual table follows")
-compared = text("compare", "out").lower()
+compared = text("compare", "out", "--details").lower()
 check(compared.index("hops") < compared.index("percentile"), "compare begins with it too", compared)
 
 study(RING, "latency_p99_ms")

@@ -117,7 +117,7 @@ def sockets() -> None:
     check(" 0 40 40 " in screen, "and the screen says so", screen)
 
     study(SOCKETS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
-    equal(cells_of("compare", "out")[0][0][1:3], ["100.0", "25.0"], "the comparison has 10 of 40 messages")
+    equal(cells_of("compare", "out", "--details")[0][0][1:3], ["100.0", "25.0"], "the comparison has 10 of 40 messages")
     drawn = text("plot", "out")
     check("connections-completed" in drawn.split()[0],
           "the list of figures begins with the completed connections", drawn)
@@ -146,7 +146,7 @@ def screens() -> None:
     text("report", "out", "-o", "report.md")
     for shown in screen, Path("report.md").read_text(encoding="utf-8"):
         check(re.search(r"15 calls\W+93\.3.*40 messages\W+47\.5", shown, re.S), "a table shows both plans", shown)
-    places = {"comparison": text("compare", "out"),
+    places = {"comparison": text("compare", "out", "--details"),
               "caption": Path("out/plots/summary.caption.md").read_text(encoding="utf-8")}
     for place, shown in places.items():
         shown = " ".join(shown.split())
@@ -161,7 +161,7 @@ def earlier_results() -> None:
     packed = Path(f"{HERE}/../released/1.0.0/calls/results.db.gz").read_bytes()
     Path("old/results.db").write_bytes(gzip.decompress(packed))
     line = "--update"
-    screen = " ".join(text("compare", "old").split())
+    screen = " ".join(text("compare", "old", "--details").split())
     equal(compared_metrics("old"), ["completed_ratio", "completion_mean_ms"], "results of 1.0.0 keep their time")
     check(line not in screen, "and need no line, because nothing has failed", screen)
     text("report", "old", "-o", "old.md")
@@ -170,7 +170,7 @@ def earlier_results() -> None:
     check("(ms)" in headings and "(s)" not in headings, "their report has a time, but no period of a rate", report)
 
     study(CALLS, "variant calm:", variant("hit", outage(1, "10 s", "45 s")))
-    screen = " ".join(text("compare", "out").split())
+    screen = " ".join(text("compare", "out", "--details").split())
     check(line not in screen, "nor do present results", screen)
 
 

@@ -88,7 +88,7 @@ def socket_against_queue() -> None:
         "variant queue: queue.out.node = 4; consumer.k.ack = manual")))
     check("socket 10 30.0" in screen and "queue 10 100.0" in screen,
           "one column compares a socket with a queue", screen)
-    compared = " ".join(text("compare", "out").split())
+    compared = " ".join(text("compare", "out", "--details").split())
     check(" 30.0 100.0 +70.0 " in compared, "compare subtracts the two", compared)
 
 
@@ -100,7 +100,7 @@ def beside_other_work() -> None:
     for what, lines, difference in ("calls", calls, "+100"), ("connections", connections, "+10"):
         screen, _ = run(write("s.ini", scenario(HEAD, SOCKETS, *lines, *variants)))
         check(re.search(r"early p 30 \D*100\.0 [^u]* u 10 \D*0\.0", screen), f"the {what} have a row", screen)
-        compared = text("compare", "out")
+        compared = text("compare", "out", "--details")
         check(difference in compared, f"compare shows the failed {what}", compared)
 
 

@@ -57,7 +57,7 @@ shows 0 '(^| )3\.00e-12( |$)' "a tiny value is not shown as 0" \
     "$BANYAN" run ring.ini --plugin mine.py --fresh --set protocol.scale=1e-12
 printf '%s\n' '[variant a]' 'protocol.scale = 1e-12' '[variant b]' 'protocol.scale = 3e-12' | cat ring.ini - > tiny.ini
 "$BANYAN" run tiny.ini --plugin mine.py -o tiny --format none
-shows 0 ' \+6\.00e-12' "a tiny difference is not shown as 0" "$BANYAN" compare tiny
+shows 0 ' \+6\.00e-12' "a tiny difference is not shown as 0" "$BANYAN" compare tiny --details
 shows 3 'error_p50 is 0.78' "an expectation fails" ring --set protocol.scale=0.26
 
 printf '%s\n' '[sweep]' 'protocol.scale = 0.1, 0.2, 0.5' >> ring.ini

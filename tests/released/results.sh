@@ -45,6 +45,7 @@ opens() {
     local name=$1 what="$version $1" columns
     unpack "$name"
     shows 0 "Version $version of Banyan computed" "$what: compare names the version" "$BANYAN" compare use
+    shows 0 'the best first:' "$what: compare has an answer" "$BANYAN" compare use
     shows 0 '\.svg$' "$what: plot" "$BANYAN" plot use
     shows 0 'report.html' "$what: report" "$BANYAN" report use
     grep -q "Version $version of Banyan computed" use/report.html
@@ -96,7 +97,7 @@ for release in "$here"/[0-9]*; do
     continues file
 
     unpack sweep
-    shows 0 '30 % +tree( +[0-9.]+)+ +\(baseline\)' "$version: compare has the deliveries in time" "$BANYAN" compare use
+    shows 0 '30 % +tree( +[0-9.]+)+ +\(baseline\)' "$version: compare has the deliveries in time" "$BANYAN" compare use --details
     shows 2 'other settings' "$version: other settings are refused" \
         "$BANYAN" run "$release/sweep.ini" -o use --set overlay.nodes=22
     if [ "$version" = 0.1.0 ]; then

@@ -62,10 +62,11 @@ def summary_names():
 
 def compare_names():
     columns = list(documented("compare as CSV"))
-    equal(list(rows_of(text("compare", "out", "--format", "csv"))[0]), columns[:-1], "the columns of compare")
+    swept = ["failure.crash.fraction"]
+    equal(list(rows_of(text("compare", "out", "--format", "csv"))[0]), columns[:-1] + swept, "the columns of compare")
 
     text("run", write("alone.ini", SCENARIO + "[protocol]\nkind = tree\n"), "-o", "alone", "--format", "none")
-    equal(list(rows_of(text("compare", "alone", "--format", "csv"))[0]), columns, "and those without variants")
+    equal(list(rows_of(text("compare", "alone", "--format", "csv"))[0]), columns + swept, "and those without variants")
 
     answer = ask("compare", "alone")
     equal(set(answer), top_fields("compare as JSON"), "the fields of compare")

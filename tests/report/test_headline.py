@@ -62,7 +62,7 @@ def latency_during_the_failure():
     late = slowest_ms(10, 20, "variant = 'a'")
     rounded = rf"{late // 1000:.0f}[,.]\d"
     has(shown, rf" a 100\.0 {rounded}", "100 % stands beside the late deliveries")
-    has(text("compare", "out"), rf" 100\.0.* {rounded}", "so it does in compare")
+    has(text("compare", "out", "--details"), rf" 100\.0.* {rounded}", "so it does in compare")
     has(" ".join(markdown_tables(report())[0].rows[0]), rf"^a .* {rounded}", "and in the report")
     equal(panels(), OF_FAILURE, "the summary figure has both metrics")
 
@@ -129,7 +129,7 @@ def pooled_costs():
 
     row, = csv.DictReader(text("compare", "out", "--metric", "bytes_per_byte", "--format", "csv").splitlines())
     check(math.isclose(float(row.get("pooled_difference", 0)), wanted), "the CSV has it too", row)
-    shown = text("compare", "out")
+    shown = text("compare", "out", "--details")
     has(shown, rf" \+{wanted:.2f} ", "compare prints the difference of the values that it prints")
     has(shown, "means of 5 runs", "the head says that percentiles are means")
 
@@ -141,7 +141,7 @@ def earlier_results():
         check("--update" not in screen(restart + at), "new runs need no line on catch-ups")
         with closing(sqlite3.connect("out/results.db")) as db, db:
             db.execute("UPDATE meta SET value = '1.0.0' WHERE key = 'version'")
-        equal("--update" in " ".join(text("compare", "out").split()), is_counted,
+        equal("--update" in " ".join(text("compare", "out", "--details").split()), is_counted,
               f"runs of 1.0.0 have one only if the ratio counts a catch-up: crash at {at}")
 
 

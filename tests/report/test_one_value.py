@@ -55,7 +55,7 @@ def unequal_numbers_of_runs():
               f"baseline plus difference is the variant, for {len(found) + 1} variants", found)
 
     (mean,), = query("r")("SELECT avg(value) FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'tree'")
-    shown = figures(text("compare", "r"))
+    shown = figures(text("compare", "r", "--details"))
     check(abs(float(re.search(r"\d+\.\d+", shown)[0]) - 100 * mean) <= 0.0501,
           "the screen shows the mean of all runs, like `run`", (mean, shown))
 

@@ -3,7 +3,7 @@
 import random
 import shutil
 
-from document_reader import INTERVAL, VALUE, is_in_time, markdown_tables, number
+from document_reader import INTERVAL, VALUE, detailed_tables, is_in_time, number
 from lab import SLOW, check, end, text, write
 from multicast import PROTOCOLS, failures
 
@@ -90,7 +90,7 @@ def breaches(tables):
 verdicts = 0
 for index in range(300 if SLOW else 30):
     shutil.rmtree("results", ignore_errors=True)
-    printed = markdown_tables(text("compare", write("s.ini", generate(index)), "--format", "markdown"))
+    printed = detailed_tables(text("compare", write("s.ini", generate(index)), "--format", "markdown"))
     found = list(breaches(printed))
     check(not found, f"the verdicts of scenario {index} follow from their rows", "\n".join(found + [generate(index)]))
     verdicts += sum(bool(named(row[-1])) for table in printed for row in table.rows)

@@ -45,7 +45,7 @@ shows 0 'repair .* not measured' "a metric without a value is named" joined run 
 
 { two_variants 'replications = 2'; echo 'network.loss = 0 % .. 20 % step 1 %'; } > many.ini
 "$BANYAN" compare many.ini --format md > out
-[ "$(grep -cE '^\| [0-9]' out)" = $((42 + 2 * 42 + 42)) ]; outcome $? "compare has all rows of two swept keys"
+[ "$(grep -cE '^\| [0-9]' out)" = $((42 + 2 * 42 + 42 + 2 * 42)) ]; outcome $? "compare has all rows of two swept keys"
 printf '%s\n' '[scenario]' 'drain = 100 ms' '[network]' 'latency = 20 ms' '[overlay]' 'kind = ring' 'nodes = 4' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1' 'start = 0 s' > small.ini
 for command in "run two.ini -o r" "compare r" "verify small.ini --replications 2"; do

@@ -12,7 +12,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from document_reader import html_rows, is_in_time, is_numeric, markdown_tables
+from document_reader import html_rows, is_in_time, is_numeric, markdown_tables, without_overview
 from lab import SLOW, banyan, check, end, query, text, write
 from stored_numbers import check_screen, screen_tables
 
@@ -58,7 +58,7 @@ def check_page(output):
     assert page.index('data-name="summary"') < page.index("<table"), "the page opens with the figure"
 
     printed = [row for table in screen_tables(output, "out") for row in table.rows]
-    assert html_rows(page)[:len(printed)] == printed, output
+    assert html_rows(page.partition('id="section-results"')[2])[:len(printed)] == printed, output
 
 
 def is_at(row, entry):
@@ -134,7 +134,7 @@ def check_compare(rows):
     baselines = {row.upload: row for row in rows if row.variant == rows[0].variant}
     others = [row for row in rows if row.variant != rows[0].variant]
     has_names = len({row.variant for row in others}) > 1
-    document = text("compare", "out", "--format", "md")
+    document = without_overview(text("compare", "out", "--format", "md"))
 
     names = leading(rows[0]) + [INTERRUPTION] * (INTERRUPTION in rows[0].cells)
     equal = [name for name in names if is_equal_in_all_rows(name, rows)]

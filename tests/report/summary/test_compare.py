@@ -6,7 +6,8 @@ import re
 import statistics
 
 from by_hand import scenario
-from document_reader import is_in_time, is_numeric, latex_rows, markdown_tables, terminal_rows
+from document_reader import (detailed_tables, is_in_time, is_numeric, latex_rows, markdown_tables, terminal_rows,
+                             without_overview)
 from lab import SLOW, ask, check, end, equal, run, text
 from screen_reader import tables, words
 
@@ -89,7 +90,7 @@ def check_in_time(table, names, sweep):
 
 def check_screen(rows, screen, names, sweep):
     """The first name is the baseline."""
-    all_tables = markdown_tables(text("compare", "out", "--against", names[0], "--format", "markdown"))
+    all_tables = detailed_tables(text("compare", "out", "--against", names[0], "--format", "markdown"))
     assert numeric_cells(terminal_rows(screen)) == numeric_cells(row for table in all_tables for row in table.rows)
 
     records = ask("compare", "out", "--against", names[0])["comparisons"]
@@ -119,7 +120,7 @@ def check_screen(rows, screen, names, sweep):
 
 def numbers(what, names, sweep, seed):
     rows = study(sorted(names), sweep, f"[scenario] seed = {seed}; ")
-    screen = text("compare", "out", "--against", names[0])
+    screen = without_overview(text("compare", "out", "--details", "--against", names[0]))
     try:
         check_screen(rows, screen, names, sweep)
         check(True, what)
@@ -130,7 +131,7 @@ def numbers(what, names, sweep, seed):
 
 def exports():
     study("abc", TWO_KEYS)
-    shown = numeric_cells(terminal_rows(text("compare", "out")))
+    shown = numeric_cells(terminal_rows(text("compare", "out", "--details")))
     for form, read in ("markdown", markdown_rows), ("latex", latex_rows):
         document = text("compare", "out", "--format", form)
         equal(numeric_cells(read(document)), shown, f"{form} has the numbers of the screen")
@@ -143,7 +144,7 @@ def exports():
 
 def source_down():
     study("ab", {}, "[failure g] kind = crash; nodes = 0; at = 0 s; ")
-    screen = text("compare", "out")
+    screen = text("compare", "out", "--details")
     equal(next(iter(tables(screen).values()), None), [{"a": "source down", "b": "source down"}],
           "without a source, there is no ratio to subtract")
     check("nan" not in words(screen).split(), "and no other number is undefined", screen)

@@ -9,7 +9,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
-from document_reader import figures, latex_rows, markdown_tables
+from document_reader import detailed_tables, figures, latex_rows
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text, write
 from screen_reader import words
 
@@ -72,7 +72,7 @@ def one_study() -> None:
     page = report()
     check(f"{100 - missed['mesh']:.1f}" in page and
           f">{missed['mesh']:.0f}" in Path("out/plots/why.svg").read_text(), "so has the report", page)
-    has(text("compare", "out"), rf" \+{missed['tree'] - missed['mesh']:.1f} \+",
+    has(text("compare", "out", "--details"), rf" \+{missed['tree'] - missed['mesh']:.1f} \+",
         "compare subtracts the headlines")
 
 
@@ -119,18 +119,20 @@ def expectations() -> None:
 
 def comparison() -> None:
     case("many-rows", "--set", "overlay.nodes=30", "--replications", 4)
-    equal([len(table.rows) for table in markdown_tables(text("compare", "out", "--format", "md"))], [18, 24, 18],
+    equal([len(table.rows) for table in detailed_tables(text("compare", "out", "--format", "md"))], [18, 24, 18],
           "compare has all rows")
 
     latex = text("compare", "out", "--format", "latex")
-    equal((latex.count("\\begin{table"), latex.count("\\label{tab:many-rows-compare}")), (3, 1), "a float per metric")
+    equal((latex.count("\\begin{table"), latex.count("\\label{tab:many-rows-compare}")), (4, 1),
+          "a float per metric, and the overview")
 
     # With 3 s for a hop, the run ends before the last nodes are reached.
     slow = ("[scenario]\nreplications = 2\n[overlay]\nkind = chain\nnodes = 11\n[protocol]\nkind = flood\n"
             "[workload w]\nkind = publish\n[variant a]\nlabel = x_1]\nnetwork.latency = 3 s\n"
             "[variant b]\nnetwork.latency = 1 ms\n")
-    bounds = [row for row in figures(text("compare", write("s.ini", slow), "-o", "bounds")).split("|") if ">" in row]
-    check(len(bounds) == 2 and not re.search("[+−]", str(bounds)), "a lower bound is not subtracted", bounds)
+    screen = text("compare", write("s.ini", slow), "-o", "bounds", "--details")
+    bounds = [row for row in figures(screen).split("|") if ">" in row]
+    check(len(bounds) == 3 and not re.search("[+−]", str(bounds)), "a lower bound is not subtracted", bounds)
     has(text("compare", "bounds", "--format", "latex"), r"x\\_1", "a label is escaped")
 
 

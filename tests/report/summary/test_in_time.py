@@ -4,7 +4,7 @@ import contextlib
 import sqlite3
 
 from by_hand import scenario
-from document_reader import Table, is_in_time, latex_rows, markdown_tables
+from document_reader import detailed_tables, Table, is_in_time, latex_rows, markdown_tables
 from lab import ask, check, end, equal, run, text
 
 # From the sixth publication on, the receivers of the chain 0-1-2-3-4 are 1, 2 and 4.  Node 4 gets nothing.
@@ -18,7 +18,7 @@ def study(keys: str, runs: int = 1) -> None:
 
 
 def tables(*options: str) -> list[Table]:
-    return markdown_tables(text("compare", "out", "--format", "markdown", *options))
+    return detailed_tables(text("compare", "out", "--format", "markdown", *options))
 
 
 def lines(*options: str) -> list[str]:
@@ -47,7 +47,7 @@ def constant_latencies() -> None:
     equal(lines("--all") + lines("--metric", "latency_failure_p99_ms"), [], "a named percentile stays")
 
     latex = text("compare", "out", "--format", "latex")
-    equal(latex_rows(latex)[-2:], last.rows, "LaTeX has the same cells")
+    equal(latex_rows(latex)[-4:-2], last.rows, "LaTeX has the same cells")
     check("compare-latency-failure-p99-ms}" in latex and "compare-2}" in latex, "and the labels of the latency", latex)
 
     found = exported()
@@ -71,7 +71,7 @@ def earlier_release() -> None:
     equal((found["metric"], found["limits_ms"], found["rows"][0]["shares"]),
           ("delivery_ratio", [20, 25, 30, 40], [20 / 35, 20 / 35, 25 / 35, 30 / 35]),
           "if one run lacks the histogram of the failure, all publications count")
-    check("all publications" in text("compare", "out"), "and the title says so")
+    check("all publications" in text("compare", "out", "--details"), "and the title says so")
 
     with contextlib.closing(sqlite3.connect("out/results.db")) as db, db:
         db.execute("DELETE FROM histogram WHERE run = 2")

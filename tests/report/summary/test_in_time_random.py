@@ -7,7 +7,7 @@ from statistics import fmean
 from unittest import mock
 
 from by_hand import scenario
-from document_reader import is_in_time, markdown_tables
+from document_reader import detailed_tables, is_in_time
 from lab import SLOW, ask, check, end, equal, run, text
 
 BUCKET_WIDTH = 1 / 128
@@ -57,7 +57,7 @@ def single_deliveries(what: str, failure: str, until: float) -> None:
 
 def outputs(*options: object) -> tuple:
     rows = run(scenario(MESH + FAMILIES + FAILURES["churn"][0] + "; [record] deliveries = no"), "-j", 1, *options)
-    return rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low"), text("compare", "out")
+    return rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low"), text("compare", "out", "--details")
 
 
 def paths_agree() -> None:
@@ -76,7 +76,7 @@ def chance_winners(seed: int, runs: int, sweep: str) -> set[tuple[str, bool]]:
                  f"[scenario] seed = {seed}; replications = {runs}; " + sweep), "-j", 1)
 
     found = set()
-    tables = markdown_tables(text("compare", "out", "--format", "markdown"))
+    tables = detailed_tables(text("compare", "out", "--format", "markdown"))
     for place, table in enumerate(tables):
         for verdict in (row[-1] for row in table.rows if "variant-" in row[-1]):
             name = "in time" if is_in_time(table) else f"number {place + 1}"

@@ -163,7 +163,7 @@ def a_generous_limit_never_wins():
     found, compared = verdicts()
     check(far < near == 3 and found == ["not comparable"], "the slow variant looks better, but does not win", compared)
 
-    line, = re.findall(r'"(deadline = .*?)"', " ".join(text("compare", "out").split()))
+    line, = re.findall(r'"(deadline = .*?)"', " ".join(text("compare", "out", "--details").split()))
     near, far = numbers(document(keys + "[scenario] " + line))
     check(0 < near <= far, "with the advised deadline, the slow variant no longer looks better", (near, far))
 

@@ -66,7 +66,8 @@ def variant_lines() -> None:
     has(shown, "100 nodes.* 2 runs.* 10-100 ms.* 10 publications of 1 kB.* 200 ms.* 30 % of the nodes crash at 0 s",
         "the set-up is complete")
     caption_has("summary", "100 nodes.*" + both, "so is the caption")
-    has(Path(text("report", "out").strip()).read_text().partition("<figure")[0], both, "the report begins with them")
+    has(Path(text("report", "out").strip()).read_text().partition('id="section-results"')[0], both,
+        "the report has them before its results")
 
     shown = written(BASE + TREE + "[variant stream]\n[variant burst]\nworkload.w.interval = 0 s\n")
     has(shown, "from 0 s to at most 9 s", "the set-up of a stream and a burst")

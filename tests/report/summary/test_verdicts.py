@@ -99,7 +99,7 @@ def latex_labels():
         study(SHAPES + keys)
         labels = re.findall(r"\\label\{tab:s-(.*?)\}", text("compare", "out", "--format", "latex"))
         equal(labels, ["compare", "compare-delivery-ratio", "compare-2", "compare-latency-p99-ms", "compare-3",
-                       "compare-bytes-per-byte"], f"the labels of {what}")
+                       "compare-bytes-per-byte", "overview"], f"the labels of {what}")
 
 
 for test in constant_difference, exact_difference, crashes_do_not_speed_up, values_of_all_runs, sweep, latex_labels:

@@ -133,7 +133,7 @@ def check_senders(table):
 def check_compared_values(of_compare, of_run):
     """Only differences have a sign, or are 0."""
     values = {cell.rstrip("!") for row in rows_in(of_run) for cell in row}
-    differences = [table for table in reader.markdown_tables(of_compare) if not reader.is_in_time(table)]
+    differences = [table for table in reader.detailed_tables(of_compare) if not reader.is_in_time(table)]
     for row in (row for table in differences for row in table.rows):
         for cell in filter(reader.VALUE.fullmatch, row):
             assert cell[0] in "+−" or not float(cell.strip(">*#!").replace(",", "")) or cell.rstrip("!") in values, row
@@ -157,7 +157,7 @@ def check_study(has_all_metrics):
     for table, title, name in zip(reader.markdown_tables(chosen), titles, metrics, strict=True):
         assert match_table(table._replace(headings=[title] * len(table.headings)), name, stored), table
 
-    of_compare = check_command("compare", "r")
+    of_compare = check_command("compare", "r", "--details")
     check_compared_values(of_compare, of_run)
     check_compared_values(check_command("compare", "r", "--metric", ",".join(metrics)), chosen)
     if has_all_metrics:

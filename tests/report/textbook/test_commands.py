@@ -57,7 +57,7 @@ def corrected_for_two_tests(text):
 
 
 def first_point_is_exact(text):
-    first, second, *_ = terminal_rows(call(text, "compare").stdout)
+    first, second, *_ = terminal_rows(call(text, "compare", "--details").stdout)
     need("exact" in first and "exact" not in second, f"the rows are {first} and {second}")
 
 

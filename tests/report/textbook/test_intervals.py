@@ -58,7 +58,7 @@ def constant_difference(runs, p, is_significant):
     same("p", row["p"], p)
     need(row["significant"] == ("yes" if is_significant else "no"), row)
 
-    shown = terminal_rows(call(text, "compare").stdout)[0]
+    shown = terminal_rows(call(text, "compare", "--details").stdout)[0]
     need("+46.2" in shown and "exact" not in shown and (shown[-1] == "ring") == is_significant, shown)
     says(text, must=r"53\.8 +[a-z]", never="exact")
 

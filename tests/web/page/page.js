@@ -147,9 +147,9 @@ async function once() {
 /* A crash in mid-stream. */
 async function opening() {
     await browser.size(1280);
-    const [name, share] = await browser.run(`const figure = document.querySelector("#section-results figure");
+    const [name, share] = await browser.run(`const figure = document.querySelector("#section-answer figure");
         return [figure.dataset.name, figure.offsetWidth / figure.parentElement.offsetWidth]`);
-    result(name === "time" && share > 0.99, "variants: the results open with the figure over time, at full width", [name, share]);
+    result(name === "time" && share > 0.99, "variants: the report opens with the figure over time, at full width", [name, share]);
 
     const { nodes } = await browser.command("Accessibility.getFullAXTree");
     const names = nodes.filter((node) => !node.ignored && /^(img|image)$/.test(node.role?.value)).map((node) => node.name?.value);
@@ -158,8 +158,8 @@ async function opening() {
 
 /* All variants have an interruption. */
 async function strips() {
-    const name = await browser.run(`return document.querySelector("#section-results figure").dataset.name`);
-    result(name === "interruption", "strips: the results open with them", name);
+    const name = await browser.run(`return document.querySelector("#section-answer figure").dataset.name`);
+    result(name === "interruption", "strips: the report opens with them", name);
 
     for (const width of [390, 1280]) {
         await browser.size(width);
@@ -210,7 +210,7 @@ async function prints() {
     const pages = execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" }).split("\f").slice(0, -1);
     if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "page.pdf"), pdf);
 
-    result(pages[0].split("\n").includes(await text("#section-results h2")), "print: the results begin on the first page", pages[0]);
+    result(pages[0].split("\n").includes(await text("#section-answer h2")), "print: the answer begins on the first page", pages[0]);
     result(pages.at(-1).trim() && pages.slice(0, -1).every((page) => page.length > 200), "print: no page is empty", pages.map((page) => page.length));
     result(pages.join().includes("[overlay]"), "print: the appendix is open", "");
 }
@@ -266,7 +266,7 @@ async function saves() {
         HTMLAnchorElement.prototype.click = async function () {
             if (names.push(this.download) === 3) done(await Promise.all(blobs.map(async (b, i) => names[i] + " " + (await b.text()).slice(0, 400))));
         };
-        for (const button of document.querySelector("#section-results figure").querySelectorAll("button")) button.click();` });
+        for (const button of document.querySelector("#section-answer figure").querySelectorAll("button")) button.click();` });
     const kinds = [/^summary\.svg <svg[^>]* xmlns=/, /^summary\.png .PNG/, /^summary\.tsv name\tplace\tmean[^]*\ntree\t0\t100\t/];
     result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
 }

@@ -8,8 +8,8 @@ import sys
 import zipfile
 from pathlib import Path
 
-from document_reader import (html_rows, html_text, is_numeric, latex_rows, markdown_tables, markdown_text,
-                             number, one_line)
+from document_reader import (html_rows, html_text, is_numeric, latex_rows, markdown_tables, markdown_text, number,
+                             one_line, without_overview)
 from lab import ask, check, end, equal, run, text, write
 
 if not (shutil.which("gnuplot") and shutil.which("pandoc")):
@@ -41,7 +41,7 @@ def markdown_rows(document):
 
 def printed(command, *options):
     source = ("s.ini", "-o", "out") if command == "run" else ("out",)
-    return markdown_rows(text(command, *source, "--format", "md", *options))
+    return markdown_rows(without_overview(text(command, *source, "--format", "md", *options)))
 
 
 def report(form):

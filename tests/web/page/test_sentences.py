@@ -33,8 +33,8 @@ class Report:
         return Path(text("report", "out", "--format", form).strip()).read_text(encoding="utf-8")
 
     def above(self, figure):
-        """Returns the text between a figure and the preceding heading or caption."""
-        return markdown_text(re.split(r"\n## .*|</div>", self.markdown.partition(f"](plots/{figure}.svg)")[0])[-1])
+        """Returns the text between a figure and the preceding heading, caption or line of the answer."""
+        return markdown_text(re.split(r"\n(?:##|-) .*|</div>", self.markdown.partition(f"](plots/{figure}.svg)")[0])[-1])
 
 
 def sweep():
