@@ -122,8 +122,8 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
 
 /* ---- unequal conditions ---- */
 
-/* Returns the set of the lines in the sections of a kind, without their defaults, in one spelling.
- * The names of the sections do not matter. */
+/* Maps each line in the sections of a kind to its key.  Defaults, the spelling of a number and the names of the sections
+ * do not matter. */
 static GHashTable *lines_of(const Samples *samples, RowId row, const char *kind)
 {
     const Ini *settings = settings_of(samples, row.variant, row.point);
@@ -138,26 +138,37 @@ static GHashTable *lines_of(const Samples *samples, RowId row, const char *kind)
 
             double number = value_constant(entry->value);
             g_autofree char *value = isnan(number) ? g_strdup(entry->value) : format_number(number);
-            g_hash_table_add(lines, g_strconcat(entry->key, "=", value, NULL));
+            g_hash_table_insert(lines, g_strconcat(entry->key, "=", value, NULL), (gpointer)entry->key);
         }
     }
     return lines;
 }
 
-static gboolean is_missing_in(gpointer line, gpointer value, gpointer lines)
+static void add_unmatched_keys(GPtrArray *keys, GHashTable *lines, GHashTable *others)
 {
-    return !g_hash_table_contains(lines, line);
+    GHashTableIter iterator;
+    gpointer line, key;
+    g_hash_table_iter_init(&iterator, lines);
+    while (g_hash_table_iter_next(&iterator, &line, &key))
+        if (!g_hash_table_contains(others, line) && !g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
+            g_ptr_array_add(keys, key);
 }
 
-static bool sections_differ(const Samples *samples, const GArray *group, const char *kind)
+/* Adds a subject such as "the workload (interval and size)". */
+static void add_unequal_keys(GPtrArray *subjects, const Samples *samples, const GArray *group, const char *kind)
 {
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
     g_autoptr(GHashTable) first = lines_of(samples, group_row(group, 0), kind);
     for (guint i = 1; i < group->len; i++) {
         g_autoptr(GHashTable) other = lines_of(samples, group_row(group, i), kind);
-        if (g_hash_table_size(other) != g_hash_table_size(first) || g_hash_table_find(other, is_missing_in, first))
-            return true;
+        add_unmatched_keys(keys, first, other);
+        add_unmatched_keys(keys, other, first);
     }
-    return false;
+
+    answer_sort(keys);
+    g_autofree char *list = answer_list(keys);
+    if (keys->len)
+        g_ptr_array_add(subjects, g_strdup_printf("the %s (%s)", kind, list));
 }
 
 static double planned_work(const Samples *samples, RowId row)
@@ -180,30 +191,27 @@ static bool counts_differ(const Samples *samples, const GArray *group, double (*
 static void list_unequal_settings(const Samples *samples, const GArray *group, GPtrArray *subjects)
 {
     if (counts_differ(samples, group, row_members))
-        g_ptr_array_add(subjects, "the number of receivers");
-    if (sections_differ(samples, group, "network") || sections_differ(samples, group, "link"))
-        g_ptr_array_add(subjects, "the network");
-    if (sections_differ(samples, group, "nodes"))
-        g_ptr_array_add(subjects, "the node sets");
-    if (sections_differ(samples, group, "workload"))
-        g_ptr_array_add(subjects, "the workload");
+        g_ptr_array_add(subjects, g_strdup("the number of receivers"));
     if (counts_differ(samples, group, planned_work))
-        g_ptr_array_add(subjects, "the number of calls or messages");
-    if (sections_differ(samples, group, "failure"))
-        g_ptr_array_add(subjects, "the failures");
+        g_ptr_array_add(subjects, g_strdup("the number of calls or messages"));
+
+    static const char *const kinds[] = { "network", "link", "nodes", "workload", "failure", NULL };
+    for (const char *const *kind = kinds; *kind; kind++)
+        add_unequal_keys(subjects, samples, group, *kind);
+
     if (samples_has_value(samples, "delivery_ratio") && setup_is_unfair(samples))
-        g_ptr_array_add(subjects, "a setting that the notes of the table name");
+        g_ptr_array_add(subjects, g_strdup("a setting that the notes of the table name"));
 }
 
 static char *describe_inequality(const Overview *overview, const GArray *group)
 {
     const Samples *samples = overview->samples;
-    g_autoptr(GPtrArray) subjects = g_ptr_array_new();
+    g_autoptr(GPtrArray) subjects = g_ptr_array_new_with_free_func(g_free);
     if (!overview->baseline.is_swept)
         list_unequal_settings(samples, group, subjects);
     for (guint key = 0; key < samples->keys->len; key++)
         if (key != overview->baseline.key && !group_shares_key(overview, group, key))
-            g_ptr_array_add(subjects, sweep_key(samples, key)->heading);
+            g_ptr_array_add(subjects, g_strdup(sweep_key(samples, key)->heading));
     if (!subjects->len)
         return NULL;
 

@@ -136,6 +136,16 @@ char *answer_name(const Overview *overview, RowId row)
     return g_strconcat(quote, key->heading, NO_BREAK, value, quote, NULL);
 }
 
+static int by_text(gconstpointer a, gconstpointer b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+void answer_sort(GPtrArray *texts)
+{
+    g_ptr_array_sort(texts, by_text);
+}
+
 char *answer_list(const GPtrArray *texts)
 {
     g_autoptr(GPtrArray) listed = g_ptr_array_new();

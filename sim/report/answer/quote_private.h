@@ -37,6 +37,8 @@ bool group_covers_failure(const Samples *samples, const GArray *group);
 /* The label of a variant, or else a swept value with its key: "fanout 4". */
 char *answer_name(const Overview *overview, RowId row);
 
+void answer_sort(GPtrArray *texts);
+
 /* Lists at most MAX_QUOTED texts, and then "others". */
 char *answer_list(const GPtrArray *texts);
 

@@ -63,11 +63,6 @@ GPtrArray *answer_select_groups(const Overview *overview)
 
 /* ---- the lead ---- */
 
-static int by_text(gconstpointer a, gconstpointer b)
-{
-    return g_strcmp0(*(char *const *)a, *(char *const *)b);
-}
-
 /* Returns the sorted names of the best row, and of those that are not clearly behind it.  Returns none if that leaves
  * out no row, or if a share without a rank is as high. */
 static GPtrArray *leaders_of(const Overview *overview, const GArray *group)
@@ -88,7 +83,7 @@ static GPtrArray *leaders_of(const Overview *overview, const GArray *group)
 
     if (!is_known || names->len == group->len)
         g_ptr_array_set_size(names, 0);
-    g_ptr_array_sort(names, by_text);
+    answer_sort(names);
     return names;
 }
 

@@ -85,7 +85,7 @@ def conditions():
     has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
     has(study("deadline-tight")["Deadline"], "120 ms", "the deadline is named")
     has(study("groups")["Unequal"], "in the number of receivers.$", "so are unequal groups")
-    has(study("sizes")["Unequal"], "in the workload.$", "and unequal sizes")
+    has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
     has(study("workloads")["Workloads"], "together", "two workloads are counted together")
 
     lines = study("source-crash")
