@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A node that contacts one of d neighbors per round tries a given link only every d rounds.  So a long silence does not
  * show that such a protocol has finished.  Here it tells `drain = auto` what later rounds can still deliver
- * (world/observe/slow_contacts.h).
+ * (world/observe/drain/slow_contacts.h).
  *
  * The functions are called after the run, and change nothing.  This header is not installed. */
 #pragma once

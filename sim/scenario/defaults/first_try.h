@@ -3,5 +3,5 @@
 #include "scenario/scenario.h"
 
 /* True if the first try of drain = auto has its length from the rule of 100 uploads.  Only such a try may be too long
- * (world/observe/first_try.h). */
+ * (world/observe/drain/first_try.h). */
 bool first_try_counts_uploads(const Scenario *scenario);

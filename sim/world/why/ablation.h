@@ -7,7 +7,7 @@
  * The real run is the unchanged one, and a trial is a repetition without some suspects (possible causes; see why.h).  A
  * miss is an expected delivery that does not happen.  A row is the bit set of nodes for one watched publication. */
 #pragma once
-#include "world/observe/auto_drain.h"
+#include "world/observe/drain/auto_drain.h"
 #include "world/why/tracer.h"
 
 enum { ABLATION_REFERENCES = 2 };

@@ -73,7 +73,7 @@ static void find_early_payload(void *data, const Event *event)
 }
 
 /* A control message counts as in flight, whether it waits in its uplink or has an event already.  A payload with an
- * event no longer counts as outstanding if its receiver has the publication (observe/outstanding.c). */
+ * event no longer counts as outstanding if its receiver has the publication (observe/drain/outstanding.c). */
 bool foreseen_changes_result(const World *world)
 {
     const GArray *drops = world->observers.tracer->foreseen;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What a try of `drain = auto` reports at its end.  The patience of a flood is 8 s. */
 #include "metric/use.h"
-#include "staged.h"
+#include "world/observe/staged.h"
 #include "world/changes.h"
-#include "world/observe/quiescence.h"
+#include "world/observe/drain/quiescence.h"
 #include "world/observe/recorder.h"
 
 #define CRASH(at) "[failure f];kind = crash;nodes = 2;at = " #at " s;"

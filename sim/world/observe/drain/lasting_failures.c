@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/lasting_failures.h"
+#include "world/observe/drain/lasting_failures.h"
 
 #include "world/features/participants.h"
 #include "world/transport/link_rules.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/first_try.h"
+#include "world/observe/drain/first_try.h"
 
 #include <math.h>
 
@@ -15,8 +15,8 @@
 #include "world/failure_record.h"
 #include "world/features/budget.h"
 #include "world/modules.h"
-#include "world/observe/patience.h"
-#include "world/observe/quiescence.h"
+#include "world/observe/drain/patience.h"
+#include "world/observe/drain/quiescence.h"
 #include "world/observe/recorder.h"
 
 enum { CHECKS_PER_DRAIN = 40 }; /* each checkpoint is later than the previous one by this part of the drain so far */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/quiescence.h"
+#include "world/observe/drain/quiescence.h"
 
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/failure_record.h"
-#include "world/observe/longest_latency.h"
-#include "world/observe/patience.h"
+#include "world/observe/drain/longest_latency.h"
+#include "world/observe/drain/patience.h"
 #include "world/observe/recorder.h"
 #include "world/shard.h"
 #include "world/transport/access.h"

@@ -5,7 +5,7 @@
  * protocol would send it, unless a failure blocks them for good.  On a dynamic overlay, it uses the present links.
  * If nodes learn of each other through a tree, it tries all pairs that can meet in this way (contact_tree.h). */
 #pragma once
-#include "world/observe/outstanding.h"
+#include "world/observe/drain/outstanding.h"
 
 typedef bool AwaitedTest(const Outstanding *left, const Awaited *found);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/slow_contacts.h"
+#include "world/observe/drain/slow_contacts.h"
 
 #include <string.h>
 
@@ -9,10 +9,10 @@
 #include "world/availability.h"
 #include "world/kept.h"
 #include "world/live/live_overlay.h"
-#include "world/observe/contact_tree.h"
+#include "world/observe/drain/contact_tree.h"
 #include "world/observe/false_suspicions.h"
-#include "world/observe/lasting_failures.h"
-#include "world/observe/patience.h"
+#include "world/observe/drain/lasting_failures.h"
+#include "world/observe/drain/patience.h"
 #include "world/publications.h"
 #include "world/transport/disturbance.h"
 

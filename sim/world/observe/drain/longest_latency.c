@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/longest_latency.h"
+#include "world/observe/drain/longest_latency.h"
 
 #include <math.h>
 

@@ -2,10 +2,10 @@
 /* Which tries `drain = auto` makes, and which one counts.  The tries are invented: the stream lasts 60 s, and the first
  * drain is 40 s. */
 #include "core/error.h"
-#include "staged.h"
+#include "world/observe/staged.h"
 #include "world/features/note_topics.h"
-#include "world/observe/auto_drain.h"
-#include "world/observe/first_try.h"
+#include "world/observe/drain/auto_drain.h"
+#include "world/observe/drain/first_try.h"
 
 #define STREAM (60 * SIM_S)
 #define SPREADS .left.under_way.members = 1

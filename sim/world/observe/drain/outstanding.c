@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/outstanding.h"
+#include "world/observe/drain/outstanding.h"
 
 #include "protocol/built_in.h"
 #include "scenario/effect/effects.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Evidence that a try of drain = auto can deliver nothing more. */
 #pragma once
-#include "world/observe/outstanding.h"
+#include "world/observe/drain/outstanding.h"
 
 bool has_payload_in_flight(World *world);
 

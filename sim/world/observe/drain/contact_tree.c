@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/contact_tree.h"
+#include "world/observe/drain/contact_tree.h"
 
 typedef struct {
     NodeId root; /* NODE_NONE if the node is not in the tree */

@@ -5,7 +5,7 @@
  * metrics are those of the same drain written as a number.  A try replaces the earlier result only if it shows that the
  * end has mattered: it delivers more, or the earlier one has ended within the cost window. */
 #pragma once
-#include "world/observe/outstanding.h"
+#include "world/observe/drain/outstanding.h"
 
 enum { AUTO_DRAIN_LONGER_TRIES = 10 };   /* the most that follow the first */
 enum { AUTO_DRAIN_LIMIT_TIMES = 50 };    /* a large later try stops at so many times the events of the first */

@@ -22,7 +22,7 @@
  * Rule 4 applies if failures after the last delivery raise the payload per byte delivered by over 5 %, or leave no
  * node that stayed up.  After rule 6, it also applies under endless churn, if the cut loses no delivery or the whole
  * first try would have been cut.  It cuts the drain to the last delivery and the cost window. */
-#include "world/observe/auto_drain.h"
+#include "world/observe/drain/auto_drain.h"
 
 #include "core/duration.h"
 #include "core/error.h"
@@ -31,14 +31,14 @@
 #include "world/changes.h"
 #include "world/features/budget.h"
 #include "world/features/note_topics.h"
-#include "world/observe/first_try.h"
+#include "world/observe/drain/first_try.h"
 #include "world/observe/load/margins.h"
 #include "world/observe/load/overload.h"
-#include "world/observe/patience.h"
-#include "world/observe/quiescence.h"
+#include "world/observe/drain/patience.h"
+#include "world/observe/drain/quiescence.h"
 #include "world/observe/recorder.h"
 #include "world/observe/remark/remarks.h"
-#include "world/observe/slow_contacts.h"
+#include "world/observe/drain/slow_contacts.h"
 
 enum { LIMIT_EVENTS = 20000000 }; /* a later try may always have so many */
 

@@ -2,7 +2,7 @@
 /* The tree through which nodes learn of their contacts (ContactRules.parent), as lasting failures leave it. */
 #pragma once
 #include "protocol/contacts.h"
-#include "world/observe/lasting_failures.h"
+#include "world/observe/drain/lasting_failures.h"
 
 typedef struct ContactTree ContactTree;
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* When `drain = auto` gives up its first try.  Drains and checkpoints are in seconds after the last publication, which
  * is at 10 s.  The patience is 8 s. */
-#include "staged.h"
-#include "world/observe/auto_drain.h"
-#include "world/observe/first_try.h"
+#include "world/observe/staged.h"
+#include "world/observe/drain/auto_drain.h"
+#include "world/observe/drain/first_try.h"
 
 #define CRASH(node, at) "[failure f];kind = crash;nodes = " #node ";at = " #at " s;"
 #define CHURN "[failure c];kind = churn;nodes = 2;session = 3 s;downtime = 1 s;"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/observe/patience.h"
+#include "world/observe/drain/patience.h"
 
 #include <math.h>
 
@@ -7,7 +7,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/sets/sets.h"
-#include "world/observe/lasting_failures.h"
+#include "world/observe/drain/lasting_failures.h"
 #include "world/publications.h"
 
 typedef bool IsTimer(const Param *param);
