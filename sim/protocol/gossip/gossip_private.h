@@ -2,8 +2,8 @@
 /* What the files of the protocol `gossip` share:
  *
  *     gossip.c            the keys, the rounds, push and pull
- *     gossip_exchange.c   mode = anti-entropy
- *     gossip_contacts.c   what later rounds can still deliver, for drain = auto */
+ *     gossip/exchange.c   mode = anti-entropy
+ *     gossip/contacts.c   what later rounds can still deliver, for drain = auto */
 #pragma once
 #include <math.h>
 
@@ -151,7 +151,7 @@ static inline void answer_with(Node *self, NodeId to, Load *load, const Piece *p
     node_send(self, to, &message);
 }
 
-/* ---- gossip_exchange.c ---- */
+/* ---- gossip/exchange.c ---- */
 
 /* Returns the message with which this node begins an exchange.  Free its `data` after sending. */
 Message digest_new(Node *self);

@@ -9,7 +9,7 @@
  *
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.3. */
 #include "protocol/charge.h"
-#include "protocol/gossip_private.h"
+#include "protocol/gossip/gossip_private.h"
 
 /* The data of a digest lists the stored publications, and then once more those that the node would not send.  `word`
  * is the length of the second list.  Both are ordered from old to new.  On the wire, the second is one bit per entry. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What later rounds of gossip can still deliver. */
 #include "protocol/contacts.h"
-#include "protocol/gossip_private.h"
+#include "protocol/gossip/gossip_private.h"
 
 extern const Protocol protocol_gossip;
 
