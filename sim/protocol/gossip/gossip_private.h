@@ -31,9 +31,11 @@ typedef struct {
 typedef struct {
     Window window; /* stored publications */
     bool ticking;
-    bool serves;         /* without rounds: it stores publications, because the nodes of another set pull */
+    bool serves; /* without rounds: it stores publications, because the nodes of another set pull */
+    bool has_noted_lists;
     uint32_t oldest_due; /* no older publication has rounds left; PUBLICATION_NONE: none has */
     SimTime phase;       /* with a constant interval: round i of this node is at phase + i * interval */
+    int64_t list_excess; /* bytes of the entries in the lists that it has sent, minus those of its publications */
 } GossipState;
 
 typedef struct {

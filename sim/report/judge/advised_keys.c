@@ -25,6 +25,7 @@ static const struct {
     { REMARK_NOTE REMARK_STORE "window", "protocol", "window" },
     { REMARK_NOTE REMARK_STORE "availability", "protocol", "availability" },
     { REMARK_NOTE REMARK_STORE "mcache-gossip", "protocol", "mcache-len mcache-gossip" },
+    { REMARK_NOTE "lists", "protocol", "keep" },
     { REMARK_NOTE "timeout", "protocol", "timeout" },
     { REMARK_NOTE "send-window", "protocol", "timeout" },
     { REMARK_NOTE "degree", "protocol", "max-degree" },
