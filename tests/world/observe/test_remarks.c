@@ -200,6 +200,10 @@ static void publications_are_not_typical(void)
         /* The second link costs 146 ms, and headers 8 ms.  Slow start needs 58 × 2.32 = 135 ms, or 60 × 2.36 = 142 ms. */
         { BOTH_LIMITS("29 ms"), "|stages" },
         { BOTH_LIMITS("30 ms"), "|optimistic" },
+        /* Only the last of many packets waits for its second stage. */
+        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 4 MB; packets = 200", "!stages" },
+        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 4 MB; packets = 200", "!optimistic" },
+        { BOTH_LIMITS("200 us") OVERLAY("chain", 2) WORK "size = 1 MB; packets = 4", "|stages" },
 
         { "[network]; loss = 1 %; [protocol]; over = stream", "note: over-congestion" },
         { "[network]; loss = 1 %; [protocol]; over = stream; over-congestion = cubic", "!note: over-congestion" },
