@@ -6,9 +6,10 @@
 #include <math.h>
 
 #include "core/empirical_law.h"
-#include "core/error.h"
+#include "core/text.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
 
 #define MOST 0x1p62         /* upper limit of a random value: 146 years in ns, or 4.6 exabytes */
 
@@ -25,7 +26,7 @@ const ValueForm distribution_forms[] = {
     { "gamma", "gamma(MEAN, SHAPE)", "gamma distribution" },
     { "empirical", "empirical(FILE)",
       "random values from a column of a table; `value = COLUMN` and `unit = ms` after FILE select the column and "
-      "unit.  In `latency`, 0 is a failed measurement, unless you add `zero = keep`" },
+      "unit.  For a latency, 0 is a failed measurement, unless you add `zero = keep`" },
     { NULL, NULL, NULL },
 };
 
@@ -58,6 +59,8 @@ bool distribution_parse(const char *text, Unit unit, const char *directory, Dist
         return true;
     }
     const ValueForm *form = find_named(distribution_forms, sizeof *form, "distribution", name, error);
+    if (!form && synonyms_contain("choice mix mixture bimodal discrete weighted either", name))
+        error_append(error, "for a mixture, use empirical(FILE), and repeat each value in the file by its share");
     if (!form) return false;
     law.kind = LAW_CONSTANT + (form - distribution_forms);
     if (law.kind == LAW_EMPIRICAL) return empirical_law_read(text, unit, directory, out, error);

@@ -151,7 +151,7 @@ const KeySynonyms key_synonyms[] = {
     { "protocol", "mesh-pull", "schedule", "strategy policy selection" },
     { "protocol", "mesh-pull", "requests", "pipeline parallel outstanding" },
     { "protocol", "tree", "recover",
-      "retransmit retransmission retransmissions resend nack arq reliable recovery retries" },
+      "retransmit retransmission retransmissions resend nack arq reliable recovery" },
     { "protocol", "tree", "failback", "switchback revert revertive preempt rebalance return restore" },
     { "protocol", "tree", "prune", "pruning pruned graft" },
     { "protocol", "tree", "relay", "leaf receive-only" },
@@ -254,6 +254,9 @@ const MetricSynonyms metric_synonyms[] = {
     "disconnects.  In [broker], 'ack-timeout' closes the consumer's channel instead", \
     "visibility-timeout visibility ack-deadline ack-wait lock-duration"
 
+#define RETRIES_PER_HOP "to retry each hop, set over = rpc; 'over-retry' is the interval, and 'over-deadline' ends the retries"
+#define RETRY_WORDS "retries retry max-retries attempts max-attempts tries"
+
 const WordAdvice word_advice[] = {
     { "network", NULL, "for loss in bursts, write for example loss = gilbert-elliott(1 %, 25 %, 0, 100 %)",
       "loss-burst burst-loss bursty-loss burst-length burstiness" },
@@ -276,6 +279,8 @@ const WordAdvice word_advice[] = {
       "batch batching batch-limit batch-size trickle" },
     { "protocol", "flood gossip tree",
       "use kind = managed-flood, where the neighbors beyond 'push' get an announcement", "announce announcements" },
+    { "protocol", "flood gossip managed-flood unicast", RETRIES_PER_HOP, RETRY_WORDS },
+    { "protocol", "tree", RETRIES_PER_HOP ".  With 'recover', a node instead requests what it has missed", RETRY_WORDS },
     { "protocol", "gossip", "set 'fanout', or use kind = flood with 'forward-probability'",
       "p probability forward-probability forwarding-probability gossip-probability" },
     { "protocol", "gossip tree",
@@ -315,6 +320,12 @@ const WordAdvice word_advice[] = {
       "power-of-two two-choices load-balancing load-balancer balance balancer" },
     { "rpc-client", NULL, "hedged calls are not simulated; the closest are spread = all with quorum = 1, and "
       "'attempt-timeout' with 'failover'", "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
+    { "rpc-client", NULL, "to send each call to all servers, set spread = all; 'quorum' says how many must answer",
+      "fanout scatter scatter-gather broadcast" },
+    { "rpc", NULL, "error replies are not simulated; to make calls fail, add a [failure NAME], or set 'loss' in [network]",
+      "error-rate errors error-ratio error-probability failure-rate fail-rate" },
+    { "rpc", NULL, "nested calls are not simulated, so add their time to 'service-time'; the number of calls is 'calls' in "
+      "[rpc-client]", "calls nested nested-calls downstream depends-on backend" },
     { "queue", NULL, NO_VISIBILITY_TIMEOUT },
     { "amqp-queue", NULL, NO_VISIBILITY_TIMEOUT },
     { "consumer", NULL, NO_VISIBILITY_TIMEOUT },

@@ -183,6 +183,7 @@ static void report(void *built, ModelScope *scope)
 
 static const ModelKind server = {
     .variant = { .name = "rpc", .summary = "processes that serve remote procedure calls",
+                 .omits = "nested calls, in which a server calls another before it answers; error replies",
                  .params = server_params, .config_size = sizeof(RpcServerConfig), .check = server_check },
     .check = check, .build = build, .report = report,
 };
