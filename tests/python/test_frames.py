@@ -61,6 +61,8 @@ for kind in str, int:
           f"node 1 is at the end of the path, as {kind.__name__}")
 banyan.run(CHAIN + "[variant 1]\n[variant 007]\n", output="digits")
 equal(set(banyan.load("digits", "summary").variant), {"1", "007"}, "the names of variants stay texts")
+banyan.run(CHAIN + "[variant NA]\n[variant +repair]\n", output="signs")
+equal(set(banyan.load("signs", "summary").variant), {"NA", "+repair"}, "and have no apostrophe")
 
 draw = random.Random(1)
 for kind, name_of in {"texts": lambda v: f"h{v} <&é>", "tuples": lambda v: (v, 1),

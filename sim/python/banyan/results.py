@@ -272,6 +272,7 @@ def _summary(path: pathlib.Path, parameters: bool) -> pandas.DataFrame:
 
     table = _pandas().read_csv(path.with_name("summary.csv"), keep_default_na=False, na_values=[""],
                                dtype={"variant": str})
+    table["variant"] = table["variant"].str.replace(r"^'(?=[=+@-])", "", regex=True)    # it is only for spreadsheets
     _note_omitted_runs(table, path)
     return with_parameters(table, table) if parameters else table
 
