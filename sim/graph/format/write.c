@@ -77,7 +77,15 @@ static bool is_decimal(const char *text, bool whole)
     text += *text == '-';
     size_t digits = strspn(text, "0123456789");
     size_t places = !whole && text[digits] == '.' ? strspn(text + digits + 1, "0123456789") : 0;
-    return digits && (*text != '0' || digits == 1) && !text[digits + (places ? places + 1 : 0)];
+    const char *rest = text + digits + (places ? places + 1 : 0);
+
+    /* Without a point or a sign, a text such as 12e34 is rather a hexadecimal id. */
+    if (!whole && g_ascii_tolower(*rest) == 'e' && isfinite(g_ascii_strtod(text, NULL))) {
+        bool has_sign = rest[1] == '-' || rest[1] == '+';
+        size_t exponent = strspn(rest + 1 + has_sign, "0123456789");
+        if (exponent && (places || has_sign)) rest += 1 + has_sign + exponent;
+    }
+    return digits && (*text != '0' || digits == 1) && !*rest;
 }
 
 static const char *x_name(const Topology *topology) { return topology->geographic ? "Longitude" : "x"; }
@@ -153,7 +161,7 @@ static void gml_attribute(const Out *out, const char *id, const char *name, cons
     g_autofree char *encoded = entities_encode(value);
     fprintf(out->file, " %s", name);
     /* A number with an exponent needs a point. */
-    const char *exponent = is_number && !strchr(value, '.') ? strchr(value, 'e') : NULL;
+    const char *exponent = is_number && !strchr(value, '.') ? strpbrk(value, "eE") : NULL;
     if (exponent) fprintf(out->file, " %.*s.0%s", (int)(exponent - value), value, exponent);
     else fprintf(out->file, is_number ? " %s" : " \"%s\"", encoded);
 }
