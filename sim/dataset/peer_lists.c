@@ -135,6 +135,17 @@ static bool are_numbers(const ListColumn *column, const char *separator)
     return true;
 }
 
+/* True for items such as 7, n7 and 10.0.0.7, which are no words of a longer name. */
+static bool are_ids(const ListColumn *column, const CellLists *lists)
+{
+    for (guint i = 0; i < lists->names->len; i++) {
+        const char *name = lists->names->pdata[i];
+        if (!g_ascii_isalnum(*name) || !strpbrk(name, G_CSET_DIGITS))
+            return false;
+    }
+    return !list_column_owners_have(column, " ");
+}
+
 /* Names such as "Anna Maria" or r1|r2 can consist of other names, so they need more than one sign. */
 static bool cells_are_lists(const ListColumn *column, const CellLists *lists, const char *title)
 {
@@ -144,7 +155,8 @@ static bool cells_are_lists(const ListColumn *column, const CellLists *lists, co
     if (are_numbers(column, separator))
         return title_means_peers(title) && outer->known == outer->items;
     if (title_means_peers(title))
-        return *separator == ' ' ? are_known : outer->known || !cell_is_quantity(lists->example);
+        return *separator == ' ' ? are_known || are_ids(column, lists)
+                                 : outer->known || !cell_is_quantity(lists->example);
     if (!are_known || list_column_owners_have(column, separator))
         return false;
 
@@ -222,7 +234,8 @@ static CellLists *read_bare(const ListColumn *column, const char *title, const c
         if (cells_are_lists(column, lists, title))
             return g_steal_pointer(&lists);
 
-        bool is_usual = *notation.bare == ' ' || list_column_owners_have(column, notation.bare);
+        bool is_usual =
+            (*notation.bare == ' ' && !title_means_peers(title)) || list_column_owners_have(column, notation.bare);
         if (!*doubtful &&
             (is_usual ? 2 * lists->outer.known > lists->outer.items : !are_numbers(column, notation.bare)))
             *doubtful = lists->example;

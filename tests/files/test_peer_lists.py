@@ -112,7 +112,8 @@ reads("but not with its own node", 'source,target\na,b\nb,"b, a"\n', {"a": "b", 
 reads("empty cells are a sign of lists", "source,target\nhub,a|b\na,\nb,\n", {"hub": "ab"})
 reads("empty brackets beside semicolons", "node,peers\na,b;c\nb,[]\n", {"a": "bc"})
 reads("an empty cell without any list", "node,peers\na,b\nb,c\nc,\n", {"a": "b", "b": "c"})
-reads("blanks under peers need rows", "node,peers\na,b\nb,San Jose\n", {"a": "b", "b": ["San Jose"]}, "!one node")
+reads("blanks under peers need rows or digits", "node,peers\na,b\nb,San Jose\n", {"a": "b", "b": ["San Jose"]},
+      "one node")
 reads("and then are lists", "node,peers\na,b c\nb,a\nc,a\n", {"a": "bc"})
 reads("thousands are a number", 'source,target\n1,"2,200"\n2,"1,200"\n200,1\n', {1: ["2,200", 200], 2: ["1,200"]})
 reads("a word in parentheses is no tuple", "node,peers\na,(unknown)\n", {"a": ["(unknown)"]}, "!lists")
@@ -224,4 +225,14 @@ write("net.csv", "node,lat,lon,peers,tokens\na,1,2,[b],5\nb,3,4,[a],7\n")
 says(0, "with weight 5", "another column can have the weights", "topology", "net.csv")
 write("net.csv", 'node,lat,lon,peers\na,1,2,"1,200"\nb,3,4,7\nc,5,6,\n')
 says(0, "with weight 1200", "a count of peers is a weight", "topology", "net.csv")
+
+for peers in {0: [1, 2, 3], 1: [4, 5, 6], 2: [7, 8, 9]}, {"10.0.0.1": [f"10.0.0.{i}" for i in range(2, 6)]}:
+    lines = "".join(f"{node},{' '.join(map(str, peers[node]))}\n" for node in peers)
+    found, said = read_back(write("net.csv", "node,peers\n" + lines))
+    check(found == graph_of(peers), "blanks under peers separate ids that have no rows", said)
+
+PEER = {"id": "b", "latency": 5}
+for peers, part in ([PEER, None], "latency: 5 to 5"), ([[PEER], []], "inner lists are not used"):
+    said = read_back(write("net.json", json.dumps([{"id": "a", "peers": peers}, {"id": "b", "peers": []}])))[1]
+    check(part in said, f"the value in {peers} is not lost in silence", said)
 end()

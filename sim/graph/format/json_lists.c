@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/format/json_lists.h"
 
+#include <string.h>
+
 #include "dataset/peer_lists.h"
 #include "graph/format/json_shape.h"
 
@@ -12,6 +14,16 @@ static bool is_nested(JsonNode *value)
         if (json_list(item->data) || (json_list(value) && json_node_is_null(item->data)))
             return true;
     return false;
+}
+
+static void remove_nulls(JsonNode *list)
+{
+    JsonArray *kept = json_array_new();
+    g_autoptr(GList) items = json_values(list);
+    for (const GList *item = items; item; item = item->next)
+        if (!json_node_is_null(item->data))
+            json_array_add_element(kept, json_node_ref(item->data));
+    json_node_take_array(list, kept);
 }
 
 /* An object gets the names as its keys, because a JsonNode cannot change its type safely. */
@@ -40,13 +52,21 @@ bool json_lists_settle(Draft *draft, const GPtrArray *owners, const GPtrArray *v
     if (peers.note)
         draft_note(draft, "%s", peers.note);
 
+    bool loses_values = false;
     for (guint row = 0, first = 0; peers.lists && row < values->len; row++) {
         JsonNode *value = values->pdata[row];
         guint length = g_array_index(peers.lists->lengths, guint, row);
-        if (json_map(value) ? peers.lists->notation.takes_values : is_nested(value))
+        if (json_list(value) && is_nested(value))
+            remove_nulls(value);
+        if (json_map(value) ? peers.lists->notation.takes_values : is_nested(value)) {
+            loses_values |= strchr((char *)cells->pdata[row] + 1, '{') != NULL;
             replace_items(value, peers.lists->names, first, length);
+        }
         first += length;
     }
+
+    if (loses_values)
+        draft_note(draft, "the values of peers in inner lists are not used; to use them, write one flat list per node");
     return peers.lists != NULL;
 }
 
