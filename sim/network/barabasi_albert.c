@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Hosts on a network of routers that grows by preferential attachment: new routers prefer
  * routers with many links, so a few hubs are part of most paths, as in the internet. */
+#include "core/facts.h"
 #include "core/node.h"
 #include "core/phrase.h"
 #include "graph/routers.h"
@@ -17,6 +18,8 @@ static const Param params[] = {
     { "delay", PARAM_DURATION_LAW, FIELD(latency), "uniform(1 ms, 20 ms)", 0, 0, "one-way latency of a link", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "delay", KEY_IS_LATENCY, NULL })
 
 static void check(void *data, const Keys *keys)
 {

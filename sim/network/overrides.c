@@ -47,6 +47,12 @@ static bool read_node(const Sheet *table, guint row, guint column, const Names *
                        cell);
 }
 
+static bool has_failed(const Sheet *table, guint row, guint column)
+{
+    ProbeOutcome outcome = probe_outcome(sheet_cell(table, row, column));
+    return outcome == PROBE_MISSING || outcome == PROBE_NEGATIVE;
+}
+
 /* Appends the latencies of one row, for both directions.  Returns false and sets *error if the row is wrong. */
 static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, const Names *names, GArray *list,
                      GError **error)
@@ -64,7 +70,14 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, c
         return sheet_fault(table, row, SIM_ERROR_RANGE, error, "wrong nodes '%s' and '%s'; use two different nodes "
                            "from 0 to %u", from, to, nodes - 1);
     guint reverse = cell_is_missing(sheet_cell(table, row, at[BACK])) ? at[THERE] : at[BACK];
-    if (!read_latency(table, row, at[THERE], &there, error) || !read_latency(table, row, reverse, &back, error))
+    if (has_failed(table, row, at[THERE]) || has_failed(table, row, reverse))
+        sheet_note(table, "failed measurements are left out; a pair then has the latency of its other direction, or "
+                   "is not overridden");
+
+    guint forward = has_failed(table, row, at[THERE]) ? reverse : at[THERE];
+    if (has_failed(table, row, forward)) return true;
+    if (has_failed(table, row, reverse)) reverse = forward;
+    if (!read_latency(table, row, forward, &there, error) || !read_latency(table, row, reverse, &back, error))
         return false;
     add(list, a, b, there);
     add(list, b, a, back);

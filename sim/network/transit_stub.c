@@ -5,6 +5,7 @@
  * Each domain is a random graph in which each possible link exists with the same probability.  It is drawn again until
  * it is connected.  Unlike in the generator GT-ITM, latencies come from distributions, and domains have equal sizes. */
 #include "core/error.h"
+#include "core/facts.h"
 #include "core/phrase.h"
 #include "graph/analyse.h"
 #include "graph/edges.h"
@@ -50,6 +51,8 @@ static const Param params[] = {
       "probability of a link between two routers of a stub domain", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "backbone transit uplink local", KEY_IS_LATENCY, NULL })
 
 static uint32_t transit_count(const Config *config) { return config->domains * config->routers; }
 static uint64_t stub_count(const Config *config) { return (uint64_t)transit_count(config) * config->stubs; }

@@ -9,7 +9,7 @@ EMPIRICAL = "[overlay] kind = complete; nodes = 20; [network] latency = empirica
 PAIR = "[overlay] nodes = 2; [network] placement = in-order; latency = "
 LINK = "[overlay] kind = file; path = pairs.csv; [network] latency = link({}, ms)"
 
-for mark in "0", "0.0", "0 ms", "-1", "−1", "NaN", "", "timeout", "*", "inf":
+for mark in "0", "0.0", "0 ms", "-1", "−1", "NaN", "", "timeout", "timed out", "*", "inf":
     write("pings.csv", f"host,delay\na,30\nb,{mark}\nc,30\n")
     expect(f"empirical leaves out '{mark}'", EMPIRICAL.format(""), latency_mean_ms=30)
     write("pairs.csv", f"from,to,delay\na,b,{mark}\nb,a,30\n")
@@ -35,6 +35,18 @@ says(0, "1 value of 0 kept", "with a note", "check", "s.ini")
 write("slow.csv", "from,to,latency_ms\n0,1,0\n")
 expect("so does an override", "[network] overrides = slow.csv", latency_mean_ms=5)
 says(0, "0 is kept", "with a note", "check", "s.ini")
+
+for mark in "timeout", "-1":
+    write("slow.csv", f"from,to,latency_ms,back_ms\n0,1,{mark},\n1,2,{mark},30\n")
+    expect(f"an override leaves out '{mark}'", "[network] overrides = slow.csv", latency_max_ms=10 + 30)
+    says(0, "failed measurements are left out", "with a note", "check", "s.ini")
+
+write("pings.csv", "latency_ms\n20\n0\ntimeout\n0\n0\n")
+expect("access leaves out failed probes", "[network] access = empirical(pings.csv)", latency_max_ms=2 * (20 + 10 + 20))
+for key in ("barabasi-albert(routers = 9, delay",
+            *(f"transit-stub({link}" for link in ("backbone", "transit", "uplink", "local"))):
+    says(0, "3 values of 0 left out", f"so does {key})", "check",
+         scenario(f"[network] latency = {key} = empirical(pings.csv))"))
 
 write("gaps.csv", "interval_ms\n0\n20\n")
 done = banyan("check", scenario("[network] jitter = empirical(gaps.csv)"))

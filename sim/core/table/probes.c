@@ -6,10 +6,15 @@
 #include "core/spelling.h"
 #include "core/table/sheet.h"
 
+bool probe_timed_out(const char *cell)
+{
+    return g_ascii_strcasecmp(cell, "timeout") == 0 || g_ascii_strcasecmp(cell, "timed out") == 0;
+}
+
 bool latency_is_missing(const char *cell)
 {
     return cell_is_missing(cell) || g_ascii_strcasecmp(cell, "x") == 0 || strcmp(cell, "*") == 0 ||
-           g_ascii_strcasecmp(cell, "timeout") == 0 || cell_is_unlimited(cell);
+           probe_timed_out(cell) || cell_is_unlimited(cell);
 }
 
 ProbeOutcome probe_outcome(const char *cell)

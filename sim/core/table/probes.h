@@ -11,6 +11,8 @@ typedef enum { PROBE_ANSWERED, PROBE_MISSING, PROBE_NEGATIVE, PROBE_ZERO, PROBE_
 /* A cell that is no number and no known word counts as answered, so that its reader reports it. */
 ProbeOutcome probe_outcome(const char *cell);
 
+bool probe_timed_out(const char *cell);
+
 /* True if the cell says that there is no latency, such as N/A, a dash or an x. */
 bool latency_is_missing(const char *cell);
 

@@ -6,6 +6,7 @@
 #include "core/spelling.h"
 #include "core/table/cell_lists.h"
 #include "core/table/json.h"
+#include "core/table/probes.h"
 #include "core/table/split.h"
 #include "core/table/title_lines.h"
 
@@ -32,8 +33,7 @@ static RowSummary summarize_row(const Sheet *table, guint row)
     return content;
 }
 
-/* The number of cells of a row up to its last filled one. */
-static guint extent(const Sheet *table, guint row)
+guint sheet_extent(const Sheet *table, guint row)
 {
     guint count = sheet_count(table, row);
     while (count && !*sheet_cell(table, row, count - 1))
@@ -45,7 +45,7 @@ static void drop_empty_rows(Sheet *table)
 {
     guint kept = 0;
     for (guint row = 0; row < table->rows; row++)
-        if (extent(table, row))
+        if (sheet_extent(table, row))
             g_array_index(table->kept, SheetRow, kept++) = *sheet_row(table, row);
     table->rows = kept;
 }
@@ -57,7 +57,7 @@ static bool is_wrong_value(const char *above, const char *cell)
     bool number = digit && (digit == cell || !g_ascii_isalpha(digit[-1])) && !g_str_has_suffix(cell, ")") &&
                   !g_str_has_suffix(cell, "]");
     bool header = !strchr(above, ' ') || title_unit(above, UNIT_TIME);
-    return header && (number || g_ascii_strcasecmp(cell, "timeout") == 0);
+    return header && (number || probe_timed_out(cell));
 }
 
 /* True if `row` of a single column is the header, and wrong values begin below it.  Another text below them would be
@@ -176,7 +176,7 @@ static void trim_empty_columns(Sheet *table)
             first++;
         left = first;
         if (sheet_count(table, row) > right)
-            right = MAX(right, extent(table, row));
+            right = MAX(right, sheet_extent(table, row));
     }
 
     if (!table->rows)
@@ -395,8 +395,8 @@ bool sheet_begins_section(const Sheet *table, guint row)
         return false;
 
     RowSummary content = summarize_row(table, row);
-    return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
-           (stands_apart(table, row) || extent(table, row + 1) != extent(table, row - 1));
+    return content.filled == 1 && !content.numbers && sheet_extent(table, row + 1) > 1 &&
+           (stands_apart(table, row) || sheet_extent(table, row + 1) != sheet_extent(table, row - 1));
 }
 
 bool sheet_check_filled(const Sheet *table, GError **error)
@@ -407,7 +407,7 @@ bool sheet_check_filled(const Sheet *table, GError **error)
 bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
 {
     guint count = sheet_count(table, row);
-    if (count >= least && (count <= table->width || extent(table, row) <= table->width))
+    if (count >= least && (count <= table->width || sheet_extent(table, row) <= table->width))
         return true;
 
     if (sheet_begins_section(table, row))
