@@ -103,6 +103,14 @@ static bool refuse(const Search *search, const char *cause, const GPtrArray *can
     if (!candidates->len)
         return inventory_fault(search->inventory, "no nodes found; write a list of objects, or names under 'hosts'");
 
+    bool are_matrix_rows = true;
+    for (guint i = 0; i < candidates->len; i++) {
+        const JsonPlace *parent = ((const JsonPlace *)candidates->pdata[i])->parent;
+        are_matrix_rows &= parent && parent->key && json_may_be_matrix(parent->node);
+    }
+    if (are_matrix_rows)
+        return inventory_fault(search->inventory, JSON_MATRIX_BELOW_KEY);
+
     g_autoptr(GPtrArray) all = with_contents(search->inventory, candidates);
     g_autofree char *choices = offer(all);
     return text_fault(search->inventory->text, SIM_ERROR_UNKNOWN, search->inventory->error,

@@ -541,6 +541,8 @@ static bool read_object(Draft *draft, JsonNode *root, bool whole)
         return read_map(draft, object);
     }
     const char *key = json_wrapped_key(object);
+    for (const GList *value = values; value && !key; value = value->next)
+        if (json_may_be_matrix(value->data)) return draft_fault(draft, JSON_MATRIX_BELOW_KEY);
     if (!key) return refuse(draft, root, "no graph of a known shape found");
     g_autofree char *shown = error_text(key);
     draft_note(draft, "the graph is read from '%s'", shown);

@@ -92,7 +92,8 @@ static char *value_ns(const LinkColumn *column, uint32_t place, double factor, d
     bool bare = !text || parse_number(text, &number, NULL);
     if (!bare && !parse_quantity(text, UNIT_TIME, ns, &reason))
         return g_strdup_printf("has %s '%s': %s", column->name, text, reason->message);
-    if (bare && isnan(number)) return g_strdup_printf("has no %s", column->name);
+    if (bare && isnan(number))
+        return g_strdup_printf("has no %s; there is no default, so give each link a value in the file", column->name);
     if (bare && !factor)
         return g_strdup_printf("has a %s without a unit; add the unit: ns, us, ms, s, or km of fibre", column->name);
     if (bare) *ns = number * factor;
