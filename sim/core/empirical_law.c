@@ -3,7 +3,7 @@
 
 #include "core/compare.h"
 #include "core/table/probes.h"
-#include "core/table/sheet.h"
+#include "core/table/ranges.h"
 
 #define TIME_TITLES "value|latency|delay|rtt|ping|duration|session|downtime|interval"
 
@@ -20,7 +20,8 @@ static bool means_time(const char *title)
 static int rank_time(const char *title)
 {
     int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
-    if (title_match(title, TIME_TITLES) > TITLE_PART)
+    bool is_minimum = latency >= TITLE_LATENCY && title_says(title, "min") && !title_unit(title, UNIT_TIME);
+    if (title_match(title, TIME_TITLES) > TITLE_PART && !is_minimum)
         return named;
     if (latency >= TITLE_LATENCY)
         return means_time(title) ? TITLE_PART + 500 + latency : latency;
@@ -51,12 +52,48 @@ static int rank_number(const char *title)
     return title_match(title, "value") > TITLE_PART ? TITLE_WHOLE + 1 : title_rank_weight(title);
 }
 
-static bool refuse_untitled(const Sheet *table, GError **error)
+#define IF_ALL_ARE_VALUES "if all are measurements, write one value per line"
+
+/* Returns the columns with their ranges, unless a title decides for `column`, which may be SHEET_NONE.  Free the text. */
+static char *undecided_columns(Sheet *table, const SheetColumn *wanted, guint column)
 {
+    if (!table->titles || column >= table->width)
+        return sheet_ranges(table, NULL);
+    if (table_source_value(&table->source, "value"))
+        return NULL;
+
+    int rank = wanted->rank(table->titles[column]);
+    for (guint c = 0; rank && c < table->width; c++)
+        if (c != column && wanted->rank(table->titles[c]) == rank && sheet_has_numbers(table, 0, c))
+            return sheet_ranges(table, NULL);
+    return NULL;
+}
+
+static bool refuse_untitled(Sheet *table, GError **error)
+{
+    g_autofree char *ranges = sheet_ranges(table, NULL);
+    if (ranges)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
+                           "no header, and %s; choose one with empirical(FILE, value = NUMBER), or " IF_ALL_ARE_VALUES,
+                           ranges);
+
     guint column = sheet_last_numbers(table);
+    if (column == SHEET_NONE)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "no column has numbers; write one value per line");
     return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
                        "%u columns, and no header; choose one by its number, as in empirical(FILE, value = %u)",
-                       table->width, column == SHEET_NONE ? 1 : column + 1);
+                       table->width, column + 1);
+}
+
+static bool find_column(Sheet *table, const SheetColumn *wanted, guint *column, GError **error)
+{
+    if (sheet_columns(table, wanted, 1, column, error))
+        return table->titles || table->width < 2 || table_source_value(&table->source, "value") ||
+               refuse_untitled(table, error);
+
+    g_autofree char *ranges = table->titles ? sheet_ranges(table, NULL) : NULL;
+    error_append(error, ranges);
+    return false;
 }
 
 /* Other times, such as that between two arrivals, can be 0. */
@@ -127,10 +164,8 @@ static bool read_law(const char *path, Unit unit, bool has_probes, Distribution 
     const SheetColumn wanted = { "values", "value", false, ranks[unit] };
     g_auto(Sheet) table = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE, .has_probes = has_probes };
     guint column;
-    if (!sheet_open(&table, path, 1, error) || !sheet_columns(&table, &wanted, 1, &column, error))
+    if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
         return false;
-    if (!table.titles && table.width > 1 && !table_source_value(&table.source, "value"))
-        return refuse_untitled(&table, error);
 
     g_autoptr(GArray) values = g_array_new(FALSE, TRUE, sizeof(double));
     if (!read_column(&table, column, unit, values, error))
@@ -138,6 +173,9 @@ static bool read_law(const char *path, Unit unit, bool has_probes, Distribution 
     if (!values->len)
         return text_fault(table.text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
 
+    g_autofree char *ranges = has_probes ? undecided_columns(&table, &wanted, column) : NULL;
+    if (ranges)
+        sheet_note(&table, "%s; only column %u is used; " IF_ALL_ARE_VALUES, ranges, column + 1);
     if (unit == UNIT_TIME && table.titles && column < table.width && title_is_round_trip(table.titles[column]))
         sheet_note(&table,
                    "the round-trip times in '%s' are used as they are; for one-way latencies, halve them in the file",
@@ -156,6 +194,35 @@ bool empirical_law_read(const char *text, Unit unit, const char *directory, Dist
     return read_law(path, unit, false, out, error);
 }
 
+bool latency_log_check(const char *source, GError **error)
+{
+    enum { START_BYTES = 1000 };
+    g_auto(TableSource) parsed = { 0 };
+    table_source_parse(&parsed, source);
+    g_auto(Text) text = { 0 };
+    g_autofree char *start = text_open(&text, parsed.path, NULL) ? g_strndup(text.data, START_BYTES) : NULL;
+    if (!start || !g_regex_match_simple("^[^#,\n]*(bytes|Reply) from .* time[=<][0-9]", start,
+                                        G_REGEX_RAW | G_REGEX_MULTILINE, 0))
+        return true;
+
+    g_clear_error(error);
+    return error_set(
+        error, SIM_ERROR_SYNTAX,
+        "%s is the output of ping, not a table; extract its round-trip times for empirical(times.txt) with: "
+        "grep -o 'time[=<][0-9.]* *ms' FILE | cut -c 6- > times.txt",
+        parsed.path);
+}
+
+char *latency_log_candidates(const char *path)
+{
+    const SheetColumn wanted = { "values", "value", false, rank_time };
+    g_auto(Sheet) table = { 0 };
+    guint column;
+    if (!sheet_open(&table, path, 1, NULL))
+        return NULL;
+    return undecided_columns(&table, &wanted, sheet_columns(&table, &wanted, 1, &column, NULL) ? column : SHEET_NONE);
+}
+
 bool latency_law_parse(const char *text, const char *directory, Distribution *out, GError **error)
 {
     g_autofree char *inner = NULL;
@@ -164,5 +231,10 @@ bool latency_law_parse(const char *text, const char *directory, Distribution *ou
         return distribution_parse(text, UNIT_TIME, directory, out, error);
 
     g_autofree char *path = table_source_typed(text, directory);
-    return read_law(path, UNIT_TIME, true, out, error);
+    if (read_law(path, UNIT_TIME, true, out, error))
+        return true;
+
+    if (error)
+        (void)latency_log_check(path, error);
+    return false;
 }

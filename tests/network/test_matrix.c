@@ -226,7 +226,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "<html>\n", "ms, rtt", "m.txt: is a web page, not data; download the raw file instead" },
         { "\x1f\x8bxyz", "ms, rtt", "m.txt: damaged or incomplete gzip data; copy the file again (" },
         { "a,b,c,d\n1,2,3,4\n", "ms, rtt",
-            "m.txt:1: the columns are a, b, c, d; add value = COLUMN" },
+            "m.txt:1: several columns could have the values: 'c' (3 to 3), 'd' (4 to 4); add value = COLUMN" },
         { "from,to,value\n1,2,3\n", "ms, rtt, from, to, vale",
             "m.txt:1: unknown column 'vale'; did you mean 'value'?" },
         { "from,to,value\n1,2\n", "ms, rtt",

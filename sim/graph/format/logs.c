@@ -43,15 +43,15 @@ static bool has_nodes(const Sheet *table, guint column, guint other)
     return true;
 }
 
-static bool has_timestamps(const Sheet *table, guint column)
+bool log_has_timestamps(const Sheet *table, guint column)
 {
     const char *cell = sheet_cell(table, table->rows - 1, column);
-    return g_regex_match_simple("^[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:", cell, G_REGEX_RAW, 0);
+    return g_regex_match_simple("^([[:alnum:]]{1,9}[-/., ]+){2}[0-9]{2,4},?[ T][0-9]{1,2}:", cell, G_REGEX_RAW, 0);
 }
 
 static bool has_times(const Sheet *table, guint column)
 {
-    return has_timestamps(table, column) ||
+    return log_has_timestamps(table, column) ||
            (table->titles && title_match(table->titles[column], "timestamp|time|date|datetime") > TITLE_PART);
 }
 
@@ -60,21 +60,27 @@ LogEvidence log_evidence(const Sheet *table, const guint ends[2])
     for (guint end = 0; end < 2; end++) {
         const char *title = title_of_latencies(table, ends, ends[end]);
         if (title)
-            return (LogEvidence){ true, title_unit(title, UNIT_TIME) || !has_nodes(table, ends[end], ends[!end]), "" };
+            return (LogEvidence){ true, title_unit(title, UNIT_TIME) || !has_nodes(table, ends[end], ends[!end]), "",
+                                  false };
     }
 
     if (!table->rows || has_times(table, ends[0]) == has_times(table, ends[1]))
         return (LogEvidence){ 0 };
 
-    LogEvidence log = { true, true, "" };
+    LogEvidence log = { true, true, "", false };
     for (guint column = 0; column < MIN(table->width, MAX_COLUMNS); column++)
         if (title_of_latencies(table, ends, column))
             return log;
 
     guint values = sheet_last_numbers(table);
-    if (values == SHEET_NONE || values <= ends[1] || !has_timestamps(table, ends[0]))
+    if (values == SHEET_NONE)
+        return (LogEvidence){ .has_events = log_has_timestamps(table, ends[0]) || log_has_timestamps(table, ends[1]) };
+    if (values <= ends[1] || !log_has_timestamps(table, ends[0]))
         return (LogEvidence){ 0 };
 
     g_snprintf(log.choice, sizeof log.choice, ", value = %u", values + 1);
+    for (guint column = 0; column < values; column++)
+        if (sheet_has_numbers(table, 0, column))
+            g_strlcpy(log.choice, ", value = COLUMN", sizeof log.choice);
     return log;
 }
