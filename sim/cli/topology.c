@@ -205,8 +205,11 @@ static void print_advice(const Topology *topology, const OverlayFile *file, cons
     if (topology_advise(largest ? largest : topology, &advice)) {
         if (file) link_advice_follow_format(&advice, file->details.format);
         g_autofree char *latency = link_advice_text(&advice);
-        row("latency", "latency = %s", latency);
-        if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
+        bool is_open = advice.has_rival || (file && file->details.has_untitled_values);
+        if (is_open) row("latency", "no title decides among these columns; choose one with link(COLUMN, UNIT)");
+        else row("latency", "latency = %s", latency);
+        if (advice.guessed && !is_open)
+            row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
         if (!connected) row("in [overlay]", "disconnected = largest");
     }
     if (connected && file) {

@@ -8,6 +8,7 @@
 #include "core/suggest.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
+#include "dataset/suspects.h"
 
 enum {
     HEADER_SEARCH_ROWS = 20,  /* captions and remarks above a header are short */
@@ -303,11 +304,22 @@ static void number_rows(NodeTable *table)
     table->index = names_new(table->names, rows);
 }
 
+static void note_suspects(NodeTable *table)
+{
+    Sheet *sheet = &table->sheet;
+    g_autofree char *short_row = table->origin.place ? NULL : suspects_short_row(sheet, table->name_column, SHEET_NONE);
+    g_autofree char *note =
+        suspects_note(table->names, sheet->rows, short_row, "write one node per row, with a plain name");
+    if (note)
+        g_string_prepend(g_string_prepend(sheet->notes, sheet->notes->len ? "; " : ""), note);
+}
+
 bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
 {
     const Sheet *sheet = &table->sheet;
     if (g_strcmp0(title, NO_NAMES) == 0 && sheet_find_title(sheet, SHEET_NONE, title) == SHEET_NONE) {
         number_rows(table);
+        note_suspects(table);
         return true;
     }
 
@@ -331,6 +343,7 @@ bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
     }
 
     table->index = names_new(table->names, sheet->rows);
+    note_suspects(table);
     return true;
 }
 
@@ -465,27 +478,52 @@ static void note_second_header(Sheet *sheet)
 
 #define WITHOUT_HEADER "write table(FILE, name = NUMBER) with the number of the column that has the names, from 1"
 
-/* For a header without a usual title of names.  `chosen` is what the user has written for `name`, or NULL. */
-static bool check_doubtful_header(Sheet *sheet, const char *chosen, GError **error)
+/* For a header without a usual title of names; returns false if it is data.  `chosen` is what the user has written for
+ * `name`, or NULL. */
+static bool accept_doubtful_header(Sheet *sheet, const char *chosen)
 {
     guint column = column_with_data_title(sheet);
     bool is_title = chosen && sheet_find_title(sheet, SHEET_NONE, chosen) != SHEET_NONE;
     bool numbers_rows = g_strcmp0(chosen, NO_NAMES) == 0;
     if (column != SHEET_NONE && (!chosen || (numbers_rows && !is_title)))
-        return sheet_fault(
-            sheet, SHEET_NONE, SIM_ERROR_SYNTAX, error,
-            "header missing, because '%s' looks like data; add a line such as 'host,region', or " WITHOUT_HEADER,
-            sheet->titles[column]);
+        return false;
 
     bool is_doubtful = column != SHEET_NONE || (!is_title && (sheet->width == 1 || !has_title_above_numbers(sheet)));
     if (is_doubtful && !may_have_second_header(sheet))
-        sheet_note(sheet, "'%s' is read as the header, not as a node; if it is a node, " WITHOUT_HEADER,
-                   is_title ? chosen : sheet->titles[0]);
+        sheet_note(sheet, "'%s' is read as the header, not as a node; if it is a node, %s",
+                   is_title ? chosen : sheet->titles[0], numbers_rows ? "add a header such as 'host'" : WITHOUT_HEADER);
     return true;
 }
 
-static bool take_header(Sheet *sheet, GError **error)
+/* Reads the file again, because its header was data.  Fails unless the user has asked for numbered rows. */
+static bool read_without_header(NodeTable *table, const char *source, GError **error)
 {
+    Sheet *sheet = &table->sheet;
+    g_autofree char *title = g_strdup(sheet->titles[column_with_data_title(sheet)]);
+    row_origin_clear(&table->origin);
+    sheet_clear(sheet);
+    *table = (NodeTable){ 0 };
+    sheet->has_texts = true;
+    table_source_parse(&sheet->source, source);
+    if (!inventory_read_nodes(sheet, &table->origin, error))
+        return false;
+
+    number_columns(sheet);
+    if (table_source_value(&sheet->source, "name"))
+        return true;
+
+    const char *remedy =
+        "no column has a distinct name in each row, so number the rows with table(FILE, name = " NO_NAMES ")";
+    for (guint c = 0; c < MIN(sheet->width, MAX_GUESSED_COLUMNS); c++)
+        if (node_table_is_key(table, c))
+            remedy = "add a line such as 'host,region', or " WITHOUT_HEADER;
+    return sheet_fault(sheet, 0, SIM_ERROR_SYNTAX, error, "header missing, because '%s' looks like data; %s", title,
+                       remedy);
+}
+
+static bool take_header(NodeTable *table, const char *source, GError **error)
+{
+    Sheet *sheet = &table->sheet;
     if (!sheet_check_filled(sheet, error))
         return false;
 
@@ -506,7 +544,8 @@ static bool take_header(Sheet *sheet, GError **error)
 
     sheet_take_header(sheet, header);
     note_second_header(sheet);
-    return sheet_check_filled(sheet, error) && (is_certain || check_doubtful_header(sheet, chosen, error));
+    return sheet_check_filled(sheet, error) &&
+           (is_certain || accept_doubtful_header(sheet, chosen) || read_without_header(table, source, error));
 }
 
 NodeTable *node_table_read_rows(const char *source, GError **error)
@@ -521,7 +560,7 @@ NodeTable *node_table_read_rows(const char *source, GError **error)
     /* Inventories have their titles already, and so has CSV with quotes around every cell. */
     if (sheet->titles && !table->origin.place)
         note_second_header(sheet);
-    if (!sheet->titles && !take_header(sheet, error))
+    if (!sheet->titles && !take_header(table, source, error))
         return NULL;
 
     for (guint row = 0; row < sheet->rows; row++)

@@ -186,6 +186,12 @@ static void note_delays(const Making *making, const OverlayFile *file)
         !topology_advise(file->used, &advice) || !advice.delays)
         return;
 
+    if (advice.has_rival || file->details.has_untitled_values) {
+        file_note(file->path,
+                  "several columns could have the latencies, but none is used; `banyan topology FILE` lists them", "");
+        return;
+    }
+
     link_advice_follow_format(&advice, file->details.format);
     g_autofree char *line = link_advice_text(&advice);
     g_autofree char *note = g_strdup_printf("the column '%s' is not used; to take the latencies from it, write "

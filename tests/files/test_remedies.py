@@ -152,4 +152,30 @@ for content, first, advice, choice, seconds in [
 ]:
     follow("t.csv", content, CHURN.replace("FILE", first), advice, CHURN.replace("FILE", f"table(FILE, {choice})"),
            f"2 nodes and lasts {seconds} s")
+
+# ---- a list without a header, in which a name is repeated ----
+for order in "1232", "1231":
+    for first in "FILE", "table(FILE, name = 1)":
+        follow("seeds.txt", "".join(f"192.0.2.{i}:9000\n" for i in order), NODES + first, "name = none",
+               NODES + "table(FILE, name = none)", ": 4 nodes")
+
+# ---- remedies that change the file ----
+MATRIX = [[0, 5, 9], [5, 0, 7], [9, 7, 0]]
+write("one.json", json.dumps(MATRIX))
+for use in GRAPH + "FILE", LATENCY + "matrix(FILE, ms, one-way)":
+    follow("two.json", {"bandwidth": MATRIX, "delay": MATRIX}, use, "a file of its own",
+           use.replace("FILE", "one.json"), ": 3 nodes")
+check("rows =" not in banyan("topology", "two.json").stderr, "the cells of a matrix are not offered as nodes")
+
+WEIGHTED = "network.latency=link(weight, ms); " + GRAPH
+write("full.csv", "source,target,weight\na,b,4\nb,c,1\n")
+follow("t.csv", "source,target,weight\na,b,4\nb,c,\n", WEIGHTED + "FILE", "give each link a value",
+       WEIGHTED + "full.csv", ": 3 nodes")
+
+OUTAGES = "north,25-03-2026 10:30\nsouth,26-03-2026 11:45\neast,27-03-2026 09:00\n"
+shown = banyan("topology", write("t.csv", "station,time_of_failure\n" + OUTAGES)).stdout
+check("degree" not in shown and "node, time and event" in shown, "a list of outages is no graph", shown)
+check("degree" in banyan("topology", "t.csv", "format=csv").stdout, "unless the user says so")
+shown = banyan("topology", write("t.csv", "node,time,event\n" + OUTAGES.replace("\n", ",down\n"))).stdout
+check("a trace of 3 nodes" in shown, "with the advised columns, it is a trace", shown)
 end()

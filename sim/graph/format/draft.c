@@ -56,6 +56,7 @@ void draft_free(Draft *draft)
     g_clear_pointer(&draft->table_lines, g_array_unref);
     if (draft->strings) g_string_chunk_free(draft->strings);
     g_string_free(draft->notes, TRUE);
+    g_free(draft->short_row);
     g_free(draft);
 }
 

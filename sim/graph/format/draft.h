@@ -57,6 +57,8 @@ typedef struct {
     bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
     const char *rival;          /* for a guess: another reading, and how to choose it; may be NULL */
     TableEvidence evidence;
+    char *short_row;            /* from suspects_short_row(); may be NULL */
+    bool has_suspects, has_untitled_values;     /* as in GraphDetails */
     bool ambiguous;             /* `rival` applies even if the user has set the format */
     bool stakes;                /* some node that lists its peers has a stake */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */

@@ -7,8 +7,10 @@
 #include "core/spelling.h"
 #include "core/table/json.h"
 #include "core/table/probes.h"
+#include "core/table/ranges.h"
 #include "dataset/pair_ends.h"
 #include "dataset/peer_lists.h"
+#include "dataset/suspects.h"
 #include "graph/format/draft.h"
 
 enum { SAMPLE = 1000, COLUMNS_MOST = 500 };
@@ -19,6 +21,7 @@ typedef struct {
     guint ends[2];                  /* the two columns that contain the ends of a link */
     bool named;                     /* their titles say so */
     bool has_comment_header;
+    bool is_untitled;
     PeerLists peers;                /* if it has lists, each row is repeated for each of its peers */
     guint listed;                   /* the end with these lists */
 } Reader;
@@ -117,6 +120,7 @@ static bool take_chosen_ends(Reader *reader, const char *from, const char *to)
     g_autofree char *source = table_source_text("table", "FILE", (const char *const[]){ "from", from, "to", to, NULL });
     table_source_parse(&table->source, source);
     if (!sheet_columns(table, wanted, G_N_ELEMENTS(wanted), reader->ends, reader->draft->error)) return false;
+    reader->is_untitled = !table->titles;
     if (!table->titles) make_titles(table);
 
     reader->named = true;
@@ -213,6 +217,7 @@ static bool find_ends(Reader *reader)
                      !occurs(table, 1, 0, 1, sheet_cell(table, 0, 1));
     if (!sure && !is_below && !start_end && !is_header(table)) {
         ends[0] = 0, ends[1] = 1;
+        reader->is_untitled = true;
         make_titles(table);
         guint titled[2];
         if (strlen(sheet_cell(table, 0, 0)) > 2 && pair_ends_find(table, titled, true) == 0) note_first_link(table);
@@ -438,6 +443,7 @@ static bool check_log_or_ends(const Reader *reader)
 {
     LogEvidence *log = &reader->draft->evidence.log;
     if (!reader->named && !reader->peers.lists) *log = log_evidence(&reader->table, reader->ends);
+    if (log->has_events) draft_note(reader->draft, "times are read as nodes, so the lines are probably no links");
     if (!log->is_possible) return check_ends(reader);
 
     g_autofree char *remedy = g_strdup_printf("if the lines are measurements, write latency = empirical(FILE%s) in "
@@ -459,6 +465,7 @@ static bool read_links(Reader *reader)
         return false;
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
+    draft->short_row = suspects_short_row(table, reader->ends[0], reader->ends[1]);
     if (!expand_lists(reader, roots) || !check_log_or_ends(reader) || !check_rows(reader)) return false;
 
     draft->directed = true;
@@ -466,6 +473,10 @@ static bool read_links(Reader *reader)
         draft_link_row(draft, row, sheet_row(table, row)->line);
     if (!add_numbered_links(reader, roots)) add_named_links(reader, roots);
     if (!add_attributes(reader) || !add_positional_names(reader)) return false;
+
+    g_autofree char *ranges = reader->is_untitled ? sheet_ranges(table, reader->ends) : NULL;
+    draft->has_untitled_values = ranges != NULL;
+    if (ranges) draft_note(draft, "no header, and %s", ranges);
     if (table->has_decimal_commas) draft_note(draft, "numbers have decimal commas");
     if (table->notes->len) draft_note(draft, "%s", table->notes->str);
     return true;

@@ -79,6 +79,8 @@ bool topology_advise(const Topology *topology, LinkAdvice *advice)
         if (rank > best && try_column(topology, column, rank, ns, &other)) {
             best = rank;
             *advice = other;
+        } else if (best && rank == best && try_column(topology, column, rank, ns, &other)) {
+            advice->has_rival = true;
         }
     }
     return best > 0;

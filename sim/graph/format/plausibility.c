@@ -5,6 +5,7 @@
 
 #include "core/spelling.h"
 #include "core/table/sheet.h"
+#include "dataset/suspects.h"
 #include "graph/format/draft.h"
 
 enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
@@ -41,6 +42,17 @@ static NodeId find_suspect_node(const Draft *draft)
     return alone && degree_of(draft, 0) == 1 ? 0 : NODE_NONE;
 }
 
+/* Only ids are checked, because a label can be any text. */
+static void note_suspects(Draft *draft)
+{
+    guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
+    g_autofree char *note = suspects_note((char *const *)draft->names->pdata, count, draft->short_row,
+                                          "write one link per line, with only the names of its ends, as in a,b");
+    draft->has_suspects = note != NULL;
+    if (note)
+        g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
+}
+
 static bool check_names(Draft *draft)
 {
     NodeId suspect = draft->typed ? find_suspect_node(draft) : NODE_NONE;
@@ -55,7 +67,8 @@ static bool check_names(Draft *draft)
     }
 
     g_autofree char *shown = error_text(name);
-    draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
+    if (!draft->has_suspects)
+        draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
     return true;
 }
 
@@ -156,6 +169,7 @@ static bool check_columns(Draft *draft)
 
 bool draft_check_sense(Draft *draft)
 {
+    note_suspects(draft);
     check_exact_ids(draft);
     check_zeros(draft);
     return check_names(draft) && check_columns(draft);

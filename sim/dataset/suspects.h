@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The check behind all readers of graphs and node tables.  Syntax that a reader does not know ends up in the names of
+ * nodes, and a closing line becomes a row.  The check only reports them, and never changes what was read. */
+#pragma once
+#include "core/table/sheet.h"
+
+/* Returns a note on the names that look like syntax, and on `short_row`, which may be NULL.  Returns NULL if there is
+ * nothing to say.  Free the note. */
+char *suspects_note(char *const *names, guint count, const char *short_row, const char *remedy);
+
+/* Describes the last row that has far fewer fields than the others; NULL if there is none, or if another row mentions
+ * its node.  `names` and `peers` are columns, or SHEET_NONE.  Free the text. */
+char *suspects_short_row(const Sheet *table, guint names, guint peers);

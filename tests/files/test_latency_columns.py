@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""If no title says which column has the latencies, Banyan lists the columns, and recommends none."""
+import subprocess
+
+from by_hand import expect, scenario
+from lab import banyan, check, end, says, text, write
+
+PAIR = "[overlay] nodes = 2; [network] latency = "
+LOG = "2026-03-01 10:00:00,gateway,OK,36.1,40,44.2,1.5\n2026-03-01 10:05:00,gateway,OK,35.9,40,47.9,2.5\n"
+
+for header, column in ("", "5"), ("at,host,state,p,q,r,s\n", "q"), ("at,host,state,rtt1,rtt2,rtt3,rtt4\n", "rtt2"):
+    for content in header + LOG, (header + LOG).replace(",", ";").replace(".", ",").replace("\n", "\r\n"):
+        shown = text("topology", write("probes.csv", content))
+        check("(35.9 to 36.1)" in shown and "(1.5 to 2.5)" in shown and "value = COLUMN" in shown and
+              "\nin [network]" not in shown, f"topology lists the columns around {column}", shown)
+    says(0 if "rtt" in header else 2, "(40 to 40)", "so does a scenario", "check",
+         scenario(PAIR + "empirical(probes.csv, unit = ms)"))
+    expect("the chosen one is used", PAIR + f"empirical(probes.csv, value = {column}, unit = ms)", latency_mean_ms=40)
+
+shown = text("topology", write("probes.csv", "at,host,state,rtt_min,rtt_avg,rtt_max,rtt_mdev\n" + LOG))
+check("from 40 to 40 ms" in shown and "several columns" not in shown, "a title can decide", shown)
+
+for date in "01.03.2026", "1-Mar-26":
+    says(0, "5 (40 to 40)", f"a log can have dates such as {date}", "topology",
+         write("probes.csv", LOG.replace("2026-03-01", date)))
+
+write("fping.txt", "192.0.2.1 : 10.0 - 10.0 90.0\n192.0.2.2 : 10.0 10.0 - 90.0\n")
+says(2, "one value per line", "several probes in a row are refused", "check", scenario(PAIR + "empirical(fping.txt)"))
+expect("a number keeps its meaning", PAIR + "empirical(fping.txt, value = 6, unit = ms)", latency_mean_ms=90)
+says(0, "3 (10 to 10)", "with a note on the other columns", "check", "s.ini")
+write("fping.txt", "10.0\n-\n10.0\ntimed out\n10.0\n")
+expect("one value per line works", PAIR + "empirical(fping.txt, unit = ms)", latency_mean_ms=10)
+
+for header, column in ("", "column4"), ("from,to,delay1,delay2\n", "delay2"):
+    shown = text("topology", write("links.csv", header + "a,b,3,40\nb,c,4,40\n"))
+    check("link(COLUMN, UNIT)" in shown and "latency = link" not in shown, f"links with {column} get no line", shown)
+    expect("but it can be chosen", f"[overlay] kind = file; path = links.csv; [network] latency = link({column}, ms)",
+           latency_max_ms=80)
+says(2, "'delay1' (3 to 4), 'delay2' (40 to 40)", "pairs get the list too", "check",
+     scenario(PAIR + "matrix(links.csv, ms, one-way)"))
+
+for top, line in (("PING a (192.0.2.7) 56(84) bytes of data.\n", "64 bytes from a: icmp_seq=1 ttl=55 time=%d.0 ms\n"),
+                  ("Pinging a with 32 bytes of data:\r\n", "Reply from 192.0.2.7: bytes=32 time=%dms TTL=55\r\n")):
+    write("ping.log", top + "".join(line % time for time in (20, 21, 22)))
+    says(2, "output of ping", "the output of ping is named", "check", scenario(PAIR + "empirical(ping.log)"))
+    command = banyan("topology", "ping.log").stderr.split("with: ")[1]
+    subprocess.run(command.replace("FILE", "ping.log"), shell=True, check=True)
+    says(0, "3 values from 20 to 22 ms", "and the advised command extracts its times", "topology", "times.txt")
+end()

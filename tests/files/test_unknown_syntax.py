@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Syntax that no reader knows never becomes nodes in silence.  SEED in the environment chooses other random files."""
+import csv
+import json
+import os
+import pathlib
+import random
+
+from by_hand import scenario
+from lab import HERE, SLOW, banyan, check, end, says, write
+from read_back import graph_of, read_back
+
+NOTE = "probably no nodes"
+rng = random.Random(int(os.environ.get("SEED", 1)))
+
+
+def table(rows, delimiter=",", encoding="utf-8"):
+    with open("net.csv", "w", encoding=encoding, newline="") as file:
+        csv.writer(file, delimiter=delimiter).writerows(rows)
+    return "net.csv"
+
+
+def first_note(*words):
+    done = banyan(*words)
+    assert done.returncode == 0, done
+    return next((line for line in (done.stderr + done.stdout).splitlines() if line.startswith("note")), "")
+
+
+# ---- what programs write ----
+RING = [("x", "y", "z"), ("y", "z", "x"), ("z", "x", "y")]
+for form in ('c("%s", "%s")', "['%s',\xa0'%s']", "[‘%s’, ‘%s’]", "[b'%s', b'%s']", "[UUID('%s'), UUID('%s')]",
+             "[IPv4Address('%s'), IPv4Address('%s')]", '{"(%s,5)","(%s,5)"}', "[0:1]={%s,%s}", "%s/%s",
+             "defaultdict(<class 'int'>, {'%s': 1, '%s': 1})", "<StringArray>\n['%s', '%s']\nLength: 2, dtype: str",
+             "[%s ... %s]"):
+    path = table([("node", "peers", "delay_ms"), *((a, form % (b, c), 5) for a, b, c in RING)])
+    check(NOTE in first_note("topology", path), f"the first note is about {form!r}")
+
+note = first_note("run", scenario("[overlay] kind = file; path = net.csv"), "--strict", "-j", 1)
+check(NOTE in note and "'...'" in note and "lost items" in note, "also in a run, which --strict accepts", note)
+found, said = read_back(table([(a, b) for a, b, _ in RING]))
+check(found == graph_of({a: [b] for a, b, _ in RING}) and NOTE not in said, "one link per line is the remedy", said)
+
+# ---- all readers ----
+for name, content in {
+    "g.edges": "a b\nb c\nc ...\n",
+    "g.adjlist": "a b c\nb c ...\n",
+    "g.dot": 'graph { a -- b -- "..." }',
+    "g.json": json.dumps({"a": ["b", "..."], "b": []}),
+    "g.graphml": '<graphml><graph><node id="a"/><node id="..."/><edge source="a" target="..."/></graph></graphml>',
+    "hosts.csv": "host,region\na,eu\n...,...\nb,eu\n",
+    "hosts.yaml": "hosts: [a, '...', b]\n",
+}.items():
+    note = first_note("topology", write(name, content))
+    check(NOTE in note and "'...'" in note, f"{name} is checked", note)
+write("hosts.csv", "host,region\nh1,eu\nh2,eu\nh3,us\nand more,us\n")
+check(NOTE in first_note("topology", "hosts.csv"), "so are blanks among ids")
+
+CLUSTER = [f"e7d{i} 192.0.2.{i}:7000 master - 0 0 {i} connected {i}-99".split() for i in range(4)]
+CLOSING = "vars currentEpoch 6 lastVoteEpoch 0".split()
+for delimiter, padding in (" ", []), (";", [""] * 4):
+    note = first_note("topology", table([*CLUSTER, CLOSING + padding], delimiter), "name=1")
+    check(NOTE in note and "'vars' in line 5" in note, f"a closing line is named, with {delimiter!r}", note)
+check(NOTE not in first_note("topology", table(CLUSTER), "name=1"), "removing it is the remedy")
+
+LINKS = "source,target,kind,owner\na,b,fibre,x\nb,c,radio,y\nc,d,fibre,x\n"
+says(0, "'rows' in line 5", "so is one below links", "topology", write("net.csv", LINKS + "rows,three\n"))
+
+# ---- names that are right ----
+check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
+for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],
+              ["192.0.2.1:80", "192.0.2.2:80", "[2001:db8::1]:80"], ["(0, 0)", "(0, 1)", "(1, 1)"],
+              ["hub", "rack 1", "rack 2"], ["r1", "r1/eth0", "r2/eth0"]):
+    found, said = read_back(table([("source", "target"), *zip(names, names[1:] + names[:1])]))
+    check(found.nodes == sorted(names) and NOTE not in said, f"nor do {names}", said)
+for path in sorted(pathlib.Path(HERE, "../../topologies").iterdir()):
+    check(NOTE not in banyan("topology", path).stdout, f"nor does {path.name}")
+
+# ---- random syntax ----
+NAMES = [[str(i) for i in range(9)], list("abcdefghi"), [f"10.0.0.{i}:80" for i in range(9)],
+         "Oslo Bern Rome Riga Kiel Graz Lyon Pisa Cork".split()]
+PAIRS = ["[]", "()", "{}", "<>", "«»", "“”", "‘’", "``", "''", '""', "||", "//", ("<li>", "</li>"), ("#[", "]")]
+
+
+def random_wrapper():
+    word = "".join(rng.choices("klmnopqrstKLMN", k=rng.randint(1, 5)))
+    opening, closing = rng.choice(PAIRS)
+    if opening not in "|/":
+        opening = rng.choice(["", word, word + " ", word + "="]) + opening
+        closing += rng.choice(["", "", "::" + word, f"\n{word}: 3"])
+    return lambda text: opening + text + closing
+
+
+for _ in range(2000 if SLOW else 150):
+    nodes = rng.sample(rng.choice(NAMES), rng.randint(4, 9))
+    owners = nodes[:rng.choice([3, len(nodes)])]
+    peers = {node: rng.sample([peer for peer in nodes if peer != node], rng.randint(1, 3)) for node in owners}
+    peers[nodes[0]] = nodes[1:3]
+
+    outer, inner = rng.sample([random_wrapper(), random_wrapper(), str], 2)
+    separator = rng.choice([",", ", ", ";", " ", "\n", "|", "/", " & ", "+", ",\xa0", " -> "])
+    rows = [rng.choice([("node", "peers"), ("source", "target")])]
+    rows += [(node, outer(separator.join(map(inner, peers[node])))) for node in peers]
+    found, said = read_back(table(rows, rng.choice(",;\t"), rng.choice(["utf-8", "utf-8-sig", "utf-16", "cp1252"])))
+    check(found in (None, graph_of(peers)) or NOTE in said, f"{rows[1][1]!r}".replace("#", "%"), f"{rows}\n{said}")
+end()
