@@ -72,6 +72,7 @@ static const FigureCase gaps[] = {
     { "so is an earlier one", RATIO "-*2 1 -*3 1; publications_skipped: 1" OUTAGE(1, 5), "x: 2 6 6 7" },
     { "a silence beyond the interval", RATIO "1 -*3 1" STREAM(2, 1, 4.5) CRASH(2), "x: 0 2 4 5" },
     { "a silence within it", RATIO "1 -*3 1" STREAM(2, 1, 6.5) CRASH(2), "x: 0 4 4 5" },
+    { "a silence before the failure", RATIO "1 -*3 1 - 1" STREAM(3, 1, 6.5) CRASH(5.5), "x: 0 4 4 6 6 7" },
     { "a silence after the failure", RATIO "-*2 1 -*3 1" STREAM(2, 5, 6.5) CRASH(1), "x: 2 6 6 7" },
     { "the axis includes a final silence", RATIO "1 1" STREAM(2, 8, 9.5) CRASH(2), "x: 0 1 1 2; xmax: 10" },
     { "a latency of few deliveries is hollow",

@@ -49,6 +49,12 @@ static void receive_parked_message_twice(World *world, NodeId node)
     world->counters.arrived[1]++;
 }
 
+static void drop_parked_message_twice(World *world, NodeId node)
+{
+    world->parked--;
+    world->counters.dropped[DROP_LOSS]++;
+}
+
 static void deliver_twice(World *world, NodeId node)
 {
     bit_clear(world->publications[0].seen, node);
@@ -106,6 +112,7 @@ static const Case cases[] = {
     { "dropped", DATAGRAMS, 70, count_drop_of_arrived_message, "99 arrived, 1 were dropped and 0 are in flight" },
     { "in-flight", DATAGRAMS, 70, park_message, "99 arrived, 0 were dropped and 1 are in flight" },
     { "negative", DATAGRAMS, 70, receive_parked_message_twice, "100 arrived, 0 were dropped and -1 are in flight" },
+    { "negative-by-drop", DATAGRAMS, 70, drop_parked_message_twice, "1 were dropped and -1 are in flight" },
     { "expected", DATAGRAMS, 70, deliver_twice, "a publication reached 100 of 99 expected members" },
     { "sum", DATAGRAMS, 70, forget_delivery, "the publications have 98 deliveries, but the run has 99" },
     { "latencies", DATAGRAMS, 70, add_latency, "99 deliveries have 100 latencies" },
