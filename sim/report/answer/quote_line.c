@@ -255,7 +255,7 @@ static void append_ties(const Line *line)
     bool is_first = true;
     for (guint i = 0; i < line->ties->len; i++) {
         const Tie *tie = tie_at(line, i);
-        Standing standing = ranking_at(line->ranking, tie->first)->standing;
+        RankState standing = ranking_at(line->ranking, tie->first)->standing;
         g_autofree char *names = names_of(line, tie);
         append_separator(line, i);
         g_string_append(line->text, names);

@@ -8,11 +8,11 @@ enum { MAX_QUOTED = 6 }; /* variants in one line */
 /* ---- ranking.c ---- */
 
 /* In the order of a line. */
-typedef enum { STANDING_RANKED, STANDING_NOT_REACHED, STANDING_NOT_RANKED, STANDING_NO_VALUE } Standing;
+typedef enum { STANDING_RANKED, STANDING_NOT_REACHED, STANDING_NOT_RANKED, STANDING_NO_VALUE } RankState;
 
 typedef struct {
     RowId row;
-    Standing standing;
+    RankState standing;
     const char *reason; /* static words on why it is not ranked; else NULL */
     double score;       /* lower is better */
 } Placing;
