@@ -28,7 +28,10 @@ static void receive(Node *self, NodeId from, const Message *message)
 }
 
 static const Protocol timed = {
-    .variant = { .name = "timed", .summary = "has each type of timer", .params = params, .config_size = sizeof(Config) },
+    .variant = { .name = "timed",
+                 .summary = "has each type of timer",
+                 .params = params,
+                 .config_size = sizeof(Config) },
     .publish = publish,
     .receive = receive,
 };
@@ -36,7 +39,8 @@ static const Protocol timed = {
 static SimTime patience_with(const char *keys)
 {
     g_autofree char *text = g_strconcat("[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 3\n"
-                                        "[workload w]\nkind = publish\n[protocol]\nkind = timed\n", keys, NULL);
+                                        "[workload w]\nkind = publish\n[protocol]\nkind = timed\n",
+                                        keys, NULL);
     g_autoptr(Plan) plan = plan_text(text);
     return timers_patience(plan->scenarios[0]);
 }
