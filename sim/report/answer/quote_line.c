@@ -88,7 +88,7 @@ static Wording wording_of_share(const Samples *samples, const char *metric, cons
 static Wording wording_of_metric(const Samples *samples, const char *metric, const GArray *group)
 {
     const Verb has = { "has", "have" };
-    if (g_str_equal(metric, "bytes_per_byte"))
+    if (g_str_equal(metric, "bytes_per_byte") && measure_is_built_in(metric))
         return (Wording){ "Cost", "", { "sends", "send" }, "", "", " bytes per byte delivered" };
     if (is_interruption(metric))
         return (Wording){ "Interruption", "", has, "", "", " per receiver" };

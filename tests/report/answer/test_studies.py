@@ -55,6 +55,10 @@ def sizes():
     equal((numbers(lines["Speed"]), numbers(lines["Tail"])), ([50, 30 * 50, 30], [50, 59 * 50, 59]),
           "a star needs one hop, and a chain 30 or 59")
 
+    answer = by_hand("[metric bytes_per_byte] of = duplicates; per = publications; "
+                     "[variant a] [variant b]")
+    check("per byte delivered" not in answer.text, "a user's metric does not get the words of ours", answer.text)
+
 
 def sweeps():
     answer = read(markdown("changing-lead"))
