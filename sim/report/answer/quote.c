@@ -7,7 +7,7 @@ static void add_title(Document *document, const Overview *overview, const GArray
 {
     g_autoptr(GPtrArray) phrases = g_ptr_array_new_with_free_func(g_free);
     for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (group_shares_key(overview, group, key))
+        if (!overview_compares_key(overview, key))
             g_ptr_array_add(phrases, sweep_phrase_of(overview->samples, group_row(group, 0).point, key));
 
     g_autofree char *point = layout_list(phrases);

@@ -116,6 +116,9 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
     if (!limits->len || !samples_has_value(samples, "delivery_ratio"))
         return NULL;
 
+    if (!are_equal && overview->baseline.is_swept)
+        return g_strdup("a delivery counts only within its deadline.");
+
     g_autofree char *list = are_equal ? decision_time_text(first) : answer_list(limits);
     return g_strdup_printf("a delivery counts only within the deadline of %s.", list);
 }
@@ -209,14 +212,11 @@ static char *describe_inequality(const Overview *overview, const GArray *group)
     g_autoptr(GPtrArray) subjects = g_ptr_array_new_with_free_func(g_free);
     if (!overview->baseline.is_swept)
         list_unequal_settings(samples, group, subjects);
-    for (guint key = 0; key < samples->keys->len; key++)
-        if (key != overview->baseline.key && !group_shares_key(overview, group, key))
-            g_ptr_array_add(subjects, g_strdup(sweep_key(samples, key)->heading));
     if (!subjects->len)
         return NULL;
 
     g_autofree char *list = layout_list(subjects);
-    return g_strdup_printf("the %s differ in %s.", overview->baseline.is_swept ? "settings also" : "variants", list);
+    return g_strdup_printf("the variants differ in %s.", list);
 }
 
 const AnswerCondition answer_conditions[] = {

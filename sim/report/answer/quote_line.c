@@ -130,10 +130,17 @@ char *answer_name(const Overview *overview, RowId row)
     if (!overview->baseline.is_swept)
         return table_clean(samples_label(samples, row.variant));
 
-    const SweepKey *key = sweep_key(samples, overview->baseline.key);
-    const char *value = sweep_short_text(key, sweep_value(samples, row.point, overview->baseline.key));
-    const char *quote = strchr(key->heading, ' ') ? "\"" : "";
-    return g_strconcat(quote, key->heading, NO_BREAK, value, quote, NULL);
+    GString *name = g_string_new("");
+    for (guint k = 0; k < samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(samples, k);
+        if (overview_compares_key(overview, k))
+            g_string_append_printf(name, "%s%s" NO_BREAK "%s", name->len ? ", " : "", key->heading,
+                                   sweep_short_text(key, sweep_value(samples, row.point, k)));
+    }
+
+    if (strchr(name->str, ' '))
+        g_string_append_c(g_string_prepend_c(name, '"'), '"');
+    return g_string_free(name, FALSE);
 }
 
 static int by_text(gconstpointer a, gconstpointer b)

@@ -57,9 +57,6 @@ extern const AnswerCondition answer_conditions[]; /* ended by a NULL label */
 
 /* ---- quote_sweep.c ---- */
 
-/* True if all rows of the group have the same value of a swept key. */
-bool group_shares_key(const Overview *overview, const GArray *group, guint key);
-
 /* Returns the one or two groups that the answer quotes. */
 GPtrArray *answer_select_groups(const Overview *overview);
 

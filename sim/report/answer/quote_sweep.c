@@ -16,15 +16,6 @@ static const OverviewColumn *leading_share(const Overview *overview)
     return first->kind == OVERVIEW_SHARE ? first : NULL;
 }
 
-bool group_shares_key(const Overview *overview, const GArray *group, guint key)
-{
-    const guint *places = sweep_key(overview->samples, key)->places;
-    for (guint i = 1; i < group->len; i++)
-        if (places[group_row(group, i).point] != places[group_row(group, 0).point])
-            return false;
-    return true;
-}
-
 /* ---- the quoted points ---- */
 
 /* NaN if no row has a share. */
@@ -112,7 +103,7 @@ static GPtrArray *keys_of_groups(const Overview *overview)
 {
     GPtrArray *keys = g_ptr_array_new();
     for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (!overview->baseline.is_swept || key != overview->baseline.key)
+        if (!overview_compares_key(overview, key))
             g_ptr_array_add(keys, overview->samples->keys->pdata[key]);
     return keys;
 }

@@ -56,7 +56,7 @@ static int by_standing(gconstpointer a, gconstpointer b)
 }
 
 /* A pair with the baseline has the verdict of the tables. */
-static const Finding *finding_of(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+static Finding finding_of(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
     bool baseline_is_behind = row_pair_is_one_row((RowPair){ behind, overview_baseline(overview, behind) });
     return overview_finding(overview, column,
@@ -68,10 +68,9 @@ static const char *why_not_comparable(const Overview *overview, const OverviewCo
                                       guint index)
 {
     for (guint i = index + 1; i < ranking->len && ranking_at(ranking, i)->standing == STANDING_RANKED; i++) {
-        const Finding *finding =
-            finding_of(overview, column, ranking_at(ranking, index)->row, ranking_at(ranking, i)->row);
-        if (finding && finding->decision.winner == WINNER_NONE)
-            return obstacle_reason(finding->decision.obstacle);
+        Finding finding = finding_of(overview, column, ranking_at(ranking, index)->row, ranking_at(ranking, i)->row);
+        if (finding.decision.winner == WINNER_NONE)
+            return obstacle_reason(finding.decision.obstacle);
     }
     return NULL;
 }
@@ -102,15 +101,12 @@ GArray *ranking_new(const Overview *overview, const OverviewColumn *column, cons
 
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
-    const Finding *finding = finding_of(overview, column, ahead, behind);
-    if (!finding)
-        return ORDER_MAY_BE_CHANCE;
-
-    RowId winner = finding->decision.winner == WINNER_BASE ? finding->rows.base : finding->rows.other;
-    if (decision_is_certain(finding->decision) && row_pair_is_one_row((RowPair){ winner, ahead }))
+    Finding finding = finding_of(overview, column, ahead, behind);
+    RowId winner = finding.decision.winner == WINNER_BASE ? finding.rows.base : finding.rows.other;
+    if (decision_is_certain(finding.decision) && row_pair_is_one_row((RowPair){ winner, ahead }))
         return ORDER_SHOWN;
 
-    const Estimate *difference = &finding->paired.difference;
+    const Estimate *difference = &finding.paired.difference;
     bool lacks_runs = difference->count < MIN_CONSTANT_PAIRS && estimate_is_constant(difference);
     return lacks_runs ? ORDER_UNTESTED : ORDER_MAY_BE_CHANCE;
 }

@@ -39,6 +39,9 @@ typedef enum {
 Finding comparison_finding(DifferenceKind kind, const Samples *samples, guint variant, guint against, guint point,
                            guint metric);
 
+/* The same for any two rows. */
+Finding finding_of_rows(DifferenceKind kind, const Samples *samples, RowPair rows, guint metric);
+
 /* Tests any difference of two rows in the same way.  The finding lacks their values. */
 Finding finding_of_difference(const Samples *samples, RowPair rows, const char *metric, Paired paired);
 

@@ -159,6 +159,13 @@ static Decision decide(const Samples *samples, Finding finding)
     return (Decision){ .winner = is_tie ? WINNER_NEITHER : WINNER_UNCLEAR, .obstacle = obstacle };
 }
 
+Finding decided_finding(const Samples *samples, RowPair rows, guint metric)
+{
+    Finding finding = finding_of_rows(DIFFERENCE_REPORTED, samples, rows, metric);
+    finding.decision = decide(samples, finding);
+    return finding;
+}
+
 /* ---- tables ---- */
 
 /* Among many intervals, a single one often excludes 0 by chance.  So it needs a second one on the same side. */

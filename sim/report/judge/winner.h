@@ -6,3 +6,6 @@
 /* Like baseline_findings() for the values that people see, but each finding has its `decision`.  Tables, figures and
  * the report all take their verdicts from here.  Free the array. */
 Finding *decided_findings(const Samples *samples, Baseline baseline, guint metric);
+
+/* The same for a single pair of rows. */
+Finding decided_finding(const Samples *samples, RowPair rows, guint metric);

@@ -62,49 +62,63 @@ CellText overview_text(const Overview *overview, const OverviewColumn *column, R
 
 /* ---- tests ---- */
 
+static Finding test_times(const Samples *samples, const OverviewColumn *column, RowPair rows)
+{
+    Paired shares = latencies_race(samples, column->metric, rows, column->level);
+    return finding_of_difference(samples, rows, column->metric, shares);
+}
+
 static Finding *findings_of_times(const Samples *samples, Baseline baseline, const OverviewColumn *column)
 {
     guint count = samples->variants->len * samples->points->len;
     g_autofree Pairing *pairings = baseline_pairings(samples, baseline);
     Finding *findings = g_new0(Finding, count + 1);
-    for (guint i = 0; i < count; i++) {
-        RowPair rows = pairings[i].rows;
-        findings[i] = finding_of_difference(samples, rows, column->metric,
-                                            latencies_race(samples, column->metric, rows, column->level));
-    }
+    for (guint i = 0; i < count; i++)
+        findings[i] = test_times(samples, column, pairings[i].rows);
 
     findings_correct_pairs(findings, pairings, count);
-    for (guint i = 0; i < count; i++) {
-        Winner leader = findings[i].paired.difference.value > 0 ? WINNER_OTHER : WINNER_BASE;
-        findings[i].decision.winner = finding_is_significant(&findings[i]) ? leader : WINNER_UNCLEAR;
-    }
     return findings;
 }
 
-const Finding *overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows)
+/* Returns the findings of all rows, with the variant or swept value of `base` as their baseline. */
+static const Finding *findings_against(const Overview *overview, const OverviewColumn *column, RowId base, guint metric)
 {
     const Samples *samples = overview->samples;
-    int metric = samples_find(samples->metrics, column->metric);
-    if (metric < 0)
-        return NULL;
-
     Baseline baseline = overview->baseline;
-    baseline.variant = rows.base.variant;
+    baseline.variant = base.variant;
     guint rival = baseline.variant;
     if (baseline.is_swept) {
-        baseline.point = sweep_value(samples, rows.base.point, baseline.key)->first;
+        baseline.point = sweep_value(samples, base.point, baseline.key)->first;
         rival = baseline.point;
     }
 
     Finding *findings = g_hash_table_lookup(column->findings, GUINT_TO_POINTER(rival));
     if (!findings) {
         findings = column->kind == OVERVIEW_TIME ? findings_of_times(samples, baseline, column)
-                                                 : decided_findings(samples, baseline, (guint)metric);
+                                                 : decided_findings(samples, baseline, metric);
         g_hash_table_insert(column->findings, GUINT_TO_POINTER(rival), findings);
     }
+    return findings;
+}
 
-    const Finding *finding = &findings[row_index(samples, rows.other)];
-    return finding->rows.base.point == rows.base.point ? finding : NULL;
+Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows)
+{
+    const Samples *samples = overview->samples;
+    int metric = samples_find(samples->metrics, column->metric);
+    if (metric < 0)
+        return (Finding){ .rows = rows, .decision.obstacle = OBSTACLE_NO_PAIR };
+
+    /* If zipped keys repeat a value, no baseline joins the two rows. */
+    Finding finding = findings_against(overview, column, rows.base, (guint)metric)[row_index(samples, rows.other)];
+    bool is_joined = finding.rows.base.point == rows.base.point;
+    if (column->kind != OVERVIEW_TIME)
+        return is_joined ? finding : decided_finding(samples, rows, (guint)metric);
+
+    if (!is_joined)
+        finding = test_times(samples, column, rows);
+    Winner leader = finding.paired.difference.value > 0 ? WINNER_OTHER : WINNER_BASE;
+    finding.decision.winner = finding_is_significant(&finding) ? leader : WINNER_UNCLEAR;
+    return finding;
 }
 
 /* ---- columns ---- */
@@ -224,10 +238,15 @@ RowId overview_baseline(const Overview *overview, RowId row)
 static void select_groups(Overview *overview)
 {
     const Samples *samples = overview->samples;
+    double combinations = 1;
+    for (guint key = 0; key < samples->keys->len; key++)
+        combinations *= sweep_key(samples, key)->count;
+    overview->is_zipped = overview->baseline.is_swept && samples->points->len < combinations;
+
     g_autofree GArray **by_baseline = g_new0(GArray *, samples->points->len);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         RowId row = { i % samples->variants->len, samples->order[i / samples->variants->len] };
-        GArray **group = &by_baseline[overview_baseline(overview, row).point];
+        GArray **group = &by_baseline[overview->is_zipped ? 0 : overview_baseline(overview, row).point];
         if (!*group) {
             *group = g_array_new(FALSE, FALSE, sizeof(RowId));
             g_ptr_array_add(overview->groups, *group);

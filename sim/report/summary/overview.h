@@ -31,8 +31,15 @@ typedef struct {
     /* Each group is a GArray of the RowId that compete: the variants at one sweep point, or else the values of the
      * baseline's key.  The groups are in the order of their swept values. */
     GPtrArray *groups;
+    bool is_zipped; /* there are no variants, and the swept keys change together, so all rows are one group */
     Pairing *pairings;
 } Overview;
+
+/* True if the rows of a group differ in this swept key. */
+static inline bool overview_compares_key(const Overview *overview, guint key)
+{
+    return overview->is_zipped || (overview->baseline.is_swept && key == overview->baseline.key);
+}
 
 /* The delivered or completed share of all senders together; NULL if the study has none. */
 const char *overview_share(const Samples *samples);
@@ -51,8 +58,8 @@ JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column,
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);
 
 /* Compares two rows of a group, with Holm's correction, as if rows.base were the baseline.  For a time, the difference
- * is that of the shares at the earlier one.  Returns NULL if there is no such comparison. */
-const Finding *overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
+ * is that of the shares at the earlier one. */
+Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
 
 /* Returns the row of the baseline in the group of this row. */
 RowId overview_baseline(const Overview *overview, RowId row);

@@ -45,20 +45,20 @@ static void add_headings(Table *table, const Overview *overview)
 static void add_difference(Table *table, const Overview *overview, const OverviewColumn *column, RowId row)
 {
     RowPair rows = { row, overview_baseline(overview, row) };
-    const Finding *finding = overview_finding(overview, column, rows);
-    if (row_pair_is_one_row(rows) || !finding || finding->decision.obstacle != OBSTACLE_NONE) {
+    Finding finding = overview_finding(overview, column, rows);
+    if (row_pair_is_one_row(rows) || finding.decision.obstacle != OBSTACLE_NONE) {
         table_add(table, row_pair_is_one_row(rows) ? "baseline" : "not comparable");
         return;
     }
 
-    g_auto(CellText) cell = differences_cell(overview->samples, finding, column->scale);
+    g_auto(CellText) cell = differences_cell(overview->samples, &finding, column->scale);
     g_autoptr(GString) interval = g_string_new("");
     if (cell.interval && !g_str_equal(cell.interval, INTERVAL_EXACT) &&
         !g_str_equal(cell.interval, INTERVAL_EQUAL_RUNS))
         g_string_printf(interval, " (%s)", cell.interval);
     g_string_replace(interval, "+", "", 0);
 
-    bool is_doubtful = !decision_is_certain(finding->decision) && finding->paired.difference.value != 0;
+    bool is_doubtful = !decision_is_certain(finding.decision) && finding.paired.difference.value != 0;
     table_take(table, g_strconcat(cell.value, interval->str, is_doubtful ? "?" : "", NULL));
     if (is_doubtful)
         table_note(table, "?", "This difference may be chance.");

@@ -84,6 +84,10 @@ def sweeps():
     equal(re.findall(r"nodes (\d)", lines["Tail"]), list("234569"), "of many, the best five and the worst")
     has(lines["Delivery"], "^all deliver 100", "equal values need no names")
 
+    answer = by_hand("[sweep] zip = yes; overlay.nodes = 3, 3, 4; network.latency = 10 ms, 20 ms, 30 ms")
+    equal((len(answer.points), numbers(lines_of(answer)["Tail"]), "chance" in answer.text),
+          (1, [3, 10, 20, 3, 20, 40, 4, 30, 90], False), "zipped keys name a setting together")
+
 
 def conditions():
     has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
