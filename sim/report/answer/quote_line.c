@@ -229,7 +229,7 @@ static void append_separator(const Line *line, guint index)
 {
     const Placing *placing = ranking_at(line->ranking, tie_at(line, index)->first);
     const Tie *previous = index ? tie_at(line, index - 1) : NULL;
-    bool begins_sentence = placing->standing >= STANDING_NOT_RANKED &&
+    bool begins_sentence = (placing->reason || placing->standing == STANDING_NO_VALUE) &&
                            !(previous && have_same_standing(placing, ranking_at(line->ranking, previous->first)));
 
     if (previous && previous->end < tie_at(line, index)->first)
@@ -332,8 +332,9 @@ static bool append_doubts(const Line *line)
     for (guint i = 1; i < line->ties->len; i++) {
         const Tie *ahead = tie_at(line, i - 1);
         const Tie *behind = tie_at(line, i);
+        RankState second = ranking_at(line->ranking, behind->first)->standing;
         if (ranking_at(line->ranking, ahead->first)->standing == STANDING_RANKED &&
-            ranking_at(line->ranking, behind->first)->standing <= STANDING_NOT_REACHED)
+            (second == STANDING_RANKED || second == STANDING_NOT_REACHED))
             is_tested &= test_ties(line, ahead, behind, doubts) != ORDER_UNTESTED;
     }
 

@@ -8,7 +8,7 @@ enum { MAX_QUOTED = 6 }; /* variants in one line */
 /* ---- ranking.c ---- */
 
 /* In the order of a line. */
-typedef enum { STANDING_RANKED, STANDING_NOT_REACHED, STANDING_NOT_RANKED, STANDING_NO_VALUE } RankState;
+typedef enum { STANDING_RANKED, STANDING_NOT_RANKED, STANDING_NOT_REACHED, STANDING_NO_VALUE } RankState;
 
 typedef struct {
     RowId row;

@@ -50,7 +50,7 @@ static int by_standing(gconstpointer a, gconstpointer b)
     const Placing *x = a, *y = b;
     if (x->standing != y->standing)
         return (int)x->standing - (int)y->standing;
-    if (x->standing >= STANDING_NOT_RANKED)
+    if (x->standing == STANDING_NOT_RANKED)
         return g_strcmp0(x->reason, y->reason);
     return (x->score > y->score) - (x->score < y->score);
 }
@@ -69,7 +69,7 @@ static const char *why_not_comparable(const Overview *overview, const OverviewCo
 {
     for (guint i = index + 1; i < ranking->len && ranking_at(ranking, i)->standing == STANDING_RANKED; i++) {
         Finding finding = finding_of(overview, column, ranking_at(ranking, index)->row, ranking_at(ranking, i)->row);
-        if (finding.decision.winner == WINNER_NONE)
+        if (finding.decision.winner == WINNER_NONE && finding.decision.obstacle != OBSTACLE_NO_PAIR)
             return obstacle_reason(finding.decision.obstacle);
     }
     return NULL;
@@ -108,5 +108,5 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
 
     const Estimate *difference = &finding.paired.difference;
     bool lacks_runs = difference->count < MIN_CONSTANT_PAIRS && estimate_is_constant(difference);
-    return lacks_runs ? ORDER_UNTESTED : ORDER_MAY_BE_CHANCE;
+    return lacks_runs || !difference->count ? ORDER_UNTESTED : ORDER_MAY_BE_CHANCE;
 }

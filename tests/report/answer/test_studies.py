@@ -129,6 +129,10 @@ def values_without_rank():
         answer = by_hand(f"[failure f] kind = crash; {victims}; at = 0 s; [variant a] [variant b]")
         has(lines_of(answer)["Delivery"], "^no value", f"a crash with {victims}")
 
+    lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
+                             "network.upload = 6 kbit/s"))
+    has(lines["Tail"], "full delivers 99 %.*; lossy stays", "a lower bound precedes a share that is not reached")
+
 
 def chance():
     equal(read(markdown("one-run")).text.count("too few"), 1, "one run allows no test")
