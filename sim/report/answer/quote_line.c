@@ -301,27 +301,32 @@ static void append_factor(const Line *line)
     g_string_append_printf(line->text, ", or %s times as %s", grouped, is_time ? "long" : "many");
 }
 
-/* Returns the weakest evidence between the quoted rows of two ties.  Adds a pair to `doubts` if it may be chance. */
-static OrderEvidence test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPtrArray *doubts)
+/* Tests the quoted rows of two ties against each other, and adds those whose order may be chance to `doubts`.  Returns
+ * false if some have too few runs. */
+static bool test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPtrArray *doubts)
 {
-    OrderEvidence weakest = ORDER_SHOWN;
-    for (guint a = ahead->end; a-- > ahead->first;) {
-        for (guint b = behind->first; is_quoted(line, a) && b < behind->end; b++) {
-            RowId first = ranking_at(line->ranking, a)->row;
-            RowId second = ranking_at(line->ranking, b)->row;
-            OrderEvidence evidence =
-                is_quoted(line, b) ? ranking_test(line->overview, line->column, first, second) : ORDER_SHOWN;
-            weakest = MAX(weakest, evidence);
-            if (evidence != ORDER_MAY_BE_CHANCE)
+    g_autofree bool *is_doubtful = g_new0(bool, behind->end);
+    bool is_tested = true;
+    for (guint a = ahead->first; a < ahead->end && is_quoted(line, a); a++) {
+        for (guint b = behind->first; b < behind->end; b++) {
+            if (!is_quoted(line, b))
                 continue;
 
-            g_autofree char *one = answer_name(line->overview, first);
-            g_autofree char *other = answer_name(line->overview, second);
-            g_ptr_array_add(doubts, g_strconcat("of ", one, " and ", other, NULL));
-            return weakest;
+            OrderEvidence evidence = ranking_test(line->overview, line->column, ranking_at(line->ranking, a)->row,
+                                                  ranking_at(line->ranking, b)->row);
+            is_tested &= evidence != ORDER_UNTESTED;
+            is_doubtful[a] |= evidence == ORDER_MAY_BE_CHANCE;
+            is_doubtful[b] |= evidence == ORDER_MAY_BE_CHANCE;
         }
     }
-    return weakest;
+
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = ahead->first; i < behind->end; i++)
+        if (is_doubtful[i])
+            g_ptr_array_add(names, answer_name(line->overview, ranking_at(line->ranking, i)->row));
+    if (names->len)
+        g_ptr_array_add(doubts, layout_list(names));
+    return is_tested;
 }
 
 /* Returns false if some neighbors have too few runs for a test. */
@@ -335,12 +340,12 @@ static bool append_doubts(const Line *line)
         RankState second = ranking_at(line->ranking, behind->first)->standing;
         if (ranking_at(line->ranking, ahead->first)->standing == STANDING_RANKED &&
             (second == STANDING_RANKED || second == STANDING_NOT_REACHED))
-            is_tested &= test_ties(line, ahead, behind, doubts) != ORDER_UNTESTED;
+            is_tested &= test_ties(line, ahead, behind, doubts);
     }
 
     for (guint i = 0; i < doubts->len; i++) {
         const char *separator = i + 1 < doubts->len ? "," : ", and";
-        g_string_append_printf(line->text, "%s %s", i ? separator : " The order", (char *)doubts->pdata[i]);
+        g_string_append_printf(line->text, "%s of %s", i ? separator : " The order", (char *)doubts->pdata[i]);
     }
     if (doubts->len)
         g_string_append(line->text, " may be chance.");

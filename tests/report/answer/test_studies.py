@@ -142,6 +142,10 @@ def chance():
     has(lines_of(answer)["Speed"], "stays at .* may be chance", "only one twin reaches half")
     check(answer.table.rows[1][2].endswith("?") and not answer.points[0].conditions, "and the table doubts it too")
 
+    answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
+                     "[variant c] network.loss = 5 %")
+    has(lines_of(answer)["Delivery"], "order of a, b and c may be", "a doubt names all variants of a tie")
+
 
 def verdict(name, metric):
     return markdown_tables(markdown(name, "--metric", metric))[0].rows[0][-1]

@@ -29,7 +29,7 @@ def claims_order(line):
     """True if two neighbors have different values, and no doubt.  The line on the delivery tests those that stay."""
     clauses = re.split(r"\. ", line)[0].split("; ")
     neighbors = sum("stay" not in clause for clause in clauses[:-1])
-    return not line.startswith("no") and neighbors > len(re.findall(r"of \w and \w", line))
+    return not line.startswith("no") and neighbors > len(re.findall(r"of \w(?:, \w)? and \w", line))
 
 
 total = collections.Counter()
