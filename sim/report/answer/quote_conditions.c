@@ -125,24 +125,49 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
 
 /* ---- unequal conditions ---- */
 
-/* Maps each line in the sections of a kind to its key.  Defaults, the spelling of a number and the names of the sections
- * do not matter. */
+/* Maps each line of a section to its key, and returns all of them as one text.  Defaults, the spelling of a number and
+ * the order of the lines do not matter. */
+static GString *add_lines(GHashTable *lines, const Ini *settings, const Section *section)
+{
+    g_autoptr(GPtrArray) own = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        const Param *param = setting_param(settings, section, entry->key, true);
+        if (entry->layer == LAYER_SUPPLIED || (param && value_is_default(param, entry->value)))
+            continue;
+
+        double number = value_constant(entry->value);
+        g_autofree char *value = isnan(number) ? g_strdup(entry->value) : format_number(number);
+        char *line = g_strconcat(entry->key, "=", value, NULL);
+        g_ptr_array_add(own, line);
+        g_hash_table_insert(lines, g_strdup(line), (gpointer)entry->key);
+    }
+
+    answer_sort(own);
+    GString *whole = g_string_new("");
+    for (guint i = 0; i < own->len; i++)
+        g_string_append_printf(whole, "%s\n", (char *)own->pdata[i]);
+    return whole;
+}
+
+/* Returns the lines of all sections of a kind.  Each whole section counts as a line too, with the key "". */
 static GHashTable *lines_of(const Samples *samples, RowId row, const char *kind)
 {
     const Ini *settings = settings_of(samples, row.variant, row.point);
     GHashTable *lines = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint s = 0; s < settings->sections->len; s++) {
-        const Section *section = settings->sections->pdata[s];
-        for (guint e = 0; g_str_equal(section->kind, kind) && e < section->entries->len; e++) {
-            const Entry *entry = &g_array_index(section->entries, Entry, e);
-            const Param *param = setting_param(settings, section, entry->key, true);
-            if (entry->layer == LAYER_SUPPLIED || (param && value_is_default(param, entry->value)))
-                continue;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        if (!g_str_equal(section->kind, kind))
+            continue;
 
-            double number = value_constant(entry->value);
-            g_autofree char *value = isnan(number) ? g_strdup(entry->value) : format_number(number);
-            g_hash_table_insert(lines, g_strconcat(entry->key, "=", value, NULL), (gpointer)entry->key);
-        }
+        /* The name of a link says which one it is.  Other names do not matter, but the number of equal sections does. */
+        g_autoptr(GString) whole = add_lines(lines, settings, section);
+        if (g_str_equal(kind, "link"))
+            g_string_append(whole, section->name);
+        while (g_hash_table_contains(lines, whole->str))
+            g_string_append_c(whole, '\n');
+        if (whole->len)
+            g_hash_table_insert(lines, g_strdup(whole->str), "");
     }
     return lines;
 }
@@ -168,10 +193,13 @@ static void add_unequal_keys(GPtrArray *subjects, const Samples *samples, const 
         add_unmatched_keys(keys, other, first);
     }
 
+    if (!keys->len)
+        return;
+
     answer_sort(keys);
+    g_ptr_array_remove_index(keys, 0); /* that of the whole sections */
     g_autofree char *list = answer_list(keys);
-    if (keys->len)
-        g_ptr_array_add(subjects, g_strdup_printf("the %s (%s)", kind, list));
+    g_ptr_array_add(subjects, g_strdup_printf(keys->len ? "the %s (%s)" : "the %s", kind, list));
 }
 
 static double planned_work(const Samples *samples, RowId row)

@@ -107,6 +107,10 @@ def conditions():
     has(lines_of(by_hand("[variant a] scenario.deadline = 15 ms; [variant b]"))["Deadline"], "15 ms for a.$",
         "the deadline of one variant")
 
+    answer = by_hand("[failure f] kind = crash; count = 1; [variant one] [variant two] failure.g.kind = crash; "
+                     "failure.g.count = 1; [overlay] nodes = 9")
+    has(lines_of(answer)["Unequal"], "in the failure.$", "two equal crashes differ from one")
+
 
 def values_without_rank():
     has(study("open")["Interruption"], r"^repaired .*Not ranked .*thin >", "a growing interruption follows")
