@@ -55,6 +55,12 @@ static char *describe_overload(const Overview *overview, const GArray *group)
     return sentence_on_rows(overview, group, is_overloaded, "a link or processor is overloaded.");
 }
 
+static char *describe_backlog(const Overview *overview, const GArray *group)
+{
+    return sentence_on_rows(overview, group, work_keeps_growing,
+                            "calls or messages take ever longer while the stream lasts.");
+}
+
 static bool lacks_failure_period(const Samples *samples, RowId row)
 {
     return row_facts(samples, row.variant, row.point)->due_during == 0;
@@ -248,11 +254,8 @@ static char *describe_inequality(const Overview *overview, const GArray *group)
 }
 
 const AnswerCondition answer_conditions[] = {
-    { "Source", describe_source },
-    { "Overload", describe_overload },
-    { "Unequal", describe_inequality },
-    { "Period", describe_period },
-    { "Workloads", describe_workloads },
-    { "Deadline", describe_deadline },
-    { 0 },
+    { "Source", describe_source },     { "Overload", describe_overload },
+    { "Backlog", describe_backlog },   { "Unequal", describe_inequality },
+    { "Period", describe_period },     { "Workloads", describe_workloads },
+    { "Deadline", describe_deadline }, { 0 },
 };

@@ -248,10 +248,12 @@ static void append_verb(const Line *line, const Tie *tie, Verb verb)
     g_string_append_printf(line->text, " %s", tie->end - tie->first > 1 ? verb.plural : verb.singular);
 }
 
-/* A share that is a lower bound could still rise. */
+/* With pending deliveries or a backlog, the share could still rise. */
 static Verb verb_of_shortfall(const Line *line, RowId row)
 {
-    if (cell_judge(line->overview->samples, row.variant, row.point, line->column->metric).estimate.cut)
+    const Samples *samples = line->overview->samples;
+    if (cell_judge(samples, row.variant, row.point, line->column->metric).estimate.cut ||
+        work_keeps_growing(samples, row))
         return (Verb){ "ends the run at", "end the run at" };
     return (Verb){ "stays at", "stay at" };
 }

@@ -22,11 +22,16 @@ static guint row_index(const Samples *samples, RowId row)
 
 /* ---- cells ---- */
 
+bool work_keeps_growing(const Samples *samples, RowId row)
+{
+    return row_bound(samples, row, WORK_TIME) == BOUND_BACKLOG;
+}
+
 /* A time grows with the stream if the same percentile of `run` does. */
 static guint marks_of_growth(const Samples *samples, const OverviewColumn *column, RowId row)
 {
     if (g_str_equal(column->metric, WORK_COMPLETED))
-        return row_bound(samples, row, WORK_TIME) == BOUND_BACKLOG ? 1U << MARK_BACKLOG : 0;
+        return work_keeps_growing(samples, row) ? 1U << MARK_BACKLOG : 0;
 
     const char *percentile = column->level == OVERVIEW_HALF ? MEDIAN : "latency_p99_ms";
     bool grows = latency_keeps_growing(samples, row, percentile) &&

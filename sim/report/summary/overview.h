@@ -53,6 +53,9 @@ static inline RowId group_row(const GArray *group, guint index)
     return g_array_index(group, RowId, index);
 }
 
+/* True if the time per call or message was still growing when the stream ended. */
+bool work_keeps_growing(const Samples *samples, RowId row);
+
 /* A time is in ms, and is infinite if the share stays below the level. */
 JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column, RowId row);
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);

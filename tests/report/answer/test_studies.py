@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The answer has sizes, places and conditions, in studies where mere directions mislead."""
 import re
+from pathlib import Path
 
 from answer_reader import numbers, read
 from by_hand import scenario
 from document_reader import markdown_tables
-from lab import HERE, ask, check, end, equal, near, run, says, text
+from lab import HERE, ask, check, end, equal, near, run, says, text, write
 
 
 def markdown(name, *options):
@@ -18,6 +19,11 @@ def lines_of(answer, point=-1):
 
 def study(name):
     return lines_of(read(markdown(name)))
+
+
+def changed(name, old, new):
+    path = write(f"other-{name}.ini", Path(HERE, f"studies/{name}.ini").read_text(encoding="utf-8").replace(old, new))
+    return lines_of(read(text("compare", path, "--format", "md")))
 
 
 def by_hand(lines, *options):
@@ -111,6 +117,9 @@ def conditions():
                      "failure.g.count = 1; [overlay] nodes = 9")
     has(lines_of(answer)["Unequal"], "in the failure.$", "two equal crashes differ from one")
 
+    slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
+    check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")
+
 
 def values_without_rank():
     has(study("open")["Interruption"], r"^repaired .*Not ranked .*thin >", "a growing interruption follows")
@@ -160,10 +169,8 @@ def percentiles():
     check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs have no order", lines)
     equal(verdict("small-group", "latency_p99_ms"), "not comparable", "nor has their 99th percentile")
 
-    with open(f"{HERE}/studies/small-group.ini", encoding="utf-8") as file, open("p99.ini", "w") as copy:
-        copy.write(file.read().replace("[scenario]", "[scenario]\nanswer = latency_p99_ms"))
-    has(lines_of(read(text("compare", "p99.ini", "--format", "md")))["Time"], "Not ranked .*receivers.*multicast",
-        "the answer follows that verdict")
+    lines = changed("small-group", "[scenario]", "[scenario]\nanswer = latency_p99_ms")
+    has(lines["Time"], "Not ranked .*receivers.*multicast", "the answer follows that verdict")
 
     metrics = "latency_p50_ms", "latency_max_ms[nodes.others]", "latency_mean_ms", "latency_p50_ms[nodes.weak]"
     equal([verdict("slow-leaf", metric) for metric in metrics], ["wide"] * 2 + ["not comparable"] * 2,
