@@ -24,7 +24,7 @@ static double spread_of(const Overview *overview, const GArray *group)
     double lowest = NAN;
     double highest = NAN;
     for (guint i = 0; leading_share(overview) && i < group->len; i++) {
-        double share = overview_cell(overview, leading_share(overview), group_row(group, i)).estimate.value;
+        double share = overview_cell(overview->samples, leading_share(overview), group_row(group, i)).estimate.value;
         lowest = fmin(lowest, share);
         highest = fmax(highest, share);
     }

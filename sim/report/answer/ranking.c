@@ -30,7 +30,7 @@ static const char *why_not_ranked(const OverviewColumn *column, guint marks)
 
 static Placing placing_of(const Overview *overview, const OverviewColumn *column, RowId row)
 {
-    JudgedCell cell = overview_cell(overview, column, row);
+    JudgedCell cell = overview_cell(overview->samples, column, row);
     if (cell.marks & 1U << MARK_NO_VALUE)
         return (Placing){ row, STANDING_NO_VALUE, .score = NAN };
 

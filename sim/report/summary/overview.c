@@ -39,9 +39,8 @@ static guint marks_of_growth(const Samples *samples, const OverviewColumn *colum
     return grows ? 1U << MARK_QUEUEING : 0;
 }
 
-JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column, RowId row)
+JudgedCell overview_cell(const Samples *samples, const OverviewColumn *column, RowId row)
 {
-    const Samples *samples = overview->samples;
     JudgedCell cell = cell_judge(samples, row.variant, row.point, column->metric);
     if (column->kind != OVERVIEW_TIME || cell.marks & 1U << MARK_NO_VALUE)
         return cell;
@@ -57,7 +56,7 @@ JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column,
 
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row)
 {
-    JudgedCell cell = overview_cell(overview, column, row);
+    JudgedCell cell = overview_cell(overview->samples, column, row);
     if (column->kind != OVERVIEW_TIME || cell.marks & 1U << MARK_NO_VALUE)
         return cell_text(overview->samples, row.variant, row.point, column->metric, column->scale);
     if (isinf(cell.estimate.value))

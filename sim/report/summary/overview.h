@@ -57,7 +57,7 @@ static inline RowId group_row(const GArray *group, guint index)
 bool work_keeps_growing(const Samples *samples, RowId row);
 
 /* A time is in ms, and is infinite if the share stays below the level. */
-JudgedCell overview_cell(const Overview *overview, const OverviewColumn *column, RowId row);
+JudgedCell overview_cell(const Samples *samples, const OverviewColumn *column, RowId row);
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);
 
 /* Compares two rows of a group, with Holm's correction, as if rows.base were the baseline.  For a time, the difference

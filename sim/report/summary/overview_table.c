@@ -96,7 +96,7 @@ static void explain_times(Table *table, const Overview *overview)
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
         for (guint i = 0; column->kind == OVERVIEW_TIME && i < samples->variants->len * samples->points->len; i++) {
-            JudgedCell cell = overview_cell(overview, column, overview->pairings[i].rows.other);
+            JudgedCell cell = overview_cell(overview->samples, column, overview->pairings[i].rows.other);
             share = column->metric;
             has_dash |= isinf(cell.estimate.value);
             marks |= cell.marks & MARKS_LOWER_BOUND;

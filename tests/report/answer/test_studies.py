@@ -133,6 +133,7 @@ def values_without_rank():
     lines = lines_of(by_hand("[workload w] publications = 40; [variant full] network.upload = 6 kbit/s; [variant far] "
                              "network.latency = 100 s"))
     has(lines["Speed"], r"^far .*Not ranked .*full within >", "a time that grows under overload does not win")
+    equal([row["time_to_50_grows"] for row in ask("compare", "out")["times"]["rows"]], [True, False], "JSON says so")
 
     answer = by_hand("[scenario] answer = publications; [variant b] workload.w.publications = 5; [variant a] "
                      "[variant c] workload.w.publications = 2")
