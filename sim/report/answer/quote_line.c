@@ -248,12 +248,12 @@ static void append_verb(const Line *line, const Tie *tie, Verb verb)
     g_string_append_printf(line->text, " %s", tie->end - tie->first > 1 ? verb.plural : verb.singular);
 }
 
-/* With pending deliveries or a backlog, the share could still rise. */
+/* With pending deliveries, or messages in a queue, the share could still rise. */
 static Verb verb_of_shortfall(const Line *line, RowId row)
 {
     const Samples *samples = line->overview->samples;
     if (cell_judge(samples, row.variant, row.point, line->column->metric).estimate.cut ||
-        work_keeps_growing(samples, row))
+        g_str_equal(line->column->metric, WORK_COMPLETED))
         return (Verb){ "ends the run at", "end the run at" };
     return (Verb){ "stays at", "stay at" };
 }

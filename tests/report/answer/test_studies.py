@@ -51,7 +51,7 @@ def sizes():
 
     lines = study("call-or-queue")
     equal(list(lines), ["Completed", "Speed", "Tail"], "the throughput does not repeat the completed share")
-    has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc stays at 8\d", "an outage of 10 s in 60 s delays or fails orders")
+    has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc ends the run at 8\d", "10 s of 60 are delayed, or fail")
 
     lines = study("crossing-curves")
     equal([lines[label].split()[0] for label in ("Speed", "Tail", "Delivery")], ["tree", "mesh", "tree"],
