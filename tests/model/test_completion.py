@@ -108,7 +108,7 @@ def comparison() -> None:
     run(f"{HERE}/cases/rpc-against-queue.ini", replications=5)
     equal(compared_metrics(), LEADING, "they lead")
     _, time = cells_of("compare", "out", "--details")[0]
-    sentence = text("compare", "out", "--details").partition("─")[0].rpartition("There is")[2]    # both complete all their work
+    sentence = text("compare", "out", "--details").partition("─")[0].rpartition("There is")[2]    # both complete all
     check("100.0" in sentence and time[3].startswith("+"), "compare shows them", (sentence, time))
     check(text("plot", "out").startswith("out/plots/summary.svg"), "the summary is the first figure")
     drawn = Path("out/plots/data/summary.tsv").read_text(encoding="utf-8")

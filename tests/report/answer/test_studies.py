@@ -167,7 +167,7 @@ def verdict(name, metric):
 
 def percentiles():
     lines = study("small-group")
-    check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs have no order", lines)
+    check(all(re.search("^both|chance", lines[label]) for label in ("Speed", "Tail")), "equal runs: no order", lines)
     equal(verdict("small-group", "latency_p99_ms"), "not comparable", "nor has their 99th percentile")
 
     lines = changed("small-group", "[scenario]", "[scenario]\nanswer = latency_p99_ms")

@@ -55,7 +55,8 @@ def latencies(rows, run_id, seconds, deadline):
     for second in seconds:
         down = {node for node, in rows("SELECT node FROM event WHERE run = ? AND kind = 'down' AND time_s <= ?",
                                        run_id, second)}
-        arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?", run_id, second))
+        arrivals = dict(rows("SELECT node, delivered_s FROM delivery WHERE run = ? AND published_s = ?",
+                             run_id, second))
         times += [1000 * (arrivals.get(node, math.inf) - second) for node in set(range(1, NODES)) - down]
     return [time if time <= deadline else math.inf for time in times]
 

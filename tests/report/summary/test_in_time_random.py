@@ -57,7 +57,8 @@ def single_deliveries(what: str, failure: str, until: float) -> None:
 
 def outputs(*options: object) -> tuple:
     rows = run(scenario(MESH + FAMILIES + FAILURES["churn"][0] + "; [record] deliveries = no"), "-j", 1, *options)
-    return rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low"), text("compare", "out", "--details")
+    histograms = rows("SELECT * FROM histogram WHERE name = 'latency_during' ORDER BY run, low")
+    return histograms, text("compare", "out", "--details")
 
 
 def paths_agree() -> None:

@@ -34,7 +34,8 @@ class Report:
 
     def above(self, figure):
         """Returns the text between a figure and the preceding heading, caption or line of the answer."""
-        return markdown_text(re.split(r"\n(?:##|-) .*|</div>", self.markdown.partition(f"](plots/{figure}.svg)")[0])[-1])
+        before = self.markdown.partition(f"](plots/{figure}.svg)")[0]
+        return markdown_text(re.split(r"\n(?:##|-) .*|</div>", before)[-1])
 
 
 def sweep():
