@@ -97,26 +97,6 @@ char *interruption_undefined_text(const Samples *samples)
                            runs);
 }
 
-#define TOO_EARLY "the failure began too soon after the first publication to tell what is usual."
-
-/* A run stores no cause, so this compares the times of its stream with about the limit of lateness. */
-const char *interruption_why_undefined(const Samples *samples, RowId row)
-{
-    static const char unsteady[] = "under half of the deliveries were on time before the failure.";
-    const double late_factor = 4;
-    const RowFacts *facts = row_facts(samples, row.variant, row.point);
-    SimTime deadline = row_deadline(samples, row);
-    double latency = samples_value(samples, row.variant, row.point, "latency_p50_ms") / 1e3;
-    double limit = deadline == SIM_NEVER ? late_factor * latency : (double)deadline / SIM_S;
-
-    double last_before = facts->during.first - row_publication_interval(samples, row);
-    if (last_before - facts->stream.first < limit)
-        return deadline == SIM_NEVER ? TOO_EARLY : TOO_EARLY " That takes at least one deadline.";
-    if (samples_named(samples, row.variant, row.point, HEADLINE_BEFORE).value < 0.5)
-        return unsteady;
-    return facts->stream.last - facts->during.first > limit ? unsteady : "the run ended too soon after the failure.";
-}
-
 /* ---- limits of lateness ---- */
 
 static double limit_of(const Samples *samples, RowId row)

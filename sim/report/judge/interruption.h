@@ -8,9 +8,6 @@
 char *interruption_growing_text(const Samples *samples);
 char *interruption_undefined_text(const Samples *samples);
 
-/* Says why no run of a row has a value.  It continues `"Undefined" means that`. */
-const char *interruption_why_undefined(const Samples *samples, RowId row);
-
 /* Appends the footnote that defines it, and one if a user's metric hides whether it is still growing. */
 void interruption_explain(const Samples *samples, GPtrArray *footnotes);
 

@@ -201,17 +201,17 @@ def an_empty_cell_names_its_cause():
     check(any(note.startswith('"Not mid-stream" means') for note in markdown_notes(shown)), "a note explains it", shown)
 
 
-def an_undefined_interruption_has_one_cause():
-    causes = "too soon after the first", "under half", "run ended"
-    for keys, cause in ((RELAY + "; at = 30 ms", 0),
-                        (RELAY + "; at = 5.5 s [overlay] nodes = 6 [scenario] deadline = 15 ms", 1),
-                        (RELAY + "; at = 8.5 s [scenario] duration = 9015 ms", 2)):
-        shown = document(keys)
-        equal([one for one in causes if one in shown], [causes[cause]], f"the note names one cause: {causes[cause]}")
-
-    for deadline, is_blamed in ("off", False), ("1000 s", True):
-        notes = markdown_notes(document(f"{RELAY}; at = 30 ms [scenario] deadline = {deadline}"))
-        equal(["deadline" in note for note in notes if causes[0] in note], [is_blamed], f"deadline = {deadline}")
+def an_undefined_interruption_gets_no_guessed_cause():
+    """A run does not record which condition has failed."""
+    conditions = "due to arrive before the failure", "on time", "time after the failure"
+    for what, keys in (
+            ("an early failure", "at = 30 ms"),
+            ("late deliveries", "at = 5.5 s [overlay] nodes = 6 [scenario] deadline = 15 ms"),
+            ("a short run", "at = 8.5 s [scenario] duration = 9015 ms"),
+            ("a failure in a burst", "at = 30 ms [workload w] burst = 5; burst-every = 5 s; interval = 1 ms"),
+            ("an overload", "at = 8.5 s [network] upload = 2 kbit/s")):
+        notes = [note for note in markdown_notes(document(f"{RELAY}; {keys}")) if note.startswith('"Undefined"')]
+        check(len(notes) == 1 and all(part in notes[0] for part in conditions), f"{what}: all conditions", notes)
 
 
 def the_column_stays_without_a_value():
@@ -321,7 +321,7 @@ an_own_metric_that_hides_open_runs_is_named()
 loss_hides_no_lasting_outage()
 the_runs_together_show_a_lasting_loss()
 a_slower_winner_must_deliver_more()
-an_undefined_interruption_has_one_cause()
+an_undefined_interruption_gets_no_guessed_cause()
 the_column_stays_without_a_value()
 a_total_failure_has_no_overall_ratio()
 a_generous_limit_never_wins()
