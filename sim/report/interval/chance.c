@@ -10,6 +10,7 @@
 #include "report/stored/drawn_values.h"
 #include "report/stored/settings.h"
 #include "report/stored/written.h"
+#include "scenario/sets/sets.h"
 
 typedef struct {
     const char *section, *key;
@@ -192,7 +193,24 @@ static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
 
 /* ---- node sets ---- */
 
-/* True if a section of this kind (NULL: any) has the name of the set in a value.  A coincidence only widens an interval. */
+/* The nodes in no set depend on every set. */
+static bool selects_set(const char *value, const Section *set)
+{
+    bool selects = false;
+    g_auto(GStrv) items = parse_list(value);
+    for (char **item = items; *item && !selects; item++) {
+        Nodes nodes = { 0 };
+        if (!nodes_parse(*item, &nodes, NULL))
+            continue;
+
+        if (nodes.kind == NODES_SET)
+            selects = g_str_equal(nodes.group, set->name) || g_str_equal(nodes.group, SET_OTHERS);
+        nodes_clear(&nodes);
+    }
+    return selects;
+}
+
+/* True if a section of this kind (NULL: any) selects the nodes of the set. */
 static bool is_named_in(const Ini *setting, const char *kind, const Section *set)
 {
     for (guint i = 0; i < setting->sections->len; i++) {
@@ -200,11 +218,9 @@ static bool is_named_in(const Ini *setting, const char *kind, const Section *set
         if (!section->type || !section->type->affects_runs || (kind && !is_section(section, kind)))
             continue;
 
-        for (guint k = 0; k < section->entries->len; k++) {
-            g_auto(GStrv) words = g_strsplit_set(g_array_index(section->entries, Entry, k).value, " \t,()", -1);
-            if (g_strv_contains((const char *const *)words, set->name))
+        for (guint k = 0; k < section->entries->len; k++)
+            if (selects_set(g_array_index(section->entries, Entry, k).value, set))
                 return true;
-        }
     }
     return false;
 }

@@ -184,17 +184,24 @@ static Risks risks_of_runs(const RunSet *runs, const GArray *rows)
     return risks;
 }
 
+/* True if the section gives one of these keys another value than its default. */
+static bool changes_any(const Section *section, const char *const *keys)
+{
+    Vocabulary words = section_vocabulary(section);
+    for (const char *const *key = keys; *key; key++) {
+        const Param *param = vocabulary_find(&words, *key);
+        if (param && written_value(section, *key) && !value_is_default(param, written_value(section, *key)))
+            return true;
+    }
+    return false;
+}
+
 /* True if the protocol only forwards datagrams, and keeps no state that the order of arrivals could change. */
 static bool only_forwards(const RunSet *runs, const Section *protocol)
 {
     static const char *const stateful_keys[] = { "forget-after", "join", "over", "prune", "recover", "repair", NULL };
-    Vocabulary words = section_vocabulary(protocol);
-    for (const char *const *key = stateful_keys; *key; key++) {
-        const Param *param = vocabulary_find(&words, *key);
-        if (param && written_value(protocol, *key) && !value_is_default(param, written_value(protocol, *key)))
-            return false;
-    }
-    return kind_trait_row(written_kind(protocol), TRAIT_ANY_ARRIVAL_ORDER) && !runs_send_control(runs);
+    return !changes_any(protocol, stateful_keys) && kind_trait_row(written_kind(protocol), TRAIT_ANY_ARRIVAL_ORDER) &&
+           !runs_send_control(runs);
 }
 
 /* In a mesh, the order of arrivals decides which duplicates are sent.  They matter after a delay or a short outage. */
@@ -205,6 +212,33 @@ static bool duplicates_may_matter(const RunSet *runs, const Section *failure)
     return !overlay_is_one_tree(runs->setting) && (is_short || kind_always_has(written_kind(failure), TRAIT_DELAYS));
 }
 
+/* True if the order of simultaneous messages can matter in a queue, even if each node hears only one neighbor. */
+static bool mixes_messages(const Section *section)
+{
+    static const char *const keys[] = {
+        "processing", "send-processing", "site-download", "site-upload", "via-root", NULL,
+    };
+    return changes_any(section, keys) || g_strcmp0(written_value(section, "sharing"), "equal") == 0;
+}
+
+/* With one source in one tree, each queue holds the copies of a single sender. */
+static bool queues_keep_order(const Ini *setting)
+{
+    const char *source = NULL;
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (section->type && mixes_messages(section))
+            return false;
+        if (!is_section(section, "workload"))
+            continue;
+
+        if (source && !has_value(section, "source", source))
+            return false;
+        source = written_or_default(section, "source");
+    }
+    return isfinite(value_constant(source)) && overlay_is_one_tree(setting);
+}
+
 static bool may_depend_on_seed(const RunSet *runs, const Section *section)
 {
     unsigned chance = chance_of_section(runs, section) & ~(unsigned)(CHANCE_IGNORED | CHANCE_SET);
@@ -212,11 +246,11 @@ static bool may_depend_on_seed(const RunSet *runs, const Section *section)
         return chance & ~(unsigned)CHANCE_PATHS || !only_forwards(runs, section);
     if (is_section(section, "failure"))
         return chance != CHANCE_NONE && (chance != CHANCE_FAILURE || duplicates_may_matter(runs, section));
-    return chance != CHANCE_NONE || has_queues(runs, section);
+    return chance != CHANCE_NONE || (has_queues(runs, section) && !queues_keep_order(runs->setting));
 }
 
-/* With a limit or a random node set, a run does not call itself deterministic (world/observe/measure/determinism.c).
- * True if nothing else stands against it. */
+/* With a limit, a run does not call itself deterministic (world/observe/measure/determinism.c); before 1.7.0, nor with
+ * an unused random node set.  True if nothing else stands against it. */
 static bool is_deterministic_otherwise(const RunSet *runs)
 {
     const Ini *setting = runs->setting;
@@ -261,6 +295,16 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
     };
 }
 
+static bool draws_members(const RunSet *runs)
+{
+    for (guint i = 0; i < runs->setting->sections->len; i++) {
+        const Section *section = runs->setting->sections->pdata[i];
+        if (is_section(section, "nodes") && chance_of_keys(runs, section) & CHANCE_DECIDES)
+            return true;
+    }
+    return false;
+}
+
 Exposure exposure_of_metric(Exposure exposure, const RunSet *runs, const char *metric)
 {
     double deliveries = total_of_part(runs, "delivery_ratio", metric).denominator;
@@ -271,7 +315,7 @@ Exposure exposure_of_metric(Exposure exposure, const RunSet *runs, const char *m
         exposure.draw_decides_run = true;
         exposure.has_fixed_failures = false;
         exposure.is_sampled = false;
-        exposure.is_deterministic = runs->is_deterministic;
+        exposure.is_deterministic = runs->is_deterministic && !draws_members(runs);
     }
     return exposure;
 }

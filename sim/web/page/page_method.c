@@ -2,6 +2,7 @@
 /* What the reader of a report needs in place of the manual: definitions, and the statistical methods
  * (docs/details/statistics.md). */
 #include "experiment/sign_flip.h"
+#include "report/interval/validity.h"
 #include "report/stored/headline.h"
 #include "report/stored/precision.h"
 #include "report/stored/row_facts.h"
@@ -73,7 +74,7 @@ static bool is_deterministic(const Samples *samples)
 {
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
-            if (!row_is_deterministic(samples, v, p))
+            if (!row_is_deterministic(samples, v, p) || validity_of(samples, v, p)->exposure.has_random_set)
                 return false;
     return true;
 }

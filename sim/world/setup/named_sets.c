@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The value nodes(NAME).  Each run has other members, so it gets a copy of the scenario in which these values are lists
  * of nodes.  No kind of protocol, workload or failure needs to know about sets. */
+#include "core/chance.h"
 #include "core/error.h"
 #include "world/features/sets.h"
 
@@ -17,6 +18,20 @@ static void *copy_of(const Substitution *copying, const void *original, size_t s
     return copy;
 }
 
+static bool is_drawn(const NodeSet *set)
+{
+    return !set->places && !set->heaviest && set->members.kind != NODES_LISTED && set->members.kind != NODES_ALL;
+}
+
+/* A run depends on the draw of a set that it uses.  The nodes in no set depend on all draws. */
+static void count_draws(const Sets *sets, uint32_t used)
+{
+    const NodeSets *sections = sets->written->sets;
+    for (uint32_t s = 0; s < sections->count; s++)
+        if ((s == used || used == sections->count) && is_drawn(&sections->list[s]))
+            chance_uses += sets->list[s].size;
+}
+
 static void substitute(Substitution *copying, Nodes *nodes)
 {
     if (nodes->kind != NODES_SET)
@@ -25,6 +40,7 @@ static void substitute(Substitution *copying, Nodes *nodes)
     const Sets *sets = copying->sets;
     int set = node_set_index(sets->written->sets, nodes->group);
     g_assert(set >= 0);
+    count_draws(sets, (uint32_t)set);
 
     NodeRange *ranges = g_new(NodeRange, sets->list[set].size + 1);
     uint32_t count = 0;
