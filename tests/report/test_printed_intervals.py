@@ -53,7 +53,7 @@ def two_parents():
         found = estimate(metric, "--seed", seed)
         check(covers(found, mean), f"two siblings can cut off a subtree: the interval contains {mean:.4f}", found)
         shown = screen("--seed", seed)
-        check("An unlucky set" in shown and EQUAL not in shown, "the screen has this interval, and a note", shown)
+        check("rare large outage" in shown and EQUAL not in shown, "the screen has this interval, and a note", shown)
         if SLOW:
             covered = sum(covers(estimate(metric, "--seed", other), mean) for other in range(1, 101))
             check(covered >= 90, f"so do the intervals of {covered} of 100 seeds")

@@ -72,5 +72,8 @@ char *notice_line(const ResultNotice *notice)
 
 char *notice_with_advice(const ResultNotice *notice)
 {
+    /* Advice that begins with a semicolon continues the last sentence. */
+    if (notice->advice && *notice->advice == ';')
+        return g_strdup_printf("%.*s%s", (int)strlen(notice->text) - 1, notice->text, notice->advice);
     return g_strjoin(" ", notice->text, notice->advice, NULL);
 }

@@ -193,9 +193,12 @@ static double runs_for_rare_failure(const Samples *samples, guint variant, guint
 }
 
 /* Returns enough runs to see the source of a mesh cut off, or 0. */
-static double runs_for_source(const StoredRow *row, const RunSet *runs, const Exposure *exposure)
+static double runs_for_source(const StoredRow *row, const RunSet *runs, const Validity *validity)
 {
-    if (exposure->cut_off_deliveries == 0)
+    /* Pending deliveries count as missed, although their receivers are not cut off. */
+    const Exposure *exposure = &validity->exposure;
+    bool can_be_cut_off = exposure->has_random_damage || runs_max(runs, "overlay_components") > 1;
+    if (exposure->cut_off_deliveries == 0 || !can_be_cut_off || validity->ended_early)
         return 0;
 
     Estimate reached = observed_delivery_ratio(row->samples, row->variant, row->point);
@@ -217,7 +220,7 @@ static void find_exposures(const Samples *samples)
 
         validity->runs_needed = runs_for_rare_failure(samples, row.variant, row.point, &validity->exposure.risks);
         if (validity->runs_needed == 0)
-            validity->runs_needed = runs_for_source(&row, &runs, &validity->exposure);
+            validity->runs_needed = runs_for_source(&row, &runs, validity);
     }
 }
 
@@ -265,8 +268,8 @@ const Validity *validity_of(const Samples *samples, guint variant, guint point)
 
     if (!samples->validities) {
         ((Samples *)samples)->validities = g_new0(Validity, (size_t)samples->variants->len * samples->points->len);
-        find_exposures(samples);
         find_remarks(samples);
+        find_exposures(samples);
     }
     return &samples->validities[variant * samples->points->len + point];
 }
@@ -285,15 +288,6 @@ double validity_runs_needed(const Samples *samples)
         for (guint p = 0; p < samples->points->len; p++)
             needed = fmax(needed, validity_of(samples, v, p)->runs_needed);
     return needed;
-}
-
-bool validity_has_failures(const Samples *samples)
-{
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            if (validity_of(samples, v, p)->exposure.has_failures)
-                return true;
-    return false;
 }
 
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point)

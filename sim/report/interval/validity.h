@@ -24,8 +24,5 @@ const Validity *validity_of(const Samples *samples, guint variant, guint point);
 /* The maximum of `runs_needed` over all variants and sweep points. */
 double validity_runs_needed(const Samples *samples);
 
-/* False if no row has a failure, so that only lost messages can make the runs too few. */
-bool validity_has_failures(const Samples *samples);
-
 /* True if the runs have sampled too few random crashes to show their cost. */
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);
