@@ -75,6 +75,7 @@ static void add_main_table(TableBuilder *builder)
     lead_with_answers(builder);
     SummaryTable *table = builder_end_table(builder, "results", "Delivery ratio, latency and cost");
     table->is_headline = true;
+    notes_on_intervals(builder->summary, table->footnotes);
     notes_on_deliveries(builder->samples, table->footnotes);
     notes_on_costs(builder->samples, table->footnotes);
 }
@@ -94,6 +95,7 @@ static void add_failure_table(TableBuilder *builder)
     SummaryTable *table = builder_end_table(builder, "results", failure_table_title(builder->samples));
     table->is_headline = true;
     notices_merge(table->footnotes, legend);
+    notes_on_intervals(builder->summary, table->footnotes);
     notes_on_deliveries(builder->samples, table->footnotes);
 }
 
