@@ -337,7 +337,9 @@ KEY_PHRASES(params,
       "stop = counter" },
     { "stop", "after a needless copy, a node stops with probability 1/{k}|after a needless copy, a node may stop",
       "stop = coin" },
-    { "interval", "one round every {interval}", NULL })
+    { "interval", "one round every {interval}", NULL },
+    { "synchronous", "rounds are synchronized", "synchronous = yes" },
+    { "synchronous", "rounds are not synchronized", "synchronous = no" })
 
 MESSAGE_KINDS(protocol_rumour,
     { RUMOUR, "rumour" },
