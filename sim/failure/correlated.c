@@ -137,5 +137,5 @@ KIND_TRAITS(failure_correlated, { TRAIT_RESTARTS_NODES, NULL })
 KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })
 FAILURE_PHRASE(failure_correlated, "correlated crashes",
     "nodes crash repeatedly" CLAUSE_SPAN("from")
-    "[, each every {interval} on average][, and restart {downtime} later]"
+    "[, each every {interval} on average][, and restart {downtime} later|, and stay down for {downtime?}]"
     "[; {common} of the crashes have a common cause, which hits many nodes at once]")

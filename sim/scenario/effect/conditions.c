@@ -141,6 +141,17 @@ static char *time_of(double nanoseconds)
     return duration_setting((SimTime)fmin(nanoseconds, 0x1p62));
 }
 
+/* A mean that was written keeps its digits, and a computed one gets three. */
+static double rounded_mean(const Distribution *law)
+{
+    double mean = distribution_mean(law);
+    if (mean == law->a || !(mean > 0) || isinf(mean))
+        return mean;
+
+    double unit = pow(10, floor(log10(mean)) - 2);
+    return round(mean / unit) * unit;
+}
+
 /* Uses the largest unit of which the size is a multiple. */
 static char *size_of(double bytes)
 {
@@ -173,7 +184,7 @@ char *setting_text(Setting setting)
     if (is_rate(setting))
         return rate_of(arrivals_rate(setting.field));
     if (type == PARAM_DURATION_LAW && is_random(setting)) {
-        g_autofree char *mean = time_of(distribution_mean(setting.field));
+        g_autofree char *mean = time_of(rounded_mean(setting.field));
         return g_strconcat(mean, " on average", NULL);
     }
     if (type == PARAM_SIZE_LAW && is_random(setting)) {
