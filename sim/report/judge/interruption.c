@@ -129,8 +129,7 @@ void interruption_explain(const Samples *samples, GPtrArray *footnotes)
     }
 
     notices_add(footnotes, NOTICE_FOOTNOTE,
-                "If the failure makes half of the receivers miss 4" NO_BREAK "s of the stream, or get it late, the "
-                "interruption is 2" NO_BREAK "s. Late means after %s%s%s.",
+                "The interruption is how much of the stream the average receiver misses or gets late: after %s%s%s.",
                 with_deadline ? "the deadline" : "", with_deadline && without_deadline ? ", or else after " : "",
                 without_deadline ? "about 4 times the mean latency before the failure" : "");
     if (!measure_is_built_in(INTERRUPTION_OPEN))

@@ -109,6 +109,7 @@ void summary_add_table(Document *document, const Summary *summary, const Summary
 {
     Summary view = summary_with_rows_of(summary, table);
     Table *cells = summary_make_table(&view, table->columns);
+    table_join_last_columns(cells, 1); /* then the terminal prefers subheadings to several parts */
     table_add_notes(cells, table->footnotes);
 
     document_table(document, has_title ? table->caption : NULL, cells);

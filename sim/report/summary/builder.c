@@ -109,6 +109,13 @@ static void explain_zeros(TableBuilder *builder, GPtrArray *footnotes)
     g_ptr_array_set_size(builder->zeros, 0);
 }
 
+/* A table with nothing else keeps its columns, because documents refer to its label. */
+static void omit_answered(const TableBuilder *builder)
+{
+    if (builder->answers && !columns_have_all(builder->answers->columns, builder->columns))
+        columns_remove(builder->columns, builder->answers->columns);
+}
+
 SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, const char *caption)
 {
     GPtrArray *tables = builder->summary->tables;
@@ -117,6 +124,7 @@ SummaryTable *builder_end_table(TableBuilder *builder, const char *subject, cons
     if (!builder->columns->len)
         return NULL;
 
+    omit_answered(builder);
     SummaryTable *table = g_new(SummaryTable, 1);
     *table = (SummaryTable){ .caption = caption, .subject = subject, .columns = builder->columns };
     builder->columns = g_ptr_array_new_with_free_func(column_free);

@@ -12,19 +12,14 @@
 
 /* ---- the table of `answer` ---- */
 
-/* Puts a table with the metrics of `answer` before the one that is being built, unless that has them all.  The usual
- * tables keep their columns. */
+/* Puts a table before the one that is being built, with the metrics of `answer` that this one lacks. */
 static void lead_with_answers(TableBuilder *builder)
 {
     TableBuilder answers = builder_begin(builder->summary);
     builder_add_answers(&answers);
+    columns_remove(answers.columns, builder->columns);
 
-    bool adds_metric = false;
-    for (guint i = 0; i < answers.columns->len; i++)
-        adds_metric |= !columns_have(builder->columns, ((const SummaryColumn *)answers.columns->pdata[i])->metric);
-
-    if (adds_metric)
-        builder->answers = builder_end_table(&answers, "answer", ANSWER_CAPTION);
+    builder->answers = builder_end_table(&answers, "answer", ANSWER_CAPTION);
     builder->marks |= answers.marks;
     builder_end(&answers);
 }
