@@ -328,7 +328,7 @@ GArray *grid_parts(const Table *table, guint width)
         if (add_whole(parts, table, spacings[i], width, true))
             return parts;
 
-    GridSpacing spacing = spacings[table->joined ? READABLE_SPACINGS - 1 : 0];
+    GridSpacing spacing = spacings[READABLE_SPACINGS - 1];
     spacing.word_width = width / 4;
     g_auto(TableGrid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);
