@@ -38,8 +38,7 @@ void plan_fields_setup(Document *document, const Plan *plan, uint32_t point)
         return;
     }
 
-    g_autoptr(GPtrArray) fields = setup_planned_fields(samples);
-    setup_add_fields(document, samples, fields);
+    setup_add_fields(document, samples, setup_planned_fields);
 
     g_autofree char *values = sweep_phrase(samples, 0);
     if (plan->point_count > 1)

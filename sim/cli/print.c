@@ -171,8 +171,11 @@ TableStyle print_style(const PrintOrder *order)
     return is_format(order, "markdown") || is_format(order, "md") ? TABLE_MARKDOWN : TABLE_PLAIN;
 }
 
-void print_document(const Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form)
+void print_document(Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form)
 {
+    if (asks_for_all(samples, order))
+        document_keep_whole(document);
+
     TableStyle style = print_style(order);
     if (style == TABLE_PLAIN) {
         print_screen(document);

@@ -66,4 +66,4 @@ bool print_colored(void);
 void print_screen(const Document *document);
 
 /* The same in the format that the user chose, which must be one for people. */
-void print_document(const Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form);
+void print_document(Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form);

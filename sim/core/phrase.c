@@ -38,6 +38,14 @@ const KeyPhrase *key_contrast(const Param *param, unsigned i)
     return declared_row(DECLARED_CONTRAST, param, i);
 }
 
+char *phrase_form(const char *text, bool is_brief)
+{
+    static GRegex *forms;
+    if (!forms)
+        forms = g_regex_new(BRIEFLY("(.*?)", "(.*?)"), G_REGEX_RAW, 0, NULL);
+    return g_regex_replace(forms, text, -1, 0, is_brief ? "\\2" : "\\1", 0, NULL);
+}
+
 char **phrase_split(const char *text)
 {
     return g_strsplit_set(text, "{}", -1);

@@ -11,7 +11,7 @@
  * same at all sweep points.  Each built-in kind needs a KIND_PHRASE; "" says that the phrases of its keys are enough.
  * That of a network continues the word "latency".  A key gets the first of its phrases whose condition holds, and none
  * if it has no effect (core/condition.h).  A phrase has no semicolon, and those of a section are in the order of its
- * table.  A written key without a phrase is described by the start of its help.
+ * table.  A written key without a phrase is described by the start of its help; the terminal quotes it.
  * After a value, "[child/children]" stands for the form that fits it.  If the model draws or scales a duration,
  * {KEY*0.5..1.5} stands for the range between these multiples, and {KEY<LIMIT*0..1} first caps it at another key.
  *
@@ -31,6 +31,14 @@ typedef struct {
 /* Like KEY_PHRASES, but printed only if the key is written, or if the variants in which a key of this name has an effect
  * differ in its phrase.  Give each value a row. */
 #define KEY_CONTRASTS(params, ...) FACTS_DECLARE(KeyPhrase, key_contrasts_add, params, __VA_ARGS__)
+
+/* Within one alternative of a phrase: words that the terminal shortens, or leaves out.  Both forms tell the same values.
+ * Networks and failures have only one form. */
+#define BRIEFLY(whole, brief) "\002" whole "\037" brief "\003"
+#define DETAIL(whole) BRIEFLY(whole, "")
+
+/* Returns the whole or the brief form of a text.  Free it. */
+char *phrase_form(const char *text, bool is_brief);
 
 /* Called by the macros. */
 void kind_phrase_add(const Variant *kind, const char *const *texts, size_t count);

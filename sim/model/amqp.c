@@ -42,7 +42,7 @@ KEY_CONTRASTS(broker_params,
     { "protocol", "protocol {protocol}", NULL },
     { "store-latency", "{store-latency} per disk write", NULL },
     { "heartbeat", "no heartbeats", "heartbeat = 0" },
-    { "heartbeat", "heartbeat timeout {heartbeat} (a connection closes after {heartbeat*2..3} of silence)",
+    { "heartbeat", "heartbeat timeout {heartbeat}" DETAIL(" (a connection closes after {heartbeat*2..3} of silence)"),
       "protocol = amqp-0-9-1" },
     { "heartbeat", "heartbeat timeout {heartbeat}", NULL },
     { "ack-timeout", "acknowledgement timeout {ack-timeout}", NULL })

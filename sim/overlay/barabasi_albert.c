@@ -97,7 +97,7 @@ const Overlay overlay_barabasi_albert = {
 };
 
 KIND_PHRASE(overlay_barabasi_albert,
-    "a scale-free graph, in which a few hubs have many neighbors (links per new node: {edges})"
-    "|a scale-free graph, in which a few hubs have many neighbors")
+    "a scale-free graph" DETAIL(", in which a few hubs have many neighbors") " (links per new node: {edges})"
+    "|a scale-free graph" DETAIL(", in which a few hubs have many neighbors"))
 
 KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_GROWS_BY_NUMBER, NULL })

@@ -19,7 +19,7 @@ const Overlay overlay_complete = {
     .degree = degree, .build = build,
 };
 
-KIND_PHRASE(overlay_complete, "all nodes are neighbors of each other")
+KIND_PHRASE(overlay_complete, "all nodes are neighbors" DETAIL(" of each other"))
 
 KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, "overlay.by-site = no" },
     { TRAIT_NOT_RANDOM, NULL },

@@ -124,7 +124,9 @@ const Overlay overlay_upload_tree = {
     .upload_per_child = upload_per_child, .build_by_upload = build_by_upload,
 };
 
-KIND_PHRASE(overlay_upload_tree, "a tree in which a node has as many children as its upload bandwidth allows")
+KIND_PHRASE(overlay_upload_tree,
+            "a tree " BRIEFLY("in which a node has as many children as its upload bandwidth allows",
+                              "as wide as upload bandwidth allows"))
 
 KIND_TRAITS(overlay_upload_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL },
             { TRAIT_GROWS_BY_NUMBER, NULL })

@@ -14,6 +14,7 @@ static void block_free(gpointer data)
     g_strfreev(block->lines);
     g_clear_pointer(&block->table, table_free);
     g_clear_pointer(&block->labels, g_ptr_array_unref);
+    g_clear_pointer(&block->brief, g_ptr_array_unref);
     g_clear_pointer(&block->spans, g_array_unref);
     g_free(block);
 }
@@ -99,6 +100,22 @@ void document_named_field(Document *document, const char *label, const char *nam
     Block *field = add_block(document, BLOCK_FIELD, text);
     field->label = table_clean_unbroken(label);
     field->name = table_clean_unbroken(name);
+}
+
+void document_abridge_fields(Document *document, guint count, const Document *brief)
+{
+    const GPtrArray *blocks = current_section(document)->blocks;
+    for (guint i = 0; i < count; i++) {
+        Block *field = blocks->pdata[blocks->len - count + i];
+        field->brief = i ? g_ptr_array_new() : g_ptr_array_ref(current_section(brief)->blocks);
+    }
+}
+
+void document_keep_whole(Document *document)
+{
+    const GPtrArray *blocks = current_section(document)->blocks;
+    for (guint i = 0; i < blocks->len; i++)
+        g_clear_pointer(&((Block *)blocks->pdata[i])->brief, g_ptr_array_unref);
 }
 
 void document_title(Document *document, const char *format, ...)

@@ -37,6 +37,12 @@ void document_field(Document *document, const char *label, const char *format, .
 /* The same for an entry with a name, such as a variant.  The names under one label form a column. */
 void document_named_field(Document *document, const char *label, const char *name, const char *text);
 
+/* Lets the terminal print the fields of `brief` in place of the last `count` fields. */
+void document_abridge_fields(Document *document, guint count, const Document *brief);
+
+/* Undoes that in the current section. */
+void document_keep_whole(Document *document);
+
 /* Adds a heading within a section. */
 void document_title(Document *document, const char *format, ...) G_GNUC_PRINTF(2, 3);
 

@@ -34,6 +34,7 @@ typedef struct Block {
     Table *table;
     char *caption;     /* follows the title of a table, or NULL */
     GPtrArray *labels; /* of a table (char *) */
+    GPtrArray *brief;  /* the fields (Block *) that replace this one on the terminal, or NULL */
     GArray *spans;     /* of a passage */
     bool is_lead_in;   /* a paragraph introduces the next block */
     bool is_wide;      /* of a figure */

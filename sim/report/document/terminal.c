@@ -88,15 +88,24 @@ static void write_labelled(GString *out, Block *const *fields, guint count, guin
 /* Writes the fields from index `first` on, and returns their number. */
 static guint write_fields(GString *out, const GPtrArray *blocks, guint first, guint width)
 {
-    Block *const *fields = (Block *const *)blocks->pdata;
-    guint end = first + blocks_count_fields(blocks, first);
+    guint count = blocks_count_fields(blocks, first);
+    g_autoptr(GPtrArray) shown = g_ptr_array_new();
+    for (guint i = first; i < first + count; i++) {
+        Block *field = blocks->pdata[i];
+        if (field->brief)
+            g_ptr_array_extend(shown, field->brief, NULL, NULL);
+        else
+            g_ptr_array_add(shown, field);
+    }
+
+    Block *const *fields = (Block *const *)shown->pdata;
     guint labels = MIN_LABEL_WIDTH;
-    for (guint i = first; i < end; i++)
+    for (guint i = 0; i < shown->len; i++)
         labels = MAX(labels, layout_width(fields[i]->label));
 
-    for (guint i = first; i < end; i += blocks_count_same_label(blocks, i))
-        write_labelled(out, fields + i, blocks_count_same_label(blocks, i), labels + INDENT, width);
-    return end - first;
+    for (guint i = 0; i < shown->len; i += blocks_count_same_label(shown, i))
+        write_labelled(out, fields + i, blocks_count_same_label(shown, i), labels + INDENT, width);
+    return count;
 }
 
 /* ---- notes ---- */

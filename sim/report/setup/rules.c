@@ -86,7 +86,7 @@ char *transport_text(const Description *setup, guint place)
     if (own & BY_DATAGRAMS)
         return swept_transport_text(setup, place);
     if (own == BY_CONNECTIONS)
-        return g_strdup("over connections, which resend lost messages");
+        return g_strdup(setup->is_brief ? "over connections" : "over connections, which resend lost messages");
     return own ? g_strdup("messages go partly over connections") : NULL;
 }
 

@@ -73,16 +73,19 @@ static void add_wording(GPtrArray *sentences, Description *own, const Section *s
     }
 }
 
-GPtrArray *sentences_take_keys(const Description *setup, guint place, const Section *section, GPtrArray *keys)
+GPtrArray *sentences_take_keys(Description *own, const Section *section, GPtrArray *keys)
 {
     static const SectionWording *const wordings[] = {
         &scenario_wording, &overlay_wording, &own_workload_wording, &count_wording,    &workload_wording,
         &audience_wording, &group_wording,   &network_wording,      &node_set_wording, &link_wording,
     };
+    for (guint i = keys->len; i-- > 0;)
+        if (description_has_told(own, section->title, keys->pdata[i]))
+            g_ptr_array_remove_index(keys, i);
+
     GPtrArray *sentences = g_ptr_array_new_with_free_func(sentence_free);
-    g_auto(Description) own = description_of_variant(setup, place);
     for (size_t i = 0; i < G_N_ELEMENTS(wordings); i++)
         if (g_str_equal(wordings[i]->type, section->kind))
-            add_wording(sentences, &own, section, wordings[i], keys);
+            add_wording(sentences, own, section, wordings[i], keys);
     return sentences;
 }

@@ -28,6 +28,6 @@ typedef struct {
     GPtrArray *keys; /* const char *: those that it has taken */
 } Sentence;
 
-/* Returns the sentences (Sentence *) for some `keys` (const char *) of a section, in the variant of row number `place`.
- * Removes the keys that these tell.  Free the array. */
-GPtrArray *sentences_take_keys(const Description *setup, guint place, const Section *section, GPtrArray *keys);
+/* Returns the sentences (Sentence *) for some `keys` (const char *) of a section of the variant that `own` describes.
+ * Removes the keys that these or earlier sentences tell.  Free the array. */
+GPtrArray *sentences_take_keys(Description *own, const Section *section, GPtrArray *keys);

@@ -9,11 +9,11 @@ typedef struct {
     char *text;
 } SetupField;
 
-/* Returns the labelled set-up (SetupField *) of a screen or report.  Free the array. */
-GPtrArray *setup_fields(const Samples *samples);
+/* Returns the labelled set-up (SetupField *) of a report, or its brief form for the terminal.  Free the array. */
+GPtrArray *setup_fields(const Samples *samples, bool is_brief);
 
 /* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
-GPtrArray *setup_planned_fields(const Samples *samples);
+GPtrArray *setup_planned_fields(const Samples *samples, bool is_brief);
 
 /* Returns the set-up as one paragraph, for a reader who lacks the scenario.  It covers only these variants and
  * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the

@@ -11,7 +11,6 @@
 #include "registry/plugins.h"
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
-#include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/setup_private.h"
 #include "report/setup/setup_sections.h"
@@ -84,9 +83,7 @@ static bool may_lack_targets(const Description *setup, const Section *section)
         return false;
 
     g_autofree char *topic = g_strconcat(REMARK_FAILURE, section->name, NULL);
-    g_autoptr(sqlite3_stmt) remarks = query_of_runs(
-        setup->samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = ?4 AND " QUERY_RUNS, topic);
-    return remarks && sql_next(remarks);
+    return runs_have_remark(setup->samples, topic);
 }
 
 /* The mean number of nodes that a failure hits in each of its rows; empty if it is unknown for one of them.  A run
@@ -609,7 +606,7 @@ void setup_add_failures(Description *setup)
     gsize start = setup->text->len;
     if (!phrase_sections(setup, "failure", "failures", add_failure))
         g_string_append(setup->text, "; no node fails");
-    else if (setup->text->len == start)
+    else if (setup->text->len == start && (!setup->is_brief || source_risk(setup) != SOURCES_UNKNOWN))
         g_string_append(setup->text, "; see the variants");
 
     /* The risk of the sources concerns all failures, not only that of the last line. */

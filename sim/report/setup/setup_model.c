@@ -216,7 +216,8 @@ static void add_packets(Description *setup, const char *section)
     }
     phrase_shared(setup, "", section, "packets");
     g_string_append(setup->text, " packets");
-    phrase_shared(setup, ", of which a receiver needs any ", section, "needed");
+    phrase_shared(setup, setup->is_brief ? ", decoded from any " : ", of which a receiver needs any ", section,
+                  "needed");
 }
 
 /* Appends the name of a workload and its keys of `publish`. */

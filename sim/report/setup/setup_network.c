@@ -196,6 +196,9 @@ static const Clause link_clauses[] = {
 
 static void add_link(Description *setup, const Section *section)
 {
+    if (!section->entries->len) /* it only has its messages counted */
+        return;
+
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
     (void)add_link_subject(setup, section);

@@ -6,6 +6,7 @@
 #include "core/phrase.h"
 #include "registry.h"
 #include "report/format/layout.h"
+#include "report/stored/query.h"
 #include "report/stored/sweep.h"
 #include "report/setup/setup_private.h"
 #include "report/format/table.h"
@@ -41,7 +42,10 @@ Description description_of_variant(const Description *setup, guint place)
     g_array_append_val(variant, description_row(setup, place)->variant);
     for (guint i = place; i < setup->rows->len; i += setup->variants)
         g_array_append_val(points, description_row(setup, i)->point);
-    return description_new(setup->samples, variant, points);
+
+    Description own = description_new(setup->samples, variant, points);
+    own.is_brief = setup->is_brief;
+    return own;
 }
 
 void description_clear(Description *setup)
@@ -191,6 +195,16 @@ Range description_publications(const Description *setup)
     return due;
 }
 
+bool runs_have_remark(const Samples *samples, const char *topic)
+{
+    if (!samples->metrics->len)
+        return false;
+
+    g_autoptr(sqlite3_stmt) remarks = query_of_runs(
+        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = ?4 AND " QUERY_RUNS, topic);
+    return remarks && sql_next(remarks);
+}
+
 /* ---- writing ---- */
 
 char *phrase_unbroken(const char *text)
@@ -275,9 +289,8 @@ static const Ini *settings_with(const Description *setup, const char *section, c
     return description_settings(setup, i);
 }
 
-/* True if the key would have this value without its line.  A preset or a set of defaults can give it another, and a
- * node set inherits its values. */
-static bool is_default(const Ini *settings, const Section *section, const Param *param, const char *text)
+/* A preset or a set of defaults can give the key another value, and a node set inherits its values. */
+bool setting_is_default(const Ini *settings, const Section *section, const Param *param, const char *text)
 {
     if (!param || section_borrows(section->type) || g_strcmp0(text, param->fallback) != 0)
         return false;
@@ -286,6 +299,17 @@ static bool is_default(const Ini *settings, const Section *section, const Param 
 
     const char *set = settings_value(settings, "scenario", "defaults");
     return !set || !key_default(param, (unsigned)g_ascii_strtoull(set, NULL, 10));
+}
+
+/* A value also varies if some variants have a kind without this key. */
+static bool is_set_by_variant(const Description *setup, const char *section, const char *key)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Entry *entry = settings_entry(description_settings(setup, i), section, key);
+        if (entry && entry->layer == LAYER_VARIANT)
+            return true;
+    }
+    return false;
 }
 
 static void phrase_setting(Description *setup, const char *title, const char *key)
@@ -300,14 +324,14 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
 
     const Ini *settings = settings_with(setup, title, key);
     const Section *section = settings_section(settings, title);
-    if (is_default(settings, section, setting_param(settings, section, key, false), text))
+    if (setting_is_default(settings, section, setting_param(settings, section, key, false), text))
         return;
 
     g_autofree char *value = value_words(strlen(text) > MAX_VALUE_LENGTH ? "as in the scenario" : text);
-    g_autofree char *words = setting_words(settings, section, key, value);
+    g_autofree char *words = description_setting(setup, settings, section, key, text, value);
     phrase_value(setup, "; ", words);
     if (values.base)
-        g_string_append(setup->text, UNLESS_CHANGED);
+        g_string_append(setup->text, is_set_by_variant(setup, title, key) ? UNLESS_CHANGED : " (where it applies)");
 }
 
 void phrase_other_keys(Description *setup, const Section *section)
@@ -439,13 +463,26 @@ bool description_all_have(const Description *setup, const Section *section)
     return true;
 }
 
+/* True for a section that only some variants add.  Their lines describe it. */
+static bool is_added_by_some(const Description *setup, const Section *section)
+{
+    if (!section->name || g_str_equal(section->kind, "failure") ||
+        settings_section(settings_file(setup->samples), section->title))
+        return false;
+
+    for (guint i = 0; i < setup->variants; i++)
+        if (!settings_section(settings_of_variant(setup->samples, description_row(setup, i)->variant), section->title))
+            return true;
+    return false;
+}
+
 guint phrase_sections(Description *setup, const char *kind, const char *plural,
                       void (*describe)(Description *, const Section *))
 {
     guint count = 0;
     for (guint i = 0; i < setup->sections->len; i++) {
         const Section *section = setup->sections->pdata[i];
-        if (strcmp(section->kind, kind) != 0 || count++ >= MAX_SECTIONS)
+        if (strcmp(section->kind, kind) != 0 || is_added_by_some(setup, section) || count++ >= MAX_SECTIONS)
             continue;
 
         gsize before = setup->text->len;

@@ -27,6 +27,7 @@ typedef struct {
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
     bool is_singular; /* the latest nodes in the text are a single one */
+    bool is_brief;    /* for the terminal; see brief.c */
 } Description;
 
 typedef struct {
@@ -95,6 +96,9 @@ Range description_means(const Description *setup, const char *metric);
 /* The same for the number of publications that were due, made or not. */
 Range description_publications(const Description *setup);
 
+/* True if some run has a remark on this topic (world/features/note_topics.h). */
+bool runs_have_remark(const Samples *samples, const char *topic);
+
 /* Returns a printable copy in which no line breaks within "3 s" or "key = value".  Free it. */
 char *phrase_unbroken(const char *text);
 
@@ -138,6 +142,9 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
 /* Records that the text covers these keys, separated by blanks.  phrase_known() and phrase_key() do so themselves. */
 void description_tell(Description *setup, const char *section, const char *keys);
 bool description_has_told(const Description *setup, const char *section, const char *key);
+
+/* True if the key would have the value `text` without its line.  `param` may be NULL. */
+bool setting_is_default(const Ini *settings, const Section *section, const Param *param, const char *text);
 
 /* Appends a phrase for each other written key of a section, unless it has its default or no effect. */
 void phrase_other_keys(Description *setup, const Section *section);
@@ -194,6 +201,20 @@ bool contrast_is_written(const Ini *settings, const Phrase *phrase);
 
 /* True if a written key has no effect in a variant.  Results before 1.3.0 have not stored this. */
 bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);
+
+/* ---- unchanged.c ---- */
+
+/* Replaces each empty line (char *) of a variant by its values of the keys that other variants change. */
+void unchanged_lines_fill(const Description *setup, GPtrArray *lines);
+
+/* ---- brief.c ---- */
+
+/* The text of a stored phrase in this description; "" if it is left out. */
+const char *description_phrase(const Description *setup, guint variant, const Phrase *phrase);
+
+/* Describes a key without a phrase.  Its value is given as it is `written`, and in `words`.  Free the text. */
+char *description_setting(const Description *setup, const Ini *settings, const Section *section, const char *key,
+                          const char *written, const char *words);
 
 /* ---- rules.c ---- */
 

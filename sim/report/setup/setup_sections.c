@@ -8,6 +8,7 @@
 enum {
     MAX_OF_ROLE = 24, /* further sections are only counted */
     MAX_CLAUSE_LENGTH = 200,
+    MAX_SHORT_LENGTH = 32, /* on the terminal, such entries share a line */
 };
 
 static GPtrArray *texts_new(void)
@@ -71,8 +72,10 @@ static void add_process(GPtrArray *clauses, const Section *process)
 }
 
 /* `merged` has the keys of all variants.  Adds the keys that the phrases cover to the set `told`. */
-static void add_phrases(GPtrArray *clauses, const VariantPhrases *stored, const Section *merged, GHashTable *told)
+static void add_phrases(GPtrArray *clauses, const Description *setup, guint variant, const Section *merged,
+                        GHashTable *told)
 {
+    const VariantPhrases *stored = variant_phrases(setup->samples, variant);
     const char *title = g_intern_string(merged->title);
     for (guint i = 0; stored && i < stored->of_models->len; i++) {
         const Phrase *phrase = &g_array_index(stored->of_models, Phrase, i);
@@ -82,16 +85,18 @@ static void add_phrases(GPtrArray *clauses, const VariantPhrases *stored, const 
         g_auto(GStrv) keys = g_strsplit(phrase->keys, " ", -1);
         for (char **key = keys; *key; key++)
             g_hash_table_add(told, g_strdup(*key));
-        if (*phrase->text)
-            add_clause(clauses, "%s", phrase->text);
+
+        const char *text = description_phrase(setup, variant, phrase);
+        if (*text)
+            add_clause(clauses, "%s", text);
     }
 }
 
 /* A key without a phrase appears if the variants differ in it.  Earlier results have no phrases, and show all keys. */
-static void add_other_keys(GPtrArray *clauses, const Samples *samples, guint variant, const Section *merged,
+static void add_other_keys(GPtrArray *clauses, const Description *setup, guint variant, const Section *merged,
                            GHashTable *told)
 {
-    const Ini *settings = settings_of_variant(samples, variant);
+    const Ini *settings = settings_of_variant(setup->samples, variant);
     const Section *own = settings_section(settings, merged->title);
     bool is_described = g_hash_table_contains(told, "kind");
     if (!is_described)
@@ -103,11 +108,11 @@ static void add_other_keys(GPtrArray *clauses, const Samples *samples, guint var
             continue;
         if (is_described && value_or(merged, entry->key, NULL))
             continue;
-        if (variant_ignores(samples, variant, own->title, entry->key))
+        if (variant_ignores(setup->samples, variant, own->title, entry->key))
             continue;
 
         g_autofree char *value = value_words(entry->value);
-        g_autofree char *words = setting_words(settings, own, entry->key, value);
+        g_autofree char *words = description_setting(setup, settings, own, entry->key, entry->value, value);
         add_clause(clauses, "%s", words);
     }
 }
@@ -131,10 +136,10 @@ static bool has_several_processes(const Ini *settings, const Section *section)
 }
 
 /* The array is empty if the variant lacks the section. */
-static GPtrArray *clauses_of(const Samples *samples, guint variant, const Section *merged, MessagingRole role)
+static GPtrArray *clauses_of(const Description *setup, guint variant, const Section *merged, MessagingRole role)
 {
     GPtrArray *clauses = texts_new();
-    const Ini *settings = settings_of_variant(samples, variant);
+    const Ini *settings = settings_of_variant(setup->samples, variant);
     const Section *own = settings_section(settings, merged->title);
     if (!own)
         return clauses;
@@ -145,8 +150,8 @@ static GPtrArray *clauses_of(const Samples *samples, guint variant, const Sectio
     }
 
     g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    add_phrases(clauses, variant_phrases(samples, variant), merged, told);
-    add_other_keys(clauses, samples, variant, merged, told);
+    add_phrases(clauses, setup, variant, merged, told);
+    add_other_keys(clauses, setup, variant, merged, told);
     if (role == ROLE_SENDER && clauses->len && has_several_processes(settings, own))
         g_ptr_array_insert(clauses, 1, g_strdup("from each of its processes"));
     return clauses;
@@ -215,7 +220,7 @@ static void add_section(SectionEntries *entries, const Description *setup, const
 {
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
     for (guint v = 0; v < setup->variants; v++)
-        g_ptr_array_add(all, clauses_of(setup->samples, description_row(setup, v)->variant, merged, role));
+        g_ptr_array_add(all, clauses_of(setup, description_row(setup, v)->variant, merged, role));
 
     g_autoptr(GPtrArray) common = common_clauses(all);
     const GPtrArray *first = all->pdata[0];
@@ -272,9 +277,16 @@ const char *role_label(MessagingRole role)
 
 void setup_add_role(Description *setup, const SectionEntries *entries, MessagingRole role)
 {
-    const char *separator = role == ROLE_PROCESS ? "; " : "\n; ";
-    for (guint i = 0; i < entries->shared[role]->len; i++)
-        g_string_append_printf(setup->text, "%s%s", separator, (const char *)entries->shared[role]->pdata[i]);
+    bool follows_short = false;
+    for (guint i = 0; i < entries->shared[role]->len; i++) {
+        const char *entry = entries->shared[role]->pdata[i];
+        bool is_short = setup->is_brief && strlen(entry) <= MAX_SHORT_LENGTH;
+        if (role != ROLE_PROCESS && !(is_short && follows_short))
+            phrase_new_line(setup);
+
+        g_string_append_printf(setup->text, "; %s", entry);
+        follows_short = is_short;
+    }
 }
 
 void setup_add_residents(Description *setup, const char *node)

@@ -14,7 +14,7 @@ static char *general_phrase(const char *phrase)
     g_auto(GStrv) alternatives = g_strsplit(phrase ? phrase : "", "|", -1);
     for (char **text = alternatives; *text; text++)
         if (**text && !strchr(*text, '{'))
-            return g_strdup(*text);
+            return phrase_form(*text, false);
     return NULL;
 }
 
@@ -68,12 +68,15 @@ static bool has_own_phrase(const Param *param, const char *value)
     return param->type == PARAM_CHOICE && (phrase || contrast);
 }
 
-/* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out. */
-static void add_meaning(GPtrArray *lines, const char *heading, const Param *param)
+/* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out.
+ * On the terminal, a heading that the key declares is enough. */
+static void add_meaning(GPtrArray *lines, const char *heading, const Param *param, bool is_brief)
 {
     g_autofree char *meaning = key_meaning(param);
     g_autofree char *as_count = g_strconcat("number of ", heading, NULL);
     if (g_strcmp0(meaning, heading) == 0 || g_strcmp0(meaning, as_count) == 0)
+        return;
+    if (is_brief && param->type != PARAM_BOOL && key_is(param, KEY_HEADING))
         return;
 
     g_autofree char *name = g_strconcat(heading, param->type == PARAM_BOOL ? " \"yes\"" : "", NULL);
@@ -82,7 +85,7 @@ static void add_meaning(GPtrArray *lines, const char *heading, const Param *para
 
 /* The variants can have different kinds, in which the key has different meanings. */
 static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *title, const char *key,
-                           const char *heading)
+                           const char *heading, bool is_brief)
 {
     const char *value = settings_value(settings, title, key);
     if (!value)
@@ -104,7 +107,7 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     if (is_rate && param->type == PARAM_DURATION_LAW)
         add_line(lines, heading, g_strdup("mean rate of random arrivals (a Poisson process)"));
     else if (!is_rate && !is_kind && !has_own_phrase(param, value))
-        add_meaning(lines, heading, param);
+        add_meaning(lines, heading, param, is_brief);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);
     add_line(lines, name, explain_value(section, param, value));
@@ -121,7 +124,7 @@ static void explain_key(Description *setup, const SweepKey *swept)
 
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < setup->rows->len; i++)
-        explain_in_row(lines, description_settings(setup, i), title->str, dot + 1, swept->heading);
+        explain_in_row(lines, description_settings(setup, i), title->str, dot + 1, swept->heading, setup->is_brief);
 
     for (guint i = 0; i < lines->len; i++) {
         phrase_new_line(setup);

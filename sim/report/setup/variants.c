@@ -190,10 +190,11 @@ static bool add_phrases(Line *line, const char *section, SetupTopic topic)
 
         bool is_wanted = !*phrase->contrast || g_hash_table_contains(line->usage->contrasts, phrase->contrast) ||
                          contrast_is_written(line->settings, phrase);
-        if (!is_wanted || !*phrase->text)
+        const char *text = description_phrase(line->setup, line->variant, phrase);
+        if (!is_wanted || !*text)
             continue;
 
-        add_item(line, section, phrase->text, topic);
+        add_item(line, section, text, topic);
         if (g_strcmp0(keys[0], "kind") != 0) /* variants of different kinds are not alike */
             g_array_index(line->items, Item, line->items->len - 1).slot = slot_of(section, keys[0]);
     }
@@ -241,20 +242,20 @@ static bool needs_name(const Ini *settings, const Section *section)
 }
 
 /* Two settings are the same item only if their whole values are equal. */
-static void add_setting(GArray *items, const Samples *samples, guint variant, const char *title, const char *key,
+static void add_setting(GArray *items, const Description *setup, guint variant, const char *title, const char *key,
                         const GPtrArray *others)
 {
-    const Ini *settings = settings_of_variant(samples, variant);
+    const Ini *settings = settings_of_variant(setup->samples, variant);
     const Section *section = settings_section(settings, title);
     const char *value = settings_value(settings, title, key);
     g_autofree char *excerpt = value_excerpt(value, others);
     g_autofree char *whole = g_str_equal(excerpt, value) ? value_words(value) : NULL;
-    g_autofree char *words = setting_words(settings, section, key, whole ? whole : excerpt);
+    g_autofree char *words = description_setting(setup, settings, section, key, value, whole ? whole : excerpt);
 
     g_autoptr(GString) text = g_string_new(words);
     if (needs_name(settings, section))
         g_string_append_printf(text, " (%s \"%s\")", section->kind, section->name);
-    if (variant_ignores(samples, variant, title, key))
+    if (variant_ignores(setup->samples, variant, title, key))
         g_string_append(text, " (no effect)");
 
     Item item = { phrase_unbroken(text->str), g_strjoin("\n", title, key, value, NULL), TOPIC_COUNT, false,
@@ -290,7 +291,7 @@ static void add_sentence(Line *line, const Section *section, const Sentence *sen
     g_array_append_val(line->items, item);
 }
 
-static void add_section_keys(Line *line, const Section *section)
+static void add_section_keys(Line *line, Description *own, const Section *section)
 {
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
     for (guint i = 0; i < section->entries->len; i++) {
@@ -301,22 +302,23 @@ static void add_section_keys(Line *line, const Section *section)
     if (!keys->len)
         return;
 
-    g_autoptr(GPtrArray) sentences = sentences_take_keys(line->setup, line->place, section, keys);
+    g_autoptr(GPtrArray) sentences = sentences_take_keys(own, section, keys);
     for (guint i = 0; i < sentences->len; i++)
         add_sentence(line, section, sentences->pdata[i]);
 
     for (guint i = 0; i < keys->len; i++) {
         g_autoptr(GPtrArray) others = values_of(line->setup->samples, line->variants, section, keys->pdata[i]);
-        add_setting(line->items, line->setup->samples, line->variant, section->title, keys->pdata[i], others);
+        add_setting(line->items, line->setup, line->variant, section->title, keys->pdata[i], others);
     }
 }
 
 static void add_differing_keys(Line *line)
 {
+    g_auto(Description) own = description_of_variant(line->setup, line->place);
     for (guint s = 0; s < line->settings->sections->len; s++) {
         const Section *section = line->settings->sections->pdata[s];
         if (!section_role(section->kind) && !g_str_equal(section->kind, "failure"))
-            add_section_keys(line, section);
+            add_section_keys(line, &own, section);
     }
 }
 
@@ -417,41 +419,37 @@ static char *join_own(const Description *setup, const GArray *items, GHashTable 
             g_string_append(text, item->is_entry ? "\n" : "; ");
         g_string_append(text, item->text);
     }
-
-    if (!text->len)
-        g_string_append(text, "no changes");
     return g_string_free(text, FALSE);
 }
 
 /* Returns false unless a variant has made this setting, and another of `variants` has another value. */
-static bool add_if_different(const Samples *samples, const GArray *variants, const GPtrArray *items,
+static bool add_if_different(const Description *setup, const GArray *variants, const GPtrArray *items,
                              const Section *section, const Entry *entry)
 {
     if (entry->layer != LAYER_VARIANT)
         return false;
 
-    g_autoptr(GPtrArray) values = values_of(samples, variants, section, entry->key);
+    g_autoptr(GPtrArray) values = values_of(setup->samples, variants, section, entry->key);
     bool differs = false;
     for (guint i = 0; i < values->len; i++)
         differs |= g_strcmp0(values->pdata[i], entry->value) != 0;
 
     for (guint i = 0; differs && i < values->len; i++)
         if (values->pdata[i])
-            add_setting(items->pdata[i], samples, g_array_index(variants, guint, i), section->title, entry->key,
-                        values);
+            add_setting(items->pdata[i], setup, g_array_index(variants, guint, i), section->title, entry->key, values);
     return differs;
 }
 
 /* Appends the first setting that one of these variants has made, and in which they differ.  `items` has the array of Item
  * of each.  Returns false if their settings are equal. */
-static bool add_first_difference(const Samples *samples, const GArray *variants, const GPtrArray *items)
+static bool add_first_difference(const Description *setup, const GArray *variants, const GPtrArray *items)
 {
     for (guint v = 0; v < variants->len; v++) {
-        const GPtrArray *sections = settings_of_variant(samples, g_array_index(variants, guint, v))->sections;
+        const GPtrArray *sections = settings_of_variant(setup->samples, g_array_index(variants, guint, v))->sections;
         for (guint s = 0; s < sections->len; s++) {
             const Section *section = sections->pdata[s];
             for (guint k = 0; k < section->entries->len; k++)
-                if (add_if_different(samples, variants, items, section, &g_array_index(section->entries, Entry, k)))
+                if (add_if_different(setup, variants, items, section, &g_array_index(section->entries, Entry, k)))
                     return true;
         }
     }
@@ -498,7 +496,7 @@ static bool add_section_names(const Samples *samples, const GArray *variants, co
 
 /* Phrases are short, so variants with different settings can have the same.  Adds a setting to each group of variants
  * whose `lines` are equal.  Returns false if there is no such group. */
-static bool tell_apart(const Samples *samples, const GArray *variants, const GPtrArray *lines, const GPtrArray *all)
+static bool tell_apart(const Description *setup, const GArray *variants, const GPtrArray *lines, const GPtrArray *all)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) repeated = g_hash_table_new(g_str_hash, g_str_equal);
@@ -516,7 +514,7 @@ static bool tell_apart(const Samples *samples, const GArray *variants, const GPt
             g_array_append_val(group, g_array_index(variants, guint, other));
             g_ptr_array_add(items, all->pdata[other]);
         }
-        has_added |= add_section_names(samples, group, items) || add_first_difference(samples, group, items);
+        has_added |= add_section_names(setup->samples, group, items) || add_first_difference(setup, group, items);
     }
     return has_added;
 }
@@ -533,11 +531,11 @@ static bool builds_on(const GArray *items, const GArray *base)
     return kept < items->len;
 }
 
-/* In a long list, a variant that resembles an earlier one names only its differences. */
+/* On the terminal, and in a long list, a variant that resembles an earlier one names only its differences. */
 static void refer_to_earlier(const Description *setup, const GPtrArray *all, GHashTable *counts, GPtrArray *lines)
 {
     enum { MIN_VARIANTS = 4, MAX_DISTANCE = 8, MIN_SAVING = 25 };
-    for (guint v = 1; all->len >= MIN_VARIANTS && v < all->len; v++) {
+    for (guint v = 1; (setup->is_brief || all->len >= MIN_VARIANTS) && v < all->len; v++) {
         for (guint base = v - MIN(v, MAX_DISTANCE); base < v; base++) {
             if (!builds_on(all->pdata[v], all->pdata[base]))
                 continue;
@@ -584,10 +582,11 @@ VariantLines variant_lines_new(const Description *setup)
         g_ptr_array_set_size(lines.own, 0);
         for (guint v = 0; v < all->len; v++)
             g_ptr_array_add(lines.own, join_own(setup, all->pdata[v], counts, NULL));
-        if (added == MAX_ADDED || !tell_apart(setup->samples, variants, lines.own, all))
+        if (added == MAX_ADDED || !tell_apart(setup, variants, lines.own, all))
             break;
     }
 
     refer_to_earlier(setup, all, counts, lines.own);
+    unchanged_lines_fill(setup, lines.own);
     return lines;
 }

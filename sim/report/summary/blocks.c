@@ -17,13 +17,7 @@
 #include "report/traffic.h"
 #include "scenario/ini.h"
 
-void setup_add_to_document(Document *document, const Samples *samples)
-{
-    g_autoptr(GPtrArray) fields = setup_fields(samples);
-    setup_add_fields(document, samples, fields);
-}
-
-void setup_add_fields(Document *document, const Samples *samples, const GPtrArray *fields)
+static void add_fields(Document *document, const Samples *samples, const GPtrArray *fields)
 {
     for (guint i = 0; i < fields->len; i++) {
         const SetupField *field = fields->pdata[i];
@@ -35,6 +29,22 @@ void setup_add_fields(Document *document, const Samples *samples, const GPtrArra
             document_named_field(document, field->label, name, field->text);
         }
     }
+}
+
+void setup_add_fields(Document *document, const Samples *samples, SetupFields *fields_of)
+{
+    g_autoptr(GPtrArray) fields = fields_of(samples, false);
+    add_fields(document, samples, fields);
+
+    g_autoptr(GPtrArray) brief_fields = fields_of(samples, true);
+    g_autoptr(Document) brief = document_new();
+    add_fields(brief, samples, brief_fields);
+    document_abridge_fields(document, fields->len, brief);
+}
+
+void setup_add_to_document(Document *document, const Samples *samples)
+{
+    setup_add_fields(document, samples, setup_fields);
 }
 
 /* ---- tables ---- */
@@ -109,7 +119,6 @@ void summary_add_table(Document *document, const Summary *summary, const Summary
 {
     Summary view = summary_with_rows_of(summary, table);
     Table *cells = summary_make_table(&view, table->columns);
-    table_join_last_columns(cells, 1); /* then the terminal prefers subheadings to several parts */
     table_add_notes(cells, table->footnotes);
 
     document_table(document, has_title ? table->caption : NULL, cells);

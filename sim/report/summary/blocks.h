@@ -4,9 +4,12 @@
 #include "report/document/document.h"
 #include "report/summary/summary.h"
 
-/* Adds the labelled set-up: Scenario, Network, Workload, Failures and Variants. */
+/* Adds the labelled set-up: Scenario, Network, Workload, Failures and Variants.  The terminal prints its brief form. */
 void setup_add_to_document(Document *document, const Samples *samples);
-void setup_add_fields(Document *document, const Samples *samples, const GPtrArray *fields); /* SetupField * */
+
+/* The same with another function of report/setup/setup.h. */
+typedef GPtrArray *SetupFields(const Samples *samples, bool is_brief);
+void setup_add_fields(Document *document, const Samples *samples, SetupFields *fields_of);
 
 /* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
 Table *table_with_row_labels(const Samples *samples);

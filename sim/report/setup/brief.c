@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the terminal prints in place of the whole set-up: short phrases, keys as they are written, and no idle limits. */
+#include <string.h>
+
+#include "core/declared.h"
+#include "report/setup/setup_private.h"
+#include "report/stored/account.h"
+#include "report/stored/written.h"
+#include "world/features/note_topics.h"
+
+enum { MAX_QUOTED_LENGTH = 48 };
+
+/* True if no run has come near the number of calls or messages that a sender may make. */
+static bool is_out_of_reach(const Samples *samples, const RowId *row, const Section *sender, const char *key)
+{
+    const double safety_factor = 10;
+    Estimate planned = samples_named(samples, row->variant, row->point, account_metric(ACCOUNT_PLANNED, sender->name));
+    double unwanted = account_count(samples, row->variant, row->point, ACCOUNT_UNWANTED, sender->name);
+    return planned.count && planned.most > 0 && safety_factor * (planned.most + unwanted) < written_number(sender, key);
+}
+
+/* All rows count, so that variants with the same limit keep the same words. */
+static bool is_never_reached(const Description *setup, const char *title, const char *key)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Section *sender = settings_section(description_settings(setup, i), title);
+        if (sender && !is_out_of_reach(setup->samples, description_row(setup, i), sender, key))
+            return false;
+    }
+    return true;
+}
+
+static bool store_was_too_small(const Samples *samples, const char *key)
+{
+    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_STORE, key, NULL);
+    return runs_have_remark(samples, topic);
+}
+
+static bool tells_idle_limit(const Description *setup, guint variant, const Phrase *phrase)
+{
+    const Ini *settings = settings_of_variant(setup->samples, variant);
+    const Section *section = settings_section(settings, phrase->section);
+    const char *blank = strrchr(phrase->keys, ' ');
+    const char *key = blank ? blank + 1 : phrase->keys;
+    const Param *param = section ? setting_param(settings, section, key, false) : NULL;
+    if (!param)
+        return false;
+    if (section->type->model)
+        return key_is(param, KEY_AMOUNT) && is_never_reached(setup, section->title, key);
+
+    const Entry *entry = section_entry(section, key);
+    bool is_written = entry && entry->layer != LAYER_SUPPLIED;
+    return !blank && key_is(param, KEY_CAPACITY) && !is_written && !store_was_too_small(setup->samples, key);
+}
+
+const char *description_phrase(const Description *setup, guint variant, const Phrase *phrase)
+{
+    if (!setup->is_brief)
+        return phrase->text;
+    return tells_idle_limit(setup, variant, phrase) ? "" : phrase->brief;
+}
+
+char *description_setting(const Description *setup, const Ini *settings, const Section *section, const char *key,
+                          const char *written, const char *words)
+{
+    if (!setup->is_brief)
+        return setting_words(settings, section, key, words);
+    return g_strconcat(key, " = ", strlen(written) <= MAX_QUOTED_LENGTH ? written : words, NULL);
+}

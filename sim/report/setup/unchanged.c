@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes a variant that has no phrase of its own, by what the other variants change. */
+#include "report/setup/sentences.h"
+
+enum { MAX_CONTRASTS = 3 };
+
+/* Takes `text`. */
+static void add_once(GPtrArray *texts, char *text)
+{
+    if (texts->len < MAX_CONTRASTS && !g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL))
+        g_ptr_array_add(texts, text);
+    else
+        g_free(text);
+}
+
+static char *unwritten_text(const Description *own, const Ini *settings, const Section *section, const char *key)
+{
+    if (section && g_str_equal(section->kind, "workload") && g_str_equal(key, "group"))
+        return g_strdup("publications to all nodes");
+
+    const Param *param = section ? setting_param(settings, section, key, false) : NULL;
+    if (!param || !param->fallback || !*param->fallback ||
+        !setting_is_default(settings, section, param, param->fallback))
+        return g_strdup_printf("\"%s\" is not set", key);
+    return description_setting(own, settings, section, key, param->fallback, param->fallback);
+}
+
+static char *written_text(Description *own, const Ini *settings, const Section *section, const Entry *entry)
+{
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
+    g_ptr_array_add(keys, (gpointer)entry->key);
+    g_hash_table_remove_all(own->told);
+    g_autoptr(GPtrArray) sentences = sentences_take_keys(own, section, keys);
+    if (sentences->len)
+        return g_strdup(((const Sentence *)sentences->pdata[0])->text);
+
+    g_autoptr(GPtrArray) others = g_ptr_array_new();
+    g_autofree char *words = value_excerpt(entry->value, others);
+    return description_setting(own, settings, section, entry->key, entry->value, words);
+}
+
+/* `other` is a section of another variant. */
+static void add_contrasts(GPtrArray *texts, Description *own, const Section *other)
+{
+    const Ini *settings = settings_of_variant(own->samples, description_row(own, 0)->variant);
+    const Section *section = settings_section(settings, other->title);
+    if (!section && other->name) {
+        if (!g_str_equal(other->kind, "group")) /* its workload says so */
+            add_once(texts, g_strdup_printf("without the %s \"%s\"", other->kind, other->name));
+        return;
+    }
+
+    for (guint i = 0; i < other->entries->len; i++) {
+        const Entry *changed = &g_array_index(other->entries, Entry, i);
+        const Entry *entry = section ? section_entry(section, changed->key) : NULL;
+        if (changed->layer != LAYER_VARIANT)
+            continue;
+
+        if (!entry)
+            add_once(texts, unwritten_text(own, settings, section, changed->key));
+        else if (entry->value && g_strcmp0(entry->value, changed->value) != 0)
+            add_once(texts, written_text(own, settings, section, entry));
+    }
+}
+
+static char *unchanged_text(const Description *setup, guint place)
+{
+    g_auto(Description) own = description_of_variant(setup, place);
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    for (guint v = 0; v < setup->variants && texts->len < MAX_CONTRASTS; v++) {
+        const GPtrArray *sections = settings_of_variant(setup->samples, description_row(setup, v)->variant)->sections;
+        for (guint s = 0; s < sections->len; s++)
+            add_contrasts(texts, &own, sections->pdata[s]);
+    }
+    if (!texts->len)
+        return g_strdup("the common settings");
+
+    g_ptr_array_add(texts, NULL);
+    g_autofree char *line = g_strjoinv("; ", (char **)texts->pdata);
+    return phrase_unbroken(line);
+}
+
+void unchanged_lines_fill(const Description *setup, GPtrArray *lines)
+{
+    bool some_differ = false;
+    for (guint v = 0; v < lines->len; v++)
+        some_differ |= *(const char *)lines->pdata[v] != '\0';
+
+    for (guint v = 0; v < lines->len; v++) {
+        if (*(const char *)lines->pdata[v])
+            continue;
+
+        g_free(lines->pdata[v]);
+        lines->pdata[v] = some_differ ? unchanged_text(setup, v) : g_strdup("no changes");
+    }
+}
