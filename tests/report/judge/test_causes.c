@@ -154,7 +154,7 @@ static void a_page_names_the_same_runs(void)
 static void a_note_names_the_row_that_needs_it(void)
 {
     static const Described rows[] = {
-        { RARE(0.01), "* runs: * loss * 1000 *" },
+        { RARE(0.01), "* runs: * outage * 1000 *" },
         { RARE(0.02) B RARE(0.01) "row c" RUNS, "* for b (and 1 more setting): * 1000 *" },
         { AT(a, 5) RARE(0.02) AT(a, 9) RARE(0.02) AT(b, 9) RARE(0.01),
           "* for b with nodes = 9 (and 2 more settings): *" },
@@ -205,10 +205,10 @@ static void a_footnote_names_the_marked_rows(void)
         { FIVE_POINTS AT(a, 6) START, "* at 6 of the 7 *" },
         { TWELVE, "* and \"e4\".|" },
         { TWELVE B START, "*\"e4\" and 1 more.|" },
-        { RARE(0.02), "* loss * 500 runs.|" },
-        { RARE(0.02) "[failure f]; kind = crash; count = 1", "* failures * 500 runs.|" },
+        { RARE(0.02), "* outage, *; use --replications 500.|" },
+        { RARE(0.02) "[failure f]; kind = crash; count = 1", "2 runs *500.|" },
         { RUNS SAYS(REMARK_UNCHECKED, "") B RUNS SAYS(REMARK_UNCHECKED_EXCESS, ""), "!*|*|" },
-        { "latency_p99_ms: 5; delivery_ratio: 1/2", "* 1 % *" },
+        { "latency_p99_ms: 5; delivery_ratio: 1/2", "* 1 %*" },
         { "latency_p99_ms: 5; delivery_ratio: 1/2; publications: 3; publications_skipped: 1", "* 1 of 4 *|* 99 %*" },
 
         { GROWS, ">* 2 of 3 runs.|" },
@@ -241,7 +241,7 @@ static void describe_lateness(Samples *samples, GString *out)
 static void the_common_deadline_is_rounded_up_to_two_digits(void)
 {
     static const Described rows[] = {
-        { "interruption_limit_ms: 0.0042", "*means after about 4 *= 0.005 ms*" },
+        { "interruption_limit_ms: 0.0042", "*late: after about 4 *= 0.005 ms*" },
         { "interruption_limit_ms: 99; [scenario]; deadline = 1 s", "* the deadline.|*= 99 ms*" },
         { AT(a, 5) RUNS AT(b, 9) "interruption_limit_ms: 121; [variant b]; scenario.deadline = 1 s",
           "* the deadline, * 4 times *= 130 ms*" },

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Runs every shipped scenario briefly and checks its summary: at most 80 columns, no identifiers, a table, and with
-# publications a ratio and a latency.  With "-m slow" also the scenarios of papers.
+# Runs every shipped scenario briefly and checks its summary: at most 80 columns, no identifiers or repeated phrases,
+# a table, and with publications a ratio and a latency.  With "-m slow" also the scenarios of papers.
 set -u
 . "$(dirname "$0")/../../tap"
 cd "$(dirname "$0")/../../.." || exit
@@ -29,7 +29,8 @@ scenarios=$(ls scenarios/*.ini scenarios/failures/*.ini scenarios/ipc/*.ini)
 [[ "$*" != *slow* ]] || scenarios="$scenarios $(ls scenarios/papers/*.ini)"
 for scenario in $scenarios; do
     : > "$scratch/why"
-    shipped_briefly "$scenario" && readable "$ran/out" "$ran/r/summary.csv" > "$scratch/why"
+    shipped_briefly "$scenario" && readable "$ran/out" "$ran/r/summary.csv" > "$scratch/why" &&
+        PYTHONPATH=tests python3 -B tests/report/summary/repetitions.py "$ran/out" 2> "$scratch/why"
     status=$?
     [ $status = 0 ] || sed 's/^/# /' "$scratch/why" "$ran/out" "$ran/err"
     outcome $status "$scenario"

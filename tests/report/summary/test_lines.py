@@ -81,16 +81,16 @@ def variant_lines() -> None:
 
     shown = written(BASE + TREE + "repair = root\n[sweep]\noverlay.arity = 2, 3\nprotocol.heartbeat = 1 s, 2 s\n")
     has(shown, r"Overlay \D*tree Protocol \D* the root Workload", "phrases leave out the swept values")
-    lacks(written(BASE + TREE + "timeout = 9 s\n"), "9 s of", "and so are keys without an effect")
+    lacks(written(BASE + TREE + "timeout = 9 s\n"), "timeout (= )?9 s", "and so are keys without an effect")
     has(written(BASE + TREE + "repair = root\ntimeout = 4 s\n[nodes a]\nmembers = 1\nprotocol.timeout = 9 s\n"),
-        "4 s [^;]* except in a", "a value that a node set overrides names the set")
+        "4 s except in a", "a value that a node set overrides names the set")
 
     write("g.edges", "0 1\n1 2\n2 0\n")
     shown = written(BASE + "[variant a]\noverlay.kind = file\noverlay.path = g.edges\noverlay.directed = yes\n"
                     "protocol.kind = flood\n[variant b]\noverlay.kind = file\noverlay.path = g.edges\n"
                     "protocol.kind = tree\nprotocol.repair = neighbor\n[variant c]\noverlay.kind = hyparview\n"
                     "overlay.nodes = 3\noverlay.search = iroh\nprotocol.kind = flood\n")
-    has(shown, "g.edges; .* one direction .* b .* among its neighbors.* c HyParView.* iroh",
+    has(shown, "g.edges; .* one direction .* b .* through a neighbor.* c HyParView.* iroh",
         "directed, neighbor and search have phrases")
 
     busy = BASE + TREE + "repair = root\n[variant a]\n[variant b]\nprotocol.suspect-busy = no\n"
@@ -109,7 +109,7 @@ def lines_without_phrases() -> None:
         Path("old").mkdir()
         Path("old/results.db").write_bytes(gzip.decompress((release / "results.db.gz").read_bytes()))
         has(lines_of(text("run", f"{release}.ini", "-o", "old"))["tree"],
-            '"kary-tree".*"tree".*children.*3', f"{release.parent.name} shows names and keys")
+            '"kary-tree".*"tree".*arity = 3', f"{release.parent.name} shows names and keys")
 
     written(BASE + TREE)
     stored = {"default": {"phrases": [{"section": "overlay", "text": "as it ran \x1b[2J<b>", "keys": "kind"}, 7]}}
@@ -146,7 +146,7 @@ def transport() -> None:
 
 def catching_up() -> None:
     shown = case("restart-backlog", "--replications", 1)
-    has(shown, r"it missed, up to \d+ publications back pull .* does not catch up.* pull-backlog .* "
+    has(shown, r"it missed(; it keeps the last \d+ publications)? pull .* does not catch up.* pull-backlog .* "
         r"the last 10 min.* \[protocol\] backlog = 1 h", "the rules for restarted nodes differ")
     check(means("delivery_ratio")["pull"] < 0.9, "and so do the results")
     shown = case("restart-backlog", "--replications", 1, "--set", "protocol.backlog=1h")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The set-up needs no manual: it has no syntax of the file, and explains kinds and swept keys."""
+"""The whole set-up needs no manual: it has no syntax of the file, and explains kinds and swept keys."""
 import re
 
 from lab import check, end, equal, text, write
@@ -10,12 +10,12 @@ STAR = "[overlay]; kind = star; nodes = 4; [protocol]; kind = tree; "
 MESH = "[network]; latency = 1 ms; [overlay]; kind = random-regular; degree = 4; nodes = 10; [protocol]; kind = "
 
 
-def screen(lines: str) -> str:
-    return text("run", write("s.ini", (BASE + lines).replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1)
+def screen(lines: str, *options: str) -> str:
+    return text("run", write("s.ini", (BASE + lines).replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *options)
 
 
 def field_has(lines: str, label: str, pattern: str, what: str) -> None:
-    setup = fields(screen(lines))
+    setup = fields(screen(lines, "--all"))
     check(re.search(pattern, setup.get(label, "")) and not re.search(r" = |\w\(|[{}]", " ".join(setup.values())),
           what, setup)
 

@@ -24,12 +24,12 @@ def describes(phrase, **parts):
 
 
 for failure, expected in (
-        ("loss; loss = 100 %; spare = source", "100 % from 0 s; nodes that are never affected: source"),
+        ("loss; loss = 100 %; spare = source", "100 % from 0 s; spare = source"),
         ("loss; loss = 10 %; [sweep]; failure.f.nodes = 1, 2", "10 % at selected nodes from 0 s "),
         ("loss; loss = 10 %; at = 1 s; [sweep]; failure.f.until = 2 s, 3 s", "10 % from 1 s to 2 s or 3 s"),
         ("mute; nodes = 1; [variant a]; [variant b]; failure.f.nodes = 2", "a node 1 receives"),
         ("mute; nodes = all", "all nodes receive publications but do not forward them from 0 s "),
-        ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down; the nodes that crash: ALL"),
+        ("crash; nodes = ALL; spare = source", "14 nodes crash at 0 s and stay down; nodes = ALL"),
         ("crash; count = 2; [sweep]; failure.f.kind = crash, attack",
          "2 nodes, chosen at random, crash at 0 s and stay down or 2 nodes crash"),
         ("crash; nodes = 1; at = 1 s; [variant a]; [variant b]; failure.f.at = 2 s", "a node 1 crashes at 1 s"),
@@ -110,7 +110,7 @@ describes("warning: cut: the failure 'f' changed nothing: its nodes are not neig
 describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 
 lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
-check(re.search(r"\bloss\b", lossy) and "failures" not in lossy, "without failures, rare losses are lacking", lossy)
+check("rare large outage" in lossy and "failures" not in lossy, "without failures, rare losses are lacking", lossy)
 
 TWO_REASONS = screen(head="defaults = 3; duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
                      "failure.f.fraction = 1 %, 30 %; failure.f.at = 1.5 s, 20 s, 30 s")

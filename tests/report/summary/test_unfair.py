@@ -74,7 +74,7 @@ def sized_by_the_failure() -> None:
     slow = ("[overlay] kind = chain; [protocol] kind = tree; repair = grandparent; recover = yes; timeout = 60 s; "
             "heartbeat = 1 s; retry = 1 s; [workload w] publications = 1200; interval = 100 ms; "
             "[failure f] kind = crash; nodes = 1; at = 20 s")
-    check(re.search("up to 300 publications back.* set buffer = 921", screen(slow)), "a timeout is an outage too")
+    check(re.search("the last 300 publications.* set buffer = 921", screen(slow)), "a timeout is an outage too")
     equal((advised_buffer(slow + "; [protocol] buffer = 921"), ratio()), (None, 1), "the line helps")
 
 

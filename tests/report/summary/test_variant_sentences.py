@@ -15,7 +15,7 @@ SOCKETS = ("[process a] node = 0; [process b] node = 1; [zmq i] type = PULL; pro
 
 
 def setup(keys):
-    done = banyan("run", scenario(keys), "-o", "out", "--fresh", "-j", 1)
+    done = banyan("run", scenario(keys), "-o", "out", "--fresh", "-j", 1, "--all")
     assert done.returncode == 0, done.stderr
     return " ".join(done.stdout.split("\n\n")[0].split())
 
@@ -57,7 +57,7 @@ def own_workload():
     keys = "; ".join(f"workload.bulk.{line}" for line in lines)
     main, own = setup(f"{BASE}[variant plain]; [variant loaded] {keys}").split(" loaded ")
     words = '"bulk": 4 publications of 2 kB from node 3, one every 1 s'
-    check(words in main and own == f"workload {words}", "a workload of one variant has one sentence", f"{main}\n{own}")
+    check(words not in main and own == f"workload {words}", "a workload of one variant has one sentence", f"{main}\n{own}")
 
 
 def drawn_values():

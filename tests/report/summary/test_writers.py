@@ -76,7 +76,7 @@ def letters(words):
 def assert_has_texts(markdown, document):
     whole = letters(document)
     for paragraph in reader.markdown_paragraphs(markdown):
-        assert letters(paragraph) in whole, (paragraph, document)
+        assert letters(paragraph).removesuffix(".") in whole, (paragraph, document)     # advice can continue it
 
 
 def rows_in(markdown):
@@ -90,7 +90,8 @@ def check_command(*command):
     assert rows, markdown
     assert_same_rows(rows, numbers_of(reader.terminal_rows(screen)))
     assert_same_rows(rows, reader.latex_rows(latex))
-    assert_has_texts(markdown, screen)
+    is_brief = "--all" not in command
+    assert_has_texts(re.sub(r"^ *- .*\n", "", markdown, flags=re.M) if is_brief else markdown, screen)
     assert_has_texts(markdown, reader.latex_text(latex))
 
     marks = set(str(rows)) & set("*#!>")
