@@ -6,6 +6,7 @@
 #include "core/declared.h"
 #include "core/phrase.h"
 #include "report/stored/sweep.h"
+#include "report/stored/sweep_title.h"
 #include "report/setup/setup_private.h"
 
 /* Returns the first alternative of a phrase that needs no value; NULL if there is none.  Free it. */
@@ -68,15 +69,12 @@ static bool has_own_phrase(const Param *param, const char *value)
     return param->type == PARAM_CHOICE && (phrase || contrast);
 }
 
-/* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out.
- * On the terminal, a heading that the key declares is enough. */
-static void add_meaning(GPtrArray *lines, const char *heading, const Param *param, bool is_brief)
+/* The help of a switch says what holds if it is on.  A help that only repeats the heading is left out. */
+static void add_meaning(GPtrArray *lines, const char *heading, const Param *param)
 {
     g_autofree char *meaning = key_meaning(param);
     g_autofree char *as_count = g_strconcat("number of ", heading, NULL);
     if (g_strcmp0(meaning, heading) == 0 || g_strcmp0(meaning, as_count) == 0)
-        return;
-    if (is_brief && param->type != PARAM_BOOL && key_is(param, KEY_HEADING))
         return;
 
     g_autofree char *name = g_strconcat(heading, param->type == PARAM_BOOL ? " \"yes\"" : "", NULL);
@@ -103,11 +101,14 @@ static void explain_in_row(GPtrArray *lines, const Ini *settings, const char *ti
     if (g_str_equal(section->kind, "failure") && (has_own_heading || is_built_in_share))
         return;
 
+    /* On the terminal, a heading that is a standard term needs no definition. */
+    bool is_clear = is_brief && param->type != PARAM_BOOL &&
+                    key_term(section->kind, settings_value(settings, title, "kind"), key) != NULL;
     bool is_rate = key_is(param, KEY_TAKES_RATE) && arrivals_text_is_rate(value);
     if (is_rate && param->type == PARAM_DURATION_LAW)
         add_line(lines, heading, g_strdup("mean rate of random arrivals (a Poisson process)"));
-    else if (!is_rate && !is_kind && !has_own_phrase(param, value))
-        add_meaning(lines, heading, param, is_brief);
+    else if (!is_rate && !is_kind && !is_clear && !has_own_phrase(param, value))
+        add_meaning(lines, heading, param);
 
     g_autofree char *name = g_strdup_printf("%s \"%s\"", heading, value);
     add_line(lines, name, explain_value(section, param, value));
