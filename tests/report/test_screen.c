@@ -110,13 +110,13 @@ static void wide_table_continues_below(void)
     assert_prints(document, 40,
                   "Title\n"
                   "\n"
-                  "variant            a            b\n"
-                  "─────────────────────────────────\n"
-                  "tree     111,111,111  222,222,222\n"
+                  "variant             a             b\n"
+                  "───────────────────────────────────\n"
+                  "tree      111,111,111   222,222,222\n"
                   "\n"
-                  "variant            c\n"
-                  "────────────────────\n"
-                  "tree     333,333,333\n");
+                  "variant             c\n"
+                  "─────────────────────\n"
+                  "tree      333,333,333\n");
 }
 
 static void every_width_keeps_every_number(void)
@@ -185,7 +185,7 @@ static void name_stays_whole_beside_two_keys(void)
     g_autoptr(Document) document = document_new();
     document_table(document, NULL, table);
     g_autofree char *text = document_terminal(document, 80, false);
-    g_assert_nonnull(strstr(text, "tree-with-repair  333"));
+    g_assert_nonnull(strstr(text, "tree-with-repair   333"));
 }
 
 static void numbers_stay_readable(void)

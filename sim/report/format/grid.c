@@ -315,26 +315,40 @@ static bool add_whole(GArray *parts, const Table *table, GridSpacing spacing, gu
     return true;
 }
 
-GArray *grid_parts(const Table *table, guint width)
+static GArray *parts_new(void)
 {
-    g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
     GArray *parts = g_array_new(FALSE, FALSE, sizeof(TableGrid));
     g_array_set_clear_func(parts, (GDestroyNotify)grid_clear);
+    return parts;
+}
 
-    for (size_t i = 0; i < READABLE_SPACINGS; i++)
-        if (add_whole(parts, table, spacings[i], width, false))
-            return parts;
-    for (size_t i = 0; i < G_N_ELEMENTS(spacings); i++)
-        if (add_whole(parts, table, spacings[i], width, true))
-            return parts;
-
-    GridSpacing spacing = spacings[READABLE_SPACINGS - 1];
+static GArray *divide(const Table *table, GridSpacing spacing, guint width)
+{
     spacing.word_width = width / 4;
     g_auto(TableGrid) grid = grid_measure(table, spacing);
     fit_parts(&grid, width);
     fit_joined(&grid, width);
     widen_divided_groups(&grid, width);
+
+    GArray *parts = parts_new();
     for (guint first = grid.labels; first < grid.count; first = part_end(&grid, first, width))
         add_part(parts, &grid, first, part_end(&grid, first, width));
     return parts;
+}
+
+GArray *grid_parts(const Table *table, guint width)
+{
+    g_assert(table_columns(table) > 0 && table->cells->len % table_columns(table) == 0);
+    g_autoptr(GArray) whole = parts_new();
+    for (size_t i = 0; i < READABLE_SPACINGS; i++)
+        if (add_whole(whole, table, spacings[i], width, false))
+            return g_steal_pointer(&whole);
+    for (size_t i = 0; i < G_N_ELEMENTS(spacings); i++)
+        if (add_whole(whole, table, spacings[i], width, true))
+            return g_steal_pointer(&whole);
+
+    /* Each part repeats the labels, so fewer parts are worth a tighter spacing. */
+    g_autoptr(GArray) wide = divide(table, spacings[0], width);
+    g_autoptr(GArray) tight = divide(table, spacings[READABLE_SPACINGS - 1], width);
+    return table->joined || tight->len < wide->len ? g_steal_pointer(&tight) : g_steal_pointer(&wide);
 }
