@@ -203,7 +203,7 @@ def an_empty_cell_names_its_cause():
 
 def an_undefined_interruption_gets_no_guessed_cause():
     """A run does not record which condition has failed."""
-    conditions = "due to arrive before the failure", "on time", "time after the failure"
+    conditions = "began too soon", "under half", "run ended"
     for what, keys in (
             ("an early failure", "at = 30 ms"),
             ("late deliveries", "at = 5.5 s [overlay] nodes = 6 [scenario] deadline = 15 ms"),
