@@ -185,7 +185,7 @@ static void name_stays_whole_beside_two_keys(void)
     g_autoptr(Document) document = document_new();
     document_table(document, NULL, table);
     g_autofree char *text = document_terminal(document, 80, false);
-    g_assert_nonnull(strstr(text, "tree-with-repair   333"));
+    g_assert_nonnull(strstr(text, "tree-with-repair  333"));
 }
 
 static void numbers_stay_readable(void)
