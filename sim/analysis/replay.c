@@ -395,12 +395,16 @@ char *replay_run_differs(const Samples *samples, const WhyRun *run, const WhyMem
 
     g_autoptr(RunResult) stored = rows_read_metrics(samples->db, (uint64_t)stored_id(run));
     g_autoptr(GArray) changes = metric_changes_find(stored, repeated);
-    if (!changes->len)
-        return NULL;
+    for (guint i = 0; i < changes->len; i++) {
+        /* The repetition leaves out metrics that are costly to measure. */
+        const MetricChange *change = &g_array_index(changes, MetricChange, i);
+        if (isnan(change->now))
+            continue;
 
-    const MetricChange *change = &g_array_index(changes, MetricChange, 0);
-    g_autofree char *values = metric_change_text(change);
-    return g_strdup_printf("the repeated run differs from the stored run (%s: %s), so this explanation may not fit the "
-                           "stored results; run the scenario with --update",
-                           change->name, values);
+        g_autofree char *values = metric_change_text(change);
+        return g_strdup_printf("the repeated run differs from the stored run (%s: %s), so this explanation may not fit "
+                               "the stored results; run the scenario with --update",
+                               change->name, values);
+    }
+    return NULL;
 }

@@ -154,7 +154,7 @@ def wrong_options():
 
 
 def repeated_run():
-    text("run", write("s.ini", STAR))
+    text("run", write("s.ini", STAR + "[failure f]\nkind = crash\nnodes = 3\n"))
     alter(PLACE, "UPDATE meta SET value = '1.5.0' WHERE key = 'version'")
     check("differs" not in text("why", PLACE), "why says nothing about an equal run of another version")
 
