@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/files.h"
+#include "cli/plugin.h"
 #include "core/error.h"
 #include "experiment/database/inventory.h"
 #include "experiment/meta.h"
@@ -98,7 +99,9 @@ bool stored_check_metrics(const char *results, const Plan *plan, char *const *li
 {
     g_autofree char *list = lists ? g_strjoinv(",", (char **)lists) : g_strdup("");
     g_auto(GStrv) names = parse_list(list);
-    if (g_strv_contains((const char *const *)names, "all"))
+
+    /* Only the runs show what a plug-in reports. */
+    if (plugin_paths || g_strv_contains((const char *const *)names, "all"))
         return true;
 
     for (char **name = names; *name; name++) {
