@@ -34,6 +34,13 @@ static void write_section(Join *join, const JoinFile *file, const Section *secti
         join_write_key(join, entry->key, value);
         join_mark(join, file->first_variant, section, entry);
     }
+
+    /* The nodes of a sequence chart are those of its own file. */
+    bool has_own_nodes = section->type->params == plot_params && section_entry(section, "nodes");
+    if (has_own_nodes && file->first_variant && !section_entry(section, "of")) {
+        join_write_key(join, "of", join->variants[file->first_variant].name);
+        join_mark(join, file->first_variant, section, NULL);
+    }
 }
 
 /* Of two sections with one name, the first counts. */
