@@ -273,12 +273,9 @@ static void add_states(Summary *summary)
     divide_by_sender(&draft);
     for (guint i = 0; i < states->len; i++)
         add_count(&draft, states->pdata[i]);
-
-    /* Otherwise the total is the workload, which the first table has. */
-    if (account_occurs(summary->samples, ACCOUNT_EXTRA)) {
-        add_total(&draft);
+    add_total(&draft);
+    if (account_occurs(summary->samples, ACCOUNT_EXTRA))
         column_rename(add_count(&draft, ACCOUNT_EXTRA), NULL, "of these, beyond the plan");
-    }
 
     messaging_advise(summary->samples, draft.table->footnotes);
     draft_end(&draft, summary);

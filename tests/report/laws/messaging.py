@@ -131,7 +131,7 @@ class Messaging:
     def plan_is_shown(self):
         for variant, runs in self.runs.items():
             planned = statistics.mean(map(self.planned, runs))
-            if not shows(self.results.screen, variant, planned) and (planned or "no plan" not in self.results.screen):
+            if not shows(self.results.screen, variant, planned):
                 yield f"{variant}: the screen lacks the {planned:.0f} planned"
 
     def harm(self):

@@ -133,7 +133,7 @@ def warnings_in_json():
 
 
 def messaging():
-    has(figures(case("all-dropped-not-shown")), r"\| 0 10 \| .*10", "all are dropped")
+    has(figures(case("all-dropped-not-shown")), r"\| 0 10 10 \| .*10", "all are dropped")
 
     note = "prefetch has no effect.*mode = push.*ack = manual"
     push, manual = "--set=consumer.sink.mode=push", "--set=consumer.sink.ack=manual"

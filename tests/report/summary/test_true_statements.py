@@ -74,7 +74,7 @@ def more_drops_than_missing_messages_have_a_note():
     shown = text("run", write("queue.ini", lines.replace("; ", "\n")), "-o", "queue", "--format", "markdown")
 
     _, states, drops = markdown_tables(shown)
-    equal(int(drops.rows[0][0]), int(states.rows[0][-1]) + 1, "the queue loses one more than the consumer misses")
+    equal(int(drops.rows[0][0]), int(states.rows[0][-2]) + 1, "the queue loses one more than the consumer misses")
     check(markdown_paragraphs(shown.rpartition("|")[2]), "and a note follows these counts", shown)
 
 
