@@ -116,7 +116,7 @@ for goal in 0.9999 1; do
 done
 shows 0 'note: .* [0-9]+ replications' "rare crashes need more runs" said rare-crashes --format none
 advised=$(grep -oE '[0-9]+ replications' <<< "$output")
-shows 0 " ${advised% *} [a-z]" "the screen says so too, and --strict accepts it" said rare-crashes --strict
+shows 0 "replications ${advised% *}[.]" "the screen says so too, and --strict accepts it" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then
     truth=$(awk 'BEGIN { for (d = 1; d < 8; d++) s += 2 ^ d * (254 - d) * (253 - d) * (252 - d) / (254 * 253 * 252); print s / 251 }')

@@ -21,7 +21,7 @@ def amounts_are_per_process():
 
 def variants_have_what_differs():
     described = variants(screen_of(PIPE, "variant x: zmq.o.sndbuf = auto", "variant y: zmq.i.reconnect-ivl = 2 s"))
-    check("buffer" in described["x"] and ": auto" in described["x"], "a value without a phrase is told by its help",
+    check("sndbuf = auto" in described["x"], "a value without a phrase appears as it is written",
           described)
     check("connect" in described["y"] and "2-4 s" in described["y"], "a drawn wait is told as its range", described)
 

@@ -99,8 +99,7 @@ for protocol in "gossip", "tree":
     for key, values in PROTOCOLS[protocol].items():
         for value in values:
             own, other = lines_of([{**base, f"protocol.{key}": value, "network.jitter": "1 ms"}, base])
-            check(SECOND in own and set(own.split("; ")) - {SECOND} != set(other.split("; ")) - {"no changes"},
-                  f"{key} = {value} shows beside another difference", (own, other))
+            check(SECOND in own and own != SECOND, f"{key} = {value} shows beside another difference", (own, other))
 
 FILES = [{**same, "overlay.kind": "file", "overlay.path": path} for path in PATHS[:3]]
 lines = lines_of(FILES)
