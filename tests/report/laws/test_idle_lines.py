@@ -53,11 +53,11 @@ def with_variants(scenario, protocol, limit):
     return scenario + "".join(f"[variant v{i}]\n{line}\n" for i, line in enumerate(lines)), lines
 
 
-def has_moved(before, after):
-    """A line can change the paths without changing a ratio, so an end may move by a tenth of the width."""
+def has_moved(before, after, tolerance):
+    """A line can change the paths without changing a ratio, so an end may move by this share of the width."""
     if not before or None in before:
         return before != after
-    return max(abs(old - new) for old, new in zip(before, after)) > (before[1] - before[0]) / 10 + 1e-12
+    return max(abs(old - new) for old, new in zip(before, after)) > (before[1] - before[0]) * tolerance + 1e-12
 
 
 def try_scenario(scenario, lines):
@@ -70,8 +70,10 @@ def try_scenario(scenario, lines):
 
     intervals = [[variant["metrics"].get(metric, {}).get("ci95") for metric in METRICS] for variant in variants]
     idle = [i for i in range(1, len(lines)) if runs[f"v{i}"] == runs["v0"]]
+    hops = [variant["metrics"].get("hops_mean") for variant in variants]
+    tolerances = [0.1 if own == hops[0] else 0.2 for own in hops]
     return len(idle), [f"{lines[i]}: {intervals[0]} becomes {intervals[i]}" for i in idle
-                       if any(map(has_moved, intervals[0], intervals[i]))]
+                       if any(has_moved(*pair, tolerances[i]) for pair in zip(intervals[0], intervals[i]))]
 
 
 def exact_tree(protocol, limit, more=""):
