@@ -47,10 +47,13 @@ static const Param server_params[] = {
 KEY_PHRASES(server_params,
     { "transport", "uses connections (TCP)" DETAIL(", which resend lost packets"), "transport = stream" },
     { "transport", "uses datagrams (UDP)", "transport = datagram" },
-    { "semantics", BRIEFLY("a lost request or reply is not retransmitted within an attempt", "no retransmissions"), "semantics = maybe" },
-    { "semantics", BRIEFLY("a request that is sent again is executed again", "at-least-once semantics"), "semantics = at-least-once" },
+    { "semantics", BRIEFLY("a lost request or reply is not retransmitted within an attempt", "no retransmissions"),
+      "semantics = maybe" },
+    { "semantics", BRIEFLY("a request that is sent again is executed again", "at-least-once semantics"),
+      "semantics = at-least-once" },
     { "semantics",
-      BRIEFLY("a request that is sent again is not executed again, unless the server has forgotten it, as in a crash", "at-most-once semantics"),
+      BRIEFLY("a request that is sent again is not executed again, unless the server has forgotten it, as in a crash",
+              "at-most-once semantics"),
       "semantics = at-most-once" },
     { "order", "replies before it does the work", "order = reply-then-perform" })
 

@@ -33,7 +33,7 @@ OVERLOAD = ("[scenario] drain = 30 s; [network] latency = uniform(10 ms, 100 ms)
             "[overlay] kind = random-regular; degree = 8; nodes = 30; [workload w] publications = 20; ")
 for more in "", "[failure f] kind = crash; count = 1":
     pending = screen(OVERLOAD + more)
-    check("still pending" in pending and "rare" not in pending, f"pending deliveries are no rare outage {more}", pending)
+    check("still pending" in pending and "rare" not in pending, f"a backlog is no rare outage {more}", pending)
 
 remedy_works(RARE, "[overlay] kind = kary-tree; arity = 3; nodes = 40; [failure f] kind = crash; count = 1")
 

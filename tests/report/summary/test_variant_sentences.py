@@ -57,7 +57,8 @@ def own_workload():
     keys = "; ".join(f"workload.bulk.{line}" for line in lines)
     main, own = setup(f"{BASE}[variant plain]; [variant loaded] {keys}").split(" loaded ")
     words = '"bulk": 4 publications of 2 kB from node 3, one every 1 s'
-    check(words not in main and own == f"workload {words}", "a workload of one variant has one sentence", f"{main}\n{own}")
+    check(words not in main and own == f"workload {words}", "a workload of one variant has one sentence",
+          f"{main}\n{own}")
 
 
 def drawn_values():
