@@ -114,7 +114,7 @@ static void print_figures(const GArray *entries, GPtrArray *paths, char *const *
     document_title(document, "Figures in %s", place);
     for (FigureGroup group = GROUP_OWN; group <= GROUP_UNLISTED; group++)
         describe_figures(document, entries, group);
-    document_closing(document, "Each has its caption in NAME.caption.md.");
+    document_closing(document, "Each has its caption in NAME.caption.md, and the whole set-up is in setup.md.");
     if (has_table(entries))
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
 
@@ -204,8 +204,9 @@ const Command command_plot = {
         "'summary' shows delivery ratio, latency and cost; [plot summary] edits it. The latency CDF and other "
         "default figures are drawn too. [plot NAME] replaces the default figure of that name; the others are still "
         "written.\n\n"
-        "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above [variant "
-        "NAME] or [plot NAME]. The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
+        "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It begins with the comment above "
+        "[plot NAME]. The whole set-up is in setup.md and setup.tex, with the comments above [variant NAME]. "
+        "The main table of 'banyan run' is in summary.table.md and summary.table.tex.\n\n"
         "The directory data/ next to the figures contains their data and scripts. To redraw a figure after a change:\n"
         "  gnuplot -c sweep.gp NAME.tsv NAME.pdf\n"
         "A tex figure has two files: NAME-tex.tex, which you load with \\input, and NAME-tex.pdf.",

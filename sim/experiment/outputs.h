@@ -64,6 +64,9 @@ bool output_is_export(const char *name);
 /* True if the directory lacks one of them.  `is_joined`: the results are those of several scenario files. */
 bool outputs_lack_export(const char *results, bool is_joined);
 
+/* True if there is a file of this name, and Banyan has never written one. */
+bool output_is_foreign(const char *directory, const char *name);
+
 /* Removes the file, if it exists. */
 bool output_remove(const char *directory, const char *name, OutputKind kind, GError **error);
 

@@ -54,6 +54,12 @@ bool outputs_lack_export(const char *results, bool is_joined)
     return is_joined && is_missing(results, JOINED_FILE);
 }
 
+bool output_is_foreign(const char *directory, const char *name)
+{
+    g_auto(Output) output = output_at(directory, name);
+    return output_state(&output, OUTPUT_TEXT) == OUTPUT_UNKNOWN;
+}
+
 void outputs_adopt_exports(const char *results)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(exports); i++) {

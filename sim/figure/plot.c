@@ -10,13 +10,10 @@
 #include "figure/plot_messaging.h"
 #include "figure/plot_parts.h"
 #include "figure/plot_gnuplot.h"
+#include "figure/plot_texts.h"
 #include "report/answer/answer.h"
-#include "report/format/latex.h"
-#include "report/format/table.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
-#include "report/summary/main_table.h"
-#include "report/format/table.h"
 
 static const char *const images[] = { "svg", "pdf", "png", "tex", NULL };
 
@@ -72,28 +69,6 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
     return g_steal_pointer(&sheet);
-}
-
-/* Writes NAME.caption.md and NAME.caption.tex. */
-static bool write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error)
-{
-    g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = table_markup(caption, TABLE_LATEX);
-    g_autofree char *md_name = g_strconcat(name, ".caption.md", NULL), *md = g_strconcat(markdown, "\n", NULL);
-    g_autofree char *tex_name = g_strconcat(name, ".caption.tex", NULL);
-    g_autofree char *labels = latex_figure_labels(stem, name);
-    g_autofree char *tex = g_strdup_printf("\\caption{%s}%s\n", latex, labels);
-    return plot_gnuplot_beside(directory, md_name, md, error) && plot_gnuplot_beside(directory, tex_name, tex, error);
-}
-
-/* Writes the main table of the summary next to its figure. */
-static bool write_summary_table(const char *directory, const Samples *samples, GError **error)
-{
-    g_autoptr(Summary) summary = summary_new(samples);
-    g_autoptr(Document) table = summary_main_table(summary);
-    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
-    g_autofree char *latex = document_latex(table, frame), *markdown = document_markdown(table, frame);
-    return plot_gnuplot_beside(directory, "summary.table.tex", latex, error) &&
-           plot_gnuplot_beside(directory, "summary.table.md", markdown, error);
 }
 
 /* All formats of a figure share its caption and data, so those that exist are drawn again too. */
@@ -160,8 +135,8 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
     bool writes_table = has_table(ask) && *formats && !order->for_page;
-    if (writes_table && !write_summary_table(directory, samples, error)) return false;
-    return order->animate || !*formats || write_caption(directory, samples->stem, ask->name, caption, error);
+    if (writes_table && !plot_write_table(directory, samples, error)) return false;
+    return order->animate || !*formats || plot_write_caption(directory, samples->stem, ask->name, caption, error);
 }
 
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
@@ -277,6 +252,14 @@ static guint choose_figures(GPtrArray *requests, const PlotOrder *order, Samples
     return asked;
 }
 
+static void write_setup(const PlotOrder *order, const Samples *samples, GError **failures)
+{
+    g_autoptr(GError) why = NULL;
+    g_autofree char *directory = directory_of(order, &why);
+    if (!directory || !plot_write_setup(directory, samples, order->advice, &why))
+        add_failure(failures, why->message, why->code);
+}
+
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
 {
     if (!samples->variants->len)
@@ -310,6 +293,8 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         }
         if (!is_unwritten || !unwritten++) add_failure(&failures, why->message, why->code);
     }
+    if (drawn->len && !unwritten && !order->animate && !order->for_page)
+        write_setup(order, samples, &failures);
     if (unwritten > 1) {
         g_autofree char *count = g_strdup_printf("%u figures in all could not be written", unwritten);
         add_failure(&failures, count, SIM_ERROR_FILE);

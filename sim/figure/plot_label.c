@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/strv.h"
-#include "report/stored/comment.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "report/setup/setup.h"
@@ -25,24 +24,6 @@ static void add(GStrvBuilder *paragraphs, const char *text)
     g_strv_builder_add(paragraphs, clean);
 }
 
-/* Returns the comment above the section of each variant; NULL for those that the caption does not quote. */
-static GPtrArray *variant_comments(Samples *samples, const PlotAsk *ask)
-{
-    GPtrArray *comments = g_ptr_array_new_with_free_func(g_free);
-    g_ptr_array_set_size(comments, (gint)samples->variants->len);
-    if (ask->about && *ask->about) return comments;
-
-    g_autoptr(GArray) variants = plot_variants_of(samples, ask);
-    for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
-        guint v = g_array_index(variants, guint, i);
-        if (comments->pdata[v] || (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0)) continue;
-        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
-        g_autofree char *about = comment_above(samples->text, section);
-        if (*about) comments->pdata[v] = with_full_stop(about);
-    }
-    return comments;
-}
-
 static void add_own_paragraphs(GStrvBuilder *paragraphs, const PlotAsk *ask, const PlotSheet *sheet)
 {
     add(paragraphs, ask->about ? ask->about : "");
@@ -56,11 +37,10 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet
     g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
     PlotAsk selection = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
     g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
-    g_autoptr(GPtrArray) comments = variant_comments(samples, ask);
-    g_autofree char *setup = setup_caption(samples, shown, sheet->points, comments);
+    g_autofree char *setup = setup_caption(samples, shown, sheet->points);
     add_own_paragraphs(paragraphs, ask, sheet);
     add(paragraphs, setup);
-    add(paragraphs, sheet->context->str);
+    add(paragraphs, sheet->warnings->str);
     return g_strv_builder_end(paragraphs);
 }
 

@@ -29,7 +29,7 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->key = g_string_new(NULL);
     sheet->statistics = g_string_new(NULL);
     sheet->caveats = g_string_new(NULL);
-    sheet->context = g_string_new(NULL);
+    sheet->warnings = g_string_new(NULL);
     g_string_append_c(sheet->data, '\n');
     return sheet;
 }
@@ -39,7 +39,7 @@ static void sheet_clear(gpointer data)
     PlotSheet *sheet = data;
     g_string_free(sheet->statistics, TRUE);
     g_string_free(sheet->caveats, TRUE);
-    g_string_free(sheet->context, TRUE);
+    g_string_free(sheet->warnings, TRUE);
     g_string_free(sheet->data, TRUE);
     g_string_free(sheet->labels, TRUE);
     g_string_free(sheet->key, TRUE);
@@ -139,11 +139,11 @@ void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
     va_end(values);
 }
 
-void plot_sheet_context(PlotSheet *sheet, const char *format, ...)
+void plot_sheet_warn(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    add_once(sheet->context, format, values);
+    add_once(sheet->warnings, format, values);
     va_end(values);
 }
 

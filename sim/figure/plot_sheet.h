@@ -31,7 +31,7 @@ typedef struct {
     const char *topic;          /* interned: a few words on what it shows, for a list of figures; may be NULL */
     GString *statistics;        /* follows `key`, such as "Means of 5 runs." */
     GString *caveats;           /* follow these: what limits the values in this figure */
-    GString *context;           /* what holds for the whole study; a report says it once, a caption file at its end */
+    GString *warnings;          /* on whole rows; a report says them once, a caption file at its end */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     GArray *points;             /* the sweep points that it shows (guint); empty: not known */
@@ -70,9 +70,9 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...);
 /* Adds a sentence on how to read the figure, unless the caption has it already. */
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* The same for its `caveats` and its `context`. */
+/* The same for its `caveats` and its `warnings`. */
 void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
-void plot_sheet_context(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
+void plot_sheet_warn(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Adds a sentence to the lines that are drawn below the figure, unless they have it already. */
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);

@@ -15,17 +15,6 @@ bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *met
     return metric && plot_cell_judge(samples, cell, metric).estimate.cut;
 }
 
-void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask)
-{
-    g_auto(GStrv) shown = parse_list(ask->y);
-    bool has_cost = measure_is_pooled(ask->x);
-    for (char **metric = shown; *metric; metric++)
-        has_cost |= measure_is_pooled(*metric) || (ask->bars && metric_parts(*metric) && metric_parts(*metric)->per);
-
-    if (has_cost && samples->replications > 1)
-        plot_sheet_context(sheet, "A cost is the total of all runs, divided by all that they delivered.");
-}
-
 /* ---- caveats of some rows; a row is a variant at a sweep point ---- */
 
 typedef struct {
@@ -153,8 +142,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     const Samples *samples = roles->samples;
     g_autoptr(GPtrArray) rows = rows_of(roles, metric);
     g_autoptr(GHashTable) told = g_hash_table_new(NULL, NULL);
-    g_autofree char *noun = measure_noun(metric);
-    *noun = g_ascii_toupper(*noun);
+    g_autofree char *name = measure_noun(metric);
 
     guint marks = 0;
     for (guint i = 0; i < rows->len; i++) {
@@ -163,7 +151,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         if (!row->missing || !g_hash_table_add(told, (gpointer)row->missing))
             continue;
 
-        g_autofree char *sentence = g_strdup_printf("%s: %s.", noun, row->missing);
+        g_autofree char *sentence = g_strdup_printf("%c%s: %s.", g_ascii_toupper(*name), name + 1, row->missing);
         add_caveat(sheet, sentence, rows_text(samples, rows, MARK_NO_VALUE, row->missing));
     }
 
@@ -183,7 +171,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
 
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
         const char *meaning = mark_meaning(samples, mark);
-        g_autofree char *sentence = g_strdup_printf("%s: %c%s", noun, g_ascii_tolower(*meaning), meaning + 1);
+        g_autofree char *sentence = g_strdup_printf("For \"%s\", %c%s", name, g_ascii_tolower(*meaning), meaning + 1);
         if (marks & 1U << mark)
             add_caveat(sheet, sentence, rows_text(samples, rows, mark, NULL));
     }
@@ -205,24 +193,23 @@ static const char *early_end_metric(const char *const *shown)
     return found;
 }
 
-/* A mark without a symbol is a doubt about the study, and not about a value in the figure. */
+/* A mark without a warning or symbol is a doubt about the study, and not about a value in the figure. */
 static void explain_row_mark(PlotSheet *sheet, const Samples *samples, const GPtrArray *rows, SummaryMark mark)
 {
     g_autofree char *named = rows_text(samples, rows, mark, NULL);
-    if (*summary_symbols(1U << mark))
+    if (named && mark_warning(mark) && *named)
+        plot_sheet_warn(sheet, "%s This concerns: %s.", mark_warning(mark), named);
+    else if (named && mark_warning(mark))
+        plot_sheet_warn(sheet, "%s", mark_warning(mark));
+    else if (*summary_symbols(1U << mark))
         add_caveat(sheet, mark_meaning(samples, mark), g_steal_pointer(&named));
-    else if (named && *named)
-        plot_sheet_context(sheet, "%s This concerns: %s.", mark_meaning(samples, mark), named);
-    else if (named)
-        plot_sheet_context(sheet, "%s", mark_meaning(samples, mark));
 }
 
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown)
 {
     g_autoptr(GPtrArray) rows = rows_of(roles, NULL), ends = rows_of(roles, early_end_metric(shown));
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
-        if (!mark_warning(mark)) /* the set-up has these */
-            explain_row_mark(sheet, roles->samples, rows, mark);
+        explain_row_mark(sheet, roles->samples, rows, mark);
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
                rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }

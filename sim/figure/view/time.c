@@ -594,7 +594,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_append(steps, " A curve ends when most of its runs have stopped publishing.");
 
     if (curves_show_intervals(chart))
-        plot_sheet_context(sheet, "The bands do not extend beyond the lowest and the highest run.");
+        g_string_prepend(steps, " They end at the lowest and the highest run.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);
 }

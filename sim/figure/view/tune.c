@@ -71,8 +71,6 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
     const PlotCell *ringed = isnan(cost) ? NULL : &best;
     PlotSheet *sheet = of_key ? plot_sweep(samples, &guided) : plot_tuned(samples, &guided, ringed);
 
-    if (sheet)
-        view_explain_pooling(sheet, samples, ask);
     if (sheet && isnan(cost))
         plot_sheet_explain(sheet, "No setting meets the goal.");
     else if (sheet)

@@ -190,8 +190,6 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
         plot_sheet_advise(sheet,
                           "y-scale = misses has no effect; it needs the means of one share, such as delivery_ratio, "
                           "of which some are below 100 %% and none is a lower bound");
-    if (has_panels || ask->make == plot_tradeoff || plot_shows_means(ask))
-        view_explain_pooling(sheet, samples, ask);
     return sheet;
 }
 
@@ -315,22 +313,20 @@ static char *definition_of(const char *metric)
     return strpbrk(help, "_[=") || strcmp(help, known->label) == 0 ? NULL : g_steal_pointer(&help);
 }
 
-/* Continues the first sentence of a caption.  A report defines the delivery ratio and the latency at its top. */
-static void define_metric(PlotSheet *sheet, GString *sentence, const char *metric, bool follows_name)
+/* Continues the first sentence of a caption.  The delivery ratio and the latency are standard terms. */
+static void define_metric(GString *sentence, const char *metric, bool follows_name)
 {
     g_autofree char *definition = definition_of(metric);
     if (!definition)
         return;
 
     const MetricName *known = measure_find(metric);
-    g_autofree char *whole =
-        g_strdup_printf("\"%c%s\" means: %s", g_ascii_toupper(*known->label), known->label + 1, definition);
     if (g_str_equal(metric, "delivery_ratio") || metric_is_delivery_latency(known))
-        plot_sheet_context(sheet, "%s.", whole);
-    else if (follows_name)
-        g_string_append_printf(sentence, ": %s", definition);
-    else
-        g_string_append_printf(sentence, ". %s", whole);
+        return;
+
+    if (!follows_name)
+        g_string_append_printf(sentence, ". %c%s", g_ascii_toupper(*known->label), known->label + 1);
+    g_string_append_printf(sentence, strchr(definition, ':') ? ", that is, %s" : ": %s", definition);
 }
 
 /* Labels such as "latency p99" abbreviate the percentiles. */
@@ -372,7 +368,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
         g_string_append(text, ", for each node set");
-    define_metric(sheet, text, metric, !by && !*roles->by && !roles->has_sets);
+    define_metric(text, metric, !by && !*roles->by && !roles->has_sets);
     append_fixed_parameters(text, roles);
 
     *text->str = g_ascii_toupper(*text->str);
@@ -380,7 +376,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     if (sheet->key_start)
         g_string_prepend_c(text, ' ');
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
-    if (!metric)
+    if (!metric || metric_is_delivery_latency(measure_find(metric)))
         explain_percentiles(sheet, roles);
     plot_roles_tell(roles, sheet);
     view_row_caveats(sheet, roles, (const char *const *)roles->metrics);

@@ -100,9 +100,6 @@ void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *met
 /* Names the overloaded rows below the figure. */
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles);
 
-/* Says how the costs of a finished figure were computed, if it has any. */
-void view_explain_pooling(PlotSheet *sheet, const Samples *samples, const PlotAsk *ask);
-
 /* ---- marks.c: the lines of the key `marks`, as an array of FrameGuide ---- */
 
 GArray *marks_new(void);

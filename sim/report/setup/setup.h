@@ -15,10 +15,9 @@ GPtrArray *setup_fields(const Samples *samples, bool is_brief);
 /* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
 GPtrArray *setup_planned_fields(const Samples *samples, bool is_brief);
 
-/* Returns the set-up as one paragraph, for a reader who lacks the scenario.  It covers only these variants and
- * sweep points (arrays of guint; NULL or empty: all).  `comments` may be NULL, or has for each variant of the
- * results NULL or sentences that follow its line. */
-char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points, const GPtrArray *comments);
+/* Returns one sentence with the number of nodes and the failures.  It covers only these variants and sweep points
+ * (arrays of guint; NULL or empty: all). */
+char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points);
 
 /* Says what a failure does, but not when, such as "20 % of the nodes crash"; NULL if its kind varies.  Free the text. */
 char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title);

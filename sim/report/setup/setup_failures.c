@@ -328,6 +328,15 @@ char *setup_failure_name(const Samples *samples, const GArray *variants, const G
     return g_utf8_strlen(event, -1) <= MAX_LENGTH ? g_steal_pointer(&event) : phrase_of(&setup, section, FORM_NAME);
 }
 
+char *failure_sentence(const Description *setup, const Section *section)
+{
+    if (!g_str_equal(section->kind, "failure") || !description_values(setup, section->title, "kind").text)
+        return NULL;
+    if (!description_shared(setup, section->title, "kind"))
+        return g_strdup("the kind of failure varies");
+    return phrase_of(setup, section, FORM_SENTENCE);
+}
+
 /* ---- the set-up ---- */
 
 static void add_sources_apart(Description *setup, const Section *section)

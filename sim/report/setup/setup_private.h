@@ -157,6 +157,9 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 
 void setup_add_failures(Description *setup);
 
+/* Says what a section does and when, without its other keys; NULL unless it is a failure of these rows.  Free it. */
+char *failure_sentence(const Description *setup, const Section *section);
+
 /* Describes the failures in which the variants differ.  Returns an array of char * for each variant; free the result. */
 GPtrArray *failures_of_variants(const Description *setup);
 

@@ -78,7 +78,7 @@ static inline bool shown_says(const PlotSheet *sheet, const char *words)
 {
     g_autoptr(GString) all = g_string_new("");
     g_string_printf(all, "%s %s %s %s %s %s", sheet->key->str, sheet->statistics->str, sheet->caveats->str,
-                    sheet->context->str, sheet->omitted->str, sheet->layout->str);
+                    sheet->warnings->str, sheet->omitted->str, sheet->layout->str);
     for (guint i = 0; i < sheet->advice->len; i++)
         g_string_append(all, sheet->advice->pdata[i]);
     return shown_contains(all->str, words);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/plot_texts.h"
+
+#include "experiment/outputs.h"
+#include "report/format/latex.h"
+#include "report/setup/setup.h"
+#include "report/stored/comment.h"
+#include "report/summary/blocks.h"
+#include "report/summary/main_table.h"
+
+static bool write_text(const char *directory, const char *name, const char *ending, const char *text, GError **error)
+{
+    g_autofree char *file = g_strconcat(name, ending, NULL);
+    return output_write(directory, file, OUTPUT_TEXT, text, -1, error);
+}
+
+bool plot_write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error)
+{
+    g_autofree char *escaped = table_escape(caption, TABLE_MARKDOWN);
+    g_autofree char *markdown = g_strconcat(escaped, "\n", NULL);
+
+    g_autofree char *markup = table_markup(caption, TABLE_LATEX);
+    g_autofree char *labels = latex_figure_labels(stem, name);
+    g_autofree char *latex = g_strdup_printf("\\caption{%s}%s\n", markup, labels);
+
+    return write_text(directory, name, ".caption.md", markdown, error) &&
+           write_text(directory, name, ".caption.tex", latex, error);
+}
+
+static bool write_document(const char *directory, const char *name, const Document *document, const char *stem,
+                           GError **error)
+{
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = stem };
+    g_autofree char *latex = document_latex(document, frame);
+    g_autofree char *markdown = document_markdown(document, frame);
+    return write_text(directory, name, ".tex", latex, error) && write_text(directory, name, ".md", markdown, error);
+}
+
+bool plot_write_table(const char *directory, const Samples *samples, GError **error)
+{
+    g_autoptr(Summary) summary = summary_new(samples);
+    g_autoptr(Document) table = summary_main_table(summary);
+    return write_document(directory, "summary.table", table, samples->stem, error);
+}
+
+static void add_variant_comments(Document *document, const Samples *samples)
+{
+    for (guint v = 0; v < samples->variants->len; v++) {
+        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
+        g_autofree char *comment = comment_above(samples->text, section);
+        if (*comment)
+            document_named_field(document, "Comments", samples_label(samples, v), comment);
+    }
+}
+
+bool plot_write_setup(const char *directory, const Samples *samples, GPtrArray *advice, GError **error)
+{
+    /* With -o, the directory can be that of a paper, in which these names are common. */
+    if (output_is_foreign(directory, "setup.tex") || output_is_foreign(directory, "setup.md")) {
+        if (advice)
+            g_ptr_array_add(advice, g_strdup_printf("the set-up was not written, because %s has your own setup.tex or "
+                                                    "setup.md; rename it, or use another directory",
+                                                    directory));
+        return true;
+    }
+
+    g_autoptr(Document) document = document_new();
+    setup_add_to_document(document, samples);
+    add_variant_comments(document, samples);
+
+    g_autoptr(GPtrArray) notes = notices_new();
+    notes_on_rules(samples, notes);
+    document_add_notes(document, notes);
+    return write_document(directory, "setup", document, samples->stem, error);
+}

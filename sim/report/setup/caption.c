@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The part of the set-up that a caption needs: the number of nodes, and what fails. */
+#include "report/format/layout.h"
+#include "report/format/table.h"
+#include "report/setup/setup_private.h"
+
+enum {
+    MAX_SHARED = 4,    /* further failures of all variants are only counted */
+    MAX_DIFFERING = 2, /* more failures of only some variants are left to the whole set-up */
+    MAX_NAMED = 3,     /* more variants with such a failure are only counted */
+};
+
+typedef struct {
+    const char *sentence; /* interned */
+    const char *section;
+    GPtrArray *variants; /* their labels (const char *) */
+} CaptionFailure;
+
+static void failure_clear(gpointer failure)
+{
+    g_ptr_array_unref(((CaptionFailure *)failure)->variants);
+}
+
+static CaptionFailure *find_or_add(GArray *distinct, const char *section, const char *sentence)
+{
+    for (guint i = 0; i < distinct->len; i++) {
+        CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+        if (g_str_equal(failure->section, section) && g_str_equal(failure->sentence, sentence))
+            return failure;
+    }
+
+    CaptionFailure failure = { g_intern_string(sentence), section, g_ptr_array_new() };
+    g_array_append_val(distinct, failure);
+    return &g_array_index(distinct, CaptionFailure, distinct->len - 1);
+}
+
+/* Returns each distinct CaptionFailure. */
+static GArray *failures_of(const Description *setup)
+{
+    GArray *distinct = g_array_new(FALSE, FALSE, sizeof(CaptionFailure));
+    g_array_set_clear_func(distinct, failure_clear);
+
+    for (guint place = 0; place < setup->variants; place++) {
+        g_auto(Description) own = description_of_variant(setup, place);
+        const char *label = samples_label(setup->samples, description_row(setup, place)->variant);
+        for (guint i = 0; i < own.sections->len; i++) {
+            const Section *section = own.sections->pdata[i];
+            g_autofree char *sentence = failure_sentence(&own, section);
+            if (sentence)
+                g_ptr_array_add(find_or_add(distinct, section->title, sentence)->variants, (gpointer)label);
+        }
+    }
+    return distinct;
+}
+
+static void add_failure(Description *setup, const CaptionFailure *failure)
+{
+    phrase_value(setup, "; ", failure->sentence);
+    if (failure->variants->len == setup->variants)
+        return;
+
+    g_autofree char *list = layout_list(failure->variants);
+    g_autofree char *names = table_clean(list);
+    if (failure->variants->len <= MAX_NAMED)
+        g_string_append_printf(setup->text, " (in %s)", names);
+    else
+        g_string_append_printf(setup->text, " (in %u of the variants)", failure->variants->len);
+}
+
+static void add_failures(Description *setup)
+{
+    g_autoptr(GArray) distinct = failures_of(setup);
+    guint differing = 0;
+    for (guint i = 0; i < distinct->len; i++)
+        differing += g_array_index(distinct, CaptionFailure, i).variants->len < setup->variants;
+
+    guint shared = 0;
+    for (guint i = 0; i < distinct->len; i++) {
+        const CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+        bool is_shared = failure->variants->len == setup->variants;
+        shared += is_shared;
+        if (is_shared ? shared <= MAX_SHARED : differing <= MAX_DIFFERING)
+            add_failure(setup, failure);
+    }
+
+    if (shared > MAX_SHARED)
+        phrase_count(setup, "; and ", (Range){ shared - MAX_SHARED, shared - MAX_SHARED }, "further failure");
+    if (differing > MAX_DIFFERING)
+        g_string_append(setup->text, "; the variants have different failures");
+    if (!distinct->len)
+        g_string_append(setup->text, "; no node fails");
+}
+
+char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
+{
+    g_auto(Description) setup = description_new(samples, variants, points);
+    Range nodes = RANGE_EMPTY;
+    for (guint i = 0; i < setup.rows->len; i++) {
+        const RowId *row = description_row(&setup, i);
+        range_add(&nodes, timelines_cached(samples)[row_index(samples, row->variant, row->point)].nodes);
+    }
+    phrase_count(&setup, "The network has ", nodes, "node");
+    if (!setup.text->len)
+        g_string_append(setup.text, "The number of nodes is not recorded");
+
+    KeyValues loss = description_values(&setup, "network", "loss");
+    if (loss.text && loss.percent.max != 0)
+        phrase_key(&setup, "; loss ", "network", "loss");
+
+    add_failures(&setup);
+    return g_strconcat(setup.text->str, ".", NULL);
+}
