@@ -11,6 +11,7 @@
 #include "core/temporary.h"
 #include "experiment/outputs.h"
 #include "figure/glyphs.h"
+#include "figure/png.h"
 #include "report/format/latex.h"
 
 const char *plot_script_text(const char *name)
@@ -143,15 +144,13 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     return true;
 }
 
-/* Returns the LaTeX code of `image`, changed so that it finds its graphic from any directory.  Free it. */
-static char *relocatable_tex(const char *image, const char *text)
+/* Changes the LaTeX code of `image`, so that it finds its graphic from any directory. */
+static void make_relocatable(GString *tex, const char *image)
 {
     g_autofree char *graphic = g_strdup_printf("{./%.*s}", (int)(strlen(image) - strlen(".tex")), image);
     g_autofree char *beside = g_strconcat("{\\banyandir ", graphic + strlen("{./"), NULL);
-    GString *tex = g_string_new(text);
     g_string_replace(tex, graphic, beside, 0);
     g_string_replace(tex, "\\begingroup\n", "\\begingroup\n" LATEX_DEFINE_DIRECTORY, 1);
-    return g_string_free(tex, FALSE);
 }
 
 /* gnuplot does not notice that the disk is full, so look for the mark that ends each format. */
@@ -169,7 +168,8 @@ static bool is_complete(const char *image, const char *bytes, gsize length)
 }
 
 /* Copies the file `image` from the directory `from`, with the new name `name`. */
-static bool publish(const char *from, const char *image, Target to, const char *name, GError **error)
+static bool publish(const PlotSheet *sheet, const char *from, const char *image, Target to, const char *name,
+                    GError **error)
 {
     g_autofree char *path = g_build_filename(from, image, NULL), *bytes = NULL;
     gsize length = 0;
@@ -180,19 +180,23 @@ static bool publish(const char *from, const char *image, Target to, const char *
         return error_set(error, SIM_ERROR_DISK, "%s: gnuplot could not write the whole image; free some space in %s",
                          name, g_get_tmp_dir());
 
-    g_autofree char *text = g_str_has_suffix(image, ".tex") ? relocatable_tex(image, bytes) : NULL;
-    return save(to, name, OUTPUT_DRAWING, text ? text : bytes, text ? -1 : (gssize)length, error);
+    g_autoptr(GString) content = g_string_new_len(bytes, (gssize)length);
+    if (g_str_has_suffix(image, ".tex"))
+        make_relocatable(content, image);
+    if (g_str_has_suffix(image, ".png"))
+        png_set_width(content, sheet->width);
+    return save(to, name, OUTPUT_DRAWING, content->str, (gssize)content->len, error);
 }
 
 /* Copies the frames NAME-001.svg, NAME-002.svg, … that film.gp draws next to NAME.svg. */
-static bool publish_frames(const char *from, const char *image, Target to, GError **error)
+static bool publish_frames(const PlotSheet *sheet, const char *from, const char *image, Target to, GError **error)
 {
     const char *ending = strrchr(image, '.');
     for (unsigned frame = 1;; frame++) {
         g_autofree char *name = g_strdup_printf("%.*s-%03u%s", (int)(ending - image), image, frame, ending);
         g_autofree char *path = g_build_filename(from, name, NULL);
         if (!g_file_test(path, G_FILE_TEST_EXISTS)) return true;
-        if (!publish(from, name, to, name, error)) return false;
+        if (!publish(sheet, from, name, to, name, error)) return false;
     }
 }
 
@@ -204,10 +208,10 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, T
     char *work = plot_gnuplot_ready(error) ? temporary_directory_new(error) : NULL;
     if (!work) return false;
     bool done = save_drawable(sheet, style, work, image, error) && run(sheet, work, image, error) &&
-                publish(work, image, to, name, error) && publish_frames(work, image, to, error);
+                publish(sheet, work, image, to, name, error) && publish_frames(sheet, work, image, to, error);
     if (done && g_str_has_suffix(image, ".tex")) {
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
-        done = publish(work, included, to, included, error);
+        done = publish(sheet, work, included, to, included, error);
     }
     temporary_directory_free(work);
     return done;
