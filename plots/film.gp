@@ -4,7 +4,7 @@
 #        IMAGE.svg or IMAGE.png gets the last frame, and all frames are next to it: IMAGE-001.svg, …
 # data:  a header, then two blocks per panel, two blank lines between; places from 0 to 1, y downwards
 #        links   x, y, dx, dy
-#        nodes   x, y, time of the first delivery in ms (1e12: never), state: 0 up, 1 down, 2 source, 3 not taking part
+#        nodes   x, y, time of the first delivery in ms (1e12: never), state: 0 up, 1 down, 2 source, 3 not a member
 # labels: curve: the names of the panels; paint: their colours for nodes and name, or "-";
 #         span: ms from the first to the last frame
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1

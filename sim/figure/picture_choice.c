@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
-#include "scenario/metrics.h"
+#include "report/stored/headline.h"
 
 #define TIE 0.005         /* publications whose reach is this near to the best one are equally typical */
 #define FIRST_PENALTY 1.0 /* the handicap of the first publication, from which a protocol may still be learning */
@@ -40,33 +40,22 @@ static GArray *failed_spans(Samples *samples, gint64 run)
     return spans;
 }
 
-/* Returns the mean over the replications of what `value` selects for the run r.id, with `name` as ?2. */
-static double mean_of_runs(Samples *samples, gint64 run, const char *value, const char *name, const FailedSpan *span)
+/* The mean that the tables have for the variant and sweep point of a run; NaN if there is none. */
+static double mean_of_row(Samples *samples, gint64 run, const char *metric)
 {
-    g_autofree char *sql = g_strdup_printf(
-        "SELECT avg((%s)), ?3, ?4 FROM run own JOIN run r USING (variant, point) WHERE own.id = ?1", value);
-    g_autoptr(sqlite3_stmt) row = query_new(samples, sql, "isdd", run, name, span->begin, span->end);
-    return query_next(samples, row) ? query_number(row, 0) : NAN;
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT variant, point FROM run WHERE id = ?", "i", run);
+    if (!query_next(samples, row))
+        return NAN;
+
+    int variant = samples_find(samples->variants, query_text(row, 0));
+    int point = samples_find(samples->points, query_text(row, 1));
+    return variant < 0 || point < 0 ? NAN : samples_reported(samples, (guint)variant, (guint)point, metric).value;
 }
 
-/* The mean reach of the publications of a workload, or of all that were made during `span` if it is not NULL. */
-static double mean_reach(Samples *samples, gint64 run, const char *workload, const FailedSpan *span)
+static double mean_of_workload(Samples *samples, gint64 run, const char *workload)
 {
-    static const char metric[] = "SELECT value FROM metric WHERE run = r.id AND name = ?2";
-    /* For results without phases.  A sample has the time of its end, rounded to ns, and must lie wholly in the span. */
-    static const char series[] =
-        "SELECT avg(value) FROM series, (SELECT max(time_s) / count(*) AS step FROM series WHERE run = r.id AND "
-        "name = 'available') WHERE run = r.id AND name = ?2 AND time_s BETWEEN ?3 + step - 1e-7 AND ?4 + 1e-7";
-    static const char during[] = "delivery_ratio_during";
-    double counted = span && !metric_is_added(during) ? mean_of_runs(samples, run, metric, during, span) : NAN;
-    if (!isnan(counted))
-        return counted;
-    if (span)
-        return mean_of_runs(samples, run, series, "delivery_ratio", span);
-
     g_autofree char *own = g_strdup_printf("delivery_ratio[workload.%s]", workload ? workload : "");
-    const char *name = samples_find(samples->metrics, own) >= 0 ? own : "delivery_ratio";
-    return mean_of_runs(samples, run, metric, name, &(FailedSpan){ 0 });
+    return mean_of_row(samples, run, samples_find(samples->metrics, own) >= 0 ? own : "delivery_ratio");
 }
 
 /* Results of 0.1.0 lack the column `expected`; all other nodes count there. */
@@ -91,7 +80,7 @@ GArray *candidates_read(Samples *samples, gint64 run)
     g_array_set_clear_func(candidates, candidate_clear);
 
     g_autoptr(GArray) spans = failed_spans(samples, run);
-    g_autoptr(GHashTable) means = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    double mean_during = headline_has(samples, HEADLINE_DURING) ? mean_of_row(samples, run, HEADLINE_DURING) : NAN;
     g_autoptr(sqlite3_stmt) rows = query_new(samples, recorded, "i", run);
     for (guint next = 0; query_next(samples, rows);) {
         Recorded one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
@@ -104,14 +93,9 @@ GArray *candidates_read(Samples *samples, gint64 run)
             span = NULL;
         one.failure_end = span ? span->end : NAN;
         /* With several periods of failures, as under churn, those of the other runs lie elsewhere. */
-        one.after_others = span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
+        one.after_others = !isnan(mean_during) && span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
 
-        g_autofree char *phase = g_strdup_printf("%d %s", one.after_others, query_text(rows, 0));
-        if (!g_hash_table_contains(means, phase)) {
-            double mean = mean_reach(samples, run, one.workload, one.after_others ? span : NULL);
-            g_hash_table_insert(means, g_strdup(phase), g_memdup2(&mean, sizeof mean));
-        }
-        one.mean = *(const double *)g_hash_table_lookup(means, phase);
+        one.mean = one.after_others ? mean_during : mean_of_workload(samples, run, one.workload);
         g_array_append_val(candidates, one);
     }
     return candidates;

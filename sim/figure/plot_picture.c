@@ -70,14 +70,6 @@ bool plot_picture_add_new_links(Picture *picture)
     return picture->links->len > known;
 }
 
-bool picture_aside_are_non_members(const Picture *picture)
-{
-    for (const PictureNode *node = picture->node; node < picture->node + picture->nodes; node++)
-        if (node->state == PICTURE_ASIDE && (node->absent || !picture->grouped || picture->members_unknown))
-            return false;
-    return true;
-}
-
 /* ---- positions of the nodes ---- */
 
 void plot_picture_place(Picture *picture)

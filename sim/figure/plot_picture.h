@@ -9,7 +9,7 @@ typedef enum {
     PICTURE_CUT_OFF,            /* was up, but the publication did not reach it */
     PICTURE_DOWN,               /* was down when the publication was made, or went down before it arrived */
     PICTURE_SOURCE,
-    PICTURE_ASIDE,              /* not a member of the group, or not yet part of the overlay */
+    PICTURE_ASIDE,              /* not a member of the group */
 } PictureState;
 
 typedef struct {
@@ -25,7 +25,6 @@ typedef struct {
     PictureState state;
     int failures;               /* number of failures that keep the node down */
     bool crashed_later;         /* is PICTURE_DOWN, but was still up when the publication was made */
-    bool absent;                /* has not joined the overlay yet */
     double latency;             /* ms from the publication to its first delivery; NaN if not reached */
     double arrival;             /* ms until its first copy, also if that came late or to a relay; NaN: none came */
     NodeId sender;              /* sender of the first copy; NODE_NONE if none came */
@@ -89,9 +88,6 @@ void plot_picture_place(Picture *picture);
 /* Sets x[i] and y[i] to the place of each node in a frame from 0 to 1, y downwards.  Returns the height of the frame
  * divided by its width.  The picture must be placed. */
 double plot_picture_frame(const Picture *picture, double *x, double *y);
-
-/* True if all nodes in the state PICTURE_ASIDE are known not to be members. */
-bool picture_aside_are_non_members(const Picture *picture);
 
 /* Removes the nodes for which `removed` is true, and their links.  The others keep their order and their `id`. */
 void plot_picture_remove(Picture *picture, const bool *removed);

@@ -151,10 +151,10 @@ class Overlay {
     }
     /* Shows a publication.  at[n]: when node n received it, ms (-1: never); by[n]: the sender.  down: crashed nodes;
      * aside: nodes that are not members; late: nodes that got it after the deadline; cuts: failed links. */
-    show({ at, by, down, later = 0, unsure = 0, joining = 0, aside = [], late = [], cuts = [], why = null }) {
+    show({ at, by, down, later = 0, unsure = 0, aside = [], late = [], cuts = [], why = null }) {
         Object.assign(this, { at, by, cuts, why, later, late, down: new Set(down), over: Math.max(...at), back: null });
         this.aside = new Set(aside.filter((n) => !this.down.has(n)));
-        this.asideWords = unsure ? "cut off or not taking part" : joining ? "not taking part" : "not a member";
+        this.asideWords = unsure ? "cut off or not a member" : "not a member";
         this.order = at.map((_, n) => n).filter((n) => at[n] >= 0).sort((a, b) => at[a] - at[b]);
         const others = new Set([this.source, ...aside]);
         this.receivers = this.order.filter((n) => !others.has(n));

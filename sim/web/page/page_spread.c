@@ -3,14 +3,14 @@
  *
  * "worlds":  [{ "nodes": N, "source", "links": [a, b, a, b, …], "names": [text or null, …] or null, "of": N }]
  * "spreads": [null or { "world", "at": [µs, …], "by": [node, …], "down": [node, …], "aside": [node, …],
- *                       "later": N, "unsure": 0 or 1, "joining": 0 or 1, "cuts": [a, b, …], "why": see page_why() }]
+ *                       "later": N, "unsure": 0 or 1, "cuts": [a, b, …], "why": see page_why() }]
  * "drawn":   [index of the drawn run among the replications, …]
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
  * `late` lists the nodes whose first copy came after the deadline.  `before`: no failure had begun yet.
  * `later` of the nodes in `down` crashed after the publication was made.
- * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off, and
- * with `joining`, some have not joined yet.  Those that relay the publication have `at` and `by`, too.
+ * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
+ * Those that relay the publication have `at` and `by`, too.
  * The nodes outside the overlay of a group are left out.
  * A large overlay shows only the `nodes` nodes nearest to the source; `of` is its full size.
  */
@@ -121,8 +121,8 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
     add_state(json, picture, PICTURE_DOWN);
     guint later = 0;
     for (guint i = 0; i < picture->nodes; i++) later += picture->node[i].crashed_later;
-    json_add(json, "], later: %d, before: %d, unsure: %d, joining: %d, aside: [", later, picture->before,
-             picture->members_unknown, !picture_aside_are_non_members(picture));
+    json_add(json, "], later: %d, before: %d, unsure: %d, aside: [", later, picture->before,
+             picture->members_unknown);
     add_state(json, picture, PICTURE_ASIDE);
     json_add(json, "], cuts: [");
     for (guint i = 0; i < picture->links->len; i++) {
