@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/axis.h"
 
+#include <float.h>
 #include <math.h>
 #include <string.h>
 
@@ -174,6 +175,7 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
             high /= 5;
     }
 
+    axis->data = *values;
     axis->low = isfinite(low) ? low : 0;
     double default_high = axis->log ? 10 * axis->low : axis->low + 1;
     axis->high = high > axis->low && isfinite(high) ? high : default_high;
@@ -190,6 +192,31 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
         plot_sheet_number(sheet, "clipped", 1);
         plot_sheet_note(sheet, "Some values or intervals are outside the range of the axis '%s'.", axis->title);
     }
+}
+
+/* The highest or lowest value that the axis shows. */
+static double data_end(const PlotAxis *axis, bool high)
+{
+    double least = axis->log && !axis->zero ? axis->data.least_positive : axis->data.least;
+    return fmax(fmin(high ? axis->data.most : least, axis->high), axis->low);
+}
+
+void axis_round_ends(PlotAxis *axis)
+{
+    if (axis->wish.range_key || isnan(axis->data.most))
+        return;
+
+    double least = data_end(axis, false);
+    double most = data_end(axis, true);
+    if (axis->log) {
+        axis->low = axis->zero ? axis->low : fmin(axis->low, axis_round_down(least));
+        axis->high = fmax(axis->high, 1 / axis_round_down(1 / most));
+        return;
+    }
+
+    double step = axis_step(axis->high - axis->low);
+    axis->low = fmin(axis->low, step * floor(least / step + EDGE_TOLERANCE));
+    axis->high = fmax(axis->high, step * ceil(most / step - EDGE_TOLERANCE));
 }
 
 void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples)
@@ -261,28 +288,73 @@ static AxisTick *tick_at(const GArray *ticks, guint i)
     return &g_array_index(ticks, AxisTick, i);
 }
 
-static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
+static AxisTick tick_of(const PlotAxis *axis, double at)
 {
-    double share = axis_share(axis, at);
-    if (!(share >= -EDGE_TOLERANCE && share <= 1 + EDGE_TOLERANCE))
-        return;
-
     AxisTick tick = { .at = axis->zero ? fmax(at, axis->low) : at };
     char digits[G_ASCII_DTOSTR_BUF_SIZE];
     g_ascii_formatd(digits, sizeof digits, "%.10g", fabs(at));
     g_snprintf(tick.text, sizeof tick.text, "%s%s", at < 0 ? "−" : "", digits);
-    g_array_append_val(ticks, tick);
+    return tick;
+}
+
+static void add_tick(GArray *ticks, const PlotAxis *axis, double at)
+{
+    AxisTick tick = tick_of(axis, at);
+    if (isfinite(at) && axis_side(axis, at) == 0)
+        g_array_append_val(ticks, tick);
 }
 
 static bool are_apart(const AxisTick *a, const AxisTick *b, const PlotAxis *axis, double length, bool horizontal)
 {
     double needed = horizontal ? (frame_width(a->text) + frame_width(b->text)) / 2 + GAP : FRAME_LINE + GAP / 2;
-    return (axis_share(axis, b->at) - axis_share(axis, a->at)) * length >= needed;
+    return fabs(axis_share(axis, b->at) - axis_share(axis, a->at)) * length >= needed;
 }
 
-/* Adds the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
+/* The number with the fewest digits between an end of the data and that of the axis.  A swept value stays exact. */
+static double end_number(const PlotAxis *axis, bool high)
+{
+    double end = data_end(axis, high);
+    if (axis->key)
+        return end;
+
+    int first = (int)ceil(log10(fmax(fabs(axis->low), fabs(axis->high))));
+    for (int i = 0; i < 2 * DBL_DIG; i++) {
+        int power = first - i / 2;
+        double step = pow(10, power) / (1 + i % 2);
+        double number = step * (high ? ceil(end / step - 1e-9) : floor(end / step + 1e-9));
+        if (axis_side(axis, number) == 0)
+            return number;
+    }
+    return end;
+}
+
+/* Adds a tick at or beyond an end of the data if there is none.  It replaces the ticks that it would touch. */
+static void add_end_tick(GArray *ticks, const PlotAxis *axis, bool high, double length, bool horizontal)
+{
+    double outermost = tick_at(ticks, high ? ticks->len - 1 : 0)->at;
+    double beyond = axis_share(axis, data_end(axis, high)) - axis_share(axis, outermost);
+    if ((high ? beyond : -beyond) <= EDGE_TOLERANCE)
+        return;
+
+    AxisTick end = tick_of(axis, end_number(axis, high));
+    while (ticks->len > 1 && !are_apart(tick_at(ticks, high ? ticks->len - 1 : 0), &end, axis, length, horizontal))
+        g_array_remove_index(ticks, high ? ticks->len - 1 : 0);
+    g_array_insert_val(ticks, high ? ticks->len : 0, end);
+}
+
+static void add_end_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+{
+    if (!ticks->len || isnan(axis->data.most))
+        return;
+
+    add_end_tick(ticks, axis, true, length, horizontal);
+    add_end_tick(ticks, axis, false, length, horizontal);
+}
+
+/* Adds the ends, and the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
 static bool ticks_accept(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
+    add_end_ticks(ticks, axis, length, horizontal);
     if (ticks->len && axis->unit_at_tick) {
         AxisTick *last = tick_at(ticks, ticks->len - 1);
         g_strlcat(last->text, " ", sizeof last->text);
@@ -314,39 +386,6 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     return false;
 }
 
-/* Labels the high end of a logarithmic axis that extends far beyond its last tick.  Without room for both, the new tick
- * replaces that one, unless the two ends would be the only ticks. */
-static void add_top_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
-{
-    const double far = 3; /* half a decade */
-    double decade = pow(10, floor(log10(axis->high) + 1e-9));
-    double top = decade * fmin(floor(axis->high / decade + 1e-9), 5);
-    if (!ticks->len || top < far * tick_at(ticks, ticks->len - 1)->at * (1 - 1e-9))
-        return;
-
-    add_tick(ticks, axis, top);
-    guint last = ticks->len - 1;
-    if (last > 1 && !are_apart(tick_at(ticks, last - 1), tick_at(ticks, last), axis, length, horizontal))
-        g_array_remove_index(ticks, last > 2 ? last - 1 : last);
-}
-
-/* Labels the low end of a logarithmic axis that begins between two decades, because the values may all lie there.  Without
- * room for both, the first decade is near enough to them. */
-static void add_bottom_tick(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
-{
-    double bottom = axis_round_down(axis->low);
-    if (axis_side(axis, bottom) < 0)
-        bottom = axis_round_down(2.5 * bottom); /* the next of 1, 2 and 5 */
-    if (axis->zero || !ticks->len || tick_at(ticks, 0)->at < 2 * bottom * (1 - 1e-9))
-        return;
-
-    g_autoptr(GArray) added = g_array_new(FALSE, FALSE, sizeof(AxisTick));
-    add_tick(added, axis, bottom);
-    g_array_prepend_vals(ticks, added->data, added->len);
-    if (added->len && ticks->len > 2 && !are_apart(tick_at(ticks, 0), tick_at(ticks, 1), axis, length, horizontal))
-        g_array_remove_index(ticks, 0);
-}
-
 /* Writes the ticks from 1000 on as 1k, 10k, 1M and so on. */
 static void abbreviate(GArray *ticks)
 {
@@ -354,7 +393,7 @@ static void abbreviate(GArray *ticks)
     for (guint i = 0; i < ticks->len; i++) {
         AxisTick *tick = tick_at(ticks, i);
         double value = tick->at;
-        for (const char *prefix = prefixes; *prefix && round(value) >= 1000; prefix++) {
+        for (const char *prefix = prefixes; *prefix && value >= 999.5 && fmod(round(value), 1000) == 0; prefix++) {
             value /= 1000;
             g_snprintf(tick->text, sizeof tick->text, "%.0f%c", value, *prefix);
         }
@@ -422,8 +461,7 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= decades; stride++)
         for (int brief = 0; brief <= (stride && horizontal && !axis->zero); brief++) {
             add_decades(ticks, axis, first_decade(axis, length, horizontal), stride);
-            add_top_tick(ticks, axis, length, horizontal);
-            add_bottom_tick(ticks, axis, length, horizontal);
+            add_end_ticks(ticks, axis, length, horizontal);
             if (brief)
                 abbreviate(ticks);
             if (!ticks_accept(ticks, axis, length, horizontal))
@@ -445,17 +483,6 @@ static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool 
             return true;
     }
     return false;
-}
-
-/* Rounds an end of a logarithmic axis to three digits, towards the other end. */
-static double rounded_end(const PlotAxis *axis, bool high)
-{
-    double end = high ? axis->high : axis->low;
-    if (!axis->log)
-        return end;
-
-    double digit = pow(10, floor(log10(end)) - 2);
-    return digit * (high ? floor(end / digit + 1e-9) : ceil(end / digit - 1e-9));
 }
 
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
@@ -480,14 +507,12 @@ GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
     if (ticks->len > 1)
         return ticks;
 
-    g_autoptr(GArray) single = ticks;
-    GArray *ends = g_array_new(FALSE, FALSE, sizeof(AxisTick)); /* one tick alone would show no scale */
-    bool starts_at_key = axis->key && !axis->wish.range_key;
-    add_tick(ends, axis, starts_at_key ? axis->key->values[0].at * axis->scale.factor : rounded_end(axis, false));
-    add_tick(ends, axis, rounded_end(axis, true));
-    if (!ticks_accept(ends, axis, length, horizontal))
-        g_array_append_vals(ends, single->data, single->len);
-    return ends;
+    g_array_set_size(ticks, 0); /* one tick alone would show no scale */
+    add_tick(ticks, axis, end_number(axis, false));
+    add_tick(ticks, axis, end_number(axis, true));
+    if (!ticks_accept(ticks, axis, length, horizontal))
+        add_tick(ticks, axis, end_number(axis, true));
+    return ticks;
 }
 
 double axis_widest(const GArray *ticks)

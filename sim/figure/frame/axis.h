@@ -4,6 +4,13 @@
 #include "figure/plot_sheet.h"
 #include "scenario/look.h"
 
+/* The least and the greatest of some values. */
+typedef struct {
+    double least, most, least_positive;
+} Extent;
+#define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
+void extent_add(Extent *extent, double value);
+
 /* The options of [plot] for one axis. */
 typedef struct {
     const char *label;     /* NULL: the default */
@@ -23,18 +30,12 @@ typedef struct {
     const SweepKey *key; /* the swept key on this axis, or NULL */
     AxisWish wish;
     double low, high; /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
+    Extent data;      /* the values that these got; a tick stands at or beyond each end of them */
     bool log;
     double step; /* both ends are multiples of it and get a tick; 0: they need none */
     bool missed; /* the axis shows 100 % minus the share, on request or after axis_show_missed() */
     bool zero;   /* the low end of this logarithmic axis stands for 0 */
 } PlotAxis;
-
-/* The least and the greatest of some values. */
-typedef struct {
-    double least, most, least_positive;
-} Extent;
-#define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
-void extent_add(Extent *extent, double value);
 
 /* The axis of a metric.  `most` is the greatest value; it determines the unit, such as ms or s. */
 PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish);
@@ -60,6 +61,9 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
 /* Like axis_fit(), but the ends are `low` and `high` unless the scenario says otherwise. */
 void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *values, PlotSheet *sheet,
                Samples *samples);
+
+/* After axis_span(), extends the ends until they include a round number at or beyond each end of the data. */
+void axis_round_ends(PlotAxis *axis);
 
 /* Like axis_fit(), for the axis of a swept key: it covers only the values. */
 void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Samples *samples);

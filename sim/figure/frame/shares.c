@@ -83,6 +83,7 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
 {
     double least = fmax(bands->least_positive, means->least_positive / 10);
     axis->log = true;
+    axis->data = *bands;
     axis->low = pow(10, floor(log10(least) + 1e-9));
     double power = pow(10, floor(log10(bands->most))), factor = bands->most / power;
     if (factor <= 2)

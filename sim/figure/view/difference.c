@@ -262,5 +262,6 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? AXIS_MARGIN * (most - least) : 1;
     axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);
+    axis_round_ends(&rows.frame.axis);
     return rows_end(&rows);
 }

@@ -150,6 +150,8 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     else
         axis_span(axis, log ? all.least_positive / below : fmin(LINEAR_MARGIN * all.least, 0), room * all.most, log,
                   &all, front->sheet, front->samples);
+    if (!axis->is_share && !log && !isfinite(ceiling))
+        axis_round_ends(axis);
     axis_name_scale(axis);
 }
 

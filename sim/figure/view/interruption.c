@@ -212,8 +212,9 @@ static void set_axes(PlotCurves *chart, PlotSheet *sheet)
     Extent times = curves_extent(chart, EXTENT_X, 1);
     curves_set_time_axis(chart, sheet, "publication time", &times);
     double end = times.most * chart->x.scale.factor;
+    double digit = pow(10, floor(log10(end - chart->x.low)) - 2);
     if (!chart->x.wish.range_key && end > chart->x.low)
-        chart->x.high = end; /* a round end would look like a recovery */
+        chart->x.high = digit * ceil(end / digit - 1e-6); /* a rounder end would look like a recovery */
     axis_name_scale(&chart->x);
     axis_name_scale(&chart->y);
 }

@@ -123,6 +123,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0)
         chart.y.low = -ZERO_MARGIN * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
+    axis_round_ends(&chart.x);
 
     g_autofree char *what = g_strdup_printf("%s, with the %s sorted from the highest to the lowest", quantity.label,
                                             quantity_population(&quantity));

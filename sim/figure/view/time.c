@@ -14,14 +14,11 @@
 #include "report/stored/row_facts.h"
 #include "report/stored/work.h"
 
-#define ROUNDING 0.08 /* the axis grows by at most this share to end at a round time */
-
 #define NOISY 5.0           /* a curve is averaged if it goes up and down by so many heights of the figure */
 #define NOISY_IF_UNEVEN 3.0 /* the same if the steps average different runs */
 
 enum { STEPS = 100, SMOOTHED_STEPS = 24 }; /* of a series; of an averaged curve */
 
-#define START_MARGIN 0.02 /* of the range; keeps the first point off the y axis */
 #define TOLERANCE 1e-6    /* of a step; stored times are rounded to nanoseconds */
 
 typedef struct {
@@ -531,12 +528,8 @@ void curves_set_time_axis(PlotCurves *chart, PlotSheet *sheet, const char *noun,
     double factor = chart->x.scale.factor; /* the user's label can name another unit */
     Extent shown = { factor * times->least, factor * times->most, factor * times->least_positive };
 
-    double range = shown.most > shown.least ? shown.most - shown.least : shown.most / 10, step = axis_step(range);
-    double before = floor(shown.least / step) * step, after = ceil(shown.most / step) * step;
-    double first = shown.least - before <= ROUNDING * range ? before : shown.least - START_MARGIN * range;
-    double last = after - shown.most <= ROUNDING * range ? after : shown.most;
-
-    axis_span(&chart->x, first, last, false, &shown, sheet, chart->samples);
+    axis_span(&chart->x, shown.least, shown.most, false, &shown, sheet, chart->samples);
+    axis_round_ends(&chart->x);
     marks_add(chart->guides, chart->samples, chart->ask, "", &chart->x, true);
 }
 
