@@ -398,7 +398,8 @@ static const MetricName metrics[] = {
 };
 
 METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER },
-             { "zmq_missed_early", METRIC_HEADING, "missed (not subscribed yet)" })
+             { "zmq_missed_early", METRIC_HEADING, "messages missed (not subscribed yet)" },
+             { "zmq_missed_full", METRIC_HEADING, "messages dropped (queue full)" })
 
 METRIC_COUNTED_CASES(metrics, "zmq_round_trip_mean_ms",
                      "zmq_replies", "zmq_requests",

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/view/rows.h"
+
+#include "report/summary/cell_text.h"
 #include "report/stored/settings.h"
 
 #include <math.h>
@@ -73,6 +75,10 @@ void rows_set_axis(Rows *rows, const GArray *means)
 
     double typical = measure_typical(rows->roles->metrics[0], sizes.least_positive, sizes.most);
     rows->frame.axis = view_axis(rows->samples, rows->ask, rows->roles, typical, &wish);
+
+    Scale of_table = cell_scale(rows->samples, rows->roles->metrics[0]);
+    if (*of_table.unit && rows->ask->make == plot_differences) /* the rows print the numbers of `compare` */
+        rows->frame.axis = axis_new(rows->frame.axis.noun, of_table, &wish);
 }
 
 static void add_title(Rows *rows, const char *title)
