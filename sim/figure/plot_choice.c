@@ -14,6 +14,7 @@
 #include "figure/view/empirical.h"
 #include "report/stored/look_up.h"
 #include "report/stored/settings.h"
+#include "report/stored/unmeasured.h"
 #include "report/stored/work.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
@@ -73,6 +74,18 @@ static bool unknown(Samples *samples, const char *section, const char *key, cons
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] %s: the results have no '%s'%s", section, key, value, hint);
 }
 
+/* Says why no run has a metric, if Banyan knows its name.  The name in brackets may be a typing error. */
+static bool unmeasured(Samples *samples, const char *section, const char *key, const char *metric, char **names)
+{
+    g_autofree char *base = measure_base(metric);
+    if (!measure_find(base) || (strchr(metric, '[') && !metric_text(measure_find(base), METRIC_NEEDS)))
+        return unknown(samples, section, key, metric, names);
+
+    g_autofree char *message = unmeasured_message(samples, metric);
+    SimError code = metric_text(measure_find(base), METRIC_NEEDS) ? SIM_ERROR_RESULT : SIM_ERROR_UNKNOWN;
+    return query_fail(samples, code, "[%s] %s: %s", section, key, message);
+}
+
 /* The values that x can have in [plot], besides keys of the sweep, metrics and distributions.  `table` is the database
  * table that has the possible values of y; NULL if y is not checked. */
 static const struct { const char *x; PlotMaker *make; const char *table; } kinds[] = {
@@ -120,12 +133,10 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
 {
     g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
     const char *needs = quantity_series(metric).needs;
-    if (!needs)
-        needs = metric_text(measure_find(base), METRIC_NEEDS);
     if (!measured && needs)
         return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
                           needs);
-    if (!measured) return unknown(samples, section, "y", metric, known);
+    if (!measured) return unmeasured(samples, section, "y", metric, known);
     if (is_interruption(metric))
         return query_fail(samples, SIM_ERROR_UNKNOWN,
                           "[%s] y: '%s' over time is not supported in a list; give it a [plot] of its own", section, metric);
@@ -168,7 +179,7 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     if (!ask->make && samples_find(samples->metrics, ask->x) >= 0) ask->make = plot_tradeoff;
     if (!ask->make) {
         g_auto(GStrv) measured = plot_names(samples, "metric"), all = possible(samples, measured);
-        return unknown(samples, section, "x", ask->x, all);
+        return unmeasured(samples, section, "x", ask->x, all);
     }
     if (!table) return true;
     if (ask->make != plot_time) plot_resolve_y(ask, samples);

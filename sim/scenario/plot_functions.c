@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "core/key_note.h"
 #include "scenario/look.h"
+#include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/own/own.h"
 #include "scenario/quantity.h"
 
 bool plot_allows_misses(const MetricName *metric)
@@ -72,4 +75,48 @@ bool plot_check_runs(const Keys *keys, const char *function, const char *inner)
     keys_fault(keys, "x", "'%s' has one value per run; write %s(runs(%s)), or use a quantity such as latency", inner,
                function, inner);
     return true;
+}
+
+/* Returns the protocols that have a metric; NULL if it needs none, or if the plan uses one of them.  Free the text. */
+static char *unused_owners(const Plan *plan, const char *metric)
+{
+    g_autofree char *list = metric_protocols(metric);
+    if (!list || own_metric_find(metric) || metric_is_added(metric))
+        return NULL;
+
+    g_auto(GStrv) owners = parse_list(list);
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++) {
+        const Variant *kind = (*scenario)->protocol.variant;
+        if (kind && g_strv_contains((const char *const *)owners, kind->name))
+            return NULL;
+    }
+    return g_steal_pointer(&list);
+}
+
+static void note_unmeasured(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
+{
+    if (!entry || !entry->value)
+        return;
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(entry->value, &bars);
+    for (char **name = names; *name; name++) {
+        g_autofree char *owners = unused_owners(plan, *name);
+        if (owners)
+            faults_add(faults_notes(faults), entry->line, section->title, entry->key,
+                       "no run will have a value of '%s'; it needs another kind in [protocol]: %s", *name, owners);
+    }
+}
+
+void plot_note_unmeasured(const Plan *plan, Faults *faults)
+{
+    const GPtrArray *sections = plan->layers->file->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (!g_str_equal(section->kind, "plot"))
+            continue;
+
+        note_unmeasured(plan, section, section_entry(section, "x"), faults);
+        note_unmeasured(plan, section, section_entry(section, "y"), faults);
+    }
 }

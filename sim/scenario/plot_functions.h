@@ -3,6 +3,7 @@
 #pragma once
 #include "metric/metric.h"
 #include "scenario/make.h"
+#include "scenario/plan.h"
 
 /* True for a share that should be 100 %; false for NULL. */
 bool plot_allows_misses(const MetricName *metric);
@@ -12,3 +13,6 @@ void plot_check_metric(const Keys *keys, const char *key, const char *name, bool
 
 /* Checks `x = function(inner)` if it concerns a metric.  Returns false if it must be the distribution of a quantity. */
 bool plot_check_runs(const Keys *keys, const char *function, const char *inner);
+
+/* Adds a note for each metric of a [plot] that belongs only to protocols which the plan does not use. */
+void plot_note_unmeasured(const Plan *plan, Faults *faults);
