@@ -143,7 +143,7 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
     SeriesKind kind = quantity_series(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
-                      kind == SERIES_COUNTED      ? "; if it is a counter, run the scenario again with this section"
+                      kind == SERIES_COUNTED      ? "; run the scenario again with this section and --update"
                       : kind == SERIES_RATE       ? "; run the scenario again with --update"
                       : kind == SERIES_BY_SENDING ? "; run the scenario again with this section and --update"
                                                   : hint);

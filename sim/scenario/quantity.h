@@ -80,7 +80,11 @@ typedef struct {
     const char *about;     /* a sentence for the caption in place of the definition of the metric, or NULL */
     const char *needs;     /* what a run needs to have this series, or NULL */
     bool ends_with_stream; /* it counts deliveries, so its fall to 0 after the last one means nothing */
+    const char *sampled_since; /* runs before this release have counted only for the publications of a step; or NULL */
+    bool is_of_publications;   /* all runs count in this way */
 } TimeSeries;
+
+#define SERIES_WITHOUT_HEARTBEATS "Messages that belong to no publication, such as heartbeats, do not count."
 
 /* Describes the series `name`, which has no brackets. */
 TimeSeries quantity_series(const char *name);

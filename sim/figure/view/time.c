@@ -94,11 +94,37 @@ double curves_step_start(double end, double length)
     return length * fmin(floor(end / length - TOLERANCE), STEPS - 1);
 }
 
+static bool predates_sampling(const Samples *samples, const TimeSeries *series)
+{
+    g_autofree char *version = series->sampled_since ? database_version(samples->db) : NULL;
+    return version && strverscmp(version, series->sampled_since) < 0;
+}
+
+/* True for a count that is stored by publication time, and only for the steps that have a publication. */
+static bool counts_by_publication(const Samples *samples, const char *name)
+{
+    g_autofree char *base = measure_base(name);
+    TimeSeries series = quantity_series(base);
+    bool is_of_set = !g_str_equal(base, name);
+    return series.is_of_publications || (series.ends_with_stream && is_of_set) || predates_sampling(samples, &series);
+}
+
+/* Adds a count of 0 for each step between the last reading of a run and its `next` step. */
+static void add_empty_steps(GArray *readings, gint64 run, int next)
+{
+    if (!readings->len || g_array_index(readings, Reading, readings->len - 1).run != run)
+        return;
+
+    for (int step = g_array_index(readings, Reading, readings->len - 1).step + 1; step < next; step++)
+        g_array_append_vals(readings, &(Reading){ run, step, 0 }, 1);
+}
+
 /* Returns the Reading values of a series, sorted by step, and sets binning->length. */
 static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char *name, Binning *binning)
 {
     SeriesKind kind = binning->series.kind;
-    g_autoptr(sqlite3_stmt) rows = curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING);
+    bool is_sparse = counts_by_publication(samples, name);
+    g_autoptr(sqlite3_stmt) rows = curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING || is_sparse);
     GArray *readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     gint64 run = -1;
     double work_end = INFINITY;
@@ -121,8 +147,12 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
         /* A value that a failure may have changed never counts before this failure. */
         double time = fmax((start + end) / 2, first_change(curve, start, end));
         double step = floor(time / binning->length + TOLERANCE / 2) + 1;
-        if (isfinite(value) && step >= 0 && step <= STEPS)
-            g_array_append_vals(readings, &(Reading){ run, (int)step, value }, 1);
+        if (!(isfinite(value) && step >= 0 && step <= STEPS))
+            continue;
+
+        if (is_sparse)
+            add_empty_steps(readings, run, (int)step);
+        g_array_append_vals(readings, &(Reading){ run, (int)step, value }, 1);
     }
 
     g_array_sort(readings, by_step);
@@ -555,7 +585,7 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
 static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
     const TimeSeries *series = &binning->series;
-    bool is_metric = !series->label && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
+    bool is_metric = !series->label && !series->about && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
     const char *metric = is_metric && !chart->y.missed ? view_only_metric(chart->roles) : NULL;
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
@@ -564,8 +594,13 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         plot_sheet_explain(sheet, "This is the delivery ratio, or 0 while the source is down in all runs.");
     for (char **name = chart->roles->metrics; *name; name++) {
         g_autofree char *base = measure_base(*name);
-        if (quantity_series(base).about)
-            plot_sheet_explain(sheet, "%s", quantity_series(base).about);
+        TimeSeries own = quantity_series(base);
+        if (own.about)
+            plot_sheet_explain(sheet, "%s", own.about);
+        if (counts_by_publication(chart->samples, *name))
+            plot_sheet_explain(sheet, "Each counts at the time of its publication.");
+        if (predates_sampling(chart->samples, &own))
+            plot_sheet_note(sheet, "The runs are older than %s. " SERIES_WITHOUT_HEARTBEATS, own.sampled_since);
     }
 
     g_autofree char *shortest = duration_text(binning->lengths.least);
