@@ -19,6 +19,7 @@ static void curve_free(gpointer data)
     PlotCurve *curve = data;
     g_array_unref(curve->points);
     g_clear_pointer(&curve->failures, g_array_unref);
+    g_clear_pointer(&curve->finals, g_array_unref);
     g_free(curve);
 }
 

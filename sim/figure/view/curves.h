@@ -31,6 +31,8 @@ typedef struct {
     const PlotCell *cell;          /* the first of its cells */
     GArray *points;                /* array of PlotCurvePoint, sorted by x */
     GArray *failures;              /* array of FailureSpan; NULL unless x is the time */
+    GArray *finals;                /* over time: the mean (double) of each run in the last quarter; may be NULL */
+    double step;                   /* over time: the length of a step, s */
     double numbers[CURVE_NUMBERS]; /* of the whole curve, for further columns of the data */
     const char *printed;           /* these numbers, formatted */
 } PlotCurve;
@@ -113,6 +115,13 @@ double curves_step_start(double end, double length);
 
 /* Sets an x axis that covers the `times` with data, and adds its marks. */
 void curves_set_time_axis(PlotCurves *chart, PlotSheet *sheet, const char *noun, const Extent *times);
+
+/* Keeps the lowest step of each curve of the delivery ratio, because the mean in a table hides a short dip
+ * (time_findings.c). */
+void curves_record_minima(const PlotCurves *chart, PlotSheet *sheet);
+
+/* Names the curves over time whose runs end in two groups, far from their mean. */
+void curves_remark_split_runs(const PlotCurves *chart, PlotSheet *sheet);
 
 /* Returns the FailureSpan values of a cell, in the order of time (failures.c). */
 GArray *curves_read_failures(Samples *samples, const PlotCell *cell);

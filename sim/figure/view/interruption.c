@@ -243,8 +243,7 @@ static void describe(const Figure *figure)
         plot_sheet_explain(sheet, "The areas differ from the interruptions beside them, so compare the numbers.");
     else if (shows_true_areas(chart))
         plot_sheet_explain(sheet, "The coloured area is the interruption per receiver.");
-    plot_sheet_explain(sheet, "A failure can hit a publication that is still on its way, so the damage can begin just "
-                              "before it.");
+    plot_sheet_explain(sheet, VIEW_EARLY_DAMAGE);
     view_caveat(sheet, chart->roles, HEADLINE_INTERRUPTION);
     view_remark_overload(sheet, chart->roles);
 

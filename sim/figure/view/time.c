@@ -159,22 +159,36 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
     return readings;
 }
 
-/* Returns the mean over the runs, of which each counts once.  Few runs give intervals far wider than a curve moves, so
- * the interval ends at the lowest and the highest run. */
-static Estimate mean_of(const Reading *readings, guint count, bool share)
+/* Returns the mean (double) of each run that has some of the readings. */
+static GArray *means_of_runs(const Reading *readings, guint count)
 {
     g_autofree Reading *reading = g_memdup2(readings, count * sizeof *readings);
-    g_autofree double *values = g_new(double, count);
-    guint runs = 0;
+    GArray *means = g_array_new(FALSE, FALSE, sizeof(double));
     qsort(reading, count, sizeof *reading, by_run);
     for (guint first = 0, end = 0; first < count; first = end) {
         double sum = 0;
         while (end < count && reading[end].run == reading[first].run)
             sum += reading[end++].value;
-        values[runs++] = sum / (end - first);
+        g_array_append_vals(means, &(double){ sum / (end - first) }, 1);
     }
+    return means;
+}
 
-    Estimate mean = statistics_mean(values, runs, SAMPLES_CONFIDENCE);
+/* The same for the last quarter of the readings; NULL if there are none. */
+static GArray *final_means(const GArray *readings)
+{
+    guint first = readings->len * 3 / 4;
+    while (first > 0 && g_array_index(readings, Reading, first - 1).step == g_array_index(readings, Reading, first).step)
+        first--;
+    return readings->len ? means_of_runs(&g_array_index(readings, Reading, first), readings->len - first) : NULL;
+}
+
+/* Returns the mean over the runs, of which each counts once.  Few runs give intervals far wider than a curve moves, so
+ * the interval ends at the lowest and the highest run. */
+static Estimate mean_of(const Reading *readings, guint count, bool share)
+{
+    g_autoptr(GArray) runs = means_of_runs(readings, count);
+    Estimate mean = statistics_mean(&g_array_index(runs, double, 0), runs->len, SAMPLES_CONFIDENCE);
     if (share)
         mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
     mean.low = fmax(mean.low, mean.least);
@@ -447,6 +461,9 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     for (guint i = 0; i < all->len; i++)
         due[reading[i].step] = false; /* the remaining steps are gaps */
     run_count_include(&chart->runs, runs_among(all));
+    curve->step = binning->length;
+    if (!curve->finals)
+        curve->finals = final_means(all);
 
     RateStep steps[STEPS] = { 0 };
     int count = count_steps(curve, binning, all, steps);
@@ -627,24 +644,6 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_string_append(sheet->statistics, steps->str);
 }
 
-/* Keeps the lowest step of each curve of the delivery ratio, because the mean in a table hides a short dip. */
-static void record_minima(const PlotCurves *chart, PlotSheet *sheet)
-{
-    const PlotRoles *roles = chart->roles;
-    bool shows_ratio = !roles->subject && !chart->ask->misses && metric_is_reach(measure_find(*roles->metrics));
-    if (!shows_ratio || roles->counts_skipped || roles->curves_are_keys || roles->titles->len > 1)
-        return;
-
-    for (guint c = 0; c < chart->curves->len; c++) {
-        const PlotCurve *curve = chart->curves->pdata[c];
-        PlotExtreme lowest = { g_intern_string(roles->names->pdata[curve->cell->curve]), .share = 1, .width = NAN };
-        for (guint i = 0; i < curve->points->len; i++)
-            lowest.share = fmin(lowest.share, curve_at(curve, i)->value);
-        if (lowest.share < 1)
-            g_array_append_val(sheet->extremes, lowest);
-    }
-}
-
 /* Returns false, and sets samples->error, if the figure names something that the results lack. */
 static bool read_curves(PlotCurves *chart, Binning *binning, Samples *samples, const PlotAsk *ask)
 {
@@ -702,7 +701,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     curves_set_time_axis(&chart, sheet, by_sending ? "publication time" : "time", &times);
 
     describe(&chart, sheet, &binning);
-    record_minima(&chart, sheet);
+    curves_record_minima(&chart, sheet);
+    curves_remark_split_runs(&chart, sheet);
     curves_clear_x_axis(&chart);
     for (guint c = 0; by_sending && c < chart.curves->len; c++)
         mark_partial(&chart, sheet, chart.curves->pdata[c], binning);

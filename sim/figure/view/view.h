@@ -123,4 +123,5 @@ void marks_finish(GArray *guides, const PlotAsk *ask, const PlotAxis *x, const P
 
 /* True if `metric` is the delivery ratio, and the members that stayed lack less than half as much as it shows. */
 bool view_misses_leavers(const PlotRoles *roles, const char *metric);
+#define VIEW_EARLY_DAMAGE "A failure also hits publications in flight, so the damage can begin just before it."
 #define VIEW_LEAVERS "A member that leaves or crashes before its copy arrives counts as a miss."

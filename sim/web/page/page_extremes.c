@@ -30,10 +30,12 @@ void page_state_extremes(Passage *passage, const ReportFigure *figure)
     bool are_peaks = figure->entry->make == plot_interruption;
     passage_next_sentence(passage);
     passage_text(passage, are_peaks ? "At its peak, the share of affected receivers is "
-                                    : "At its lowest, the delivery ratio is ");
+                                    : "At its lowest from the failure on, the delivery ratio is ");
 
+    bool has_mixed = false;
     for (guint i = 0; i < extremes->len; i++) {
         const PlotExtreme *extreme = &g_array_index(extremes, PlotExtreme, i);
+        has_mixed |= extreme->is_mixed;
         if (i > 0)
             passage_text(passage, i + 1 < extremes->len ? ", " : " and ");
 
@@ -47,5 +49,8 @@ void page_state_extremes(Passage *passage, const ReportFigure *figure)
             write_width(passage, extreme->width);
     }
     passage_text(passage, ".");
+    if (has_mixed)
+        passage_text(passage, " This includes the step in which the failure begins, whose publications can also miss "
+                              "receivers that fail while a copy is in flight.");
     passage_next_paragraph(passage);
 }
