@@ -118,7 +118,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return !*error;
     if (ask->remark) plot_sheet_advise(sheet, "%s", ask->remark);
-    ask->unlisted |= ask->listed_if_map && (!sheet->is_map || sheet->has_new_links);
+    ask->unlisted |= ask->listed_if_map && !(order->captions ? sheet->is_map : sheet->is_plain_map);
     if (ask->unlisted && order->captions) return true;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);
     g_autofree char *caption = g_strjoinv(" ", paragraphs);

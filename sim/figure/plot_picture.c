@@ -50,24 +50,31 @@ Graph *plot_picture_graph(const Picture *picture)
     return graph_new(picture->nodes, a, b, count);
 }
 
-bool plot_picture_add_new_links(Picture *picture)
+static bool add_first_copies(Picture *picture)
 {
     guint known = picture->links->len;
-    if (!known || picture->live)
-        return false;
-
     for (NodeId v = 0; v < picture->nodes; v++) {
         NodeId sender = picture->node[v].sender;
         if (sender == NODE_NONE || sender == v || v == picture->source)
             continue;
 
-        PictureLink link = { .a = MIN(v, sender), .b = MAX(v, sender), .is_new = true };
-        if (!bsearch(&link, picture->links->data, known, sizeof link, picture_links_compare))
+        PictureLink link = { .a = MIN(v, sender), .b = MAX(v, sender), .is_new = known > 0 };
+        if (!known || !bsearch(&link, picture->links->data, known, sizeof link, picture_links_compare))
             g_array_append_val(picture->links, link);
     }
 
     g_array_sort(picture->links, picture_links_compare);
     return picture->links->len > known;
+}
+
+bool plot_picture_add_new_links(Picture *picture)
+{
+    return picture->links->len && !picture->live && add_first_copies(picture);
+}
+
+void plot_picture_add_paths(Picture *picture)
+{
+    picture->has_only_paths = !picture->links->len && add_first_copies(picture);
 }
 
 /* ---- positions of the nodes ---- */

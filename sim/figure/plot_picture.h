@@ -53,6 +53,7 @@ typedef struct {
     bool unpublished;           /* the scenario has a workload, but its source was down for every publication */
     bool members_unknown;       /* some nodes in the state PICTURE_ASIDE are members that were cut off */
     bool partitioned;           /* the network was partitioned when the publication was made, or before it had spread */
+    bool has_only_paths;        /* the overlay is complete, and `links` has only those with a first copy */
     bool live;                  /* the overlay maintains itself, so `links` are those of one moment */
     guint members_left;         /* number of the members that unsubscribed before their copy arrived */
     guint paused;               /* number of the nodes that stood still when the publication was made */
@@ -81,6 +82,9 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
 /* Adds the links that carried a first copy, but that a static overlay lacks.  Returns true if there are any. */
 bool plot_picture_add_new_links(Picture *picture);
+
+/* A complete overlay has no stored links.  Gives it those that carried a first copy. */
+void plot_picture_add_paths(Picture *picture);
 
 /* Gives the nodes coordinates if they have none: those of graph_layout(). */
 void plot_picture_place(Picture *picture);

@@ -42,7 +42,7 @@ typedef struct {
     bool has_swept_axis;        /* the cells of a curve differ in a swept number */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
-    bool has_new_links;         /* the protocol has added some of them; the lists for programs lack such a default map */
+    bool is_plain_map;          /* it is sparse, without added links; the lists for programs have no other default map */
     bool shows_misses;          /* it has the logarithmic axis of misses */
     int looks;                  /* number of calls of frame_look() */
     guint blocks;               /* number of calls of plot_sheet_block() */

@@ -10,7 +10,6 @@ enum {
     PANELS_MOST = 4,
     PLACED_NODES_MOST = 150,
     DIAGONALS_MOST = 60, /* with coordinates; all links together are at most so long */
-    ROW_NODES_MOST = 64,
     ROWS_MOST = 10,
     STRAY_COPIES_MOST = 8, /* with a row for each hop */
 };
@@ -37,8 +36,8 @@ static bool moves_missed_node(const DeliveryTree *own, const DeliveryTree *model
     return false;
 }
 
-/* Returns the delivery tree that determines the rows of a panel: of the panels with the same graph and source, the
- * first in which the most nodes have a copy. */
+/* Of the panels with the same graph and source, returns the delivery tree of the first in which the most nodes have a
+ * copy. */
 static const DeliveryTree *model_of(const Drawing *spread, guint panel)
 {
     const DeliveryTree *own = spread->trees[panel], *model = NULL;
@@ -50,16 +49,20 @@ static const DeliveryTree *model_of(const Drawing *spread, guint panel)
     return model && !moves_missed_node(own, model) ? model : own;
 }
 
-bool map_fits_rows(const Drawing *spread, guint panel)
+/* Returns the delivery tree that determines the rows of a panel: its model, unless their first copies differ much. */
+static const DeliveryTree *rows_of(const Drawing *spread, guint panel)
 {
     const DeliveryTree *own = spread->trees[panel], *model = model_of(spread, panel);
-    const Picture *picture = own->picture;
-    guint stray = 0; /* first copies that the tree of the model does not have */
+    guint stray = 0;
     for (guint i = 1; i < own->with_copy; i++)
         stray += own->above[own->order[i]] != model->above[own->order[i]];
+    return stray <= STRAY_COPIES_MOST ? model : own;
+}
 
-    return picture->nodes <= ROW_NODES_MOST && picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes &&
-           model->count == picture->nodes && model->deepest <= ROWS_MOST && stray <= STRAY_COPIES_MOST;
+bool map_fits_rows(const Drawing *spread, guint panel)
+{
+    const DeliveryTree *rows = rows_of(spread, panel);
+    return rows->count && rows->picture->nodes <= MAP_SMALL_NODES && rows->deepest <= ROWS_MOST;
 }
 
 static bool links_are_short(const Picture *picture)
@@ -94,10 +97,13 @@ static bool has_clear_layout(const Drawing *spread, guint panel)
         return picture->nodes <= PLACED_NODES_MOST;
     if (picture->placed)
         return picture->nodes <= PLACED_NODES_MOST && links_are_short(picture);
-    return map_fits_rows(spread, panel);
+
+    const DeliveryTree *rows = rows_of(spread, panel);
+    return map_fits_rows(spread, panel) && rows == model_of(spread, panel) && rows->count == picture->nodes &&
+           picture->links->len <= ROW_LINKS_PER_NODE_MOST * picture->nodes;
 }
 
-bool map_is_readable(const Drawing *spread)
+bool map_is_sparse(const Drawing *spread)
 {
     bool readable = spread->order->count <= PANELS_MOST;
     for (guint i = 0; readable && i < spread->order->count; i++) {
@@ -106,6 +112,14 @@ bool map_is_readable(const Drawing *spread)
                    copies_follow_links(spread->trees[i]) && has_clear_layout(spread, i);
     }
     return readable;
+}
+
+bool map_is_readable(const Drawing *spread)
+{
+    bool is_small = true;
+    for (guint i = 0; i < spread->order->count; i++)
+        is_small &= spread->trees[i]->picture->nodes <= MAP_SMALL_NODES && !spread->trees[i]->picture->live;
+    return is_small || map_is_sparse(spread);
 }
 
 /* Siblings stand in the order of their numbers, but an adopted node follows its old neighbor that is down. */
@@ -145,7 +159,27 @@ static void tree_layout(const DeliveryTree *tree, NodeId node, Place *at, guint 
     }
 
     at[node].x = isnan(first) ? (*leaves)++ : (first + last) / 2;
-    at[node].y = (double)tree->depth[node] / MAX(tree->deepest, 1);
+    at[node].y = tree->depth[node];
+}
+
+/* The nodes without a path from the source stand in a row below the tree. */
+static void rows_layout(MapLayout *layout)
+{
+    const DeliveryTree *tree = layout->rows;
+    const Picture *picture = tree->picture;
+    guint leaves = 0;
+    tree_layout(tree, picture->source, layout->at, &leaves);
+
+    guint apart = picture->nodes - tree->count;
+    layout->last_row = tree->deepest + (apart > 0);
+    layout->columns = MAX(leaves, apart);
+    for (NodeId v = 0, placed = 0; v < picture->nodes; v++) {
+        Place *at = &layout->at[v];
+        if (v == picture->source || tree->above[v] != NODE_NONE)
+            *at = (Place){ (at->x + 0.5) / leaves, at->y / MAX(layout->last_row, 1) };
+        else
+            *at = (Place){ (placed++ + 0.5) / apart, 1 };
+    }
 }
 
 MapLayout map_layout(const Drawing *spread, guint panel)
@@ -165,10 +199,7 @@ MapLayout map_layout(const Drawing *spread, guint panel)
         return layout;
     }
 
-    guint leaves = 0;
-    layout.rows = model_of(spread, panel);
-    tree_layout(layout.rows, picture->source, layout.at, &leaves);
-    for (NodeId v = 0; v < picture->nodes; v++)
-        layout.at[v].x = (layout.at[v].x + 0.5) / leaves;
+    layout.rows = rows_of(spread, panel);
+    rows_layout(&layout);
     return layout;
 }

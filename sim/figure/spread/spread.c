@@ -104,19 +104,22 @@ static bool needs_map(const SpreadOrder *order)
 static void place_all(Drawing *spread)
 {
     const SpreadOrder *order = spread->order;
-    bool in_rows = true, sampled = false;
-    for (guint i = 0; i < order->count; i++)
-        in_rows &= map_fits_rows(spread, i);
-
-    for (guint i = 0; i < order->count && !in_rows && order->shade != SPREAD_TOPOLOGY; i++) {
+    bool sampled = false;
+    for (guint i = 0; i < order->count && order->shade != SPREAD_TOPOLOGY; i++) {
         sampled |= order->panels[i].picture->nodes > MAP_NODES_MOST;
         plot_picture_sample(order->panels[i].picture, MAP_NODES_MOST);
-        plot_picture_place(order->panels[i].picture);
+        plot_picture_add_new_links(order->panels[i].picture);
+        if (order->shade != SPREAD_DEGREE)
+            plot_picture_add_paths(order->panels[i].picture);
     }
 
     if (sampled)
         g_string_append_printf(spread->key, " Only %d nodes are shown and counted.", MAP_NODES_MOST);
     trees_make(spread);
+
+    for (guint i = 0; i < order->count; i++)
+        if (!map_fits_rows(spread, i))
+            plot_picture_place(order->panels[i].picture);
 }
 
 double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
@@ -125,10 +128,11 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
 
     Drawing spread = { .order = order, .pen = pen_new(), .key = key };
     trees_make(&spread);
-    if (needs_map(order))
+    bool is_map = needs_map(order) || map_is_readable(&spread);
+    if (is_map)
         place_all(&spread);
 
-    double bottom = needs_map(order) || map_is_readable(&spread) ? map_draw(&spread) : cascade_draw(&spread);
+    double bottom = is_map ? map_draw(&spread) : cascade_draw(&spread);
     pen_finish(spread.pen, canvas);
 
     bool has_leavers = false;
@@ -143,15 +147,17 @@ double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
     return bottom;
 }
 
-bool spread_fits_map(const SpreadOrder *order)
+SpreadForm spread_form(const SpreadOrder *order)
 {
     Drawing spread = { .order = order };
     trees_make(&spread);
-    bool readable = map_is_readable(&spread);
+    SpreadForm form = SPREAD_CASCADE;
+    if (map_is_readable(&spread))
+        form = map_is_sparse(&spread) ? SPREAD_SPARSE_MAP : SPREAD_DENSE_MAP;
 
     for (guint i = 0; i < order->count; i++)
         delivery_tree_free(spread.trees[i]);
-    return readable;
+    return form;
 }
 
 double spread_remark(Canvas *canvas, const char *text, double width, double top)

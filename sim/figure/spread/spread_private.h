@@ -51,7 +51,12 @@ double map_draw(const Drawing *spread);
 
 /* ---- the places of the nodes on a map (map_layout.c) ---- */
 
-/* True if all panels can be read as maps. */
+enum { MAP_SMALL_NODES = 64 }; /* a static overlay up to this size is always a map */
+
+/* True if there are few panels, and all have few or short links. */
+bool map_is_sparse(const Drawing *spread);
+
+/* True if all panels can be read as maps: they are sparse or small. */
 bool map_is_readable(const Drawing *spread);
 
 /* True if the panel can be drawn with a row for each hop. */
@@ -61,6 +66,7 @@ typedef struct {
     Place *at;                /* from 0 to 1, y downwards; free it */
     double aspect;            /* height divided by width; only with coordinates */
     const DeliveryTree *rows; /* the tree that has a row for each hop; NULL: the nodes are at their coordinates */
+    guint last_row, columns;  /* only with `rows`; the first row has the number 0 */
 } MapLayout;
 
 /* Panels that share a graph and a source get the same layout, unless it would hide where their paths broke. */
