@@ -12,6 +12,7 @@
 #define EDGE_TOLERANCE 1e-6 /* of an axis; a value at its end stays inside despite rounding errors */
 #define FULL_SHARE 100.001  /* 100 % with a rounding error */
 enum { MOST_TICKS = 7, MOST_KEY_TICKS = 11 };
+enum { MOST_STEPS = 6 }; /* between round ends; a low panel could label only each second, and would miss the last */
 
 void extent_add(Extent *extent, double value)
 {
@@ -194,9 +195,12 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
     }
 }
 
-/* The highest or lowest value that the axis shows. */
+/* The highest or lowest value that the axis shows.  The top of a logarithmic range that the user has chosen counts too. */
 static double data_end(const PlotAxis *axis, bool high)
 {
+    if (high && axis->log && axis->wish.range_key)
+        return axis->high;
+
     double least = axis->log && !axis->zero ? axis->data.least_positive : axis->data.least;
     return fmax(fmin(high ? axis->data.most : least, axis->high), axis->low);
 }
@@ -227,6 +231,8 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
         low = fmin(values->least, 0);
         high = fmax(values->most, 0);
         double step = fmax(axis_step(high > low ? high - low : 1), axis->scale.whole ? 1 : 0);
+        if (high - low > MOST_STEPS * step)
+            step = axis_round_down(2.5 * step); /* the next of 1, 2 and 5 */
         low = floor(low / step) * step;
         high = fmax(ceil(high / step - 1e-9) * step, low + step);
     }

@@ -55,8 +55,10 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
         axis_fit_marks(axis, &shown, &shown, false, rows->sheet, rows->samples);
     else
         axis_fit(axis, &shown, false, rows->sheet, rows->samples);
-    if (axis->log)
+    if (axis->log) {
+        axis_round_ends(axis);
         plot_sheet_explain(rows->sheet, "The axis is logarithmic.");
+    }
 }
 
 PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)

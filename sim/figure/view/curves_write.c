@@ -84,6 +84,8 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
     const PlotCurves *chart = writer->chart;
     PlotSheet *sheet = writer->sheet;
     GridPoint drawn = { .block = sheet->blocks, .look = look, .colour = FRAME_SOFT };
+    bool is_rounded = chart->kind == CURVES_TIME && !chart->x.wish.range_key;
+    double near_end = NEAR_END * (is_rounded ? axis_share(&chart->x, chart->x.data.most) : 1);
     double last = NAN;
     for (guint i = 0; i < curve->points->len; i++) {
         const PlotCurvePoint *point = curve_at(curve, i);
@@ -120,7 +122,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         drawn.joined = true;
 
         double share = axis_share(&chart->x, drawn.x);
-        if (share <= 1 + 1e-9 && (share >= NEAR_END || writer->grid.column))
+        if (share <= 1 + 1e-9 && (share >= near_end || writer->grid.column))
             last = drawn.y;
     }
     return last;

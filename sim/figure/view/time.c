@@ -19,7 +19,7 @@
 
 enum { STEPS = 100, SMOOTHED_STEPS = 24 }; /* of a series; of an averaged curve */
 
-#define TOLERANCE 1e-6    /* of a step; stored times are rounded to nanoseconds */
+#define TOLERANCE 1e-6 /* of a step; stored times are rounded to nanoseconds */
 
 typedef struct {
     TimeSeries series;
@@ -124,7 +124,8 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
 {
     SeriesKind kind = binning->series.kind;
     bool is_sparse = counts_by_publication(samples, name);
-    g_autoptr(sqlite3_stmt) rows = curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING || is_sparse);
+    g_autoptr(sqlite3_stmt) rows =
+        curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING || is_sparse);
     GArray *readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     gint64 run = -1;
     double work_end = INFINITY;
@@ -178,7 +179,8 @@ static GArray *means_of_runs(const Reading *readings, guint count)
 static GArray *final_means(const GArray *readings)
 {
     guint first = readings->len * 3 / 4;
-    while (first > 0 && g_array_index(readings, Reading, first - 1).step == g_array_index(readings, Reading, first).step)
+    while (first > 0 &&
+           g_array_index(readings, Reading, first - 1).step == g_array_index(readings, Reading, first).step)
         first--;
     return readings->len ? means_of_runs(&g_array_index(readings, Reading, first), readings->len - first) : NULL;
 }
@@ -513,6 +515,22 @@ static int steps_to_join(const PlotCurves *chart, const Binning *binning)
     return noisy ? (int)fmin(ceil((times.most - times.least) / binning->lengths.most / SMOOTHED_STEPS), STEPS) : 1;
 }
 
+/* The last stair can reach just beyond a round time that follows the stream.  It then ends there, and so can the axis. */
+static void trim_last_stairs(PlotCurves *chart)
+{
+    Extent times = curves_extent(chart, EXTENT_X, 1);
+    double tick = axis_step(times.most - times.least);
+    double end = tick * floor(times.most / tick);
+
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        const RowFacts *facts = row_facts(chart->samples, curve->cell->variant, curve->cell->point);
+        guint count = curve->points->len;
+        if (count > 1 && facts->recorded && facts->stream.last <= end && curve_at(curve, count - 2)->x < end)
+            g_array_index(curve->points, PlotCurvePoint, count - 1).x = fmin(curve_at(curve, count - 1)->x, end);
+    }
+}
+
 static void add_curves(PlotCurves *chart, Binning *binning)
 {
     for (guint i = 0; i < chart->roles->cells->len; i++) {
@@ -525,6 +543,8 @@ static void add_curves(PlotCurves *chart, Binning *binning)
     chart->noisy = binning->joined > 1;
     for (guint c = 0; chart->noisy && c < chart->curves->len; c++)
         add_curve(chart, binning, chart->curves->pdata[c]);
+    if (binning->series.kind == SERIES_BY_SENDING)
+        trim_last_stairs(chart);
 }
 
 /* The mean of the readings whose steps end after `from` and by `until`; NaN if there is none. */
@@ -557,8 +577,12 @@ static void mark_partial(const PlotCurves *chart, PlotSheet *sheet, const PlotCu
     double free_from = -INFINITY;
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
         PlotCurvePoint *start = &g_array_index(curve->points, PlotCurvePoint, i);
+        double until = start[1].x;
+        if (i + 2 == curve->points->len) /* undo trim_last_stairs() */
+            until = binning.length * ceil(until / binning.length - TOLERANCE);
+
         start->hollow = start->x >= free_from && isfinite(start->value) &&
-                        caveat_share_earns_mark(mean_between(shares, binning.length, start->x, start[1].x), metric);
+                        caveat_share_earns_mark(mean_between(shares, binning.length, start->x, until), metric);
         if (!start->hollow)
             continue;
 
@@ -602,7 +626,8 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
 static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
     const TimeSeries *series = &binning->series;
-    bool is_metric = !series->label && !series->about && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
+    bool is_metric =
+        !series->label && !series->about && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
     const char *metric = is_metric && !chart->y.missed ? view_only_metric(chart->roles) : NULL;
     g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
     view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
