@@ -93,7 +93,8 @@ GArray *candidates_read(Samples *samples, gint64 run)
             span = NULL;
         one.failure_end = span ? span->end : NAN;
         /* With several periods of failures, as under churn, those of the other runs lie elsewhere. */
-        one.after_others = !isnan(mean_during) && span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
+        one.after_others =
+            !isnan(mean_during) && span && spans->len == 1 && span->begin > sqlite3_column_double(rows, 5);
 
         one.mean = one.after_others ? mean_during : mean_of_workload(samples, run, one.workload);
         g_array_append_val(candidates, one);

@@ -75,11 +75,11 @@ typedef enum {
 
 typedef struct {
     SeriesKind kind;
-    const char *like;      /* a metric with its unit */
-    const char *label;     /* NULL: that of the metric */
-    const char *about;     /* a sentence for the caption in place of the definition of the metric, or NULL */
-    const char *needs;     /* what a run needs to have this series, or NULL */
-    bool ends_with_stream; /* it counts deliveries, so its fall to 0 after the last one means nothing */
+    const char *like;          /* a metric with its unit */
+    const char *label;         /* NULL: that of the metric */
+    const char *about;         /* a sentence for the caption in place of the definition of the metric, or NULL */
+    const char *needs;         /* what a run needs to have this series, or NULL */
+    bool ends_with_stream;     /* it counts deliveries, so its fall to 0 after the last one means nothing */
     const char *sampled_since; /* runs before this release have counted only for the publications of a step; or NULL */
     bool is_of_publications;   /* all runs count in this way */
 } TimeSeries;

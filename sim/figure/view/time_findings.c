@@ -14,11 +14,20 @@ enum { MAX_NAMED = 3 }; /* further curves whose runs split are only counted */
 
 /* ---- the lowest step ---- */
 
-/* Leaves out the steps before the first failure, in which the misses are mostly those of the failing nodes.  Each stair
- * of the curve has two points. */
-static PlotExtreme lowest_step(const PlotCurve *curve, PlotSheet *sheet)
+/* True if a curve first falls in the last two stairs before a failure.  Each stair has two points. */
+static bool dips_early(const PlotCurve *curve, double failure)
 {
-    double failure = curve->failures->len ? g_array_index(curve->failures, FailureSpan, 0).from : 0;
+    guint count = curve->points->len;
+    double before = failure - TOLERANCE * curve->step;
+    for (guint i = 0; i < count; i += 2)
+        if (curve_at(curve, i)->value < curve_at(curve, 0)->value)
+            return curve_at(curve, i)->x < before && curve_at(curve, MIN(i + 4, count - 1))->x >= before;
+    return false;
+}
+
+/* Leaves out the steps before the failure, in which the failing nodes themselves miss publications. */
+static PlotExtreme lowest_step(const PlotCurve *curve, double failure)
+{
     double slack = TOLERANCE * curve->step;
     bool is_within_step = fabs(remainder(failure, curve->step)) > slack;
 
@@ -26,9 +35,6 @@ static PlotExtreme lowest_step(const PlotCurve *curve, PlotSheet *sheet)
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
         const PlotCurvePoint *start = curve_at(curve, i);
         double end = curve_at(curve, i + 1)->x;
-        if (fabs(end - failure) <= curve->step && start->x < failure - slack && start->value < curve_at(curve, 0)->value)
-            plot_sheet_explain(sheet, VIEW_EARLY_DAMAGE);
-
         if (end > failure + slack && start->value < lowest.share) {
             lowest.share = start->value;
             lowest.is_mixed = is_within_step && start->x <= failure + slack;
@@ -46,7 +52,11 @@ void curves_record_minima(const PlotCurves *chart, PlotSheet *sheet)
 
     for (guint c = 0; c < chart->curves->len; c++) {
         const PlotCurve *curve = chart->curves->pdata[c];
-        PlotExtreme lowest = lowest_step(curve, sheet);
+        double failure = curve->failures->len ? g_array_index(curve->failures, FailureSpan, 0).from : 0;
+        if (dips_early(curve, failure))
+            plot_sheet_explain(sheet, VIEW_EARLY_DAMAGE);
+
+        PlotExtreme lowest = lowest_step(curve, failure);
         lowest.name = g_intern_string(roles->names->pdata[curve->cell->curve]);
         if (lowest.share < 1 && !roles->curves_are_keys && roles->titles->len <= 1)
             g_array_append_val(sheet->extremes, lowest);

@@ -324,9 +324,10 @@ static void define_metric(GString *sentence, const char *metric, bool follows_na
     if (g_str_equal(metric, "delivery_ratio") || metric_is_delivery_latency(known))
         return;
 
-    if (!follows_name)
-        g_string_append_printf(sentence, ". %c%s", g_ascii_toupper(*known->label), known->label + 1);
-    g_string_append_printf(sentence, strchr(definition, ':') ? ", that is, %s" : ": %s", definition);
+    if (follows_name && !strchr(definition, ':'))
+        g_string_append_printf(sentence, ": %s", definition);
+    else
+        g_string_append_printf(sentence, ". The metric means \"%s\"", definition);
 }
 
 /* Labels such as "latency p99" abbreviate the percentiles. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The part of the set-up that a caption needs: the number of nodes, and what fails. */
+/* The part of the set-up that a caption needs: the number of nodes, what fails, and the deadline. */
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/setup/setup_private.h"
@@ -108,5 +108,6 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
         phrase_key(&setup, "; loss ", "network", "loss");
 
     add_failures(&setup);
+    phrase_key(&setup, "; deadline ", "scenario", "deadline");
     return g_strconcat(setup.text->str, ".", NULL);
 }
