@@ -54,7 +54,7 @@ has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s and node
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'
 has "$plots/o.caption.md" 'nodes are paused' "paused nodes are told"
-lacks "$plots/o.caption.md" 'link.*Set-up' "without links, the caption explains none"
+lacks "$plots/o.caption.md" 'broken link' "a complete overlay has no broken link to explain"
 has "$plots/t.caption.md" 'begins at 2 s ends at 15 s' "a failure does not end with the last publication"
 ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xargs)
 [ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"
@@ -111,5 +111,5 @@ has "$plots/o.caption.md" 'source is down in this run' "the workload of a varian
 
 printf '%s\n' node,outage_start,outage_end 0,2,6 1,4,8 > outages.csv
 draw traced 'kind = ring' '[failure f]' 'kind = churn' 'trace = outages.csv' 'nodes = 5..6' 'mapping = in-order'
-has "$plots/summary.caption.md" 'nodes 5 to 6 leave.*first selected node gets' "a trace in order begins at the first selected node"
+has "$plots/setup.md" 'nodes 5 to 6 leave.*first selected node gets' "a trace in order begins at the first selected node"
 echo "1..$n"

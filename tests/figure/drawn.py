@@ -35,6 +35,10 @@ def caption(figure):
     return plain(Path(f"out/plots/{figure}.caption.md").read_text(encoding="utf-8")).replace("\\", "")
 
 
+def setup():
+    return plain(Path("out/plots/setup.md").read_text(encoding="utf-8")).replace("\\", "")
+
+
 def failures(figure):
     """For each panel, the (from, until) of its red bands."""
     labels = table(figure + ".labels")

@@ -27,7 +27,7 @@ draw limited "${chain[@]}" 'answer = delivery_ratio, hops_mean, publications' '[
 equals "$(listed)" "summary spread hops overlay" "the metrics of answer that differ, and the map of a small overlay"
 equals "$(cells summary 1 'int($3 + 0.5) ($6 ? "*" : "")')" "100 50 3 2* 10 10 40 20* 1 1" \
     "only the hops and the latency of a partial delivery are hollow"
-says summary 'successful deliveries only.*10 publications of 1 kB' "and the caption says what it omits"
+says summary 'successful deliveries only' "and the caption says what it omits"
 
 draw few "${chain[@]}" '[sweep]' 'overlay.nodes = 3, 4' 'network.latency = 20 ms, 50 ms'
 equals "$(cells summary '$9 ~ /latency/' '$2, int($3 + 0.5)')" "3 40 4 60 3 100 4 150" "few values of a second key are curves"
@@ -46,7 +46,7 @@ draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overla
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 90' '[variant a]' 'network.loss = 10 %' '[variant b]' \
     'network.loss = 15 %' '[variant c]' 'network.loss = 20 %' '[plot t]' 'x = time'
 says t 'the other panels' "noisy curves whose bands overlap get a panel each"
-says t 'up to [345](\.[0-9]+)? s\..* bands do not extend' "the caption explains bands and steps"
+says t 'bands.* end at the lowest.*up to [345](\.[0-9]+)? s\.' "the caption explains bands and steps"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'
 equals "$(listed) $(test -s "$plots/summary-2.svg"; echo $?)" "summary 0" "a figure of the user replaces the summary"

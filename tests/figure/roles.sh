@@ -117,7 +117,7 @@ named() {
         '[failure f]' 'kind = crash' 'nodes = Dan' "$@" > named.ini && run named && plot named
 }
 steps() {       # Of 4 nodes, 2 have the message after one hop, 3 after two.  A line in steps has no slope.
-    named && [ "$(awk -F '\t' 'NR > 3 { printf "%.0f:%s ", $2, $3 }' results/named/plots/data/spread.tsv)" = '0:0 10:50 20:75 30:100 32:100 ' ] &&
+    named && [ "$(awk -F '\t' 'NR > 3 { printf "%.0f:%s ", $2, $3 }' results/named/plots/data/spread.tsv)" = '0:0 10:50 20:75 30:100 35:100 ' ] &&
         grep -A1 "stroke='rgb( 43,  95, 174)'" results/named/plots/spread.svg | grep -o '[0-9.]*,[0-9][0-9.]*' |
         awk -F , 'NR > 1 && $1 != x && $2 != y { slope = 1 } { x = $1; y = $2 } END { exit slope || NR < 7 }'
 }

@@ -2,6 +2,8 @@
 /* The ends, units and ticks of an axis. */
 #include "figure/frame/axis.h"
 
+#include <math.h>
+
 #include "report/invented.h"
 
 #define RANGE(low, high, unit) .range_key = "y-range", .range = { low, high, UNIT_##unit }
@@ -19,7 +21,7 @@ static void round_ends_include_the_values(void)
         { "ms", "-3 8.5", { 0 }, -4, 10, false, false },
         { "ms", "-21 -9", { 0 }, -25, 0, false, false },
         { "%", "3 40", { 0 }, 0, 100, true, false },
-        { "%", "3 130", { 0 }, 0, 140, false, false },
+        { "%", "3 130", { 0 }, 0, 150, false, false },
         { "%", "-3 40", { 0 }, -10, 40, false, false },
 
         { "ms", "3 470", { 0 }, 1, 1000, true, true },
@@ -66,7 +68,7 @@ static void ticks_are_round_and_apart(void)
         { { .high = 80, .step = 40, .unit_at_tick = true, .scale.unit = "ms" }, 60, "0,40,80 ms," },
         { { .high = 90, .step = 30 }, 9, "0,90," },
         { { .low = 1, .high = 100, .log = true }, 60, "1,2,5,10,20,50,100," },
-        { { .low = 2, .high = 500, .log = true }, 60, "2,10,100,500," },
+        { { .low = 2, .high = 500, .log = true, .data = { 2, 470, 2 } }, 60, "2,10,100,500," },
         { { .low = 1, .high = 200, .log = true }, 60, "1,10,100," },
         { { .low = 1, .high = 1e4, .log = true }, 12, "1,,100,,10000," },
         { { .low = 0.2, .high = 10, .log = true, .zero = true }, 60, "0,1,10," },
@@ -80,6 +82,34 @@ static void ticks_are_round_and_apart(void)
     }
 }
 
+static void numbers_enclose_the_data(void)
+{
+    g_autoptr(GRand) random = g_rand_new_with_seed(1);
+    for (int i = 0; i < 4000; i++) {
+        bool log = g_rand_boolean(random);
+        double size = pow(10, g_rand_double_range(random, -2, 4));
+        double least = size * g_rand_double_range(random, log ? 0.001 : -1, 1);
+        double most = least + size * pow(10, g_rand_double_range(random, -1, 2));
+        Extent data = { least, most, least > 0 ? least : NAN };
+
+        PlotAxis axis = axis_new("x", (Scale){ .factor = 1, .unit = "ms" }, &(AxisWish){ 0 });
+        if (g_rand_boolean(random)) {
+            axis_fit(&axis, &data, log, NULL, NULL);
+        } else {
+            axis_span(&axis, least, most, log, &data, NULL, NULL);
+            axis_round_ends(&axis);
+        }
+
+        g_autoptr(GArray) ticks = axis_ticks(&axis, g_rand_double_range(random, 22, 150), i % 2);
+        Extent labelled = EXTENT_EMPTY;
+        for (guint k = 0; k < ticks->len; k++)
+            if (*g_array_index(ticks, AxisTick, k).text)
+                extent_add(&labelled, g_array_index(ticks, AxisTick, k).at);
+        g_assert_cmpfloat(labelled.least, <=, least);
+        g_assert_cmpfloat(labelled.most, >=, most);
+    }
+}
+
 #define CASE(name) g_test_add_func("/axis/" #name, name)
 
 int main(int argc, char **argv)
@@ -88,5 +118,6 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(round_ends_include_the_values);
     CASE(ticks_are_round_and_apart);
+    CASE(numbers_enclose_the_data);
     return g_test_run();
 }

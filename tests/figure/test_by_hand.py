@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from document_reader import below_setup, markdown_notes, terminal_rows
-from drawn import caption, data, failures, page, page_rows, points, table, texts
+from drawn import caption, data, failures, page, page_rows, points, setup, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -40,7 +40,7 @@ def draw(*changes, report=False):
 def time_axis():
     rows = draw(OUTAGE, RANDOM, "failure f.at=30 s; scenario.replications=10; plot hops.y=hops_mean", report=True)
     (first, last), = rows("SELECT min(length_s - drain_s), max(length_s - drain_s) FROM run_length")
-    check(f"to {first:.2f}-{last:.2f} s" in caption("time"), "the caption has the ends of all streams", caption("time"))
+    check(f"to {first:.2f}-{last:.2f} s" in setup(), "the set-up has the ends of all streams", setup())
     curve = points("time")
     equal({y for x, y in curve if x < 30 or x > 36.5}, {100}, "runs of different lengths lose nothing around an outage")
     equal({y for x, y in curve if 31 < x < 35}, {0}, "and everything during it")
@@ -111,7 +111,8 @@ def judged_values():
     check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])),
           "compare tells medians from means")
     check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
-    check(note_on_few_runs() in caption("summary"), "a caption says if the runs are too few", caption("summary"))
+    check(note_on_few_runs() not in caption("summary"), "a caption has no advice on runs", caption("summary"))
+    check(note_on_few_runs() in page()[0], "the report says if they are too few")
 
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",

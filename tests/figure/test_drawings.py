@@ -87,7 +87,7 @@ for sweep in KINDS + LATENCIES, LATENCIES + KINDS:
     equal([(row[0], row[1], round(float(row[2]))) for row in table("summary") if row[8] == "latency_p99_ms"],
           [("chain", "10", 40), ("chain", "30", 120), ("ring", "10", 20), ("ring", "30", 60)], "a curve for each name")
 check("Only" not in caption("summary") and "latency-p99" not in listed, "no sweep point is left out")
-check(re.search("all expected deliveries.*can differ from its mean", caption("spread")),
+check(re.search("all expected deliveries.*combine all 2 runs", caption("spread")),
       "the CDF says why it can differ from the table", caption("spread"))
 
 # ---- lower bounds, colours, and the ticks of a logarithmic axis ----

@@ -117,6 +117,6 @@ example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]
 study(example)
 for figure in sorted(path.stem for path in Path("out/plots").glob("*.svg")):
     words = caption(figure)
-    check(len(words.partition("Set-up")[0].split()) <= 80 and "1,000 nodes" in words and "4 children" in words,
-          f"{figure}: the caption of the README's example has 80 words and the set-up", words)
+    check(len(words.partition("The network")[0].split()) <= 80 and "1,000 nodes" in words and "crash" in words,
+          f"{figure}: the caption of the README's example has 80 words, the nodes and the failure", words)
 end()

@@ -84,7 +84,7 @@ static void a_title_is_drawn_on_request(Made *made, gconstpointer unused)
     assert_text(svg, "Storms");
 }
 
-/* The caption says what is shown, with the comments above the variants; then the set-up and the statistics. */
+/* The caption says what is shown, the statistics and the failure.  The set-up has the comments above the variants. */
 static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unused)
 {
     (void)unused;
@@ -92,15 +92,15 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
                         STORM "[overlay]\nnodes = 1000\n[plot p]\n");
     made_runs(made, two, swept);
     g_autofree char *svg = drawn_file(made, "p.svg"), *md = made_text(made, "p.caption.md");
-    g_autofree char *tex = made_text(made, "p.caption.tex");
-    g_assert_null(strstr(svg, "Set-up"));
+    g_autofree char *tex = made_text(made, "p.caption.tex"), *setup = made_text(made, "setup.tex");
+    g_assert_null(strstr(svg, "The network has"));
     g_assert_null(strstr(md, "Who survives?"));
     g_assert_true(g_str_has_prefix(md, "Delivery ratio versus nodes crashed"));
-    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes"));
+    g_assert_nonnull(strstr(md, "The network has 1,000 nodes"));
     g_assert_nonnull(strstr(md, " at 0 s and stay down"));
     g_assert_nonnull(strstr(md, "Means of 4 runs; bands show 95 % confidence intervals."));
     g_assert_true(g_str_has_prefix(tex, "\\caption{Delivery ratio"));
-    g_assert_nonnull(strstr(tex, "no changes. One path \\& 1~\\%. Variant"));
+    g_assert_nonnull(strstr(setup, "One path \\& 1~\\%."));
     g_assert_nonnull(strstr(tex, ".}"));
     g_assert_nonnull(strstr(tex, "\\label{fig:p}"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
@@ -165,7 +165,7 @@ static void a_latency_curve_ends_at_the_nodes_reached(Made *made, gconstpointer 
     made_exec(made, "UPDATE metric SET denominator = 50 WHERE name = 'delivery_ratio'");
     g_autofree char *data = drawn_file(made, "data/p.tsv"), *svg = made_text(made, "p.svg");
     assert_row(data, "tree\t50\t", (double[]){ 60 }, 1, 1e-9);
-    assert_row(data, "tree\t94.5\t", (double[]){ 80 }, 1, 1e-9);
+    assert_row(data, "tree\t100\t", (double[]){ 80 }, 1, 1e-9);
     assert_text(svg, "delivery ratio (%)");
 }
 

@@ -11,13 +11,13 @@ study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
     "$BANYAN" run "$1.ini" -o "$1" "${@:2}" > "$1.txt" && "$BANYAN" plot "$1" > /dev/null
 }
 words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
-setup() { words "$1/plots/p.caption.md" | grep -o 'Set-up: .*'; }
+setup() { sed '/Scenario:/d; /Sweep:/,$d' "$1/plots/setup.md" | tr -d '*' | words; }
 report_setup() {
     "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^- /,/^$/p; /^!/q' "$1/report.md" | words
 }
 
 study caption-of-variant
-shows 0 'Overlay: a chain[^;.]*\. Protocol' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
+shows 0 'line: a chain[^8]*$' "a variant's overlay loses the keys of the file's overlay" setup caption-of-variant
 shows 0 '30 % of the nodes.* crash' "a failure that only the variant has is described" setup caption-of-variant
 shows 0 'bursts of 2 every 5 s' "bursts are described" setup caption-of-variant
 shows 0 'mesh\*: [^*]* 8 [^*]*\*line\*: [^8]*$' \
@@ -25,7 +25,7 @@ shows 0 'mesh\*: [^*]* 8 [^*]*\*line\*: [^8]*$' \
 
 study deadline-on-downtime
 shows 1 '^0$' "a figure of downtimes has the deadline only in its set-up" \
-    grep -ci 'deadline\|later copies' <(sed 's/Set-up: .* Failures//' deadline-on-downtime/plots/down.caption.md)
+    grep -ci 'deadline\|later copies' <(sed 's/The network has .*//' deadline-on-downtime/plots/down.caption.md)
 
 study chain --set 'scenario.deadline = 55 ms' --set network.latency=50ms --set overlay.nodes=21
 shows 0 'deadline (of )?55 ms' "the terminal reads --set with spaces" words chain.txt
@@ -33,14 +33,17 @@ shows 0 '21 nodes.*(50 ms.*55 ms|55 ms.*50 ms)' "the report has the values of --
 "$BANYAN" report chain > /dev/null
 shows 1 '^0$' "the options of --set are listed apart" grep -c '?network.latency' chain/report.html
 
-# The terminal, the report and all captions describe the same.
+# The terminal, the report and setup.md describe the same.
 printf '%s\n' '[plot p]' '[failure c]' 'kind = churn' 'session = exponential(5 min)' 'downtime = 1 s' \
     'spare = source' >> restart.ini
 study restart
 "$BANYAN" report restart --format md > /dev/null
 fields='20 nodes; .* 39.5 s.*latency 10 ms.* node 0 sends 60 publications of 1 kB, one every 500 ms.*node 1 crashes at 10 s and restarts 5 s later.*churn.* from 0 s; each is up for 5 min on average, then down for exactly 1 s'
-for file in restart.txt restart/report.md restart/plots/{p.caption,summary.caption,summary.table}.md; do
+for file in restart.txt restart/report.md restart/plots/setup.md; do
     shows 0 "$fields" "$file has the set-up" words "$file"
+done
+for file in restart/plots/{p.caption,summary.caption,summary.table}.md; do
+    shows 0 '20 nodes; node 1 crashes at 10 s and restarts 5 s later.*churn' "$file has the failures" words "$file"
 done
 
 { sed '/^\[failure c/,$d' restart.ini; printf '%s\n' 'x = variant' 'at = 5 s' '[sweep]' 'failure.f.at = 5 s, 9 s'; } > swept.ini
@@ -82,7 +85,7 @@ study set "${values[@]/#/--set=}"
 shows 0 '2.5 %.*3 children.*2 kB.*20 % of the nodes crash at 1 s' "the file's values are described" setup file
 for layer in variant sweep set; do
     diff <(setup file) <(setup $layer) >&2
-    outcome $? "the caption is the same with values from the layer '$layer'"
+    outcome $? "the set-up is the same with values from the layer '$layer'"
     report_setup $layer | grep -q '2.5 %.*3 children.*2 kB.*20 % of the nodes crash at 1 s'
     outcome $? "and the report has these values"
 done

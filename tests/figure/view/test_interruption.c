@@ -88,7 +88,7 @@ static const FigureCase notes[] = {
       "says excludes the runs; draws 700 ms*; draws Some runs have no value" },
     { "a deadline in one row", PEAK OTHER("1", "0") "; [variant a]; [variant b]; scenario.deadline = 1 s",
       "draws missed or too late; draws without a deadline" },
-    { "the caption", PEAK, "says Share of the receivers; says still on its way; says One run; omits \ta\t" },
+    { "the caption", PEAK, "says Share of the receivers; says in flight; says One run; omits \ta\t" },
     { "a key without an effect", PEAK "; curves = variant", "says curves has no effect" },
     { "one of two variants", PEAK OTHER("1", "0") "; variants = b", "has 1 panel; draws \tb\t" },
     { "a failure", PEAK CRASH(1, 1), "from: 1; says dotted; draws a node crashes" },

@@ -43,7 +43,7 @@ static const FigureCase lines[] = {
 /* The differences have a standard deviation of 1, so the interval is ± t(0.975, 2) / sqrt(3) = 2.48414. */
 static const FigureCase differences[] = {
     { "runs are paired", DIFFERENCE "19 30 41",
-      "value: 10; low: 7.51586; high: 12.48414; xmin: -0.99873; xmax: 13.48287; says b minus a; says b worse; "
+      "value: 10; low: 7.51586; high: 12.48414; xmin: -0.99873; xmax: 14; says b minus a; says b worse; "
       "says 3 runs; says filled mark is; omits Holm; omits no such correction" },
     { "several variants", DIFFERENCE "19 30 41; row c; messages: 4 15 26",
       "value: 10 -5; says difference to a; says up to 2 comparisons; says no such correction; omits chance" },
@@ -94,7 +94,7 @@ static const FigureCase front[] = {
     { "unless all are", FRONT AT(a, 1, 1) "delivery_ratio: 0.5;" AT(b, 2, 2) "delivery_ratio: 0.5",
       "on the front: 1 0; omits front leaves out; says below 99" },
     { "intervals", FRONT AT(a, 9 10 11, 19 20 21) AT(b, 20 20 20, 10 10 10),
-      "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 24.28287; says lines" },
+      "low x: 7.51586 20; high x: 12.48414 20; low: 17.51586 10; high: 22.48414 10; ymax: 25; says lines" },
     { "intervals in the unit of the axis",
       "x = messages; y = latency_p50_ms; row a; messages: 1 1 1; latency_p50_ms: 19e3 20e3 21e3;"
       "row b; messages: 2 2 2; latency_p50_ms: 10e3 10e3 10e3",
@@ -166,7 +166,7 @@ static const FigureCase rows[] = {
     { "a utilization can exceed 100 %", ROWS(upload_use_max) "1.9 2 2.1", "high: 224.8414" },
     { "equal runs have none", ROWS(messages) "5 5", "omits horizontal lines" },
     { "nor has a lower bound", ROWS(delivery_gap_max_ms) "5 9; delivery_gap_open: 1 1",
-      "omits horizontal lines; says : this is a lower" },
+      "omits horizontal lines; says , this is a lower" },
     { "a wide range", ROWS(messages) "2; row b; messages: 2000", "xlog: 1" },
     { "a narrow one", ROWS(messages) "1000; row b; messages: 2000", "xlog:" },
     { "bars are linear", BARS(messages) "messages: 2; row b; messages: 2000", "xlog:; xmin: 0" },
@@ -179,10 +179,10 @@ static const FigureCase rows[] = {
       "consumer_taken[q]: 4; [consumer q]; [consumer p]",
       "value: 2 1 4 3; omits Only the first" },
     { "a bar has parts", BARS(messages) "messages: 9 10 11; payload_messages: 7*3; deliveries: 3 4 5",
-      "value: 10; share or parts: 4; says within 25 %; omits total of all runs" },
+      "value: 10; share or parts: 4; says within 25 %" },
     { "bytes are pooled",
       BARS(bytes) "bytes: 100 500; payload_bytes: 50 250; useful_ratio: 20/50 60/250; deliveries: 1 3",
-      "value: 150; share or parts: 20; says total of all runs" },
+      "value: 150; share or parts: 20" },
     { "a bar that looks cheap",
       BARS(messages) "messages: 9; payload_messages: 7; deliveries: 3; delivery_ratio: 0.5; "
                      "row b; messages: 9; payload_messages: 7; deliveries: 5; delivery_ratio: 0.9",
@@ -202,8 +202,9 @@ static const FigureCase caveats[] = {
     { "a time that some runs lack", ROWS(latency_p99_ms) "5 -", "says some runs have no value" },
     { "a count that they lack", ROWS(messages) "5 -", "omits ollow; says excludes the runs" },
     { "an early end", SECOND REMARK(END), "says lower bounds (b).; omits still pending" },
-    { "an unchecked load", SECOND REMARK(UNCHECKED), "says concerns: b." },
-    { "in all rows", ROWS(messages) "5;" REMARK(UNCHECKED), "says not checked; omits concerns" },
+    { "an unchecked load", SECOND REMARK(UNCHECKED), "omits not checked" },
+    { "a warning", SECOND REMARK(START), "says concerns: b." },
+    { "in all rows", ROWS(messages) "5;" REMARK(START), "says before any repair; omits concerns" },
     { "overload", SECOND "overloaded_nodes: 1; row c; latency_p99_ms: 7; overloaded_nodes: 1", "says (b; says  c)." },
     { "at a sweep point", "x = network.loss; y = messages" LOSSES "; overloaded_nodes: 1", "says (at ; says = 20 %)" },
     { "skipped publications", ROWS(delivery_ratio) "1/1; publications: 7; publications_skipped: 3", "says 3 of 10" },

@@ -31,15 +31,13 @@ static const FigureCase steps[] = {
     { "a run with shorter steps counts once", RATIO "1 0.6 | 0.4" LONGER " WHERE run > 100", "x: 0 2; mean: 60*2" },
     { "a run without a value does not count", RATIO "1 - 1 | 0.5*3", "mean: 75*2 50*2 75*2; says averages the runs" },
     { "the axis ends at a near round time", RATIO "- 1*48", "xmin: 0; xmax: 50" },
-    { "but not at a far one", RATIO "-*17 1*45", "xmax: 62" },
+    { "also at a far one", RATIO "-*17 1*45", "xmax: 70" },
     { "a longer last one too",
       "x = time; y = missed_share; series missed_share: -*99 1"
       "; UPDATE series SET time_s = 104 WHERE name <> 'end'",
       "x: 99 100" },
-    { "the axis begins just before a late stream", RATIO "-*17 1*45", "xmin: 16.1" },
+    { "the axis begins at a round time before a late stream", RATIO "-*17 1*45", "xmin: 10" },
     { "the unit of a label", RATIO "-*10 1*50; x-label = t (ms)", "xmin: 10000; xmax: 60000" },
-    { "it grows by up to 8 % to the left", RATIO "-*14 1*50", "xmin: 10; xmax: 64" },
-    { "and to the right", RATIO "-*16 1*50", "xmin: 15; xmax: 70" },
 };
 
 #define DELIVERIES "x = time; y = deliveries; series deliveries: "

@@ -53,10 +53,10 @@ def means(metric: str) -> dict[str, float]:
                              metric))
 
 
-def caption_has(figure: str, pattern: str, what: str) -> None:
+def plot_text_has(name: str, pattern: str, what: str) -> None:
     if CAN_PLOT:
         text("plot", "out")
-        has(Path(f"out/plots/{figure}.caption.md").read_text(), pattern, what)
+        has(Path(f"out/plots/{name}.md").read_text(), pattern, what)
 
 
 def variant_lines() -> None:
@@ -65,7 +65,7 @@ def variant_lines() -> None:
     has(str(lines_of(shown)), both, "two lines")
     has(shown, "100 nodes.* 2 runs.* 10-100 ms.* 10 publications of 1 kB.* 200 ms.* 30 % of the nodes crash at 0 s",
         "the set-up is complete")
-    caption_has("summary", "100 nodes.*" + both, "so is the caption")
+    plot_text_has("setup", "100 nodes.*" + both, "so is that of the figures")
     has(Path(text("report", "out").strip()).read_text().partition('id="section-results"')[0], both,
         "the report has them before its results")
 
@@ -127,7 +127,7 @@ def transport() -> None:
     check(EQUALIZER in joined(shown) and means("delivery_ratio")["tree"] < 0.9, "a footnote names the remedy", shown)
     has(text("compare", "out"), "after 1 s; over connections.*" + re.escape(EQUALIZER),
         "so does compare")
-    caption_has("summary", "Variants without connections send datagrams", "the caption has the difference")
+    plot_text_has("setup", "over connections.*datagrams", "the set-up of the figures has the difference")
     shown = case("hidden-transport", "--replications", 2, "--set", "protocol.over=connection")
     check(set(means("delivery_ratio").values()) == {1} and EQUALIZER not in joined(shown), "which works", shown)
     has(shown, "Protocol over connections", "a shared transport is in the set-up")
@@ -232,15 +232,15 @@ def marks() -> None:
     check({">", "!"} <= explained_marks(shown), "overload", shown)
 
     case("p99-contradicts-cdf", "--replications", 4, "--set", "overlay.nodes=60")
-    caption_has("spread", "all expected deliveries.* all 4 runs.* can differ",
-                "the CDF says why it differs")
+    plot_text_has("spread.caption", "all expected deliveries.* all 4 runs", "the CDF says why it differs")
     if CAN_PLOT:
         has(Path("out/plots/summary.table.md").read_text().replace("|", ""), r"mesh 100.0 [\d.]+ to 100 \d+ \d+",
             "the exported table has both percentiles")
 
     early, _ = warnings_on_repair()
     check(len(early) == 1, "a warning names its row", early)
-    caption_has("summary", f"repaired: {re.escape(early[0])}", "and the caption")
+    plot_text_has("summary.caption", f"{re.escape(early[0])}.*repaired", "and the caption")
+    plot_text_has("summary.table", re.escape(early[0]), "and the table for a paper")
 
     late, notes = warnings_on_repair("--set", "failure.crashes.at=0.5s")
     check(len(late) == 1 and late != early and "note: repaired: " in notes, "so does a repair that comes too late",

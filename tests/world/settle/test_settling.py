@@ -113,9 +113,8 @@ check(len(times) == 106 and 0 <= min(times) and max(times) <= 10**9, "so does th
 
 says(0, "started 1 s before time 0;", "the set-up line mentions settling", "run", HEARTBEATS, "-o", "shown")
 text("plot", "shown")
-captions = [path.read_text(encoding="utf-8") for path in pathlib.Path("shown/plots").glob("*.caption.md")]
-check(captions and all("before time 0" in " ".join(caption.split()) for caption in captions), "so do captions",
-      captions)
+setup = " ".join(pathlib.Path("shown/plots/setup.md").read_text(encoding="utf-8").split())
+check("before time 0" in setup, "so does the set-up of the figures", setup)
 says(0, "nodes start 1 s before time 0", "so does check", "check", HEARTBEATS)
 says(0, "about 110 per run", "it estimates the 106 messages", "check", HEARTBEATS, "--set=scenario.settle=60s")
 says(0, "no effect", "nodes that join later do not settle", "check", HEARTBEATS, "--set=overlay.join=100ms")
