@@ -72,7 +72,7 @@ def labels():
     check(unit in " ".join(texts("f")), f"a difference has the unit of compare: {unit}", texts("f"))
 
     draw("duration = 1 s\n[network]\nlatency = 5 ms\n[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n"
-         "[rpc s]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = s\n[zmq out]\nprocesses = a\ntype = PUB\nbind = a.out\n",
+         "[rpc s]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = s\n[zmq out]\nprocesses = a\ntype = SUB\nbind = a.out\n",
          full="x = variant; y = zmq_missed_full", away="x = variant; y = rpc_unavailable")
     check("messages dropped" in " ".join(texts("full")) and "calls" in " ".join(texts("away")),
           "an axis says what it counts", texts("full") + texts("away"))

@@ -34,7 +34,7 @@ static PlotExtreme lowest_step(const PlotCurve *curve, double failure)
     PlotExtreme lowest = { .share = 1, .width = NAN };
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
         const PlotCurvePoint *start = curve_at(curve, i);
-        double end = curve_at(curve, i + 1)->x;
+        double end = start->x + curve->step; /* the stair itself lasts until the next publication */
         if (end > failure + slack && start->value < lowest.share) {
             lowest.share = start->value;
             lowest.is_mixed = is_within_step && start->x <= failure + slack;

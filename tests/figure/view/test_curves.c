@@ -31,7 +31,7 @@ static const FigureCase panels[] = {
 /* Runs with a standard deviation of 1 have the interval ± t(0.975, 2) / sqrt(3) = 2.48414. */
 static const FigureCase bands[] = {
     { "they end at 0", ONE(messages, "0 1 2", "9 10 11"),
-      "low: 0 7.51586; high: 3.48414 12.48414; ymax: 14; bands: 1; marked: 1; in words: 1 10; says bands show" },
+      "low: 0 7.51586; high: 3.48414 12.48414; ymax: 15; bands: 1; marked: 1; in words: 1 10; says bands show" },
     { "unless a run is negative", ONE(messages, "-1 0 1", "5*3"), "low: -2.48414 5" },
     { "or at a logarithmic axis", ONE(messages, "1 2 3", "5*3") "y-scale = log",
       "low: 1 5; says goes down to 0; omits not drawn; draws log scale" },

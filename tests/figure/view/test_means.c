@@ -128,7 +128,7 @@ static const FigureCase sweep[] = {
       "x: 10 20; mean: 10 30; hollow: 0 1" },
     { "also on the x axis", "x = latency_p99_ms; y = messages" LOSSES,
       "x: 10 30; mean: 7 5; hollow: 0 1; says one value of; says messages lost:; omits Pareto" },
-    { "one point names the key", "x = latency_p99_ms; y = messages" LOSSES, "draws lost: 20 %; draws \t10 %" },
+    { "one point names the key", "x = latency_p99_ms; y = messages" LOSSES, "draws lost: 10 %; draws \t20 %" },
     { "a variant that ignores it names its own key",
       "x = messages; y = bytes" BOTH(a, 3, 7, 1) BOTH(a, 4, 8, 3) BOTH(b, 3, 7, 6) BOTH(
           b, 4, 8,
