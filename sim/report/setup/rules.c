@@ -95,7 +95,7 @@ bool transports_are_connections(const Description *setup)
     return setup->transports == BY_CONNECTIONS;
 }
 
-bool transports_differ(const Description *setup)
+static bool transports_differ(const Description *setup)
 {
     return (setup->transports & (setup->transports - 1)) != 0;
 }

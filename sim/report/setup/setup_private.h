@@ -224,7 +224,6 @@ char *description_setting(const Description *setup, const Ini *settings, const S
 /* The set of the transports that the rows have used. */
 guint description_transports(const Description *setup);
 bool transports_are_connections(const Description *setup);
-bool transports_differ(const Description *setup);
 
 /* Names the transport of the variant of row number `place` in its line; NULL if there is nothing to say.  Free it. */
 char *transport_text(const Description *setup, guint place);
