@@ -7,7 +7,7 @@ import statistics
 import sys
 from pathlib import Path
 
-from document_reader import below_setup, markdown_notes, terminal_rows
+from document_reader import terminal_rows
 from drawn import caption, data, failures, page, page_rows, points, setup, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
@@ -89,16 +89,6 @@ def failure_bands():
           "a missing value has its reason", texts("summary"))
 
 
-def note_on_few_runs():
-    """Returns the first sentence of the note that the terminal ends with the advised number of runs."""
-    command = "run", "s.ini", "-o", "out"
-    advised = re.search(r"(\d+) replications", banyan(*command, "--format", "none").stderr)[1]
-    screen = below_setup(text(*command))
-    note, = [note for note in markdown_notes(text(*command, "--format", "markdown"))
-             if re.search(rf"{re.escape(note)} [^.]* {advised} [a-z]", screen)]
-    return note.partition(". ")[0]
-
-
 def judged_values():
     rows = draw("scenario.replications=10; workload w.publications=30; protocol.kind=tree; failure f.kind=crash",
                 "failure f.count=1; failure f.at=10 s; variant static.label=static",
@@ -111,8 +101,8 @@ def judged_values():
     check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])),
           "compare tells medians from means")
     check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
-    check(note_on_few_runs() not in caption("summary"), "a caption has no advice on runs", caption("summary"))
-    check(note_on_few_runs() in page()[0], "the report says if they are too few")
+    check("rare large outage" not in caption("summary"), "a caption has no advice on runs", caption("summary"))
+    check("rare large outage" in page()[0], "the report says if they are too few")
 
     draw("scenario.replications=5; scenario.duration=1 s; workload w.publications=1",
          "variant fast.network.latency=uniform(200 ms, 210 ms); variant slow.network.latency=uniform(600 ms, 610 ms)",

@@ -13,7 +13,7 @@ study() {               # NAME OPTION...: runs NAME.ini, and draws its figures
 words() { sed 's/\xc2\xa0/ /g' "$@" | tr -s '\n ' ' '; }
 setup() { sed '/Scenario:/d; /Sweep:/,$d' "$1/plots/setup.md" | tr -d '*' | words; }
 report_setup() {
-    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^- /,/^$/p; /^!/q' "$1/report.md" | words
+    "$BANYAN" report "$1" --format md > /dev/null && sed -n '/^- ..Scenario/,/^$/p' "$1/report.md" | words
 }
 
 study caption-of-variant
