@@ -3,7 +3,8 @@
 from by_hand import scenario
 from lab import check, end, run, text
 
-run(scenario("[network] latency = 37 ms; [variant a] [variant b] protocol.kind = tree"), "--set", "network.latency=59 ms")
+file = scenario("[network] latency = 37 ms; [variant a] [variant b] protocol.kind = tree")
+run(file, "--set", "network.latency=59 ms")
 setup = text("compare", "out").split("\n\n")[0]
 check("59" in setup and "37" not in setup, "the set-up has the latency that ran", setup)
 end()
