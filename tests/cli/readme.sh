@@ -23,8 +23,9 @@ cmp "$drawn" results/first/plots/summary.svg && cmp "$drawn" results/tree+mesh/p
 outcome $? "the demo, the example and the two files draw the same picture"
 "$BANYAN" run first.ini > printed 2>&1 && ! grep -iE '^(note|warning):' printed
 outcome $? "the example prints no note or warning"
-diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/README.md") <("$BANYAN" run first.ini 2> /dev/null)
-outcome $? "the README shows the whole screen"
+diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/README.md"; echo) \
+    <("$BANYAN" run first.ini 2> /dev/null | sed '/^The results are in/,$d')
+outcome $? "the README shows the whole screen, up to the next commands"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"
