@@ -20,8 +20,7 @@ static bool means_time(const char *title)
 static int rank_time(const char *title)
 {
     int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
-    bool is_minimum = latency >= TITLE_LATENCY && title_says(title, "min") && !title_unit(title, UNIT_TIME);
-    if (title_match(title, TIME_TITLES) > TITLE_PART && !is_minimum)
+    if (title_match(title, TIME_TITLES) > TITLE_PART)
         return named;
     if (latency >= TITLE_LATENCY)
         return means_time(title) ? TITLE_PART + 500 + latency : latency;
@@ -155,17 +154,42 @@ static bool read_column(Sheet *table, guint column, Unit unit, GArray *values, G
     return settle_zeros(table, counts[PROBE_ZERO], values, error);
 }
 
+/* rank_time() prefers rtt_min to rtt_avg, because it takes "min" for the unit of a whole title. */
+static bool overlooks_mean(const Sheet *table, guint column)
+{
+    const char *chosen = table->titles && column < table->width ? table->titles[column] : "";
+    if (!title_says(chosen, "min") || title_unit(chosen, UNIT_TIME) || title_rank_latency(chosen) < TITLE_LATENCY)
+        return false;
+
+    for (guint c = 0; c < table->width; c++) {
+        const char *title = table->titles[c];
+        if (title_says(title, "avg|mean|average") && title_says(title, "latency|delay|rtt|ping") &&
+            title_rank_latency(title) > title_rank_latency(chosen) && sheet_has_numbers(table, 0, c))
+            return true;
+    }
+    return false;
+}
+
 static bool read_law(const char *path, Unit unit, bool has_probes, Distribution *out, GError **error)
 {
     static int (*const ranks[])(const char *title) = {
         [UNIT_TIME] = rank_time, [UNIT_SIZE] = rank_size,   [UNIT_BANDWIDTH] = rank_bandwidth,
         [UNIT_RATE] = rank_rate, [UNIT_SHARE] = rank_share, [UNIT_NONE] = rank_number,
     };
-    const SheetColumn wanted = { "values", "value", false, ranks[unit] };
-    g_auto(Sheet) table = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE, .has_probes = has_probes };
+    SheetColumn wanted = { "values", "value", false, ranks[unit] };
+    const Sheet unread = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE, .has_probes = has_probes };
+    g_auto(Sheet) table = unread;
     guint column;
     if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
         return false;
+
+    if (unit == UNIT_TIME && overlooks_mean(&table, column)) {
+        sheet_clear(&table);
+        table = unread;
+        wanted.rank = title_rank_latency;
+        if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
+            return false;
+    }
 
     g_autoptr(GArray) values = g_array_new(FALSE, TRUE, sizeof(double));
     if (!read_column(&table, column, unit, values, error))

@@ -20,6 +20,12 @@ for header, column in ("", "5"), ("at,host,state,p,q,r,s\n", "q"), ("at,host,sta
 shown = text("topology", write("probes.csv", "at,host,state,rtt_min,rtt_avg,rtt_max,rtt_mdev\n" + LOG))
 check("from 40 to 40 ms" in shown and "several columns" not in shown, "a title can decide", shown)
 
+for titles, latency in (("rtt_min,rtt_avg,duration", 40), ("ping_min,duration,count", 3), ("rtt_min,avg_load,count", 3),
+                        ("latency_min,latency_p50,latency_p99", 3)):
+    write("probes.csv", titles + "\n3,40,70\n3,40,70\n")
+    expect(f"only a mean latency displaces the minimum: {titles}", PAIR + "empirical(probes.csv, unit = ms)",
+           latency_mean_ms=latency)
+
 for date in "01.03.2026", "1-Mar-26":
     says(0, "5 (40 to 40)", f"a log can have dates such as {date}", "topology",
          write("probes.csv", LOG.replace("2026-03-01", date)))
