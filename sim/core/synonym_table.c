@@ -322,7 +322,8 @@ const WordAdvice word_advice[] = {
       "'attempt-timeout' with 'failover'", "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
     { "rpc-client", NULL, "to send each call to all servers, set spread = all; 'quorum' says how many must answer",
       "fanout scatter scatter-gather broadcast" },
-    { "rpc", NULL, "error replies are not simulated; to make calls fail, add a [failure NAME], or set 'loss' in [network]",
+    { "rpc", NULL, "error replies are not simulated; to make calls fail, set a short 'deadline' in [rpc-client], and "
+      "add a [failure NAME] or 'loss' in [network]",
       "error-rate errors error-ratio error-probability failure-rate fail-rate" },
     { "rpc", NULL, "nested calls are not simulated, so add their time to 'service-time'; the number of calls is 'calls' in "
       "[rpc-client]", "calls nested nested-calls downstream depends-on backend" },

@@ -22,4 +22,15 @@ says(2, "empirical(FILE)", "a mixture leads to a file", "check",
      scenario(CALLS + "[rpc r] service-time = choice(99 %: 1 ms, 1 %: 1 s)"))
 write("times.txt", "1 ms\n" * 99 + "1 s\n")
 expect("both work", CALLS + "spread = all; quorum = 2; [rpc r] service-time = empirical(times.txt)", rpc_ok=10)
+
+says(2, "add their time to 'service-time'", "nested calls lead to a key", "check", scenario(CALLS + "[rpc r] calls = db"))
+expect("which adds to the round trip", CALLS + "[rpc r] service-time = 25 ms", rpc_latency_mean_ms=2 * 10 + 25)
+
+says(2, "'deadline'", "error replies lead to failures and loss", "check", scenario(CALLS + "[rpc r] error-rate = 10 %"))
+CALLS += "deadline = 50 ms; "
+expect("a failure makes calls fail", CALLS + "[failure f] kind = crash; nodes = 1..2", rpc_deadline_exceeded=10)
+
+# A call needs its request and its reply.  The tolerance is four standard deviations.
+expect("so does loss", CALLS + "calls = 1000; [scenario] duration = 1 h; [network] loss = 10 %", 0.062,
+       rpc_success_ratio=0.9 ** 2)
 end()
