@@ -9,6 +9,7 @@
 #include "core/table/cell_lists.h"
 #include "dataset/inventory/node_csv.h"
 #include "dataset/pair_ends.h"
+#include "dataset/suspects.h"
 #include "dataset/weights.h"
 #include "experiment/outputs.h"
 #include "graph/format/load_guess.h"
@@ -193,6 +194,11 @@ static void show_table(NodeTable *table, const char *path, const char *heading)
     topology_row(heading, "%s", found);
     if (table->sheet.notes->len)
         topology_row("note", "%s", table->sheet.notes->str);
+
+    g_autofree char *unread = table->origin.place ? NULL : suspects_unread_peers(&table->sheet, NULL);
+    if (unread)
+        topology_row("note", "%s", unread);
+
     topology_row("in [overlay]", "node-table = %s", path);
     topology_show_node_columns(table);
 }

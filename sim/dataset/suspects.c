@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#include "core/table/split.h"
+#include "core/spelling.h"
+#include "dataset/peer_lists.h"
 
 enum { NAMES_SHOWN = 5 };
 
@@ -24,9 +25,24 @@ static bool is_shortened(const char *name)
     return strstr(name, "...") || strstr(name, "…");
 }
 
+static bool is_punctuation(const char *name)
+{
+    while (g_ascii_ispunct(*name) || g_unichar_ispunct(g_utf8_get_char(name)))
+        name = g_utf8_next_char(name);
+    return !*name;
+}
+
+static bool has_digit(const char *text)
+{
+    return strpbrk(text, G_CSET_DIGITS) != NULL;
+}
+
 /* Nearly all files have only such names, and need no further look. */
 static bool is_plain(const char *name)
 {
+    if (!g_ascii_isalnum(*name))
+        return false;
+
     while (g_ascii_isalnum(*name) || *name == '_' || *name == '-' || (*name == ':' && name[1]) ||
            (*name == '.' && name[1] != '.'))
         name++;
@@ -49,7 +65,7 @@ static const char *find_syntax(const char *text)
     return text;
 }
 
-/* False for names such as O'Hare, Frankfurt (Oder) and [2001:db8::1]:80. */
+/* False for names such as O'Hare, Frankfurt (Oder) and tcp://[2001:db8::1]:80. */
 static bool has_odd_syntax(const char *name)
 {
     const char *first = find_syntax(name);
@@ -62,7 +78,9 @@ static bool has_odd_syntax(const char *name)
         return *second || first == name || !g_unichar_isalpha(g_utf8_get_char(inside));
     if (*first == '(' && *second == ')')
         return second[1] || first == name || first[-1] != ' ' || strpbrk(inside, ",;|");
-    if (*name != '[' || *second != ']' || *find_syntax(second + 1))
+
+    bool begins_host = first == name || first[-1] == '/' || first[-1] == '@';
+    if (!begins_host || *first != '[' || *second != ']' || *find_syntax(second + 1))
         return true;
 
     g_autofree char *address = g_strndup(inside, strcspn(inside, "%]"));
@@ -101,7 +119,8 @@ static bool consists_of_nodes(const NameSurvey *all, const char *name)
 static bool is_suspect(const NameSurvey *all, const char *name)
 {
     bool is_label = g_str_has_suffix(name, ":") && !g_str_has_suffix(name, "::");
-    if (is_label || is_shortened(name) || consists_of_nodes(all, name))
+    if (is_label || g_str_has_suffix(name, ";") || is_punctuation(name) || is_shortened(name) ||
+        consists_of_nodes(all, name))
         return true;
     if (!all->have_same_syntax && has_odd_syntax(name))
         return true;
@@ -126,7 +145,7 @@ static void find_suspects(char *const *names, guint count, GPtrArray *suspects)
         if (!strpbrk(names[i], SEPARATORS))
             g_hash_table_add(nodes, names[i]);
         have_same_syntax = have_same_syntax && has_same_syntax(names[0], names[i]);
-        words += strcspn(names[i], " ") > 1 && !strpbrk(names[i], G_CSET_DIGITS);
+        words += strcspn(names[i], " ") > 1 && !has_digit(names[i]);
         with_blanks += strchr(names[i], ' ') != NULL;
     }
 
@@ -136,10 +155,12 @@ static void find_suspects(char *const *names, guint count, GPtrArray *suspects)
             g_ptr_array_add(suspects, names[i]);
 }
 
-char *suspects_note(char *const *names, guint count, const char *short_row, const char *remedy)
+char *suspects_note(char *const *names, guint count, const GPtrArray *others, const char *short_row, const char *remedy)
 {
     g_autoptr(GPtrArray) suspects = g_ptr_array_new();
     find_suspects(names, count, suspects);
+    if (!suspects->len && others)
+        g_ptr_array_extend(suspects, (GPtrArray *)others, NULL, NULL);
     if (!suspects->len && !short_row)
         return NULL;
 
@@ -163,33 +184,93 @@ char *suspects_note(char *const *names, guint count, const char *short_row, cons
     return error_text(note->str);
 }
 
+static guint filled_cells(const Sheet *table, guint row)
+{
+    guint count = 0;
+    for (guint c = 0; c < sheet_count(table, row); c++)
+        count += *sheet_cell(table, row, c) != '\0';
+    return count;
+}
+
+/* True if another row has `text` in this column, alone or in a list. */
+static bool occurs_elsewhere(const Sheet *table, guint row, guint column, const char *text)
+{
+    size_t length = strlen(text);
+    for (guint other = 0; length && other < table->rows; other++) {
+        const char *cell = other == row ? "" : sheet_cell(table, other, column);
+        for (const char *p = strstr(cell, text); p; p = strstr(p + length, text))
+            if ((p == cell || !g_ascii_isalnum(p[-1])) && !g_ascii_isalnum(p[length]))
+                return true;
+    }
+    return false;
+}
+
+/* True if a row only lacks values: it has digits where the first row has, and other rows have its words. */
+static bool fits_columns(const Sheet *table, guint row, guint names, guint peers)
+{
+    bool has_evidence = false;
+    for (guint c = 0; c < sheet_count(table, row); c++) {
+        const char *cell = sheet_cell(table, row, c);
+        if (!*cell)
+            continue;
+
+        bool has_same_form = has_digit(cell) == has_digit(sheet_cell(table, 0, c));
+        if ((has_same_form && has_digit(cell)) || occurs_elsewhere(table, row, c, cell) ||
+            (c == peers && occurs_elsewhere(table, row, names, cell)))
+            has_evidence = true;
+        else if (c != names || !has_same_form)
+            return false;
+    }
+    return has_evidence;
+}
+
 char *suspects_short_row(const Sheet *table, guint names, guint peers)
 {
     enum { MIN_WIDTH = 3, MIN_ROWS_PER_SHORT_ROW = 3 };
-    if (table->json || table->width < MIN_WIDTH)
+    if (table->json || table->width < MIN_WIDTH || !table->rows)
         return NULL;
 
+    /* A spreadsheet fills a closing line with empty fields. */
     guint most = MIN(2 * table->width / 3, table->width - 2);
+    guint last = table->rows - 1;
+    bool is_padded = filled_cells(table, last) <= most && !fits_columns(table, last, names, peers);
+
     guint found = SHEET_NONE;
     guint count = 0;
     for (guint row = 0; row < table->rows; row++) {
-        if (sheet_extent(table, row) > most)
-            continue;
-
-        /* Empty fields are usually missing values, but a spreadsheet also appends them to a closing line. */
-        if (sheet_count(table, row) <= most || (!count && row + 1 == table->rows))
+        if ((is_padded ? filled_cells(table, row) : sheet_count(table, row)) <= most) {
             found = row;
-        count++;
+            count++;
+        }
     }
     if (found == SHEET_NONE || count > table->rows / MIN_ROWS_PER_SHORT_ROW)
         return NULL;
 
     const char *name = sheet_cell(table, found, names == SHEET_NONE ? 0 : names);
-    for (guint row = 0; row < table->rows; row++)
-        if (row != found &&
-            (g_str_equal(sheet_cell(table, row, names), name) || strstr(sheet_cell(table, row, peers), name)))
-            return NULL;
+    if (occurs_elsewhere(table, found, names, name) || occurs_elsewhere(table, found, peers, name))
+        return NULL;
 
     return g_strdup_printf("'%.60s' in line %u, which has only %u of %u fields", name, sheet_row(table, found)->line,
-                           sheet_extent(table, found), table->width);
+                           filled_cells(table, found), table->width);
+}
+
+char *suspects_unread_peers(const Sheet *table, const guint *ends)
+{
+    guint owners;
+    guint column = SHEET_NONE;
+    g_auto(PeerLists) peers = peer_lists_find(table, &owners, &column);
+    if (peers.lists || column == SHEET_NONE || (ends && (column == ends[0] || column == ends[1])))
+        return NULL;
+
+    for (guint row = 0; row < table->rows; row++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (is_plain(cell) || is_punctuation(cell) || cell_is_missing(cell) || cell_is_quantity(cell))
+            continue;
+
+        g_autofree char *note = g_strdup_printf(
+            "'%.60s' in the column '%s' is not read as a list of nodes; if it is one, " ONE_LINK_PER_LINE, cell,
+            table->titles[column]);
+        return error_text(note);
+    }
+    return NULL;
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Syntax that no reader knows never becomes nodes in silence.  SEED in the environment chooses other random files."""
 import csv
+import itertools
 import json
 import os
 import pathlib
@@ -31,7 +32,7 @@ RING = [("x", "y", "z"), ("y", "z", "x"), ("z", "x", "y")]
 for form in ('c("%s", "%s")', "['%s',\xa0'%s']", "[‘%s’, ‘%s’]", "[b'%s', b'%s']", "[UUID('%s'), UUID('%s')]",
              "[IPv4Address('%s'), IPv4Address('%s')]", '{"(%s,5)","(%s,5)"}', "[0:1]={%s,%s}", "%s/%s",
              "defaultdict(<class 'int'>, {'%s': 1, '%s': 1})", "<StringArray>\n['%s', '%s']\nLength: 2, dtype: str",
-             "[%s ... %s]"):
+             "%s-%s", "%s:5;%s:7", "[%s ... %s]"):
     path = table([("node", "peers", "delay_ms"), *((a, form % (b, c), 5) for a, b, c in RING)])
     check(NOTE in first_note("topology", path), f"the first note is about {form!r}")
 
@@ -39,6 +40,17 @@ note = first_note("run", scenario("[overlay] kind = file; path = net.csv"), "--s
 check(NOTE in note and "'...'" in note and "lost items" in note, "also in a run, which --strict accepts", note)
 found, said = read_back(table([(a, b) for a, b, _ in RING]))
 check(found == graph_of({a: [b] for a, b, _ in RING}) and NOTE not in said, "one link per line is the remedy", said)
+
+ROWS = [("node", "peers", "region"), *((a, f'c("{b}", "{c}")', "eu") for a, b, c in RING)]
+for order in itertools.permutations(range(3)):
+    path = table([[row[column] for column in order] for row in ROWS])
+    for words in (), ("format=csv",):
+        done = banyan("topology", path, *words)
+        check(done.returncode == 2 or "one link per line" in done.stdout, f"with the columns {order} and {words}", done)
+
+write("net.csv", "n1,n2,n3,n4\nn2,n3,n5\nn3,n4\nn4,n5,n1\nn6,n1\n")
+says(0, "format = adjlist", "an adjacency list is noticed although a peer has no line", "topology", "net.csv")
+says(0, "nodes 6 links 8", "and that format reads it", "topology", "net.csv", "format=adjlist")
 
 # ---- all readers ----
 for name, content in {
@@ -64,12 +76,25 @@ check(NOTE not in first_note("topology", table(CLUSTER), "name=1"), "removing it
 
 LINKS = "source,target,kind,owner\na,b,fibre,x\nb,c,radio,y\nc,d,fibre,x\n"
 says(0, "'rows' in line 5", "so is one below links", "topology", write("net.csv", LINKS + "rows,three\n"))
+says(0, "'end' in line 5", "even if its word is part of a name", "topology",
+     write("net.csv", LINKS.replace(",d,", ",backend,") + "end,here\n"))
+says(0, "read as nodes: '-'", "punctuation is no name", "topology", write("net.csv", "source,target\na,b\nb,-\n"))
+
+HOSTS = [("host", "region", "role", "rack"), *((f"h{i}", "eu", "web", f"r{i}") for i in range(6))]
+for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), False):
+    for order in (0, 1, 2, 3), (3, 2, 1, 0), (0, 2, 3, 1):
+        note = first_note("topology", table([[row[column] for column in order] for row in (*HOSTS, last)]))
+        check((NOTE in note) == is_noted, f"the last row {last} with the columns {order}", note)
 
 # ---- names that are right ----
+check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
+for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,log lb,web-1":
+    check(NOTE not in read_back(table(link.split(",") for link in links.split()))[1], f"nor do the links {links}")
 check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
 for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],
               ["192.0.2.1:80", "192.0.2.2:80", "[2001:db8::1]:80"], ["(0, 0)", "(0, 1)", "(1, 1)"],
-              ["hub", "rack 1", "rack 2"], ["r1", "r1/eth0", "r2/eth0"]):
+              ["hub", "rack 1", "rack 2"], ["r1", "r1/eth0", "r2/eth0"],
+              ["tcp://192.0.2.1:80", "tcp://[2001:db8::1]:80", "key@[2001:db8::2]:80", "2001:db8::"]):
     found, said = read_back(table([("source", "target"), *zip(names, names[1:] + names[:1])]))
     check(found.nodes == sorted(names) and NOTE not in said, f"nor do {names}", said)
 for path in sorted(pathlib.Path(HERE, "../../topologies").iterdir()):

@@ -33,7 +33,8 @@ static RowSummary summarize_row(const Sheet *table, guint row)
     return content;
 }
 
-guint sheet_extent(const Sheet *table, guint row)
+/* The number of cells of a row up to its last filled one. */
+static guint extent(const Sheet *table, guint row)
 {
     guint count = sheet_count(table, row);
     while (count && !*sheet_cell(table, row, count - 1))
@@ -45,7 +46,7 @@ static void drop_empty_rows(Sheet *table)
 {
     guint kept = 0;
     for (guint row = 0; row < table->rows; row++)
-        if (sheet_extent(table, row))
+        if (extent(table, row))
             g_array_index(table->kept, SheetRow, kept++) = *sheet_row(table, row);
     table->rows = kept;
 }
@@ -176,7 +177,7 @@ static void trim_empty_columns(Sheet *table)
             first++;
         left = first;
         if (sheet_count(table, row) > right)
-            right = MAX(right, sheet_extent(table, row));
+            right = MAX(right, extent(table, row));
     }
 
     if (!table->rows)
@@ -395,8 +396,8 @@ bool sheet_begins_section(const Sheet *table, guint row)
         return false;
 
     RowSummary content = summarize_row(table, row);
-    return content.filled == 1 && !content.numbers && sheet_extent(table, row + 1) > 1 &&
-           (stands_apart(table, row) || sheet_extent(table, row + 1) != sheet_extent(table, row - 1));
+    return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
+           (stands_apart(table, row) || extent(table, row + 1) != extent(table, row - 1));
 }
 
 bool sheet_check_filled(const Sheet *table, GError **error)
@@ -407,7 +408,7 @@ bool sheet_check_filled(const Sheet *table, GError **error)
 bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
 {
     guint count = sheet_count(table, row);
-    if (count >= least && (count <= table->width || sheet_extent(table, row) <= table->width))
+    if (count >= least && (count <= table->width || extent(table, row) <= table->width))
         return true;
 
     if (sheet_begins_section(table, row))

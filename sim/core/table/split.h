@@ -17,9 +17,6 @@ JsonNode *json_mean(JsonNode *value);
 /* Returns a copy of each row, with members for its nested values in place of their objects.  Free the list and them. */
 GList *json_unfold_rows(const GList *rows, const TableSource *choices);
 
-/* Returns the number of cells of a row up to its last filled one. */
-guint sheet_extent(const Sheet *table, guint row);
-
 /* True if the rows below the header in `row` begin with a name that has no title. */
 bool sheet_has_row_names(const Sheet *table, guint row);
 

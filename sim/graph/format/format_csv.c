@@ -466,6 +466,8 @@ static bool read_links(Reader *reader)
 
     g_autoptr(GPtrArray) roots = parents_take_roots(table, reader->ends);
     draft->short_row = suspects_short_row(table, reader->ends[0], reader->ends[1]);
+    g_autofree char *unread = reader->named || table->width < 3 ? NULL : suspects_unread_peers(table, reader->ends);
+    if (unread) draft_note(draft, "%s", unread);
     if (!expand_lists(reader, roots) || !check_log_or_ends(reader) || !check_rows(reader)) return false;
 
     draft->directed = true;

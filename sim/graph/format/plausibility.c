@@ -9,13 +9,58 @@
 #include "graph/format/draft.h"
 
 enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
+enum { SAMPLE = 1000 }; /* links */
 
-static bool has_letter_or_digit(const char *name)
+/* Returns the node b for a name such as b:5 or b-c; else NODE_NONE. */
+static NodeId leading_node(const Draft *draft, const char *name)
 {
-    for (const char *p = name; *p; p = g_utf8_next_char(p))
-        if (g_unichar_isalnum(g_utf8_get_char(p)))
-            return true;
-    return false;
+    enum { MAX_LENGTH = 100 };
+    g_autofree char *start = g_strndup(name, MAX_LENGTH);
+    for (size_t length = strlen(start); length--;) {
+        bool is_mark = g_ascii_ispunct(start[length]);
+        start[length] = '\0';
+        guint found = is_mark ? GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, start)) : 0;
+        if (found)
+            return found - 1;
+    }
+    return NODE_NONE;
+}
+
+/* Finds peers such as b:5 and b-c, where b has peers and they have none.  Since web-1 beside web is an ordinary name,
+ * they count only if many links lead to them, and not from b.  Returns NULL otherwise. */
+static GPtrArray *find_extended_names(const Draft *draft)
+{
+    enum { MAX_LINKS_PER_HIT = 3 };
+    g_autofree bool *has_peers = g_new0(bool, draft->names->len);
+    for (size_t i = 0; i < draft->links.count; i++)
+        has_peers[draft->links.a[i]] = true;
+
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    size_t sample = MIN(draft->links.count, SAMPLE);
+    size_t hits = 0;
+    for (size_t i = 0; i < sample; i++) {
+        char *name = draft->names->pdata[draft->links.b[i]];
+        NodeId node = has_peers[draft->links.b[i]] ? NODE_NONE : leading_node(draft, name);
+        if (node == NODE_NONE || node == draft->links.a[i] || !has_peers[node])
+            continue;
+
+        hits++;
+        if (!g_ptr_array_find(names, name, NULL))
+            g_ptr_array_add(names, name);
+    }
+    return hits * MAX_LINKS_PER_HIT >= sample ? g_steal_pointer(&names) : NULL;
+}
+
+/* Only ids are checked, because a label can be any text. */
+static void note_suspects(Draft *draft)
+{
+    guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
+    g_autoptr(GPtrArray) extended = count && count == draft->ids->len ? find_extended_names(draft) : NULL;
+    g_autofree char *note =
+        suspects_note((char *const *)draft->names->pdata, count, extended, draft->short_row, ONE_LINK_PER_LINE);
+    draft->has_suspects = note != NULL;
+    if (note)
+        g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
 }
 
 static size_t degree_of(const Draft *draft, NodeId node)
@@ -26,49 +71,16 @@ static size_t degree_of(const Draft *draft, NodeId node)
     return count;
 }
 
-/* Returns a node such as "-" or "Nodes:", or a word in the first line among nodes that are numbers; else NODE_NONE. */
-static NodeId find_suspect_node(const Draft *draft)
+static bool check_arrows(Draft *draft)
 {
-    guint words = 0;
-    uint64_t number;
-    for (NodeId v = 0; v < draft->names->len; v++) {
+    for (NodeId v = 0; draft->typed && draft->guessed && v < MIN(draft->names->len, 2); v++) {
         const char *name = draft->names->pdata[v];
-        if (!has_letter_or_digit(name) || strchr(":;=", name[strlen(name) - 1]))
-            return v;
-        words += v && !cell_whole(name, &number);
+        if (link_is_arrow(name) && degree_of(draft, v) == draft->links.count) {
+            draft->text->line = 1;
+            return draft_fault(draft, "'%s' would be a node of each link; write one link per line, as 'a b' or 'a,b'",
+                               name);
+        }
     }
-
-    bool alone = draft->names->len > 2 && !words && !cell_whole(draft->names->pdata[0], &number);
-    return alone && degree_of(draft, 0) == 1 ? 0 : NODE_NONE;
-}
-
-/* Only ids are checked, because a label can be any text. */
-static void note_suspects(Draft *draft)
-{
-    guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
-    g_autofree char *note = suspects_note((char *const *)draft->names->pdata, count, draft->short_row,
-                                          "write one link per line, with only the names of its ends, as in a,b");
-    draft->has_suspects = note != NULL;
-    if (note)
-        g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
-}
-
-static bool check_names(Draft *draft)
-{
-    NodeId suspect = draft->typed ? find_suspect_node(draft) : NODE_NONE;
-    if (suspect == NODE_NONE)
-        return true;
-
-    const char *name = draft->names->pdata[suspect];
-    if (draft->guessed && link_is_arrow(name) && degree_of(draft, suspect) == draft->links.count) {
-        draft->text->line = 1;
-        return draft_fault(draft, "'%s' would be a node of each link; write one link per line, as 'a b' or 'a,b'",
-                           name);
-    }
-
-    g_autofree char *shown = error_text(name);
-    if (!draft->has_suspects)
-        draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
     return true;
 }
 
@@ -142,6 +154,20 @@ static bool lists_neighbors(const Draft *draft, guint own)
     return true;
 }
 
+/* True if most values in the first column of links are names of nodes.  Unlike numbers, these do not match by chance. */
+static bool has_nodes_as_values(const Draft *draft)
+{
+    const DraftColumn *column = draft->columns->pdata[0];
+    guint values = 0;
+    guint nodes = 0;
+    for (guint link = 0; !column->values && link < MIN(column->texts->len, SAMPLE); link++) {
+        const char *text = column->texts->pdata[link];
+        values += text && *text;
+        nodes += text && !cell_is_quantity(text) && g_hash_table_contains(draft->by_name, text);
+    }
+    return 2 * nodes > values;
+}
+
 /* Detects an adjacency list that was misread as links with values.  Records the alternative in draft->rival, and fails
  * if the title of the first value column also suggests nodes. */
 static bool check_columns(Draft *draft)
@@ -150,7 +176,7 @@ static bool check_columns(Draft *draft)
         return true;
 
     bool unused = lists_neighbors(draft, 2);
-    if (!unused && !lists_neighbors(draft, 0))
+    if (!unused && !lists_neighbors(draft, 0) && !has_nodes_as_values(draft))
         return true;
 
     draft->rival = "the values of the links are nodes, too; if each line has a node and its neighbors, write "
@@ -172,5 +198,5 @@ bool draft_check_sense(Draft *draft)
     note_suspects(draft);
     check_exact_ids(draft);
     check_zeros(draft);
-    return check_names(draft) && check_columns(draft);
+    return check_arrows(draft) && check_columns(draft);
 }
