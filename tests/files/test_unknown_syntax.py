@@ -32,7 +32,7 @@ RING = [("x", "y", "z"), ("y", "z", "x"), ("z", "x", "y")]
 for form in ('c("%s", "%s")', "['%s',\xa0'%s']", "[‘%s’, ‘%s’]", "[b'%s', b'%s']", "[UUID('%s'), UUID('%s')]",
              "[IPv4Address('%s'), IPv4Address('%s')]", '{"(%s,5)","(%s,5)"}', "[0:1]={%s,%s}", "%s/%s",
              "defaultdict(<class 'int'>, {'%s': 1, '%s': 1})", "<StringArray>\n['%s', '%s']\nLength: 2, dtype: str",
-             "%s-%s", "%s:5;%s:7", "[%s ... %s]"):
+             "%s-%s", "【%s、%s】", "id:%s→id:%s", "%s:5;%s:7", "[%s ... %s]"):
     path = table([("node", "peers", "delay_ms"), *((a, form % (b, c), 5) for a, b, c in RING)])
     check(NOTE in first_note("topology", path), f"the first note is about {form!r}")
 
@@ -88,7 +88,7 @@ for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), Fa
 
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
-for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,log lb,web-1":
+for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2":
     check(NOTE not in read_back(table(link.split(",") for link in links.split()))[1], f"nor do the links {links}")
 check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
 for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],
