@@ -94,6 +94,8 @@ def reads(what, content, peers, *parts, name="net.csv"):
 
 # ---- one decision per column ----
 CITIES = {"New York": ["San Jose"], "San Jose": ["New York", "Austin"], "Austin": ["New York"]}
+reads("ids with a blank stay whole if the owners have one too", "node,peers\ndc1 r1,dc1 r2\ndc2 r1,dc2 r2\n",
+      {"dc1 r1": ["dc1 r2"], "dc2 r1": ["dc2 r2"]})
 reads("a single peer with a blank",
       'node,peers\nNew York,[San Jose]\nSan Jose,"[New York, Austin]"\nAustin,[New York]\n',
       CITIES, "!only as a peer", "!'NAME'")

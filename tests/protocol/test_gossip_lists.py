@@ -13,4 +13,7 @@ for mode in "anti-entropy", "pull":
         rows = run(scenario(STREAM.format(publications, mode, keep)), "-j", 1)
         equal(len(rows("SELECT * FROM remark WHERE text LIKE '%lower keep%'")), notes,
               f"{mode} of {publications} publications with keep = {keep}")
+
+rows = run(scenario(STREAM.format(150, "pull", 1000) + "; [overlay] nodes = 3; [protocol] fanout = 2"), "-j", 1)
+equal(len(rows("SELECT * FROM remark WHERE text LIKE '%lower keep%'")), 1, "two copies of each list halve that length")
 end()
