@@ -157,7 +157,10 @@ static bool read_column(Sheet *table, guint column, Unit unit, GArray *values, G
 /* rank_time() prefers rtt_min to rtt_avg, because it takes "min" for the unit of a whole title. */
 static bool overlooks_mean(const Sheet *table, guint column)
 {
-    const char *chosen = table->titles && column < table->width ? table->titles[column] : "";
+    if (!table->titles || column >= table->width)
+        return false;
+
+    const char *chosen = table->titles[column];
     if (!title_says(chosen, "min") || title_unit(chosen, UNIT_TIME) || title_rank_latency(chosen) < TITLE_LATENCY)
         return false;
 
