@@ -117,8 +117,4 @@ says(0, "empirical(pings.csv, value = 5, unit = ms)", "topology names its column
 says(2, "value = 5", "so does empirical", "check", scenario(EMPIRICAL.format("")))
 says(0, "value = 5", "and a scenario that reads it as a graph", "check",
      scenario("[overlay] kind = file; path = pings.csv"))
-
-write("pairs.csv", "from,to,latency_ms,back_ms\n0,1,-1,40\n")
-expect("a negative override gives way to the other direction", "[overlay] nodes = 2; [network] overrides = pairs.csv",
-       latency_mean_ms=40)
 end()

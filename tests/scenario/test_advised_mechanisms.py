@@ -23,7 +23,7 @@ says(2, "empirical(FILE)", "a mixture leads to a file", "check",
 write("times.txt", "1 ms\n" * 99 + "1 s\n")
 expect("both work", CALLS + "spread = all; quorum = 2; [rpc r] service-time = empirical(times.txt)", rpc_ok=10)
 
-says(2, "add their time to 'service-time'", "nested calls lead to a key", "check", scenario(CALLS + "[rpc r] calls = db"))
+says(2, "add their time to 'service-time'", "nesting leads to a key", "check", scenario(CALLS + "[rpc r] calls = db"))
 expect("which adds to the round trip", CALLS + "[rpc r] service-time = 25 ms", rpc_latency_mean_ms=2 * 10 + 25)
 
 says(2, "'deadline'", "error replies lead to failures and loss", "check", scenario(CALLS + "[rpc r] error-rate = 10 %"))
