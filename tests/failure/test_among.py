@@ -86,7 +86,7 @@ def few_runs():
     deep = RELAYS + "count = 1; [overlay] nodes = 121; [group viewers] members = all; [failure f] nodes = "
     for nodes, is_risky in ("1, 71..120", True), ("70..120", False):
         done = banyan("run", scenario(deep + nodes), "--fresh", "-j", 1, "--replications", 5)
-        equal("too rare to show" in " ".join(done.stdout.split()), is_risky,
+        equal("rare large outage" in " ".join(done.stdout.split()), is_risky,
               f"five runs are {'too few' if is_risky else 'enough'} for a crash among the nodes {nodes}")
 
 
