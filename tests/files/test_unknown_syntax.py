@@ -51,6 +51,8 @@ for order in itertools.permutations(range(3)):
 write("net.csv", "n1,n2,n3,n4\nn2,n3,n5\nn3,n4\nn4,n5,n1\nn6,n1\n")
 says(0, "format = adjlist", "an adjacency list is noticed although a peer has no line", "topology", "net.csv")
 says(0, "nodes 6 links 8", "and that format reads it", "topology", "net.csv", "format=adjlist")
+said = read_back(write("net.csv", "node,peers,leader\na,b;c,a\nb,a;c,a\nc,a;b,a\n"))[1]
+check("read as lists" in said and "adjlist" not in said, "a table with lists gets no such advice", said)
 
 # ---- all readers ----
 for name, content in {

@@ -176,7 +176,7 @@ static bool has_nodes_as_values(const Draft *draft)
         values += text && *text;
         nodes += text && !cell_is_quantity(text) && g_hash_table_contains(draft->by_name, text);
     }
-    return 2 * nodes > values;
+    return 2 * nodes > values && !draft->evidence.has_lists;
 }
 
 /* Detects an adjacency list that was misread as links with values.  Records the alternative in draft->rival, and fails
