@@ -210,7 +210,7 @@ static void find_ties(const Line *line)
 
 static char *names_of(const Line *line, const Tie *tie)
 {
-    if (line->ties->len == 1 && tie->end > 1 && ranking_at(line->ranking, 0)->standing != STANDING_NO_VALUE)
+    if (line->ties->len == 1 && ranking_at(line->ranking, 0)->standing != STANDING_NO_VALUE)
         return g_strdup(tie->end == 2 ? "both" : "all");
 
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);

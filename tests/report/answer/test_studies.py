@@ -94,6 +94,14 @@ def sweeps():
     equal((len(answer.points), numbers(lines_of(answer)["Tail"]), "chance" in answer.text),
           (1, [3, 10, 20, 3, 20, 40, 4, 30, 90], False), "zipped keys name a setting together")
 
+    answer = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms")
+    equal([numbers(lines_of(answer, i)["Tail"]) for i in (0, 1)], [[3, 20, 4, 30, 1.5], [3, 40, 4, 60, 1.5]],
+          "without zip, the first key is compared at both ends of the second")
+    has(answer.text, "a miss as never arriving", "a note defines the times")
+
+    answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
+    equal([" sent " in lines_of(answer, i)["Delivery"] for i in (0, 1)], [False, True], "only a failure has a period")
+
 
 def conditions():
     has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
@@ -119,6 +127,11 @@ def conditions():
 
     slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
     check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")
+
+    answer = by_hand("[workload idle] kind = publish; source = 2; "
+                     "[variant a] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = 0 s; "
+                     "[variant b] failure.g.at = 0 s; failure.g.nodes = 2; failure.g.kind = crash")
+    equal(list(answer.points[0].conditions), ["Source"], "an idle workload and the order of lines are no conditions")
 
 
 def values_without_rank():
@@ -146,6 +159,9 @@ def values_without_rank():
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
     has(lines["Tail"], "full delivers 99 %.*; lossy stays", "a lower bound precedes a share that is not reached")
+
+    lines = changed("slow-leaf", "299..299", "290..299")
+    check(">" not in lines["Speed"] and ">" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
 
 
 def chance():
