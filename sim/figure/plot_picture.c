@@ -74,7 +74,7 @@ bool plot_picture_add_new_links(Picture *picture)
 
 void plot_picture_add_paths(Picture *picture)
 {
-    picture->has_only_paths = !picture->links->len && add_first_copies(picture);
+    picture->has_only_paths = !picture->links->len && add_first_copies(picture) && picture->nodes > 2;
 }
 
 /* ---- positions of the nodes ---- */

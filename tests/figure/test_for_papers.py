@@ -35,7 +35,8 @@ def captions_and_setup():
 
     Path("mine").mkdir()
     write("mine/setup.tex", "mine")
-    says(0, "your own setup.tex", "a user's file of that name gets a note", "plot", "out", "-o", "mine", "--metric", "bytes")
+    says(0, "your own setup.tex", "a user's file of that name gets a note",
+         "plot", "out", "-o", "mine", "--metric", "bytes")
     equal(Path("mine/setup.tex").read_text(encoding="utf-8"), "mine", "and stays")
 
 
@@ -50,7 +51,8 @@ def chunks_of(path):
 
 
 def printed_size():
-    draw(CHAIN, curve="x = cdf(latency); size = 120 x 60 mm; format = png", map="x = overlay; size = 97 mm; format = png")
+    draw(CHAIN, curve="x = cdf(latency); size = 120 x 60 mm; format = png",
+         map="x = overlay; size = 97 mm; format = png")
     for figure, width in ("curve", 120), ("map", 97):
         chunks = chunks_of(f"out/plots/{figure}.png")
         across, down, unit = struct.unpack(">IIB", chunks[b"pHYs"])
@@ -59,7 +61,8 @@ def printed_size():
 
 
 def labels():
-    draw(CHAIN + "[sweep]\nnetwork.latency = 20 ms, 30 ms, 50 ms, 100 ms, 200 ms, 1 s\n", f="y = latency_max_ms, hops_max")
+    draw(CHAIN + "[sweep]\nnetwork.latency = 20 ms, 30 ms, 50 ms, 100 ms, 200 ms, 1 s\n",
+         f="y = latency_max_ms, hops_max")
     ticks = [float(row[1]) for row in table("f.layout") if row[0] == "xtick"]
     equal((min(ticks), max(ticks)), (0.02, 1), "both ends of a sweep have a number")
 
@@ -71,8 +74,9 @@ def labels():
     unit = re.search(r"\(m?s\)", text("compare", "out", "--metric", "latency_max_ms"))[0]
     check(unit in " ".join(texts("f")), f"a difference has the unit of compare: {unit}", texts("f"))
 
-    draw("duration = 1 s\n[network]\nlatency = 5 ms\n[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n"
-         "[rpc s]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = s\n[zmq out]\nprocesses = a\ntype = SUB\nbind = a.out\n",
+    draw("duration = 1 s\n[network]\nlatency = 5 ms\n[overlay]\nnodes = 2\n[process a]\nnode = 0\n"
+         "[process b]\nnode = 1\n[rpc s]\nserver = b\n[rpc-client c]\nprocesses = a\nrpc = s\n"
+         "[zmq out]\nprocesses = a\ntype = SUB\nbind = a.out\n",
          full="x = variant; y = zmq_missed_full", away="x = variant; y = rpc_unavailable")
     check("messages dropped" in " ".join(texts("full")) and "calls" in " ".join(texts("away")),
           "an axis says what it counts", texts("full") + texts("away"))

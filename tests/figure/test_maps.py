@@ -33,6 +33,9 @@ def small_overlays():
     draw(scenario("complete", 20).replace("10 ms", "10 ms\nloss = 100 %"), map="x = overlay")
     check(">0 % reached" in image() and "<circle" in image(), "a map needs no delivery")
 
+    draw(CHAIN + "[variant up]\n[variant down]\nfailure.f.kind = crash\nfailure.f.nodes = 0\n", map="x = overlay")
+    check("not reached" in image() and 'only in "down"' in caption("map"), "a source that is down reaches no node")
+
     run(write("dense.ini", scenario("random-regular\ndegree = 8", 20)), "-j", 1, "--replications", 1)
     check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")
 
@@ -47,7 +50,8 @@ def churn():
     text("report", "out")
     spread, = page()[1]["spreads"]
     down = {99 - expected for expected, in rows("SELECT expected FROM publication WHERE run IN (SELECT run FROM node)")}
-    check(not spread["aside"] and len(spread["down"]) - spread["later"] in down, "nodes that start down are down", spread)
+    check(not spread["aside"] and len(spread["down"]) - spread["later"] in down, "nodes that start down are down",
+          spread)
 
 
 small_overlays()

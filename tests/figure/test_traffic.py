@@ -72,7 +72,8 @@ def dip_before_a_crash():
 def split_runs():
     # If node 1 crashes, nobody gets a publication any more.
     crash = CHAIN + "publications = 20\ninterval = 1 s\n[failure f]\nkind = crash\nat = 4.5 s\n"
-    draw(crash.replace("11", "3") + "count = 1\n", runs=7, ratio="x = time", missed="x = time; y = misses(delivery_ratio)")
+    draw(crash.replace("11", "3") + "count = 1\n", runs=7, ratio="x = time",
+         missed="x = time; y = misses(delivery_ratio)")
     (cut,), = query("out")("SELECT count(*) FROM event WHERE kind = 'down' AND node = 1")
     for figure, good, bad in ("ratio", 100, 0), ("missed", 0, 100):
         groups = [(int(runs), float(share)) for runs, share in re.findall(r"(\d+) at about ([\d.]+)", caption(figure))]
