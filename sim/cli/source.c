@@ -100,12 +100,12 @@ static bool read_options(Search *search, GError **error)
 
 /* ---- the plan ---- */
 
-/* True if the files have an edit that changes runs, and the results may follow it. */
-static bool follows_edit(const Search *search, const Plan *plan)
+/* True if the files have an edit that changes runs.  Results that may not follow it can still be drawn. */
+static bool edit_drops_options(const Search *search, const Plan *plan)
 {
     g_autofree char *edits = meta_edits(search->db, plan);
     bool is_implied = search->experiment.follows_edits && update_is_of_same_study(search->db, plan);
-    return *edits && (source_options.update || is_implied);
+    return *edits && (search->order->use != SOURCE_DRAW || source_options.update || is_implied);
 }
 
 /* Reads the files with the stored options.  Returns false if there are none, or if they no longer apply. */
@@ -122,7 +122,7 @@ static bool read_with_stored_options(Search *search)
     g_auto(GStrv) overrides = overrides_new(NULL, kept, NULL, source_options.replications);
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(Plan) plan = join_plan(order->arguments, (const char *const *)overrides, notes, NULL);
-    if (!plan || follows_edit(search, plan))
+    if (!plan || edit_drops_options(search, plan))
         return false;
 
     files_announce(order->arguments, notes);

@@ -162,6 +162,19 @@ def repeated_run():
     check("10 then, 30 now" in " ".join(text("why", PLACE).split()), "but names a change that is no miss")
 
 
+def edit_that_needs_update():
+    pair = STAR + "[variant a]\n[variant b]\n"
+    text("run", write("s.ini", pair), *SMALLER)
+    os.mkdir("other")
+    advice = is_refused("another file", "compare", write("other/s.ini", pair.replace("10 ms", "20 ms")))
+    check("'banyan run other/s.ini -o" in advice, "it does not inherit the stored options", advice)
+
+    is_refused("an edit that a stored option hides", "compare", write("s.ini", pair.replace("11", "31")), "-o", PLACE)
+    text("compare", "s.ini", "-o", PLACE, "--update")
+    equal(receivers(), {30}, "--update follows that edit")
+
+
 each_in_its_directory([options_and_notes, going_back, edits, replications, protected_results,
-                       other_results_in_the_output, recovery, wrong_options, repeated_run], [])
+                       other_results_in_the_output, recovery, wrong_options, repeated_run,
+                       edit_that_needs_update], [])
 end()
