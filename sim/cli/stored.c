@@ -61,9 +61,14 @@ static bool lacks_runs(sqlite3 *db, const Plan *plan)
 
 bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides)
 {
-    g_autofree char *version = database_version(db);
-    if (g_strcmp0(version, BANYAN_VERSION) != 0 || inventory_is_of_search(db))
+    if (inventory_is_of_search(db))
         return false;
+
+    g_auto(GStrv) stored = stored_overrides(db, true);
+    g_autofree char *version = database_version(db);
+    bool has_other_options = !g_strv_equal((const char *const *)stored, (const char *const *)overrides);
+    if (g_strcmp0(version, BANYAN_VERSION) != 0)
+        return has_other_options && lacks_runs(db, plan);
     if (lacks_runs(db, plan))
         return true;
 
@@ -72,9 +77,7 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
         return false;
 
     /* The exports are written last, so they are also missing if a command has ended before `precision` was reached. */
-    g_auto(GStrv) stored = stored_overrides(db, true);
-    return outputs_lack_export(results, plan_joined_files(plan) != NULL) ||
-           !g_strv_equal((const char *const *)stored, (const char *const *)overrides);
+    return has_other_options || outputs_lack_export(results, plan_joined_files(plan) != NULL);
 }
 
 /* ---- metrics ---- */

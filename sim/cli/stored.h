@@ -15,7 +15,7 @@ char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides);
 bool stored_runs_all_failed(sqlite3 *db);
 
 /* True if results without such changes lack runs, exports or the present options.  Failed runs are not missing.  The
- * results of another version, or of a search, count as complete. */
+ * results of a search count as complete.  So do those of another version, unless an option asks for more runs. */
 bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides);
 
 /* Fails if a value of --metric names a metric that neither a run can report nor the results have.  These need not

@@ -174,7 +174,14 @@ def edit_that_needs_update():
     equal(receivers(), {30}, "--update follows that edit")
 
 
+def more_runs_for_older_results():
+    text("run", write("s.ini", STAR), "--replications", 2)
+    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
+    text(*PLOT, "s.ini", "--replications", 5)
+    equal(len(stored("id")), 5, "plot --replications adds runs to the results of another version")
+
+
 each_in_its_directory([options_and_notes, going_back, edits, replications, protected_results,
                        other_results_in_the_output, recovery, wrong_options, repeated_run,
-                       edit_that_needs_update], [])
+                       edit_that_needs_update, more_runs_for_older_results], [])
 end()
