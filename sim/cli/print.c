@@ -171,6 +171,14 @@ TableStyle print_style(const PrintOrder *order)
     return is_format(order, "markdown") || is_format(order, "md") ? TABLE_MARKDOWN : TABLE_PLAIN;
 }
 
+/* The text can wait in a pager for any time, which must not hold up other commands. */
+static void print_text(const char *text, const PrintOrder *order)
+{
+    if (order->lock)
+        drawing_unlock(order->lock);
+    fputs(text, stdout);
+}
+
 void print_document(Document *document, const PrintOrder *order, const Samples *samples, DocumentForm form)
 {
     if (asks_for_all(samples, order))
@@ -178,13 +186,14 @@ void print_document(Document *document, const PrintOrder *order, const Samples *
 
     TableStyle style = print_style(order);
     if (style == TABLE_PLAIN) {
-        print_screen(document);
+        g_autofree char *screen = document_terminal(document, print_width(), print_colored());
+        print_text(screen, order);
         return;
     }
 
     DocumentFrame frame = { form, samples->title, samples->stem };
     g_autofree char *text = style == TABLE_LATEX ? document_latex(document, frame) : document_markdown(document, frame);
-    fputs(text, stdout);
+    print_text(text, order);
 }
 
 bool print_is_data(const PrintOrder *order) { return print_style(order) == TABLE_PLAIN && !is_format(order, "table"); }
@@ -197,7 +206,7 @@ void print_findings(const Samples *samples, const GArray *findings, const GArray
     bool is_csv = is_format(order, "csv");
     g_autofree char *text = is_csv ? export_findings_csv(samples, findings, pooled)
                                    : export_findings_json(samples, findings, pooled, baseline);
-    fputs(text, stdout);
+    print_text(text, order);
 }
 
 static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
@@ -209,7 +218,7 @@ static bool print_data(Samples *samples, const GArray *verdicts, const PrintOrde
 
     g_autofree char *text =
         is_format(order, "json") ? export_json_of(samples, chosen, verdicts) : export_csv_of(samples, chosen);
-    fputs(text, stdout);
+    print_text(text, order);
     return true;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What several commands share: reading options, and printing results in the format that the user chose. */
 #pragma once
+#include "experiment/drawing_lock.h"
 #include "experiment/experiment.h"
 #include "report/judge/baseline.h"
 #include "report/judge/expectation.h"
@@ -13,6 +14,7 @@ typedef struct {
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     gboolean all;               /* print every metric for every variant and sweep point */
+    DrawingLock *lock;          /* of the results, released once the text is complete; may be NULL */
 } PrintOrder;
 
 /* The options of every command that prints tables. */

@@ -117,6 +117,7 @@ static bool run(char **arguments, GError **error)
     bool is_default = files_are_regular(arguments) && files_is_scenario(arguments[0]) &&
                       path_is_same_file(usual, source.results);
     g_autofree char *files = is_default ? files_arguments(arguments, NULL) : NULL;
+    order.lock = &source.lock;
     order.files = files;
     order.results = is_default ? usual : source.results;
     return conclude(&source, error) && warnings_conclude(error);

@@ -345,8 +345,10 @@ static bool take_named_results(ResultsSource *source, const SourceOrder *order, 
     if (order->use == SOURCE_DRAW && order->directory)
         return error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",
                          source->results);
+    if (!drawing_lock_share(&source->lock, source->results, error))
+        return false;
     if (order->use == SOURCE_DRAW)
-        return plugins_load(error) && drawing_lock_share(&source->lock, source->results, error);
+        return plugins_load(error);
 
     /* A plug-in only describes its metrics here, so the results can be read without it. */
     g_autoptr(GError) failure = NULL;
@@ -368,8 +370,6 @@ bool source_find(ResultsSource *source, const SourceOrder *order, GError **error
     if (order->use == SOURCE_DRAW) {
         simulated_clear(&source->simulated);
         outputs_describe(source->results);
-    } else {
-        drawing_unlock(&source->lock); /* a table can wait in a pager for any time */
     }
     return true;
 }

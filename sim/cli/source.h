@@ -42,7 +42,7 @@ typedef struct {
     Plan *plan;          /* of the scenario files; NULL if the command has named results */
     char **overrides;    /* of the plan */
     Simulated simulated; /* empty for SOURCE_DRAW; without a plan, it has only the samples */
-    DrawingLock lock;    /* keeps the results from being replaced while they are drawn; valid if `results` is set */
+    DrawingLock lock;    /* keeps the results from being replaced while they are read; valid if `results` is set */
 } ResultsSource;
 
 typedef struct {

@@ -57,7 +57,7 @@ bool drawing_lock_exclude(DrawingLock *lock, const char *directory, GError **err
 {
     return acquire(lock, directory, FLAG_REPLACING, WAIT_FOR_DRAWING_S) ||
            error_set(error, SIM_ERROR_RESULT,
-                     "%s: 'banyan plot', 'report' or 'why' is still drawing these results; try again when it has ended",
+                     "%s: another command is still drawing or reading these results; try again when it has ended",
                      directory);
 }
 

@@ -1,12 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`run`, `compare`, `plot` and `report` share their options, their notes and their recovery."""
+import contextlib
+import fcntl
 import os
 import re
 import shlex
 import shutil
+import struct
+import subprocess
+import termios
+import time
 from pathlib import Path
 
-from lab import ask, banyan, check, end, equal, query, text, write
+from lab import BANYAN, ask, banyan, check, end, equal, query, text, write
 from stored import BASE, STAR, alter, each_in_its_directory, ends, everything, exports, swept
 
 PLACE = "results/s"
@@ -181,7 +187,43 @@ def more_runs_for_older_results():
     equal(len(stored("id")), 5, "plot --replications adds runs to the results of another version")
 
 
+def start_blocked(words, stream, room):
+    """Starts a command, and waits until it has filled a pipe that has room for so many bytes."""
+    reader, writer = os.pipe()
+    size = fcntl.fcntl(writer, fcntl.F_SETPIPE_SZ, 4096)
+    os.write(writer, b" " * (size - (room or size)))
+    process = subprocess.Popen([BANYAN, *words], text=True, **{"stdout": subprocess.PIPE, stream: writer})
+    os.close(writer)
+
+    while process.poll() is None and fcntl.ioctl(reader, termios.FIONREAD, bytes(4)) != struct.pack("i", size):
+        time.sleep(0.01)
+    return process, os.fdopen(reader)
+
+
+def replaced_while_printing():
+    # Each metric that was not measured gets a note, before the histograms are read.
+    words = "compare", write("s.ini", BASE), "--format=json", "--metric=latency_p99_ms,rpc_utilisation,rpc_calls"
+    alone = banyan(*words)
+    first, second, *_ = alone.stderr.splitlines(keepends=True)
+    assert "--metric" in first and "--metric" in second, alone.stderr
+
+    compare, notes = start_blocked(words, "stderr", len(first.encode()))
+    other = subprocess.Popen([BANYAN, "run", "s.ini", "--set=network.latency=1 s", "--format=none"])
+    with contextlib.suppress(subprocess.TimeoutExpired):
+        other.wait(2)
+    with notes:
+        notes.read(1)
+        check(compare.communicate()[0] == alone.stdout, "compare reads none of the runs that replace its own")
+    equal(other.wait(), 0, "the other command waits for it")
+
+    compare, pager = start_blocked(("compare", "s.ini", "--format=json"), "stdout", None)
+    ends(banyan("run", "s.ini"), 0, "reused", "but not for a pager")
+    with pager:
+        pager.read()
+    equal(compare.wait(), 0, "whose command ends normally")
+
+
 each_in_its_directory([options_and_notes, going_back, edits, replications, protected_results,
                        other_results_in_the_output, recovery, wrong_options, repeated_run,
-                       edit_that_needs_update, more_runs_for_older_results], [])
+                       edit_that_needs_update, more_runs_for_older_results, replaced_while_printing], [])
 end()
