@@ -28,7 +28,7 @@ static void replace_value(char **line, const char *value)
 /* Replaces the key's line in a section of the text.  A new key is appended to the section's last line. */
 static void put_key(char **lines, const Section *section, const char *key, const char *value)
 {
-    g_autofree char *quoted = join_quoted(key, value);
+    g_autofree char *quoted = g_strdelimit(join_quoted(key, value), "\r\n", ' ');
     const Entry *old = section_entry(section, key);
     guint count = section->entries->len;
     int last = count ? entry_at(section, count - 1)->line : section->line;

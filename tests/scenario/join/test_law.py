@@ -95,6 +95,9 @@ for number in range(SEED, SEED + (150 if SLOW else 20)):
     applied.append(holds(f"generated files, seed {number}", paths, sum(rng.sample(OPTIONS, rng.randrange(3)), [])))
 check(sum(applied) > len(applied) / 2, "most generated files are valid")
 
+pair = [save("f0.ini", COMMON, TREE), save("f1.ini", COMMON, MESH)]
+check(holds("a line break in an option", pair, ["--set=scenario.title=One\nTwo"]), "each file accepts it")
+
 
 # ---- shipped scenarios
 def rename_section(rng, text):
