@@ -18,10 +18,7 @@
 
 char **stored_overrides(sqlite3 *db, bool all)
 {
-    g_autofree char *stored = database_meta(db, "overrides");
-    g_autofree char *text = g_utf8_make_valid(stored ? stored : "", -1);
-    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
-
+    g_auto(GStrv) lines = meta_overrides(db);
     g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
     for (char **line = lines; *line; line++)
         if (all || settings_override_changes_runs(*line))
@@ -34,7 +31,7 @@ char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides)
     if (meta_matches(db, plan))
         return g_strdup("");
 
-    g_auto(GStrv) stored = stored_overrides(db, true);
+    g_auto(GStrv) stored = meta_overrides(db);
     g_autofree char *then = g_strjoinv("\n", stored);
     g_autofree char *now = g_strjoinv("\n", (char **)overrides);
 
@@ -64,7 +61,7 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
     if (inventory_is_of_search(db))
         return false;
 
-    g_auto(GStrv) stored = stored_overrides(db, true);
+    g_auto(GStrv) stored = meta_overrides(db);
     g_autofree char *version = database_version(db);
     bool has_other_options = !g_strv_equal((const char *const *)stored, (const char *const *)overrides);
     if (g_strcmp0(version, BANYAN_VERSION) != 0)

@@ -169,6 +169,13 @@ char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
                            settings, files);
 }
 
+char **meta_overrides(sqlite3 *db)
+{
+    g_autofree char *lines = database_meta(db, "overrides");
+    g_autofree char *valid = g_utf8_make_valid(lines ? lines : "", -1);
+    return g_strsplit(valid, "\n", -1);
+}
+
 char *meta_edits(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *stored = database_meta(db, "scenario");
@@ -182,11 +189,10 @@ char *meta_edits(sqlite3 *db, const Plan *plan)
 Plan *meta_stored_plan(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *text = database_meta(db, "scenario");
-    g_autofree char *set = database_meta(db, "overrides");
-    if (!text || !set)
+    if (!text)
         return NULL;
 
-    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
+    g_auto(GStrv) overrides = meta_overrides(db);
     g_autoptr(GError) ignored = NULL;
     g_autoptr(Plan) stored = plan_parse(text, strlen(text), plan->path, (const char *const *)overrides, &ignored);
 

@@ -36,6 +36,9 @@ bool meta_has_hash(sqlite3 *db, const Plan *plan);
 /* Says how complete results that do not match differ from the plan.  The text ends with a line break; free it. */
 char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides);
 
+/* Returns the stored values of --set.  Free them with g_strfreev(). */
+char **meta_overrides(sqlite3 *db);
+
 /* Lists the edits of the scenario's text that can change runs, also those that --set overrides; "" if there are none.
  * Free the text. */
 char *meta_edits(sqlite3 *db, const Plan *plan);

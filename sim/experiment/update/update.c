@@ -93,8 +93,7 @@ static bool sets_same_key(const char *const *overrides, const char *override)
 
 void update_note_dropped_options(sqlite3 *db, const char *const *overrides)
 {
-    g_autofree char *stored = database_meta(db, "overrides");
-    g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);
+    g_auto(GStrv) lines = meta_overrides(db);
     g_autoptr(GString) list = g_string_new("");
     for (char **line = lines; *line; line++)
         if (!sets_same_key(overrides, *line))
