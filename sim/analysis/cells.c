@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "analysis/cells.h"
 
-void table_explain_symbols(Table *table, const Samples *samples, guint marks)
+void table_explain_symbols(Table *table, guint marks)
 {
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
         const char *symbol = summary_symbols(marks & 1U << mark);
         if (*symbol)
-            table_note(table, symbol, "%s", mark_meaning(samples, mark));
+            table_note(table, symbol, "%s", mark_meaning(mark));
     }
 }

@@ -4,4 +4,4 @@
 #include "report/summary/cell_text.h"
 
 /* Adds a note for each of these marks that has a symbol. */
-void table_explain_symbols(Table *table, const Samples *samples, guint marks);
+void table_explain_symbols(Table *table, guint marks);

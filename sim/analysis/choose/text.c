@@ -185,7 +185,7 @@ static void add_cell(Table *table, const Choice *choice, const Standing *standin
     g_auto(CellText) text =
         value_cell(&cell.estimate, scale_of(choice, metric), summary_symbols(cell.marks & MARKS_AFTER_NUMBER));
     table_add_value(table, &text, false);
-    table_explain_symbols(table, standing->samples, cell.marks);
+    table_explain_symbols(table, cell.marks);
 }
 
 static void add_table(Document *document, const Choice *choice)

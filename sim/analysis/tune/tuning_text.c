@@ -221,7 +221,7 @@ static void add_cell(Table *table, const Tuning *tuning, const Candidate *settin
 
     cell->mark = summary_symbols(marks & MARKS_AFTER_NUMBER);
     table_add_value(table, cell, false);
-    table_explain_symbols(table, tuning->samples, marks);
+    table_explain_symbols(table, marks);
 }
 
 /* Adds the value for a goal and its interval, in the unit of the goal. */

@@ -182,7 +182,7 @@ static Table *remedy_table(const MissTable *table, const MissColumn *column)
     }
 
     explain_effects(rows, remedies);
-    table_explain_symbols(rows, samples, marks);
+    table_explain_symbols(rows, marks);
     return rows;
 }
 

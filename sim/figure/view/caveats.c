@@ -170,7 +170,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         marks &= ~(1U << MARK_CUT_OFF);
 
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
-        const char *meaning = mark_meaning(samples, mark);
+        const char *meaning = mark_meaning(mark);
         g_autofree char *sentence = g_strdup_printf("For \"%s\", %c%s", name, g_ascii_tolower(*meaning), meaning + 1);
         if (marks & 1U << mark)
             add_caveat(sheet, sentence, rows_text(samples, rows, mark, NULL));
@@ -202,7 +202,7 @@ static void explain_row_mark(PlotSheet *sheet, const Samples *samples, const GPt
     else if (named && mark_warning(mark))
         plot_sheet_warn(sheet, "%s", mark_warning(mark));
     else if (*summary_symbols(1U << mark))
-        add_caveat(sheet, mark_meaning(samples, mark), g_steal_pointer(&named));
+        add_caveat(sheet, mark_meaning(mark), g_steal_pointer(&named));
 }
 
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown)

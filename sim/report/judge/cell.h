@@ -94,7 +94,7 @@ const char *summary_symbols(guint marks);
 /* Returns the text of a mark that questions a whole row, such as that for a repair that comes too late; else NULL. */
 const char *mark_warning(SummaryMark mark);
 
-const char *mark_meaning(const Samples *samples, SummaryMark mark);
+const char *mark_meaning(SummaryMark mark);
 
 typedef struct {
     const char *symbol, *meaning;

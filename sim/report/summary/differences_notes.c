@@ -133,7 +133,7 @@ static void explain_obstacle(const Samples *samples, const Finding *finding, Tab
 {
     Obstacle obstacle = finding->decision.obstacle;
     if (obstacle == OBSTACLE_UNFINISHED)
-        table_note(table, "", "%s", mark_meaning(samples, MARK_NO_DIFFERENCE));
+        table_note(table, "", "%s", mark_meaning(MARK_NO_DIFFERENCE));
     if (obstacle == OBSTACLE_TOO_GOOD)
         table_note(table, "", OBSTACLE_TOO_GOOD_LEGEND);
     if (obstacle == OBSTACLE_CATCH_UP || obstacle == OBSTACLE_SHORTER_STREAM || obstacle == OBSTACLE_MISSES ||
