@@ -13,10 +13,24 @@ static void add_once(GPtrArray *texts, char *text)
         g_free(text);
 }
 
+/* Links and nodes exist without their sections. */
+static char *absence_text(const Section *section)
+{
+    if (g_str_equal(section->kind, "link"))
+        return g_strdup_printf("no special settings for the link %s", section->name);
+    if (g_str_equal(section->kind, "nodes"))
+        return g_strdup_printf("no node set \"%s\"", section->name);
+    return g_strdup_printf("without the %s \"%s\"", section->kind, section->name);
+}
+
 static char *unwritten_text(const Description *own, const Ini *settings, const Section *section, const char *key)
 {
     if (section && g_str_equal(section->kind, "workload") && g_str_equal(key, "group"))
         return g_strdup("publications to all nodes");
+
+    /* These sections only override the values of others. */
+    if (section && (g_str_equal(section->kind, "nodes") || g_str_equal(section->kind, "link")))
+        return g_strdup_printf("no special \"%s\" for the %s \"%s\"", key, section->kind, section->name);
 
     const Param *param = section ? setting_param(settings, section, key, false) : NULL;
     if (!param || !param->fallback || !*param->fallback ||
@@ -46,7 +60,7 @@ static void add_contrasts(GPtrArray *texts, Description *own, const Section *oth
     const Section *section = settings_section(settings, other->title);
     if (!section && other->name) {
         if (!g_str_equal(other->kind, "group")) /* its workload says so */
-            add_once(texts, g_strdup_printf("without the %s \"%s\"", other->kind, other->name));
+            add_once(texts, absence_text(other));
         return;
     }
 
