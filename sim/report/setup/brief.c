@@ -30,6 +30,17 @@ static bool is_never_reached(const Description *setup, const char *title, const 
     return true;
 }
 
+/* If one variant writes a limit, the reader needs that of the others too. */
+static bool is_written(const Samples *samples, const char *title, const char *key)
+{
+    for (guint v = 0; v < samples->variants->len; v++) {
+        const Entry *entry = settings_entry(settings_of_variant(samples, v), title, key);
+        if (entry && entry->layer != LAYER_SUPPLIED)
+            return true;
+    }
+    return false;
+}
+
 static bool store_was_too_small(const Samples *samples, const char *key)
 {
     g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_STORE, key, NULL);
@@ -48,9 +59,8 @@ static bool tells_idle_limit(const Description *setup, guint variant, const Phra
     if (section->type->model)
         return key_is(param, KEY_AMOUNT) && is_never_reached(setup, section->title, key);
 
-    const Entry *entry = section_entry(section, key);
-    bool is_written = entry && entry->layer != LAYER_SUPPLIED;
-    return !blank && key_is(param, KEY_CAPACITY) && !is_written && !store_was_too_small(setup->samples, key);
+    return !blank && key_is(param, KEY_CAPACITY) && !is_written(setup->samples, section->title, key) &&
+           !store_was_too_small(setup->samples, key);
 }
 
 const char *description_phrase(const Description *setup, guint variant, const Phrase *phrase)
