@@ -240,20 +240,21 @@ static void write_section(GString *out, const DocumentSection *section, guint wi
 /* ---- the end ---- */
 
 /* The purposes stand beside the commands if all of them fit there, and else below. */
+/* The purposes stand beside their commands, aligned as far as they fit.  If one has no room there, all stand below. */
 static void write_commands(GString *out, const GPtrArray *commands, guint width)
 {
     guint command_width = 0;
-    guint purpose_width = 0;
+    bool all_fit = true;
     for (guint i = 0; i < commands->len; i++) {
         const Block *command = commands->pdata[i];
         command_width = MAX(command_width, layout_width(command->label));
-        purpose_width = MAX(purpose_width, layout_width(command->text));
+        all_fit &= INDENT + layout_width(command->label) + GAP + layout_width(command->text) <= width;
     }
 
     guint beside = INDENT + command_width + GAP;
-    guint indent = beside + purpose_width <= width ? beside : 3 * INDENT;
     for (guint i = 0; i < commands->len; i++) {
         const Block *command = commands->pdata[i];
+        guint indent = all_fit ? MIN(beside, width - layout_width(command->text)) : 3 * INDENT;
         g_autofree char *lead = g_strconcat("  ", command->label, NULL);
         write_entry(out, lead, indent, 0, command->text, width);
     }
