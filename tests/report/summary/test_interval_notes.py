@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The notes on too few runs and on a wide interval appear only with their cause, and their remedies work."""
 import re
+from pathlib import Path
 
 from by_hand import scenario
 from lab import banyan, check, end, write
@@ -40,4 +41,11 @@ remedy_works(RARE, "[overlay] kind = kary-tree; arity = 3; nodes = 40; [failure 
 LINK = "[network] loss = 5 %; [overlay] nodes = 2; [workload w] publications = 200; "
 check(WIDE not in screen(LINK), "the narrow interval of a flood has no note")
 remedy_works(WIDE, LINK + "[protocol] kind = once", "--plugin", write("once.py", ONCE))
+
+# All runs are equal, but other members could give another result.
+SET = "[overlay] nodes = 9; [nodes s] members = 2; [expect e] op = ge; value = 0.9999; metric = METRIC"
+for metric, is_in_doubt in ("delivery_ratio", False), ("delivery_ratio[nodes.s]", True):
+    source = Path(scenario(SET)).read_text(encoding="utf-8").replace("METRIC", metric)
+    said = banyan("run", write("s.ini", source), "-o", "out", "--fresh", "--replications", 3).stderr
+    check(("too few to show" in said) == is_in_doubt, f"the warning on the nines of {metric}", said)
 end()
