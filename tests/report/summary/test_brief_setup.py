@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The terminal has a brief set-up, which says each thing once, and names the defaults that decide a result."""
+import re
+from pathlib import Path
+
 from by_hand import scenario
-from document_reader import markdown_tables
+from document_reader import html_text, markdown_tables
 from lab import check, end, equal, text
 from screen_reader import fields, variants, words
 
@@ -42,6 +45,30 @@ def idle_limits_are_left_out():
         equal((limit in setup(keys), limit in setup(keys, "--all")), (is_shown, True), f"the limit of {limit}")
 
 
+def the_report_keeps_what_the_terminal_omits():
+    broker = ("[scenario] duration = 12 s; [process a] node = 0; [broker b] node = 1; heartbeat = 7 s; "
+              "[amqp-queue b.q]; [producer p] processes = a; to = b; keys = q")
+    for keys, omitted in ((CALLS + "calls = 1e9", "1,000,000,000 calls"),
+                          (QUEUE + "count = 1e9", "1,000,000,000 messages"),
+                          (TREE, "last 64 publications"),
+                          (broker, "21 s of silence"),
+                          ("[protocol] kind = gossipsub; [nodes s] members = 1; protocol.idontwant = yes", "version 1.2")):
+        check(omitted not in setup(keys), f"the terminal omits {omitted}")
+        text("report", "out")
+        page = html_text(Path("out/report.html").read_text(encoding="utf-8"))
+        check(omitted in words(page), f"the report has {omitted}")
+
+
+def a_next_command_takes_one_line():
+    """The longest command has no room for the longest purpose."""
+    name = Path("a" * 30, "s.ini")
+    name.parent.mkdir()
+    Path(scenario("[variant a]; [variant b] network.loss = 100 %")).rename(name)
+    lines = text("run", name, "-j", 1).partition("Next:\n")[2].splitlines()
+    check(lines and all(re.fullmatch(r"  banyan .*\S   +\w.*", line) and len(line) <= 80 for line in lines),
+          "each purpose stands beside its command", "\n".join(lines))
+
+
 def rules_are_named():
     churn = "[failure f] kind = churn; downtime = 15 s; [sweep] failure.f.session = exponential(60 s), pareto(20 s, 2)"
     for keys, phrase in ((GOSSIP, "may draw the sender or a dead node"),
@@ -50,6 +77,7 @@ def rules_are_named():
                          (GOSSIP + "mode = pull; clock = synchronous", "rounds are synchronized"),
                          ("[protocol] kind = rumour", "rounds are not synchronized"),
                          (GOSSIP + "other-sites = 10 %; [network] sites = 3", "where a node has the choice, 10 %"),
+                         ("[protocol] kind = gossipsub", "forwards a new publication to about"),
                          (TURBINE, "also forwards data packets that it decoded"),
                          (TURBINE + "resend = no", "only packets that it received"),
                          (churn, "each is up for a varying time, then down for exactly 15 s"),
@@ -67,6 +95,11 @@ def a_plain_variant_has_its_own_values():
                                 ("", "protocol.hop-limit = 1", "hop-limit = unlimited"),
                                 ("", "network.latency = 5 ms", "latency 10 ms"),
                                 ("", "workload.x.kind = publish", 'without the workload "x"'),
+                                ("", "link.0-1.latency = 5 ms", "no special settings for the link 0-1"),
+                                ("", "nodes.s.members = 1", 'no node set "s"'),
+                                ("[network] upload = 1 Mbit/s; [nodes s] members = 1; ",
+                                 "nodes.s.network.upload = 3 Mbit/s", 'no special "network.upload" for the nodes "s"'),
+                                (TREE, "protocol.buffer = 2", "it keeps the last 64 publications"),
                                 ("[protocol] kind = gossipsub; preset = ethereum; ", "protocol.heartbeat = 2 s",
                                  '"heartbeat" is not set')):
         equal(variants(screen(f"{common}[variant a]; [variant b] {other}"))["a"], line, f"beside {other}")
@@ -86,6 +119,8 @@ def no_column_is_repeated():
 
 only_the_terminal_is_brief()
 idle_limits_are_left_out()
+the_report_keeps_what_the_terminal_omits()
+a_next_command_takes_one_line()
 rules_are_named()
 a_plain_variant_has_its_own_values()
 no_column_is_repeated()
