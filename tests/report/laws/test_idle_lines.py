@@ -53,8 +53,14 @@ def with_variants(scenario, protocol, limit):
     return scenario + "".join(f"[variant v{i}]\n{line}\n" for i, line in enumerate(lines)), lines
 
 
+def tolerance_of(line, keeps_hops):
+    """The share of its width by which an interval may move.  Only a bandwidth changes times, and with them paths."""
+    if "Gbit/s" not in line:
+        return 0
+    return 0.1 if keeps_hops else 0.2
+
+
 def has_moved(before, after, tolerance):
-    """A line can change the paths without changing a ratio, so an end may move by this share of the width."""
     if not before or None in before:
         return before != after
     return max(abs(old - new) for old, new in zip(before, after)) > (before[1] - before[0]) * tolerance + 1e-12
@@ -71,7 +77,7 @@ def try_scenario(scenario, lines):
     intervals = [[variant["metrics"].get(metric, {}).get("ci95") for metric in METRICS] for variant in variants]
     idle = [i for i in range(1, len(lines)) if runs[f"v{i}"] == runs["v0"]]
     hops = [variant["metrics"].get("hops_mean") for variant in variants]
-    tolerances = [0.1 if own == hops[0] else 0.2 for own in hops]
+    tolerances = [tolerance_of(line, own == hops[0]) for line, own in zip(lines, hops)]
     return len(idle), [f"{lines[i]}: {intervals[0]} becomes {intervals[i]}" for i in idle
                        if any(has_moved(*pair, tolerances[i]) for pair in zip(intervals[0], intervals[i]))]
 
@@ -94,6 +100,16 @@ def exact_results_stay_exact():
           "so does a tree that misses its deadline")
 
 
+def shared_queues_are_not_exact():
+    """The seed orders the simultaneous messages of several senders."""
+    tree = exact_tree("flood", LIMITS[2]).replace("nodes = 1\n", "nodes = 1, 9\n")
+    for name, scenario in (("a mesh", tree.replace("kary-tree\narity = 3", "ring")),
+                           ("a tree with two sources", tree + "[workload x]\nkind = publish\nsource = 2\n")):
+        variant, = ask("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1)["variants"]
+        low, high = variant["metrics"]["delivery_ratio"]["ci95"]
+        check(low < high, f"equal runs of {name} with queues are not exact")
+
+
 def a_used_set_is_not_harmless():
     """All leaves of a star are alike, so these runs are equal, although they have drawn their sets."""
     star = ("[scenario]\ndefaults = 3\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
@@ -109,6 +125,7 @@ def a_used_set_is_not_harmless():
 
 
 exact_results_stay_exact()
+shared_queues_are_not_exact()
 a_used_set_is_not_harmless()
 generator = random.Random(1)
 count = 200 if SLOW else 16

@@ -52,7 +52,8 @@ def the_report_keeps_what_the_terminal_omits():
                           (QUEUE + "count = 1e9", "1,000,000,000 messages"),
                           (TREE, "last 64 publications"),
                           (broker, "21 s of silence"),
-                          ("[protocol] kind = gossipsub; [nodes s] members = 1; protocol.idontwant = yes", "version 1.2")):
+                          ("[protocol] kind = gossipsub; [nodes s] members = 1; protocol.idontwant = yes",
+                           "version 1.2")):
         check(omitted not in setup(keys), f"the terminal omits {omitted}")
         text("report", "out")
         page = html_text(Path("out/report.html").read_text(encoding="utf-8"))
