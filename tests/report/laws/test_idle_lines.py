@@ -101,8 +101,8 @@ def exact_results_stay_exact():
 
 
 def shared_queues_are_not_exact():
-    """The seed orders the simultaneous messages of several senders."""
-    tree = exact_tree("flood", LIMITS[2]).replace("nodes = 1\n", "nodes = 1, 9\n")
+    """The seed orders the simultaneous messages of several senders.  An idle limit must not hide that."""
+    tree = exact_tree("flood\nhop-limit = 500", LIMITS[2]).replace("nodes = 1\n", "nodes = 1, 9\n")
     for name, scenario in (("a mesh", tree.replace("kary-tree\narity = 3", "ring")),
                            ("a tree with two sources", tree + "[workload x]\nkind = publish\nsource = 2\n")):
         variant, = ask("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1)["variants"]
