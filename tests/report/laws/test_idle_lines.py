@@ -102,9 +102,10 @@ def exact_results_stay_exact():
 
 def shared_queues_are_not_exact():
     """The seed orders the simultaneous messages of several senders.  An idle limit must not hide that."""
-    tree = exact_tree("flood\nhop-limit = 500", LIMITS[2]).replace("nodes = 1\n", "nodes = 1, 9\n")
+    tree = exact_tree("flood\nhop-limit = 500", LIMITS[2]).replace("nodes = 1\nat = 20 ms", "nodes = 1, 9")
     for name, scenario in (("a mesh", tree.replace("kary-tree\narity = 3", "ring")),
-                           ("a tree with two sources", tree + "[workload x]\nkind = publish\nsource = 2\n")):
+                           ("a tree with two sources", tree.replace("publish\n", "publish\nsource = 0, 2\n")),
+                           ("a tree with two workloads", tree + "[workload x]\nkind = publish\nsource = 2\n")):
         variant, = ask("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1)["variants"]
         low, high = variant["metrics"]["delivery_ratio"]["ci95"]
         check(low < high, f"equal runs of {name} with queues are not exact")
