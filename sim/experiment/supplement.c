@@ -11,6 +11,7 @@
 #include "experiment/database/schema.h"
 #include "experiment/rows.h"
 #include "experiment/workers/wire.h"
+#include "scenario/quantity.h"
 
 struct Supplement {
     FILE *file; /* for each run, a RunHeader and the bytes of wire_write() */
@@ -151,6 +152,17 @@ static void renew_row(sqlite3 *db, const ResultTable *table, uint64_t id, const 
     sql_execute(update);
 }
 
+/* Deletes the stored series that earlier versions counted in another way, so that no curve mixes the two. */
+static void delete_outdated_series(sqlite3 *db, uint64_t id, const GArray *repeated)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < repeated->len; i++) {
+        const char *name = g_array_index(repeated, SeriesRow, i).name;
+        if (g_hash_table_add(seen, (gpointer)name) && quantity_series(name).sampled_since)
+            blocks_delete(db, "series", (int64_t)id, name);
+    }
+}
+
 /* Leaves only those rows in `repeated` that are to be added. */
 static void reconcile(sqlite3 *db, const GPtrArray *queries, uint64_t id, RunResult *repeated)
 {
@@ -184,6 +196,7 @@ bool supplement_write(Supplement *supplement, sqlite3 *db, const char *path, GEr
         if (!repeated)
             return false;
 
+        delete_outdated_series(db, id, repeated->series);
         reconcile(db, queries, id, repeated);
         if (!sql_check(path, error) || !rows_extend(rows, id, repeated, error))
             return false;

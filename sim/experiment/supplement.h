@@ -16,6 +16,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Supplement, supplement_free)
 /* Keeps the result of repeating the stored run `id`.  It must not be packed. */
 bool supplement_add(Supplement *supplement, uint64_t id, const RunResult *repeated, GError **error);
 
-/* Adds the rows that the stored runs lack, and renews the facts from which their intervals are computed.  Call it in a
- * transaction on results with the present schema. */
+/* Adds the rows that the stored runs lack.  Renews the facts from which their intervals are computed, and the series
+ * whose meaning has changed.  Call it in a transaction on results with the present schema. */
 bool supplement_write(Supplement *supplement, sqlite3 *db, const char *path, GError **error);
