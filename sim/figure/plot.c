@@ -120,8 +120,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (ask->remark) plot_sheet_advise(sheet, "%s", ask->remark);
     ask->unlisted |= ask->listed_if_map && !(order->captions ? sheet->is_map : sheet->is_plain_map);
     if (ask->unlisted && order->captions) return true;
-    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet);
-    g_autofree char *caption = g_strjoinv(" ", paragraphs);
+    g_autofree char *caption = plot_caption(samples, ask, sheet);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
         if (order->entries && i == 0) add_entry(order->entries, ask, sheet, drawn->pdata[drawn->len - 1]);

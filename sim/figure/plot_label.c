@@ -2,7 +2,6 @@
 /* The caption of a figure. */
 #include <string.h>
 
-#include "core/strv.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
 #include "report/setup/setup.h"
@@ -10,48 +9,43 @@
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */
 
-static char *with_full_stop(const char *text)
+/* Appends sentences, with a full stop at the end if it is missing. */
+static void add(GString *caption, const char *text)
 {
-    return g_strconcat(text, *text && !strchr(".?!", text[strlen(text) - 1]) ? "." : "", NULL);
+    if (!text || !*text)
+        return;
+
+    g_autofree char *clean = font_printable(text);
+    bool has_stop = strchr(".?!", text[strlen(text) - 1]) != NULL;
+    g_string_append_printf(caption, "%s%s%s", caption->len ? " " : "", clean, has_stop ? "" : ".");
 }
 
-/* Adds a paragraph, with a full stop at the end if it is missing. */
-static void add(GStrvBuilder *paragraphs, const char *text)
+static GString *own_sentences(const PlotAsk *ask, const PlotSheet *sheet)
 {
-    if (!*text) return;
-    g_autofree char *ended = with_full_stop(text);
-    g_autofree char *clean = font_printable(ended);
-    g_strv_builder_add(paragraphs, clean);
+    GString *caption = g_string_new("");
+    add(caption, ask->about);
+    add(caption, sheet->key->str);
+    add(caption, sheet->statistics->str);
+    add(caption, sheet->caveats->str);
+    return caption;
 }
 
-static void add_own_paragraphs(GStrvBuilder *paragraphs, const PlotAsk *ask, const PlotSheet *sheet)
+char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
 {
-    add(paragraphs, ask->about ? ask->about : "");
-    add(paragraphs, sheet->key->str);
-    add(paragraphs, sheet->statistics->str);
-    add(paragraphs, sheet->caveats->str);
-}
-
-char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
-{
-    g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
     PlotAsk selection = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
     g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
     g_autofree char *setup = setup_caption(samples, shown, sheet->points);
-    add_own_paragraphs(paragraphs, ask, sheet);
-    add(paragraphs, setup);
-    add(paragraphs, sheet->warnings->str);
-    return g_strv_builder_end(paragraphs);
+
+    GString *caption = own_sentences(ask, sheet);
+    add(caption, setup);
+    add(caption, sheet->warnings->str);
+    return g_string_free(caption, FALSE);
 }
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet)
 {
-    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-    add_own_paragraphs(builder, ask, sheet);
-    g_auto(GStrv) paragraphs = g_strv_builder_end(builder);
-
     ReportCaption *caption = g_new(ReportCaption, 1);
-    caption->text = g_strjoinv(" ", paragraphs);
+    caption->text = g_string_free(own_sentences(ask, sheet), FALSE);
     caption->sheet = g_rc_box_acquire(sheet);
     return caption;
 }
@@ -65,13 +59,8 @@ void report_caption_free(ReportCaption *caption)
 
 char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size)
 {
-    g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
-    g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, sheet) : NULL;
-    for (guint i = 0; paragraphs && paragraphs[i]; i++) {
-        g_auto(GStrv) wrapped = font_wrap(paragraphs[i], room, size, false);
-        strv_builder_add_all(lines, wrapped);
-    }
-    return g_strv_builder_end(lines);
+    g_autofree char *caption = ask->caption ? plot_caption(samples, ask, sheet) : NULL;
+    return caption ? font_wrap(caption, room, size, false) : g_new0(char *, 1);
 }
 
 PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,

@@ -78,9 +78,9 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
 
 /* ---- the caption (plot_label.c) ---- */
 
-/* Returns the caption of a figure as paragraphs: the author's comment, what the sheet shows, its statistics and
- * caveats, and the nodes and failures.  Free with g_strfreev(). */
-char **plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
+/* Returns the caption of a figure: the author's comment, what the sheet shows, its statistics and
+ * caveats, and the nodes and failures.  Free it. */
+char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
 
 /* A caption without the set-up, which a report states once at its top. */
 typedef struct {
