@@ -4,6 +4,7 @@
 #include "figure/glyphs.h"
 
 #include "figure/plot_gnuplot.h"
+#include "experiment/outputs.h"
 
 #define UNASSIGNED "\U0003FFFD"
 
@@ -34,7 +35,7 @@ static bool draw_images(const GlyphProbe *probe, const GArray *characters)
     char *command[] = { (char *)probe->program, "-d", "-c", "glyphs.gp", words->str, NULL };
     GSpawnFlags quiet = G_SPAWN_STDOUT_TO_DEV_NULL | G_SPAWN_STDERR_TO_DEV_NULL;
     int status;
-    return plot_gnuplot_beside(probe->directory, "glyphs.gp", plot_script_text("glyphs.gp"), NULL) &&
+    return output_write(probe->directory, "glyphs.gp", OUTPUT_TEXT, plot_script_text("glyphs.gp"), -1, NULL) &&
            g_spawn_sync(probe->directory, command, probe->environment, quiet, NULL, NULL, NULL, NULL, &status, NULL) &&
            g_spawn_check_exit_status(status, NULL);
 }

@@ -6,6 +6,7 @@
 #include "core/error.h"
 #include "core/units.h"
 #include "experiment/database/sql.h"
+#include "experiment/outputs.h"
 #include "figure/font.h"
 #include "figure/plot_messaging.h"
 #include "figure/plot_parts.h"
@@ -128,7 +129,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
         if (order->captions) g_ptr_array_add(order->captions, plot_caption_in_report(ask, sheet));
     }
     g_autofree char *flag = ask->by_name && order->flags_by_name ? g_strconcat(ask->name, ".by-name", NULL) : NULL;
-    if (flag && !plot_gnuplot_beside(directory, flag, "", error)) return false;
+    if (flag && !output_write(directory, flag, OUTPUT_TEXT, "", -1, error)) return false;
     if (!order->animate && *formats && !redraw_others(sheet, directory, order->style, ask->name, formats, error))
         return false;
     for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)

@@ -242,11 +242,6 @@ bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char
     return true;
 }
 
-bool plot_gnuplot_beside(const char *directory, const char *name, const char *text, GError **error)
-{
-    return output_write(directory, name, OUTPUT_TEXT, text, -1, error);
-}
-
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error)
 {
     g_autofree char *directory = g_path_get_dirname(file), *base = g_path_get_basename(file);

@@ -29,8 +29,5 @@ bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char
 /* Returns the file name of such an image.  Free it. */
 char *plot_gnuplot_image(const char *name, const char *format);
 
-/* Writes a text next to the images of plot_gnuplot_draw(). */
-bool plot_gnuplot_beside(const char *directory, const char *name, const char *text, GError **error);
-
 /* Draws the image `file`; its extension determines the format.  Keeps no input files of gnuplot. */
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error);
