@@ -4,6 +4,7 @@
 
 #include "figure/font.h"
 #include "figure/plot_parts.h"
+#include "figure/view/view.h"
 #include "report/setup/setup.h"
 
 #define SMALL 9.333             /* font size in px: 7 pt */
@@ -63,16 +64,25 @@ char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet 
     return caption ? font_wrap(caption, room, size, false) : g_new0(char *, 1);
 }
 
-PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
-                              double height)
+static void describe_drawing(PlotSheet *sheet, const PlotRoles *roles, const char *key)
+{
+    plot_sheet_explain(sheet, "%s", key);
+    if (roles) {
+        plot_roles_tell(roles, sheet);
+        view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
+    }
+}
+
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
+                              const char *key, double width, double height)
 {
     g_autoptr(PlotSheet) words = plot_sheet_new("", width, height, "");
-    plot_sheet_explain(words, "%s", key);
+    describe_drawing(words, roles, key);
     g_auto(GStrv) lines = plot_caption_lines(samples, ask, words, width - 4, SMALL);
     CanvasFont font = { .size = SMALL, .colour = "#59626d" };
     for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, height + 6 + LEAD * (i + 1), &font, lines[i]);
     if (ask->width > 0) canvas_paper(canvas, ask->width, ask->height);
     PlotSheet *sheet = canvas_sheet(canvas, *lines ? height + 12 + LEAD * g_strv_length(lines) : height);
-    plot_sheet_explain(sheet, "%s", key);
+    describe_drawing(sheet, roles, key);
     return sheet;
 }

@@ -40,6 +40,14 @@ def captions_and_setup():
     equal(Path("mine/setup.tex").read_text(encoding="utf-8"), "mine", "and stays")
 
 
+def drawn_caption():
+    draw(CHAIN.replace("flood", "tree\nrepair = grandparent\nheartbeat = 20 s")
+         + "publications = 5\ninterval = 1 s\n[failure f]\nkind = crash\nnodes = 7\nat = 2 s\n",
+         map="x = overlay; caption = yes")
+    for place, words in ("file", caption("map")), ("image", " ".join(texts("map"))):
+        check("Repair cannot act" in words, f"the caption of a map has the warnings in its {place}", words)
+
+
 def chunks_of(path):
     rest, chunks = Path(path).read_bytes()[8:], {}
     while rest:
@@ -94,6 +102,7 @@ def metric_of_another_protocol():
 
 
 captions_and_setup()
+drawn_caption()
 printed_size()
 labels()
 metric_of_another_protocol()
