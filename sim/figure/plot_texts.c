@@ -27,20 +27,16 @@ bool plot_write_caption(const char *directory, const char *stem, const char *nam
            write_text(directory, name, ".caption.tex", latex, error);
 }
 
-static bool write_document(const char *directory, const char *name, const Document *document, const char *stem,
-                           GError **error)
-{
-    DocumentFrame frame = { .form = FORM_FLOATS, .stem = stem };
-    g_autofree char *latex = document_latex(document, frame);
-    g_autofree char *markdown = document_markdown(document, frame);
-    return write_text(directory, name, ".tex", latex, error) && write_text(directory, name, ".md", markdown, error);
-}
-
 bool plot_write_table(const char *directory, const Samples *samples, GError **error)
 {
     g_autoptr(Summary) summary = summary_new(samples);
     g_autoptr(Document) table = summary_main_table(summary);
-    return write_document(directory, "summary.table", table, samples->stem, error);
+
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
+    g_autofree char *latex = document_latex(table, frame);
+    g_autofree char *markdown = document_markdown(table, frame);
+    return write_text(directory, "summary", ".table.tex", latex, error) &&
+           write_text(directory, "summary", ".table.md", markdown, error);
 }
 
 static void add_variant_comments(Document *document, const Samples *samples)
@@ -53,17 +49,22 @@ static void add_variant_comments(Document *document, const Samples *samples)
     }
 }
 
+/* With -o, the directory can be that of a paper, in which a name such as setup.tex is common. */
+static bool write_unless_foreign(const char *directory, const char *name, const char *text, GPtrArray *advice,
+                                 GError **error)
+{
+    if (!output_is_foreign(directory, name))
+        return output_write(directory, name, OUTPUT_TEXT, text, -1, error);
+
+    if (advice)
+        g_ptr_array_add(advice, g_strdup_printf("%s has your own %s, so the set-up was not written to it; rename it, "
+                                                "or use another directory",
+                                                directory, name));
+    return true;
+}
+
 bool plot_write_setup(const char *directory, const Samples *samples, GPtrArray *advice, GError **error)
 {
-    /* With -o, the directory can be that of a paper, in which these names are common. */
-    if (output_is_foreign(directory, "setup.tex") || output_is_foreign(directory, "setup.md")) {
-        if (advice)
-            g_ptr_array_add(advice, g_strdup_printf("the set-up was not written, because %s has your own setup.tex or "
-                                                    "setup.md; rename it, or use another directory",
-                                                    directory));
-        return true;
-    }
-
     g_autoptr(Document) document = document_new();
     setup_add_to_document(document, samples);
     add_variant_comments(document, samples);
@@ -71,5 +72,10 @@ bool plot_write_setup(const char *directory, const Samples *samples, GPtrArray *
     g_autoptr(GPtrArray) notes = notices_new();
     notes_on_rules(samples, notes);
     document_add_notes(document, notes);
-    return write_document(directory, "setup", document, samples->stem, error);
+
+    DocumentFrame frame = { .form = FORM_FLOATS, .stem = samples->stem };
+    g_autofree char *latex = document_latex(document, frame);
+    g_autofree char *markdown = document_markdown(document, frame);
+    return write_unless_foreign(directory, "setup.tex", latex, advice, error) &&
+           write_unless_foreign(directory, "setup.md", markdown, advice, error);
 }

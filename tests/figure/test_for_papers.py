@@ -38,6 +38,7 @@ def captions_and_setup():
     says(0, "your own setup.tex", "a user's file of that name gets a note",
          "plot", "out", "-o", "mine", "--metric", "bytes")
     equal(Path("mine/setup.tex").read_text(encoding="utf-8"), "mine", "and stays")
+    check(Path("mine/setup.md").exists(), "the other format is still written")
 
 
 def drawn_caption():
