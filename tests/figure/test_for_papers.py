@@ -27,7 +27,11 @@ def captions_and_setup():
               f"'{value}' is in the set-up and the report")
 
     write("paper.tex", r"\documentclass{article}\begin{document}\input{out/plots/setup}\end{document}")
-    for engine in filter(shutil.which, ("pdflatex", "xelatex")):
+    for engine in "pdflatex", "xelatex":
+        if not shutil.which(engine):
+            check(True, f"# SKIP {engine} is not installed")
+            continue
+
         for file in "out/plots/setup.tex", "paper.tex":
             done = subprocess.run([engine, "-halt-on-error", "-interaction=nonstopmode", file], capture_output=True,
                                   check=False)

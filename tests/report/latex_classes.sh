@@ -61,5 +61,8 @@ equals "$(faults pdflatex unicode; grep '^encoding' unicode.log)" "encoding OT1"
 if command -v xelatex > /dev/null && command -v pdftotext > /dev/null; then
     cd r || exit 1
     equals "$(faults xelatex report; pdftotext report.pdf - | head -1)" "Große Netze in Łódź" "XeLaTeX prints all letters"
+else
+    n=$((n + 1))
+    echo "ok $n # SKIP xelatex or pdftotext is not installed"
 fi
 echo "1..$n"
