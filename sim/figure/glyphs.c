@@ -3,8 +3,8 @@
  * because it may have other libraries and fonts than this process. */
 #include "figure/glyphs.h"
 
-#include "figure/plot_gnuplot.h"
 #include "experiment/outputs.h"
+#include "figure/plot_gnuplot.h"
 
 #define UNASSIGNED "\U0003FFFD"
 
