@@ -50,7 +50,8 @@ def drawn_caption():
     draw(CHAIN.replace("flood", "tree\nrepair = grandparent\nheartbeat = 20 s")
          + "publications = 5\ninterval = 1 s\n[failure f]\nkind = crash\nnodes = 7\nat = 2 s\n",
          map="x = overlay; caption = yes")
-    for place, words in ("file", caption("map")), ("image", " ".join(texts("map"))):
+    lines = re.findall(r">([^<]+)</text>", Path("out/plots/map.svg").read_text(encoding="utf-8"))
+    for place, words in ("file", caption("map")), ("image", " ".join(lines)):
         check("Repair cannot act" in words, f"the caption of a map has the warnings in its {place}", words)
 
 
