@@ -19,6 +19,7 @@ typedef struct {
     const char *name;           /* interned; "" for the only curve */
     double share;               /* from 0 to 1 */
     double width;               /* s for which it is at least half as bad; infinite: to the end; NaN: not known */
+    bool follows_failure;       /* the steps before a failure do not count */
     bool is_mixed;              /* the step also has publications from before the failure */
 } PlotExtreme;
 

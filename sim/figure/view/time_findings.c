@@ -31,7 +31,7 @@ static PlotExtreme lowest_step(const PlotCurve *curve, double failure)
     double slack = TOLERANCE * curve->step;
     bool is_within_step = fabs(remainder(failure, curve->step)) > slack;
 
-    PlotExtreme lowest = { .share = 1, .width = NAN };
+    PlotExtreme lowest = { .share = 1, .width = NAN, .follows_failure = failure > 0 };
     for (guint i = 0; i + 1 < curve->points->len; i += 2) {
         const PlotCurvePoint *start = curve_at(curve, i);
         double end = start->x + curve->step; /* the stair itself lasts until the next publication */

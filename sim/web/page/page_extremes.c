@@ -27,10 +27,16 @@ void page_state_extremes(Passage *passage, const ReportFigure *figure)
     if (figure->entry->rank == PLOT_FURTHER || !extremes->len || extremes->len > MAX_VALUES)
         return;
 
+    bool follows_failure = false;
+    for (guint i = 0; i < extremes->len; i++)
+        follows_failure |= g_array_index(extremes, PlotExtreme, i).follows_failure;
+
     bool are_peaks = figure->entry->make == plot_interruption;
     passage_next_sentence(passage);
-    passage_text(passage, are_peaks ? "At its peak, the share of affected receivers is "
-                                    : "At its lowest from the failure on, the delivery ratio is ");
+    if (are_peaks)
+        passage_text(passage, "At its peak, the share of affected receivers is ");
+    else
+        passage_text(passage, "At its lowest%s, the delivery ratio is ", follows_failure ? " from the failure on" : "");
 
     bool has_mixed = false;
     for (guint i = 0; i < extremes->len; i++) {
