@@ -106,7 +106,7 @@ static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unus
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
                         "caption = yes\n");
     g_autofree char *own = drawn_file(made, "p.svg");
-    assert_text(own, "Only this figure.");
+    g_assert_nonnull(strstr(own, ">Only this figure. Delivery ratio"));
     g_assert_null(strstr(own, "One path"));
 }
 
