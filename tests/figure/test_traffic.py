@@ -77,7 +77,8 @@ def dip_before_a_crash():
     check("in flight" in caption("dip"), "which the caption explains", caption("dip"))
 
     text("report", "out", "--format", "md")
-    lowest = re.search(r"At its lowest from the failure on\D*([\d.]+)", Path("out/report.md").read_text(encoding="utf-8"))
+    lowest = re.search(r"At its lowest from the failure on\D*([\d.]+)",
+                       Path("out/report.md").read_text(encoding="utf-8"))
     equal(float(lowest[1]), 80, "the report quotes the lowest step after it")
 
     draw(CHAIN.replace("10 ms", "10 ms\nloss = 10 %") + "publications = 10\ninterval = 1 s\n", summary="x = time")
