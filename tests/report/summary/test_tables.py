@@ -141,7 +141,8 @@ def documents_have_the_same_table():
     rows = screen_tables(text)[0].rows
     for ending in readers if CAN_PLOT else ["html"]:
         banyan("report", "r", "--format", ending)
-        printed = readers[ending](Path(f"r/report.{ending}").read_text())
+        below_answer = Path(f"r/report.{ending}").read_text().rpartition("Set-up")[2]
+        printed = readers[ending](below_answer)
         assert [row[1:] for row in printed[:len(rows)]] == [row[1:] for row in rows], ending
 
 

@@ -44,7 +44,7 @@ async function fits(name) {
     result(!found.length, `${name}: no text is cut off, outside the window or over another one`, found.slice(0, 20).join("\n"));
 
     await browser.size(390);
-    const heights = await browser.run(`return [...document.querySelectorAll("#section-results svg text, #section-results td, #section-results p")]
+    const heights = await browser.run(`return [...document.querySelectorAll("#section-answer svg text, #section-results td, #section-results p")]
         .filter((e) => e.checkVisibility() && e.getBoundingClientRect().width)
         .map((e) => parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1))`);
     result(heights.length && Math.min(...heights) >= 10, `${name}: on a phone, the summary has letters of at least 10 px`, Math.min(...heights));
@@ -224,7 +224,7 @@ async function without(page) {
         const { nodeId } = await browser.command("DOM.querySelector", { nodeId: root.nodeId, selector });
         return nodeId ? (await browser.command("DOM.getOuterHTML", { nodeId })).outerHTML : "";
     };
-    const answer = await read("#section-results"), table = await read("#section-comparison table"), stage = await read("#stage");
+    const answer = await read("#section-answer"), table = await read("#section-comparison table"), stage = await read("#stage");
     result(/<svg[^]*<td/.test(answer) && /<td/.test(table) && /hidden/.test(stage.slice(0, 200)), "without JavaScript there are the summary and the tables", `${answer}\n${table.slice(0, 200)}`);
     await browser.command("Emulation.setScriptExecutionDisabled", { value: false });
 }
