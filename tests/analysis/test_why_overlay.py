@@ -55,6 +55,7 @@ check("is [overlay] keep-alive. With keep-alive = 5 s" in said, "a rerun of the 
 check("resend" not in said, "`resend` is not blamed if connections close at once", said)
 check(1 - mean("delivery_ratio") > 2 * (1 - mean("delivery_ratio", KEEP_ALIVE)), "`keep-alive` halves the misses")
 
-said = why(SILENT, KEEP_ALIVE, NO_RESEND, "--variant=default")
+screen = text("why", "s.ini", "-j1", SILENT, KEEP_ALIVE, NO_RESEND, "--variant=default")
+said = " ".join(screen.partition("\n\n")[2].split())
 check("is [overlay]" not in said and "keep-alive = 5 s" not in said, "neither is named once it is set", said)
 end()
