@@ -44,7 +44,7 @@ async function fits(name) {
     result(!found.length, `${name}: no text is cut off, outside the window or over another one`, found.slice(0, 20).join("\n"));
 
     await browser.size(390);
-    const heights = await browser.run(`return [...document.querySelectorAll("#section-answer svg text, #section-results td, #section-results p")]
+    const heights = await browser.run(`return [...document.querySelectorAll(":is(#section-answer, #section-results) :is(svg text, td, p)")]
         .filter((e) => e.checkVisibility() && e.getBoundingClientRect().width)
         .map((e) => parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1))`);
     result(heights.length && Math.min(...heights) >= 10, `${name}: on a phone, the summary has letters of at least 10 px`, Math.min(...heights));
