@@ -239,7 +239,6 @@ static void write_section(GString *out, const DocumentSection *section, guint wi
 
 /* ---- the end ---- */
 
-/* The purposes stand beside the commands if all of them fit there, and else below. */
 /* The purposes stand beside their commands, aligned as far as they fit.  If one has no room there, all stand below. */
 static void write_commands(GString *out, const GPtrArray *commands, guint width)
 {
