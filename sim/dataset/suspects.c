@@ -18,6 +18,7 @@ typedef struct {
     bool have_same_syntax; /* as the points of a grid do */
     bool are_words;        /* most names have no digit, as those of cities */
     bool have_blanks;      /* most names do */
+    bool opens_quote;      /* some name has a single quote before its end */
 } NameSurvey;
 
 static bool is_shortened(const char *name)
@@ -65,8 +66,28 @@ static const char *find_syntax(const char *text)
     return text;
 }
 
+static bool is_single_quote(const char *character)
+{
+    return *character == '\'' || g_str_has_prefix(character, "’") || g_str_has_prefix(character, "‘");
+}
+
+static bool opens_quote(const char *name)
+{
+    const char *first = find_syntax(name);
+    return is_single_quote(first) && *g_utf8_next_char(first);
+}
+
+/* True for the marks in 's-Hertogenbosch and O'Hare, and for that in a' unless it may close a quote. */
+static bool is_apostrophe(const NameSurvey *all, const char *name, const char *mark)
+{
+    const char *rest = g_utf8_next_char(mark);
+    if (mark == name)
+        return g_str_has_prefix(rest, "s-");
+    return *rest ? g_unichar_isalpha(g_utf8_get_char(rest)) : !all->opens_quote;
+}
+
 /* False for names such as O'Hare, Frankfurt (Oder) and tcp://[2001:db8::1]:80. */
-static bool has_odd_syntax(const char *name)
+static bool has_odd_syntax(const NameSurvey *all, const char *name)
 {
     const char *first = find_syntax(name);
     if (!*first)
@@ -74,8 +95,8 @@ static bool has_odd_syntax(const char *name)
 
     const char *inside = g_utf8_next_char(first);
     const char *second = find_syntax(inside);
-    if (*first == '\'' || g_str_has_prefix(first, "’"))
-        return *second || first == name || !g_unichar_isalpha(g_utf8_get_char(inside));
+    if (is_single_quote(first))
+        return *second || !is_apostrophe(all, name, first);
     if (*first == '(' && *second == ')')
         return second[1] || first == name || first[-1] != ' ' || strpbrk(inside, ",;|");
 
@@ -122,7 +143,7 @@ static bool is_suspect(const NameSurvey *all, const char *name)
     if (is_label || g_str_has_suffix(name, ";") || is_punctuation(name) || is_shortened(name) ||
         consists_of_nodes(all, name))
         return true;
-    if (!all->have_same_syntax && has_odd_syntax(name))
+    if (!all->have_same_syntax && has_odd_syntax(all, name))
         return true;
 
     bool is_place = all->are_words && g_unichar_isalpha(g_utf8_get_char(name)) && !strchr(name, ':');
@@ -139,17 +160,19 @@ static void find_suspects(char *const *names, guint count, GPtrArray *suspects)
 
     g_autoptr(GHashTable) nodes = g_hash_table_new(g_str_hash, g_str_equal);
     bool have_same_syntax = true;
+    bool has_open_quote = false;
     guint words = 0;
     guint with_blanks = 0;
     for (guint i = 0; i < count; i++) {
         if (!strpbrk(names[i], SEPARATORS))
             g_hash_table_add(nodes, names[i]);
         have_same_syntax = have_same_syntax && has_same_syntax(names[0], names[i]);
+        has_open_quote |= opens_quote(names[i]);
         words += strcspn(names[i], " ") > 1 && !has_digit(names[i]);
         with_blanks += strchr(names[i], ' ') != NULL;
     }
 
-    NameSurvey all = { nodes, have_same_syntax, words > count / 2, with_blanks > count / 2 };
+    NameSurvey all = { nodes, have_same_syntax, words > count / 2, with_blanks > count / 2, has_open_quote };
     for (guint i = first; i < count; i++)
         if (!is_plain(names[i]) && is_suspect(&all, names[i]))
             g_ptr_array_add(suspects, names[i]);

@@ -88,6 +88,10 @@ for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), Fa
         note = first_note("topology", table([[row[column] for column in order] for row in (*HOSTS, last)]))
         check((NOTE in note) == is_noted, f"the last row {last} with the columns {order}", note)
 
+for names in ["a", "raw'x", "y'"], ["a", "b", "'007"]:
+    path = table([("source", "target"), *zip(names, names[1:] + names[:1])])
+    check(NOTE in first_note("topology", path), f"the quotes in {names} are no apostrophes")
+
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
 for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2":
@@ -95,6 +99,7 @@ for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,
 check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
 for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],
               ["192.0.2.1:80", "192.0.2.2:80", "[2001:db8::1]:80"], ["(0, 0)", "(0, 1)", "(1, 1)"],
+              ["Oslo", "'s-Hertogenbosch", "Hawai‘i"], ["a", "a'", "b"],
               ["hub", "rack 1", "rack 2"], ["r1", "r1/eth0", "r2/eth0"],
               ["tcp://192.0.2.1:80", "tcp://[2001:db8::1]:80", "key@[2001:db8::2]:80", "2001:db8::"]):
     found, said = read_back(table([("source", "target"), *zip(names, names[1:] + names[:1])]))
