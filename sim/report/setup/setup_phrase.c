@@ -244,15 +244,24 @@ NodesKind written_nodes_kind(const char *text)
     return kind;
 }
 
+/* Returns 2 for the range 2..2, with which a set names one node; else a copy of the text. */
+static char *without_trivial_range(const char *nodes)
+{
+    g_auto(GStrv) ends = g_strsplit(nodes, "..", 2);
+    bool is_trivial = g_strv_length(ends) == 2 && g_str_equal(g_strstrip(ends[0]), g_strstrip(ends[1]));
+    return g_strdup(is_trivial && !strchr(nodes, ',') ? ends[0] : nodes);
+}
+
 bool phrase_node_list(Description *setup, const char *words, const char *nodes)
 {
     if (strlen(nodes) > MAX_LIST_LENGTH || written_nodes_kind(nodes) != NODES_LISTED)
         return false;
 
+    g_autofree char *shortest = without_trivial_range(nodes);
     g_string_append(setup->text, words);
-    setup->is_singular = !strchr(nodes, ',') && !strstr(nodes, "..");
+    setup->is_singular = !strchr(shortest, ',') && !strstr(shortest, "..");
 
-    g_autoptr(GString) list = g_string_new(nodes);
+    g_autoptr(GString) list = g_string_new(shortest);
     g_string_replace(list, " .. ", " to ", 0);
     g_string_replace(list, "..", " to ", 0);
     phrase_value(setup, setup->is_singular ? "node " : "nodes ", list->str);

@@ -42,6 +42,7 @@ def variant_keys():
             ("overlay", "nodes = 7", "7 nodes"),
             ("group g", "join = 500 ms", "group g: members join at 500 ms"),
             ("nodes slow", "members = 50 %", 'node set "slow": 50 % of the nodes'),
+            ("nodes slow", "members = 2..2", 'node set "slow": node 2(?! to)'),
             ("link 0-1", "latency = 3 ms", "the link 0-1 differs: latency 3 ms"),
             ("protocol", "kind = gossipsub; idontwant = yes", r"what it has received \(IDONTWANT\)"))
     for title, lines, words in rows:
