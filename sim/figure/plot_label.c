@@ -31,10 +31,15 @@ static GString *own_sentences(const PlotAsk *ask, const PlotSheet *sheet)
     return caption;
 }
 
-char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
+static GArray *shown_variants(Samples *samples, const PlotAsk *ask)
 {
     PlotAsk selection = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
-    g_autoptr(GArray) shown = plot_variants_of(samples, &selection);
+    return plot_variants_of(samples, &selection);
+}
+
+char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
+{
+    g_autoptr(GArray) shown = shown_variants(samples, ask);
     g_autofree char *setup = setup_caption(samples, shown, sheet->points);
 
     GString *caption = own_sentences(ask, sheet);
@@ -64,25 +69,33 @@ char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet 
     return caption ? font_wrap(caption, room, size, false) : g_new0(char *, 1);
 }
 
-static void describe_drawing(PlotSheet *sheet, const PlotRoles *roles, const char *key)
+static void describe_drawing(PlotSheet *sheet, Samples *samples, const PlotAsk *ask, DrawnRows rows, const char *key)
 {
     plot_sheet_explain(sheet, "%s", key);
-    if (roles) {
-        plot_roles_tell(roles, sheet);
-        view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
+    if (rows.roles) {
+        plot_roles_tell(rows.roles, sheet);
+        view_row_caveats(sheet, rows.roles, (const char *const *)rows.roles->metrics);
+        return;
     }
+
+    if (rows.point >= 0)
+        g_array_append_vals(sheet->points, &(guint){ (guint)rows.point }, 1);
+
+    g_autoptr(GArray) shown = shown_variants(samples, ask);
+    if (shown)
+        view_row_warnings(sheet, samples, shown);
 }
 
-PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
-                              const char *key, double width, double height)
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, DrawnRows rows, const char *key,
+                              double width, double height)
 {
     g_autoptr(PlotSheet) words = plot_sheet_new("", width, height, "");
-    describe_drawing(words, roles, key);
+    describe_drawing(words, samples, ask, rows, key);
     g_auto(GStrv) lines = plot_caption_lines(samples, ask, words, width - 4, SMALL);
     CanvasFont font = { .size = SMALL, .colour = "#59626d" };
     for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, height + 6 + LEAD * (i + 1), &font, lines[i]);
     if (ask->width > 0) canvas_paper(canvas, ask->width, ask->height);
     PlotSheet *sheet = canvas_sheet(canvas, *lines ? height + 12 + LEAD * g_strv_length(lines) : height);
-    describe_drawing(sheet, roles, key);
+    describe_drawing(sheet, samples, ask, rows, key);
     return sheet;
 }

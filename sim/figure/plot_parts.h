@@ -96,10 +96,15 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(ReportCaption, report_caption_free)
  * asks for a drawn caption. */
 char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size);
 
-/* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper.
- * `roles` may be NULL. */
-PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
-                              const char *key, double width, double height);
+/* What a drawing shows: the cells of `roles`; without these, the requested variants at one sweep point. */
+typedef struct {
+    const PlotRoles *roles;
+    int point; /* -1 for all */
+} DrawnRows;
+
+/* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper. */
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, DrawnRows rows, const char *key,
+                              double width, double height);
 
 /* ---- drawings of the overlay ---- */
 

@@ -322,9 +322,9 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     add_rows(canvas, plan);
     PlotAsk own = *ask;
     own.of = samples_variant(samples, variant);
-    PlotSheet *sheet = plot_caption_sheet(canvas, samples, &own, NULL, key->str, width, plan->depth);
+    DrawnRows drawn = { .point = (int)point };
+    PlotSheet *sheet = plot_caption_sheet(canvas, samples, &own, drawn, key->str, width, plan->depth);
     g_autofree char *topic = g_strconcat("sequence chart of the messages in ", which, NULL);
     sheet->topic = g_intern_string(topic);
-    g_array_append_val(sheet->points, point);
     return sheet;
 }

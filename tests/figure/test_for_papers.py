@@ -47,12 +47,17 @@ def captions_and_setup():
 
 
 def drawn_caption():
-    draw(CHAIN.replace("flood", "tree\nrepair = grandparent\nheartbeat = 20 s")
-         + "publications = 5\ninterval = 1 s\n[failure f]\nkind = crash\nnodes = 7\nat = 2 s\n",
-         map="x = overlay; caption = yes")
-    lines = re.findall(r">([^<]+)</text>", Path("out/plots/map.svg").read_text(encoding="utf-8"))
-    for place, words in ("file", caption("map")), ("image", " ".join(lines)):
-        check("Repair cannot act" in words, f"the caption of a map has the warnings in its {place}", words)
+    draw(CHAIN.replace("flood", "tree\nrepair = grandparent")
+         + "publications = 5\ninterval = 1 s\n[failure f]\nkind = crash\nnodes = 7\nat = 2 s\n"
+         "[record]\nsequence = yes\n[sweep]\nprotocol.heartbeat = 200 ms, 20 s\n",
+         map="x = overlay; caption = yes; at = 20 s",
+         late="x = sequence; nodes = 6, 7, 8; caption = yes; at = 20 s",
+         early="x = sequence; nodes = 6, 7, 8; caption = yes; at = 200 ms")
+    for figure, is_late in ("map", True), ("late", True), ("early", False):
+        lines = re.findall(r">([^<]+)</text>", Path(f"out/plots/{figure}.svg").read_text(encoding="utf-8"))
+        for place, words in ("file", caption(figure)), ("image", " ".join(lines)):
+            check(("Repair cannot act" in words) == is_late, f"'{figure}' has the warnings of its row in its {place}",
+                  words)
 
 
 def chunks_of(path):

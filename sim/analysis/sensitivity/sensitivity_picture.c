@@ -299,7 +299,7 @@ PlotSheet *plot_sensitivity(Samples *samples, const PlotAsk *ask)
     draw_notes(&chart);
 
     PlotSheet *sheet =
-        plot_caption_sheet(canvas, samples, ask, NULL,
+        plot_caption_sheet(canvas, samples, ask, (DrawnRows){ .point = -1 },
                            "Effect of changing one parameter at a time. An arrow leads from the result of the "
                            "scenario (dot) to that after the change. Means of 5 or 20 runs with new seeds.",
                            width, chart.y + 2);

@@ -214,6 +214,24 @@ void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *cons
                rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }
 
+void view_row_warnings(PlotSheet *sheet, const Samples *samples, const GArray *variants)
+{
+    g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(g_free);
+    guint points = sheet->points->len ? sheet->points->len : samples->points->len;
+    for (guint v = 0; v < variants->len; v++) {
+        for (guint p = 0; p < points; p++) {
+            MarkedRow row = { .variant = g_array_index(variants, guint, v),
+                              .point = sheet->points->len ? g_array_index(sheet->points, guint, p) : p };
+            row.marks = marks_of_row(samples, row.variant, row.point);
+            g_ptr_array_add(rows, g_memdup2(&row, sizeof row));
+        }
+    }
+
+    for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
+        if (mark_warning(mark))
+            explain_row_mark(sheet, samples, rows, mark);
+}
+
 void view_remark_overload(PlotSheet *sheet, const PlotRoles *roles)
 {
     g_autoptr(GPtrArray) all = rows_of(roles, NULL);

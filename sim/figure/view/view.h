@@ -75,6 +75,9 @@ bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *met
 /* The same for the marks of whole rows.  `shown` lists the metrics of the figure, and ends with NULL. */
 void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *const *shown);
 
+/* For a figure without roles: adds the warnings of these variants (guint) at the points of the sheet, or else at all. */
+void view_row_warnings(PlotSheet *sheet, const Samples *samples, const GArray *variants);
+
 /* If the mean of a metric leaves out cases in this cell, says why, as caveat_condition() does; else NULL. */
 const char *view_why_partial(const Samples *samples, const PlotCell *cell, const char *metric);
 
