@@ -131,15 +131,15 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
 
 /* ---- unequal conditions ---- */
 
-/* Maps each line of a section to its key, and returns all of them as one text.  Defaults, the spelling of a number and
- * the order of the lines do not matter. */
+/* Maps each line of a section to its key, and returns all of them as one text.  The values that `defaults` supplies
+ * count as lines.  A key's own default, the spelling of a number and the order of the lines do not matter. */
 static GString *add_lines(GHashTable *lines, const Ini *settings, const Section *section)
 {
     g_autoptr(GPtrArray) own = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
         const Param *param = setting_param(settings, section, entry->key, true);
-        if (entry->layer == LAYER_SUPPLIED || (param && value_is_default(param, entry->value)))
+        if (param && value_is_default(param, entry->value))
             continue;
 
         double number = value_constant(entry->value);

@@ -125,6 +125,10 @@ def conditions():
                      "failure.g.count = 1; [overlay] nodes = 9")
     has(lines_of(answer)["Unequal"], "in the failure.$", "two equal crashes differ from one")
 
+    for spare, differs in ("none", True), ("source", False):
+        answer = by_hand(f"[failure f] kind = crash; count = 1; [variant a] failure.f.spare = {spare}; [variant b]")
+        equal("Unequal" in answer.points[0].conditions, differs, f"spare = {spare} beside `defaults`, which spares it")
+
     slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
     check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")
 
