@@ -249,11 +249,14 @@ static void append_verb(const Line *line, const Tie *tie, Verb verb)
 }
 
 /* With pending deliveries, or messages in a queue, the share could still rise. */
+static bool share_may_rise(const Samples *samples, const char *share, RowId row)
+{
+    return cell_judge(samples, row.variant, row.point, share).estimate.cut || g_str_equal(share, WORK_COMPLETED);
+}
+
 static Verb verb_of_shortfall(const Line *line, RowId row)
 {
-    const Samples *samples = line->overview->samples;
-    if (cell_judge(samples, row.variant, row.point, line->column->metric).estimate.cut ||
-        g_str_equal(line->column->metric, WORK_COMPLETED))
+    if (share_may_rise(line->overview->samples, line->column->metric, row))
         return (Verb){ "ends the run at", "end the run at" };
     return (Verb){ "stays at", "stay at" };
 }
@@ -366,8 +369,12 @@ const char *answer_add_line(Document *document, const Overview *overview, const 
     Wording words = wording_of(overview->samples, column, group);
     g_autoptr(GArray) ranking = ranking_new(overview, column, group);
     if (none_reaches_level(ranking)) {
-        document_field(document, words.label, "%s %s%s.", group->len == 2 ? "neither" : "none", words.verb.singular,
-                       words.object);
+        bool may_rise = false;
+        for (guint i = 0; i < group->len; i++)
+            may_rise |= share_may_rise(overview->samples, column->metric, group_row(group, i));
+
+        document_field(document, words.label, "%s %s%s%s.", group->len == 2 ? "neither" : "none", words.verb.singular,
+                       words.object, may_rise ? " before the run ends" : "");
         return NULL;
     }
 

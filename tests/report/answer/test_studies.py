@@ -164,6 +164,9 @@ def values_without_rank():
                              "network.upload = 6 kbit/s"))
     has(lines["Tail"], "full delivers 99 %.*; lossy stays", "a lower bound precedes a share that is not reached")
 
+    answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
+    has(lines_of(answer)["Tail"], "^neither .* before the run ends.$", "3 of 20 deliveries are still on their way")
+
     lines = changed("slow-leaf", "299..299", "290..299")
     check(">" not in lines["Speed"] and ">" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
 
