@@ -68,10 +68,12 @@ static bool lacks_failure_period(const Samples *samples, RowId row)
 
 static char *describe_period(const Overview *overview, const GArray *group)
 {
-    if (!group_covers_failure(overview->samples, group))
+    if (!group_count_periods(overview->samples, group))
         return NULL;
-    return sentence_on_rows(overview, group, lacks_failure_period,
-                            "nothing fails in mid-stream, so all publications count.");
+
+    g_autofree char *statement = g_strdup_printf("all publications count; for the rest, those sent %s.",
+                                                 failure_period_words(overview->samples));
+    return sentence_on_rows(overview, group, lacks_failure_period, statement);
 }
 
 static bool has_several_workloads(const Samples *samples, RowId row)

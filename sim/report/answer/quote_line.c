@@ -56,19 +56,19 @@ G_GNUC_PRINTF(1, 2) static const char *interned(const char *format, ...)
     return g_intern_string(text);
 }
 
-bool group_covers_failure(const Samples *samples, const GArray *group)
+guint group_count_periods(const Samples *samples, const GArray *group)
 {
-    bool has_period = false;
+    guint count = 0;
     for (guint i = 0; i < group->len; i++)
-        has_period |= row_facts(samples, group_row(group, i).variant, group_row(group, i).point)->due_during > 0;
-    return has_period && headline_is_of_failure(samples);
+        count += row_facts(samples, group_row(group, i).variant, group_row(group, i).point)->due_during > 0;
+    return headline_is_of_failure(samples) ? count : 0;
 }
 
 static Wording wording_of_share(const Samples *samples, const char *metric, const GArray *group)
 {
     Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the publications" };
     if (g_str_equal(metric, headline_metric(samples))) {
-        if (group_covers_failure(samples, group))
+        if (group_count_periods(samples, group) == group->len)
             words.rest = interned("%s sent %s", words.rest, failure_period_words(samples));
         return words;
     }
@@ -97,7 +97,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
     static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
     const MetricCases *cases = metric_cases(measure_find(metric));
     g_autofree char *share = measure_base(cases ? cases->share : metric);
-    bool is_of_stream = g_strv_contains(of_stream, share) && group_covers_failure(samples, group);
+    bool is_of_stream = g_strv_contains(of_stream, share) && group_count_periods(samples, group) > 0;
     g_autofree char *heading = cell_heading(samples, metric, (Scale){ .unit = "" });
     const char *topic = interned("%s%s: ", heading, is_of_stream ? " (all publications)" : "");
 

@@ -31,8 +31,8 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
 
 /* ---- quote_line.c ---- */
 
-/* True if the leading share of some row covers only the publications of a failure. */
-bool group_covers_failure(const Samples *samples, const GArray *group);
+/* The number of rows whose leading share covers only the publications of a failure. */
+guint group_count_periods(const Samples *samples, const GArray *group);
 
 /* The label of a variant, or else a swept value with its key: "fanout 4". */
 char *answer_name(const Overview *overview, RowId row);

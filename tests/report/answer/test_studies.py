@@ -116,6 +116,11 @@ def conditions():
     lines = study("nofail")
     check("healthy" in lines["Period"] and min(numbers(lines["Speed"])) > 10, "a variant without a failure", lines)
 
+    lines = lines_of(by_hand("[variant a] failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 4.5 s; "
+                             "[variant b] failure.g.kind = churn; failure.g.session = 3 s; failure.g.downtime = 1 s"))
+    has(lines["Period"], "^for b, all publications count; .* from 5 s on.$", "churn has no period, though nodes fail")
+    check("5 s" not in lines["Delivery"], "so its share is not that of the other's period", lines)
+
     answer = by_hand("[variant a] network.loss = 0 %; [variant b] network.latency = 0.01 s")
     equal(answer.points[0].conditions, {}, "a default or another spelling is no inequality")
     has(lines_of(by_hand("[variant a] scenario.deadline = 15 ms; [variant b]"))["Deadline"], "15 ms for a.$",
