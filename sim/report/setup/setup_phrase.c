@@ -12,6 +12,8 @@
 #include "report/format/table.h"
 #include "scenario/look.h"
 
+#define UNLESS_CHANGED " (unless a variant changes it)"
+
 Description description_new(const Samples *samples, const GArray *variants, const GArray *points)
 {
     bool all_variants = !variants || !variants->len;
@@ -464,7 +466,8 @@ void phrase_count(Description *setup, const char *words, Range range, const char
     phrase_exact(setup, words, whole, unit);
 }
 
-bool description_all_have(const Description *setup, const Section *section)
+/* True if each of the rows has the section. */
+static bool all_rows_have(const Description *setup, const Section *section)
 {
     for (guint i = 0; i < setup->rows->len; i++)
         if (!settings_section(description_settings(setup, i), section->title))
@@ -496,7 +499,7 @@ guint phrase_sections(Description *setup, const char *kind, const char *plural,
 
         gsize before = setup->text->len;
         describe(setup, section);
-        if (setup->text->len > before && !description_all_have(setup, section))
+        if (setup->text->len > before && !all_rows_have(setup, section))
             g_string_append(setup->text, " (only in some variants)");
     }
 

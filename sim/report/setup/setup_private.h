@@ -16,8 +16,6 @@
 enum { MAX_LIST_LENGTH = 24 }; /* a longer list of nodes is not quoted */
 enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
 
-#define UNLESS_CHANGED " (unless a variant changes it)"
-
 typedef struct {
     const Samples *samples;
     GArray *rows;              /* the RowId that are described, by sweep point */
@@ -86,9 +84,6 @@ const char *description_effective(const Description *setup, const char *section,
 
 /* True if a key is written, but has no effect in any of the variants. */
 bool description_ignores(const Description *setup, const char *section, const char *key);
-
-/* True if each of the rows has the section. */
-bool description_all_have(const Description *setup, const Section *section);
 
 /* The range of the means of a metric in the rows. */
 Range description_means(const Description *setup, const char *metric);
@@ -189,9 +184,10 @@ typedef enum { TOPIC_NETWORK, TOPIC_OVERLAY, TOPIC_PROTOCOL, TOPIC_COUNT } Setup
 
 typedef struct {
     char *shared[TOPIC_COUNT]; /* phrases for the set-up; may be "" */
-    GPtrArray *own;            /* the line (char *) of each described variant; empty if there is only one */
+    GPtrArray *own;            /* the line (char *) of each variant; empty if there is only one */
 } VariantLines;
 
+/* `setup` must describe all variants. */
 VariantLines variant_lines_new(const Description *setup);
 void variant_lines_clear(VariantLines *lines);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(VariantLines, variant_lines_clear)

@@ -234,7 +234,6 @@ static void add_section(SectionEntries *entries, const Description *setup, const
         add_entry(entries->own->pdata[v], of_own, all->pdata[v], common);
 }
 
-/* The figure of one variant still says how it differs, so the keys of all variants count. */
 static void add_role(SectionEntries *entries, const Description *setup, MessagingRole role)
 {
     guint count = 0;
@@ -242,7 +241,7 @@ static void add_role(SectionEntries *entries, const Description *setup, Messagin
         const Section *section = setup->sections->pdata[i];
         const KindRole *declared = section->name ? section_role(section->kind) : NULL;
         if (declared && declared->role == role && count++ < MAX_OF_ROLE)
-            add_section(entries, setup, settings_section(settings_shared(setup->samples, NULL), section->title), role);
+            add_section(entries, setup, section, role);
     }
 
     if (count > MAX_OF_ROLE)

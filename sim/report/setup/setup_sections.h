@@ -5,10 +5,11 @@
 #include "report/setup/setup_private.h"
 
 typedef struct {
-    GPtrArray *shared[ROLE_COUNT]; /* the entries (char *) that hold for all described variants */
-    GPtrArray *own;                /* for each of these variants, an array with its other entries */
+    GPtrArray *shared[ROLE_COUNT]; /* the entries (char *) that hold for all variants */
+    GPtrArray *own;                /* for each variant, an array with its other entries */
 } SectionEntries;
 
+/* `setup` must describe all variants. */
 SectionEntries section_entries_new(const Description *setup);
 void section_entries_clear(SectionEntries *entries);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(SectionEntries, section_entries_clear)

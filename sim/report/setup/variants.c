@@ -30,8 +30,6 @@ typedef struct {
 typedef struct {
     const Description *setup;
     const PhraseUsage *usage;
-    const GArray *variants; /* guint: all that are described */
-    guint place;            /* of its first row */
     guint variant;
     const Ini *settings; /* of all its sweep points */
     GArray *items;       /* Item */
@@ -218,12 +216,12 @@ static void add_kind(Line *line, const char *section, SetupTopic topic)
     g_hash_table_add(line->told, g_strconcat(section, ".kind", NULL));
 }
 
-/* Returns the value (const char *, or NULL) that each of these variants (guint) gives to a key.  Free the array. */
+/* Returns the value (const char *, or NULL) that each variant (guint; NULL: all) gives to a key.  Free the array. */
 static GPtrArray *values_of(const Samples *samples, const GArray *variants, const Section *section, const char *key)
 {
     GPtrArray *values = g_ptr_array_new();
-    for (guint i = 0; i < variants->len; i++) {
-        const Ini *settings = settings_of_variant(samples, g_array_index(variants, guint, i));
+    for (guint i = 0; i < (variants ? variants->len : samples->variants->len); i++) {
+        const Ini *settings = settings_of_variant(samples, variants ? g_array_index(variants, guint, i) : i);
         g_ptr_array_add(values, (gpointer)settings_value(settings, section->title, key));
     }
     return values;
@@ -307,14 +305,14 @@ static void add_section_keys(Line *line, Description *own, const Section *sectio
         add_sentence(line, section, sentences->pdata[i]);
 
     for (guint i = 0; i < keys->len; i++) {
-        g_autoptr(GPtrArray) others = values_of(line->setup->samples, line->variants, section, keys->pdata[i]);
+        g_autoptr(GPtrArray) others = values_of(line->setup->samples, NULL, section, keys->pdata[i]);
         add_setting(line->items, line->setup, line->variant, section->title, keys->pdata[i], others);
     }
 }
 
 static void add_differing_keys(Line *line)
 {
-    g_auto(Description) own = description_of_variant(line->setup, line->place);
+    g_auto(Description) own = description_of_variant(line->setup, line->variant);
     for (guint s = 0; s < line->settings->sections->len; s++) {
         const Section *section = line->settings->sections->pdata[s];
         if (!section_role(section->kind) && !g_str_equal(section->kind, "failure"))
@@ -329,21 +327,14 @@ static bool has_only_hosts(const Samples *samples)
     return (!kind || g_strcmp0(kind->value, "complete") == 0) && choice_of_models(samples);
 }
 
-static GArray *items_of(const Description *setup, const PhraseUsage *usage, const GArray *variants, guint place)
+static GArray *items_of(const Description *setup, const PhraseUsage *usage, guint variant)
 {
-    guint variant = description_row(setup, place)->variant;
     g_autoptr(GHashTable) told = string_table_new();
-    Line line = { setup,
-                  usage,
-                  variants,
-                  place,
-                  variant,
-                  settings_of_variant(setup->samples, variant),
-                  g_array_new(FALSE, FALSE, sizeof(Item)),
-                  told };
+    const Ini *settings = settings_of_variant(setup->samples, variant);
+    Line line = { setup, usage, variant, settings, g_array_new(FALSE, FALSE, sizeof(Item)), told };
     g_array_set_clear_func(line.items, item_clear);
 
-    g_autofree char *transport = transport_text(setup, place);
+    g_autofree char *transport = transport_text(setup, variant);
     if (transport)
         g_hash_table_add(told, g_strdup("protocol.over"));
 
@@ -352,7 +343,7 @@ static GArray *items_of(const Description *setup, const PhraseUsage *usage, cons
     if (exchange_bypasses_overlay(setup->samples, variant))
         add_item(&line, "", "messages go directly, not along the overlay", TOPIC_OVERLAY);
     add_kind(&line, "protocol", TOPIC_PROTOCOL);
-    if (cannot_catch_up(setup, place))
+    if (cannot_catch_up(setup, variant))
         add_item(&line, "", "a restarted node does not catch up", TOPIC_PROTOCOL);
     (void)add_phrases(&line, "group", TOPIC_PROTOCOL);
     add_differing_keys(&line);
@@ -496,7 +487,7 @@ static bool add_section_names(const Samples *samples, const GArray *variants, co
 
 /* Phrases are short, so variants with different settings can have the same.  Adds a setting to each group of variants
  * whose `lines` are equal.  Returns false if there is no such group. */
-static bool tell_apart(const Description *setup, const GArray *variants, const GPtrArray *lines, const GPtrArray *all)
+static bool tell_apart(const Description *setup, const GPtrArray *lines, const GPtrArray *all)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) repeated = g_hash_table_new(g_str_hash, g_str_equal);
@@ -511,7 +502,7 @@ static bool tell_apart(const Description *setup, const GArray *variants, const G
         for (guint other = 0; other < lines->len; other++) {
             if (strcmp(lines->pdata[other], lines->pdata[v]) != 0)
                 continue;
-            g_array_append_val(group, g_array_index(variants, guint, other));
+            g_array_append_val(group, other);
             g_ptr_array_add(items, all->pdata[other]);
         }
         has_added |= add_section_names(setup->samples, group, items) || add_first_difference(setup, group, items);
@@ -540,8 +531,7 @@ static void refer_to_earlier(const Description *setup, const GPtrArray *all, GHa
             if (!builds_on(all->pdata[v], all->pdata[base]))
                 continue;
 
-            const char *label = samples_label(setup->samples, description_row(setup, base)->variant);
-            g_autofree char *name = phrase_unbroken(label);
+            g_autofree char *name = phrase_unbroken(samples_label(setup->samples, base));
             g_autofree char *differences = join_own(setup, all->pdata[v], counts, all->pdata[base]);
             g_autofree char *text = g_strdup_printf("like \"%s\", but %s", name, differences);
             if (strlen(text) + MIN_SAVING > strlen(lines->pdata[v]))
@@ -557,16 +547,12 @@ VariantLines variant_lines_new(const Description *setup)
 {
     enum { MAX_ADDED = 16 }; /* settings that tell_apart() adds to a line */
     g_auto(PhraseUsage) usage = phrase_usage_new(setup->samples);
-    g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint v = 0; v < setup->variants; v++)
-        g_array_append_val(variants, description_row(setup, v)->variant);
-
     g_auto(SectionEntries) sections = section_entries_new(setup);
     g_autoptr(GPtrArray) own_failures = failures_of_variants(setup);
     g_autoptr(GHashTable) counts = string_table_new();
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     for (guint v = 0; v < setup->variants; v++) {
-        GArray *items = items_of(setup, &usage, variants, v);
+        GArray *items = items_of(setup, &usage, v);
         add_entries(items, sections.own->pdata[v]);
         add_entries(items, own_failures->pdata[v]);
         g_ptr_array_add(all, items);
@@ -582,7 +568,7 @@ VariantLines variant_lines_new(const Description *setup)
         g_ptr_array_set_size(lines.own, 0);
         for (guint v = 0; v < all->len; v++)
             g_ptr_array_add(lines.own, join_own(setup, all->pdata[v], counts, NULL));
-        if (added == MAX_ADDED || !tell_apart(setup, variants, lines.own, all))
+        if (added == MAX_ADDED || !tell_apart(setup, lines.own, all))
             break;
     }
 
