@@ -23,7 +23,7 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
 char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title);
 
 /* Such as "means of 10 runs". */
-char *setup_runs(const Samples *samples, const Timeline *timelines);
+char *setup_runs(const Samples *samples);
 
 /* Returns the line (char *) of each variant; none if there is only one. */
 GPtrArray *setup_variant_lines(const Samples *samples);

@@ -145,7 +145,7 @@ static void read_length(Reader *reader, Timeline *timeline)
     timeline->longest = fmax(timeline->longest, length);
 }
 
-Timeline *timelines_read(const Samples *samples)
+static Timeline *timelines_read(const Samples *samples)
 {
     static const Timeline unknown = {
         .nodes = NAN, .duration = NAN, .longest = NAN, .settle = NAN, .first_publication = NAN, .last_publication = NAN

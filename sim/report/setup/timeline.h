@@ -24,8 +24,5 @@ typedef struct {
     bool is_estimate; /* the last is only as precise as the series */
 } Timeline;
 
-/* Returns a timeline for each row_index().  Free the array. */
-Timeline *timelines_read(const Samples *samples);
-
-/* The same, but reads them only once.  The array belongs to the Samples. */
+/* Returns a timeline for each row_index(), and reads them only once.  The array belongs to the Samples. */
 const Timeline *timelines_cached(const Samples *samples);

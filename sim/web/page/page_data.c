@@ -17,20 +17,21 @@
 
 #include "report/stored/comment.h"
 #include "figure/plot_parts.h"
+#include "report/setup/setup.h"
 #include "report/stored/sweep_scope.h"
 #include "web/page/page_private.h"
 
 /* ---- variants ---- */
 
-/* A variant is described by the comment above its section, or else by its line in the summary. */
-static void add_variants(JsonBuilder *json, const Summary *summary)
+/* A variant is described by the comment above its section, or else by its line in the set-up. */
+static void add_variants(JsonBuilder *json, const Samples *samples)
 {
-    const Samples *samples = summary->samples;
+    g_autoptr(GPtrArray) lines = setup_variant_lines(samples);
     json_add(json, "variants: [");
     for (guint v = 0; v < samples->variants->len; v++) {
         g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
         g_autofree char *comment = comment_above(samples->text, section);
-        const char *line = v < summary->lines->len ? summary->lines->pdata[v] : "";
+        const char *line = v < lines->len ? lines->pdata[v] : "";
         json_add(json, "{ name: %s, about: %s }", samples_label(samples, v), *comment ? comment : line);
     }
     json_add(json, "]");
@@ -138,7 +139,7 @@ char *page_data(const Page *page, bool *has_run)
 {
     JsonBuilder *json = json_builder_new();
     json_add(json, "{");
-    add_variants(json, page->summary);
+    add_variants(json, page->samples);
     g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
     plot_choice_asked(asked, page->samples);
     g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
