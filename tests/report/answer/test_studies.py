@@ -176,6 +176,19 @@ def values_without_rank():
     check(">" not in lines["Speed"] and ">" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
 
 
+def columns():
+    crash = "[failure f] kind = crash; nodes = 1; at = 4.5 s; [variant a] [variant b] "
+    answer = by_hand(crash + "[scenario] answer = delivery_ratio")
+    equal([numbers(line)[0] for _, line in answer.points[0].lines], [0, 66.7],
+          "`answer` adds the whole stream, with 10 of 15 deliveries, to the share of the failure")
+
+    answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
+    has(answer.text, '"Delivered" covers only', "a single column has no times")
+
+    lines = changed("membership", "[scenario]", "[scenario]\nanswer = messages")
+    has(str(lines), r"^{'Result': 'messages: [^']*'}$", "without a share, `answer` gives the only column")
+
+
 def chance():
     equal(read(markdown("one-run")).text.count("too few"), 1, "one run allows no test")
     check("chance" not in read(markdown("exact")).text, "an exact one needs none")
@@ -210,11 +223,15 @@ def percentiles():
     in_time = ask("compare", "results/one-bucket")["in_time"]
     equal((in_time["limits_ms"][0], in_time["rows"][0]["shares"][0]), (10, 0), "10.02 ms are not within 10 ms")
 
+    by_hand("[overlay] kind = star; [variant a] [variant b] [sweep] network.latency = 10 ms, 10.02 ms")
+    equal([row["shares"][0] for row in ask("compare", "out")["in_time"]["rows"]], [1, 0, 1, 0], "nor in a sweep")
+
 
 sizes()
 sweeps()
 conditions()
 values_without_rank()
+columns()
 chance()
 percentiles()
 end()

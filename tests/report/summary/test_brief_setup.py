@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The terminal has a brief set-up, which says each thing once, and names the defaults that decide a result."""
 import re
+import shutil
 from pathlib import Path
 
 from by_hand import scenario
@@ -118,6 +119,16 @@ def no_column_is_repeated():
         equal(sum(heading in " ".join(table.headings) for table in tables), 1, f"one table has the {heading}")
 
 
+def a_caption_names_the_failures():
+    shared = "".join(f"[failure f{node}] kind = crash; nodes = {node}; " for node in (2, 3, 4))
+    screen(shared + "[overlay] nodes = 6; [variant a]; [variant b] failure.g.kind = crash; failure.g.nodes = 5")
+    text("plot", "out")
+
+    table = words(Path("out/plots/summary.table.md").read_text(encoding="utf-8"))
+    equal(re.findall(r"node (\d) crashes[^;(]*(\(in b\))?", table), [("2", ""), ("3", ""), ("4", ""), ("5", "(in b)")],
+          "a caption has the failures of all variants, and says which has a further one")
+
+
 only_the_terminal_is_brief()
 idle_limits_are_left_out()
 the_report_keeps_what_the_terminal_omits()
@@ -125,4 +136,6 @@ a_next_command_takes_one_line()
 rules_are_named()
 a_plain_variant_has_its_own_values()
 no_column_is_repeated()
+if shutil.which("gnuplot"):
+    a_caption_names_the_failures()
 end()
