@@ -56,6 +56,13 @@ def rates():
     near(area("twice"), 2 * 10, "duplicates are a rate too", relative=0.001)
     near(area("far"), 4 * 10, "a set has no deliveries between its publications", relative=0.001)
 
+    # Random intervals give each run its own steps.  The set has all receivers, and deliveries take almost no time.
+    draw(CHAIN.replace("10 ms", "1 us") + "publications = 10\ninterval = exponential(1 s)\n[nodes every]\n"
+         "members = 1..10\n", runs=10, whole="x = time; y = deliveries", part="x = time; y = deliveries[nodes.every]",
+         made="x = time; y = publications")
+    near(area("part"), area("whole"), "runs of different lengths do not raise the rate of a set", relative=0.05)
+    near(area("made"), 10, "nor that of the publications", relative=0.1)
+
 
 def continued_results():
     draw(TREE, bytes="x = time; y = bytes")

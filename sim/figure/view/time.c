@@ -109,14 +109,30 @@ static bool counts_by_publication(const Samples *samples, const char *name)
     return series.is_of_publications || (series.ends_with_stream && is_of_set) || predates_sampling(samples, &series);
 }
 
-/* Adds a count of 0 for each step between the last reading of a run and its `next` step. */
-static void add_empty_steps(GArray *readings, gint64 run, int next)
-{
-    if (!readings->len || g_array_index(readings, Reading, readings->len - 1).run != run)
-        return;
+/* Collects the readings of a curve, one run after another. */
+typedef struct {
+    GArray *readings;
+    const PlotCurve *curve;
+    double length; /* of the steps of the curve, s */
+    gint64 run;
+    double own; /* the length of the steps of this run, which can be shorter */
+    int next;   /* the first of these without a reading, counted from 0; STEPS: there is none to fill */
+} Collector;
 
-    for (int step = g_array_index(readings, Reading, readings->len - 1).step + 1; step < next; step++)
-        g_array_append_vals(readings, &(Reading){ run, step, 0 }, 1);
+static void add_reading(Collector *collector, double start, double end, double value)
+{
+    /* A value that a failure may have changed never counts before this failure. */
+    double time = fmax((start + end) / 2, first_change(collector->curve, start, end));
+    double step = floor(time / collector->length + TOLERANCE / 2) + 1;
+    if (isfinite(value) && step >= 0 && step <= STEPS)
+        g_array_append_vals(collector->readings, &(Reading){ collector->run, (int)step, value }, 1);
+}
+
+/* Adds a count of 0 for the next steps of the run, up to the one before `end`. */
+static void add_empty_steps(Collector *collector, int end)
+{
+    for (; collector->next < end; collector->next++)
+        add_reading(collector, collector->next * collector->own, (collector->next + 1) * collector->own, 0);
 }
 
 /* Returns the Reading values of a series, sorted by step, and sets binning->length. */
@@ -126,38 +142,36 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
     bool is_sparse = counts_by_publication(samples, name);
     g_autoptr(sqlite3_stmt) rows =
         curves_query_series(samples, curve->cell, name, kind == SERIES_BY_SENDING || is_sparse);
-    GArray *readings = g_array_new(FALSE, FALSE, sizeof(Reading));
-    gint64 run = -1;
+    Collector collector = { g_array_new(FALSE, FALSE, sizeof(Reading)), curve, .run = -1, .next = STEPS };
     double work_end = INFINITY;
     while (query_next(samples, rows)) {
-        if (binning->of_work && sqlite3_column_int64(rows, 0) != run)
-            work_end = work_last_step(samples, sqlite3_column_int64(rows, 0), name);
-        run = sqlite3_column_int64(rows, 0);
+        if (sqlite3_column_int64(rows, 0) != collector.run) {
+            add_empty_steps(&collector, STEPS);
+            collector.run = sqlite3_column_int64(rows, 0);
+            collector.own = query_number(rows, 3);
+            work_end = binning->of_work ? work_last_step(samples, collector.run, name) : INFINITY;
+        }
 
-        double end = query_number(rows, 1), own = query_number(rows, 3);
+        double end = query_number(rows, 1);
         if (end > work_end) {
             binning->has_idle = true;
             continue;
         }
 
-        double start = curves_step_start(end, own);
+        double start = curves_step_start(end, collector.own);
         double value = query_number(rows, 2) / (kind == SERIES_COUNTED ? end - start : 1);
-        binning->length = query_number(rows, 4);
-        end = fmin(end, start + own);
-
-        /* A value that a failure may have changed never counts before this failure. */
-        double time = fmax((start + end) / 2, first_change(curve, start, end));
-        double step = floor(time / binning->length + TOLERANCE / 2) + 1;
-        if (!(isfinite(value) && step >= 0 && step <= STEPS))
-            continue;
-
-        if (is_sparse)
-            add_empty_steps(readings, run, (int)step);
-        g_array_append_vals(readings, &(Reading){ run, (int)step, value }, 1);
+        binning->length = collector.length = query_number(rows, 4);
+        if (is_sparse) {
+            int step = (int)fmax(round(start / collector.own), 0);
+            add_empty_steps(&collector, step);
+            collector.next = step + 1;
+        }
+        add_reading(&collector, start, fmin(end, start + collector.own), value);
     }
+    add_empty_steps(&collector, STEPS);
 
-    g_array_sort(readings, by_step);
-    return readings;
+    g_array_sort(collector.readings, by_step);
+    return collector.readings;
 }
 
 /* Returns the mean (double) of each run that has some of the readings. */
