@@ -35,6 +35,10 @@ def small_overlays():
 
     draw(CHAIN + "[variant up]\n[variant down]\nfailure.f.kind = crash\nfailure.f.nodes = 0\n", map="x = overlay")
     check("not reached" in image() and 'only in "down"' in caption("map"), "a source that is down reaches no node")
+    check(">hops<" in image(), "ten hops still get a row each")
+
+    draw(scenario("complete", 2), map="x = overlay")
+    check("omitted" not in caption("map"), "two nodes have no link to omit", caption("map"))
 
     run(write("dense.ini", scenario("random-regular\ndegree = 8", 20)), "-j", 1, "--replications", 1)
     check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")

@@ -78,7 +78,7 @@ def continued_results():
 
 def dip_before_a_crash():
     # The publication of 4 s is in flight when five receivers crash.  Later, one of the five others is cut off.
-    draw(CHAIN.replace("10 ms", "200 ms") + "publications = 10\ninterval = 1 s\n[failure f]\nkind = crash\n"
+    draw(CHAIN.replace("10 ms", "200 ms") + "publications = 6\ninterval = 1 s\n[failure f]\nkind = crash\n"
          "nodes = 5..9\nat = 4.9 s\n", dip="x = time; y = delivery_ratio")
     equal(min(y for _, y in points("dip")), 40, "the lowest step is before the crash")
     check("in flight" in caption("dip"), "which the caption explains", caption("dip"))

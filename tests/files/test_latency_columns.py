@@ -37,6 +37,10 @@ says(0, "3 (10 to 10)", "with a note on the other columns", "check", "s.ini")
 write("fping.txt", "10.0\n-\n10.0\ntimed out\n10.0\n")
 expect("one value per line works", PAIR + "empirical(fping.txt, unit = ms)", latency_mean_ms=10)
 
+for width in 12, 13:
+    done = banyan("check", scenario(PAIR + f"empirical({write('wide.csv', ','.join('5' * width))}, unit = ms)"))
+    check("12 (5 to 5)" in done.stderr and (" more" in done.stderr) == (width > 12), f"twelve of {width} are listed", done)
+
 for header, column in ("", "column4"), ("from,to,delay1,delay2\n", "delay2"):
     shown = text("topology", write("links.csv", header + "a,b,3,40\nb,c,4,40\n"))
     check("link(COLUMN, UNIT)" in shown and "latency = link" not in shown, f"links with {column} get no line", shown)

@@ -122,8 +122,8 @@ for test in second_headers, units_of_matrices, nested_rows, no_link, chosen_stat
 says(0, "nodes 3 links 2", "the keywords of DOT ignore case", "topology",
      write("g.dot", "STRICT graph g {\n a -- b;\n b -- c;\n}\n"))
 
-write("g.dot", 'graph { a [stake="1e-05", hash="12e34"]; b [stake=0.5, hash=7]; a -- b }')
-for name, parts in (("c.gml", ("stake 1.0e-05", 'hash "12e34"')),
+write("g.dot", 'graph { a [stake="1e-05", hash="12e34", tag="1e+999"]; b [stake=0.5, hash=7]; a -- b }')
+for name, parts in (("c.gml", ("stake 1.0e-05", 'hash "12e34"', 'tag "1e+999"')),
                     ("c.graphml", ('"stake" attr.type="double"', '"hash" attr.type="string"'))):
     banyan("topology", "g.dot", "-o", name)
     with open(name, encoding="utf-8") as copy:

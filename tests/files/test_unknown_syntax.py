@@ -83,10 +83,11 @@ says(0, "'end' in line 5", "even if its word is part of a name", "topology",
 says(0, "read as nodes: '-'", "punctuation is no name", "topology", write("net.csv", "source,target\na,b\nb,-\n"))
 
 HOSTS = [("host", "region", "role", "rack"), *((f"h{i}", "eu", "web", f"r{i}") for i in range(6))]
-for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), False):
+for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), False), (("h6", "", "", "r6"), False):
     for order in (0, 1, 2, 3), (3, 2, 1, 0), (0, 2, 3, 1):
         note = first_note("topology", table([[row[column] for column in order] for row in (*HOSTS, last)]))
         check((NOTE in note) == is_noted, f"the last row {last} with the columns {order}", note)
+check(NOTE not in first_note("topology", table([*(row[:3] for row in HOSTS), ("h6", "us")])), "a field may be missing")
 
 for names in ["a", "raw'x", "y'"], ["a", "b", "'007"]:
     path = table([("source", "target"), *zip(names, names[1:] + names[:1])])
