@@ -58,28 +58,36 @@ static int by_text(gconstpointer a, gconstpointer b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Returns the titles of the sections that affect runs.  Those of variants are sorted, because their order changes no
- * result.  Free the text. */
+/* Returns the name of a variant and the titles of its named sections, which include those that its keys add. */
+static char *sections_of_variant(const Layers *layers, uint32_t variant)
+{
+    g_autoptr(Ini) setting = layers_merge_first(layers, variant);
+    GString *titles = g_string_new(layers->variants[variant]);
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (section->name)
+            g_string_append_printf(titles, "[%s]", section->title);
+    }
+    return g_string_free(titles, FALSE);
+}
+
+/* Returns a line for each variant.  The lines are sorted, because the order of variants changes no result.  Free the
+ * text. */
 static char *sections_of(const char *text)
 {
     Faults *ignored = faults_new("");
-    g_autoptr(Ini) file = ini_parse(text, strlen(text), ignored);
+    Ini *file = ini_parse(text, strlen(text), ignored);
+    Layers *layers = layers_read(file ? file : ini_new(), NULL, ignored);
+
+    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
+    for (uint32_t v = 0; layers->variants[v]; v++)
+        g_ptr_array_add(lines, sections_of_variant(layers, v));
+    layers_free(layers);
     faults_free(ignored);
 
-    g_autoptr(GPtrArray) variants = g_ptr_array_new();
-    GString *titles = g_string_new("");
-    for (guint i = 0; file && i < file->sections->len; i++) {
-        const Section *section = file->sections->pdata[i];
-        if (strcmp(section->kind, "variant") == 0)
-            g_ptr_array_add(variants, (char *)section->title);
-        else if (section->name && section->type && section->type->affects_runs)
-            g_string_append_printf(titles, "[%s]", section->title);
-    }
-
-    g_ptr_array_sort(variants, by_text);
-    for (guint i = 0; i < variants->len; i++)
-        g_string_append_printf(titles, "[%s]", (char *)variants->pdata[i]);
-    return g_string_free(titles, FALSE);
+    g_ptr_array_sort(lines, by_text);
+    g_ptr_array_add(lines, NULL);
+    return g_strjoinv("\n", (char **)lines->pdata);
 }
 
 bool settings_sections_differ(const char *then, const char *now)

@@ -90,6 +90,16 @@ def edits():
     check(query(PLACE)("SELECT value FROM metric WHERE name = 'mine'"), "an edit with an option gets its new [metric]")
 
 
+def reordered_sections():
+    """Of two sections [nodes], the later one counts, also if a variant or a joined file adds them."""
+    pair = [f"[nodes {name}]\nmembers = 0..10\nnetwork.upload = {rate} kbit/s\n"
+            for name, rate in (("slow", 100), ("fast", 900))]
+    text("run", write("a.ini", STAR), write("b.ini", STAR + pair[0] + pair[1]))
+    text(*PLOT, "a.ini", write("b.ini", STAR + pair[1] + pair[0]))
+    text("run", "a.ini", "b.ini", "-o", "fresh")
+    check(exports("results/a+b")["runs.csv"] == exports("fresh")["runs.csv"], "plot follows their new order")
+
+
 def replications():
     text("run", write("s.ini", BASE), "--replications", 2)
     equal(ask("compare", "s.ini")["replications"], 3, "compare adds the replications of the file")
@@ -223,7 +233,7 @@ def replaced_while_printing():
     equal(compare.wait(), 0, "whose command ends normally")
 
 
-each_in_its_directory([options_and_notes, going_back, edits, replications, protected_results,
+each_in_its_directory([options_and_notes, going_back, edits, reordered_sections, replications, protected_results,
                        other_results_in_the_output, recovery, wrong_options, repeated_run,
                        edit_that_needs_update, more_runs_for_older_results, replaced_while_printing], [])
 end()
