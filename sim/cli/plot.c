@@ -143,8 +143,7 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(PlotEntry));
-    PlotOrder order = { .results = source.results, .scenario = source.plan ? source.plan->text : NULL,
-                        .directory = directory,
+    PlotOrder order = { .results = source.results, .scenario = source.text, .directory = directory,
                         .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
                         .advice = advice, .entries = entries, .only_metrics = metric_lists,
                         .add_figures = plot_choice_sensitivity };

@@ -87,8 +87,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *beside = file ? g_path_get_dirname(file)
                               : g_file_test(source.results, G_FILE_TEST_IS_DIR) ? g_strdup(source.results)
                                                                                 : g_path_get_dirname(source.results);
-    PageOrder order = { source.results, source.plan ? source.plan->text : NULL, beside, chosen,
-                        .progress = isatty(STDERR_FILENO) };
+    PageOrder order = { source.results, source.text, beside, chosen, .progress = isatty(STDERR_FILENO) };
     g_autofree char *text = page_report(&order, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);

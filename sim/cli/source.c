@@ -368,6 +368,10 @@ bool source_find(ResultsSource *source, const SourceOrder *order, GError **error
         return false;
 
     if (order->use == SOURCE_DRAW) {
+        /* An option can undo an edit.  Older or read-only results do not record it. */
+        if (source->plan && (!search.db || stored_fits_text(search.db, source->plan, source->overrides)))
+            source->text = source->plan->text;
+
         simulated_clear(&source->simulated);
         outputs_describe(source->results);
     }

@@ -38,9 +38,10 @@ typedef enum {
 } SourceUse;
 
 typedef struct {
-    char *results;       /* a directory of results, or its results.db */
-    Plan *plan;          /* of the scenario files; NULL if the command has named results */
-    char **overrides;    /* of the plan */
+    char *results;    /* a directory of results, or its results.db */
+    Plan *plan;       /* of the scenario files; NULL if the command has named results */
+    char **overrides; /* of the plan */
+    const char *text; /* for SOURCE_DRAW: that of the plan, to be read with the stored options; NULL: the stored one */
     Simulated simulated; /* empty for SOURCE_DRAW; without a plan, it has only the samples */
     DrawingLock lock;    /* keeps the results from being replaced while they are read; valid if `results` is set */
 } ResultsSource;

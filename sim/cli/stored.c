@@ -41,6 +41,21 @@ char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides)
     return g_strconcat(edits, options, files, NULL);
 }
 
+static bool has_options(sqlite3 *db, char *const *overrides)
+{
+    g_auto(GStrv) stored = meta_overrides(db);
+    return g_strv_equal((const char *const *)stored, (const char *const *)overrides);
+}
+
+bool stored_fits_text(sqlite3 *db, const Plan *plan, char *const *overrides)
+{
+    if (has_options(db, overrides))
+        return true;
+
+    g_autofree char *edits = meta_edits(db, plan);
+    return !*edits;
+}
+
 bool stored_runs_all_failed(sqlite3 *db)
 {
     g_auto(Inventory) inventory = inventory_read(db);
@@ -61,9 +76,8 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
     if (inventory_is_of_search(db))
         return false;
 
-    g_auto(GStrv) stored = meta_overrides(db);
     g_autofree char *version = database_version(db);
-    bool has_other_options = !g_strv_equal((const char *const *)stored, (const char *const *)overrides);
+    bool has_other_options = !has_options(db, overrides);
     if (g_strcmp0(version, BANYAN_VERSION) != 0)
         return has_other_options && lacks_runs(db, plan);
     if (lacks_runs(db, plan))

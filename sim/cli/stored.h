@@ -11,6 +11,9 @@ char **stored_overrides(sqlite3 *db, bool all);
 /* Lists what the plan changes in the stored runs; "" if nothing.  Free the text. */
 char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides);
 
+/* True if the plan's text, read with the stored options, has the settings of the stored runs, which match the plan. */
+bool stored_fits_text(sqlite3 *db, const Plan *plan, char *const *overrides);
+
 /* False if there is no run at all. */
 bool stored_runs_all_failed(sqlite3 *db);
 

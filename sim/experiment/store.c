@@ -223,11 +223,11 @@ static bool prepare(Store *store, GError **error)
         store->paused = true;
         return store->options.pauses || store_resume(store, error);
     }
-    /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
+    /* The file keeps its version and its runs.  Only together with its options does a new text describe these. */
     return strcmp(text, plan->text) == 0 ||
            (writer_start(&store->writer, error) &&
-            exec(store, error, "INSERT INTO meta(key, value) VALUES('scenario', %Q), ('title', %Q) "
-                 "ON CONFLICT(key) DO UPDATE SET value = excluded.value", plan->text, plan->title));
+            exec(store, error, "INSERT INTO meta(key, value) VALUES('scenario', %Q), ('overrides', %Q), ('title', %Q) "
+                 "ON CONFLICT(key) DO UPDATE SET value = excluded.value", plan->text, store->set, plan->title));
 }
 
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)

@@ -197,6 +197,17 @@ def more_runs_for_older_results():
     equal(len(stored("id")), 5, "plot --replications adds runs to the results of another version")
 
 
+def option_that_undoes_an_edit():
+    text("run", write("s.ini", STAR))
+    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
+    text(*PLOT, write("s.ini", STAR.replace("11", "31")), "--set", "overlay.nodes=11")
+    check(re.search(r"\b11\snodes", Path(PLACE, "plots/setup.md").read_text("utf-8")), "plot describes the stored runs")
+
+    text("run", "s.ini", "--set", "overlay.nodes=11")
+    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=11", "older results get the options together with the new text")
+    check("differs" not in text("why", PLACE), "so their runs can be repeated")
+
+
 def start_blocked(words, stream, room):
     """Starts a command, and waits until it has filled a pipe that has room for so many bytes."""
     reader, writer = os.pipe()
@@ -235,5 +246,6 @@ def replaced_while_printing():
 
 each_in_its_directory([options_and_notes, going_back, edits, reordered_sections, replications, protected_results,
                        other_results_in_the_output, recovery, wrong_options, repeated_run,
-                       edit_that_needs_update, more_runs_for_older_results, replaced_while_printing], [])
+                       edit_that_needs_update, more_runs_for_older_results, option_that_undoes_an_edit,
+                       replaced_while_printing], [])
 end()
