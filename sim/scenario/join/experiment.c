@@ -107,7 +107,7 @@ static bool has_precision(const Join *join)
     return lines->len || is_overridden(join, "precision");
 }
 
-/* Gives a note to each file that would have another value alone than it gets from `source`. */
+/* Gives a note to each other file that would have another value alone than it gets from `source`. */
 static void note_other_runs(const Join *join, const Param *param, const JoinFile *source, const char *value)
 {
     bool needs_precision = g_str_equal(param->name, "precision-metric") || g_str_equal(param->name, "replications-max");
@@ -118,7 +118,7 @@ static void note_other_runs(const Join *join, const Param *param, const JoinFile
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
         const Entry *entry = line_in(file, param->name).entry;
         g_autofree char *own = point_value(param, value_in(file, param->name));
-        if (!g_str_equal(own, shared))
+        if (file != source && !g_str_equal(own, shared))
             faults_add(file->notes, entry ? entry->line : 1, NULL, param->name,
                        "is %s instead of %s, because of %s; all files share this key, so the runs differ from those of "
                        "this file alone",
@@ -153,6 +153,7 @@ static bool write_raised_maximum(Join *join, const Param *param, const JoinFile 
         return false;
 
     join_write_key(join, param->name, value_in(most, "replications"));
+    note_other_runs(join, param, file, value_in(most, "replications"));
     return true;
 }
 

@@ -138,6 +138,7 @@ for lines in "", "precision = 5 %\nreplications-max = 4\n":
     save("b.ini", COMMON, MESH, scenario="replications = 2\n" + lines)
     names(0, "the default counts as a number of replications", ["run", "a.ini", "b.ini"], at("b", "replications"))
     equal([len(seconds) for seconds in times("results/a+b").values()], [10, 10], "so both files get 10 runs")
+names(0, "a raised maximum still limits the other file", ["check", "a.ini", "b.ini"], "a.ini:1: replications-max")
 
 LABELS = "[variant x]\nlabel = Fast\n[variant y]\nlabel = {}\nnetwork.latency = 200 ms\n"
 pair(LABELS.format("Slow"), LABELS.format("Far"))
