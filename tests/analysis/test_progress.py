@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`sensitivity`, `why` and `report` show their progress on a terminal, and only there."""
+"""`run`, `sensitivity`, `why` and `report` show their progress on a terminal, and only there."""
 import contextlib
 import os
 import pty
@@ -27,7 +27,7 @@ def on_terminal(*words: str) -> str:
 
 run(write("cut.ini", "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 5\n"
           "[protocol]\nkind = tree\n[workload w]\nkind = publish\n[failure f]\nkind = crash\nnodes = 2\nat = 0 s\n"))
-for command in ("report", "out"), ("why", "out"), ("sensitivity", "cut.ini", "--fresh"):
+for command in ("report", "out"), ("why", "out"), ("sensitivity", "cut.ini", "--fresh"), ("run", "cut.ini", "--fresh"):
     said = on_terminal(*command)
     check(BAR.search(said), f"{command[0]} shows a bar", said)
     check(re.match(r"[^\r]*\r +\r", BAR.split(said)[-1]), "and removes it", said)

@@ -76,6 +76,8 @@ def edits():
     ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a note names the stored options")
     check(receivers() == {19} and len(stored("id")) == 3 and not os.path.exists(f"{PLACE}/earlier"),
           "a new [plot] keeps them")
+    moved = "[protocol]\nkind = flood\n"
+    ends(banyan(*PLOT, write("s.ini", moved + STAR.replace(moved, ""))), 0, "still apply", "so does a moved section")
 
     for edited, wanted in (STAR.replace("11", "31"), {30}), (STAR + "[sweep]\noverlay.nodes = 5, 7\n", {4, 6}):
         text("run", write("s.ini", STAR), *SMALLER)
@@ -149,6 +151,25 @@ def recovery():
     os.remove(f"{PLACE}/runs.csv")
     text(*PLOT, "s.ini")
     equal((exports(PLACE), stored("wall_s")), before, "a missing export is written, without a run")
+
+    text("run", write("s.ini", BASE), "--replications", 4)
+    os.remove(f"{PLACE}/runs.csv")
+    text("compare", "s.ini")
+    check(os.path.exists(f"{PLACE}/runs.csv"), "also by a command that uses only some of the runs")
+
+
+def complete_results():
+    for files, place in ([write("s.ini", STAR)], PLACE), (["s.ini", write("t.ini", STAR)], "results/s+t"):
+        text("run", *files)
+        before = everything(place)
+        write("s.ini", STAR.replace("[network]", "title = New\n[network]"))
+        text(*PLOT, *files)
+        check(everything(place) == before, f"plot leaves {place} untouched")
+        write("s.ini", STAR)
+
+    os.remove("results/s+t/joined.ini")
+    text(*PLOT, "s.ini", "t.ini")
+    check(os.path.exists("results/s+t/joined.ini"), "unless it lacks an export")
 
 
 def wrong_options():
@@ -245,7 +266,7 @@ def replaced_while_printing():
 
 
 each_in_its_directory([options_and_notes, going_back, edits, reordered_sections, replications, protected_results,
-                       other_results_in_the_output, recovery, wrong_options, repeated_run,
+                       other_results_in_the_output, recovery, complete_results, wrong_options, repeated_run,
                        edit_that_needs_update, more_runs_for_older_results, option_that_undoes_an_edit,
                        replaced_while_printing], [])
 end()
