@@ -202,9 +202,13 @@ class Results:
         for name, cell, curve in curves:
             readings, length = self.readings(cell, "delivery_ratio" if figure == "time" else f"latency_{name}_ms")
             for (start, y), (stop, _) in zip(curve[::2], curve[1::2]):
+                # The last stair may end within its last step, at a round time after the stream.
+                is_last = stop == curve[-1][0]
+                end_step = math.ceil(stop / length - 1e-6) if is_last else int(stop / length + 1e-6)
+
                 runs = collections.defaultdict(list)
                 for number, step, value in readings:
-                    if int(start / length + 1e-6) <= step < int(stop / length + 1e-6):
+                    if int(start / length + 1e-6) <= step < end_step:
                         runs[number].append(value)
                 same(y, factor * statistics.fmean(map(statistics.fmean, runs.values())), "stair", (cell, start))
 
