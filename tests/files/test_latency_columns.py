@@ -39,7 +39,8 @@ expect("one value per line works", PAIR + "empirical(fping.txt, unit = ms)", lat
 
 for width in 12, 13:
     done = banyan("check", scenario(PAIR + f"empirical({write('wide.csv', ','.join('5' * width))}, unit = ms)"))
-    check("12 (5 to 5)" in done.stderr and (" more" in done.stderr) == (width > 12), f"twelve of {width} are listed", done)
+    check("12 (5 to 5)" in done.stderr and (" more" in done.stderr) == (width > 12),
+          f"twelve of {width} are listed", done)
 
 for header, column in ("", "column4"), ("from,to,delay1,delay2\n", "delay2"):
     shown = text("topology", write("links.csv", header + "a,b,3,40\nb,c,4,40\n"))
