@@ -164,8 +164,7 @@ char *answer_list(const GPtrArray *texts)
 /* A row that does not reach the level is quoted with its share. */
 static char *value_of(const Line *line, const Placing *placing)
 {
-    const OverviewColumn *column =
-        placing->standing == STANDING_NOT_REACHED ? line->overview->columns->pdata[0] : line->column;
+    const OverviewColumn *column = placing->standing == STANDING_NOT_REACHED ? line->column->share : line->column;
     g_auto(CellText) cell = overview_text(line->overview, column, placing->row);
     g_autofree char *number = g_strconcat(cell.value, cell.mark, NULL);
     return cell.is_empty ? g_strconcat("(", cell.value, ")", NULL) : value_with_unit(number, column->scale);
@@ -342,9 +341,9 @@ static bool append_doubts(const Line *line)
     for (guint i = 1; i < line->ties->len; i++) {
         const Tie *ahead = tie_at(line, i - 1);
         const Tie *behind = tie_at(line, i);
-        RankState second = ranking_at(line->ranking, behind->first)->standing;
-        if (ranking_at(line->ranking, ahead->first)->standing == STANDING_RANKED &&
-            (second == STANDING_RANKED || second == STANDING_NOT_REACHED))
+        const Placing *second = ranking_at(line->ranking, behind->first);
+        if (ranking_at(line->ranking, ahead->first)->standing == STANDING_RANKED && !second->reason &&
+            second->standing != STANDING_NO_VALUE)
             is_tested &= test_ties(line, ahead, behind, doubts);
     }
 

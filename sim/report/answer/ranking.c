@@ -21,6 +21,8 @@ static const char *why_not_ranked(const OverviewColumn *column, guint marks)
         return "still growing";
     if (marks & MARKS_LOWER_BOUND)
         return "lower bound";
+    if (marks & 1U << MARK_PENDING_TIME)
+        return "deliveries pending";
     if (marks & 1U << MARK_ENDLESS)
         return "no end in some runs";
     if (marks & 1U << MARK_DELIVERED_ONLY)
@@ -34,12 +36,12 @@ static Placing placing_of(const Overview *overview, const OverviewColumn *column
     if (cell.marks & 1U << MARK_NO_VALUE)
         return (Placing){ row, STANDING_NO_VALUE, .score = NAN };
 
+    const char *reason = why_not_ranked(column, cell.marks);
     if (isinf(cell.estimate.value)) {
         double share = samples_value(overview->samples, row.variant, row.point, column->metric);
-        return (Placing){ row, STANDING_NOT_REACHED, .score = -share };
+        return (Placing){ row, STANDING_NOT_REACHED, reason, -share };
     }
 
-    const char *reason = why_not_ranked(column, cell.marks);
     return (Placing){ row, reason ? STANDING_NOT_RANKED : STANDING_RANKED, reason,
                       direction_of(column) * cell.estimate.value };
 }
@@ -50,7 +52,7 @@ static int by_standing(gconstpointer a, gconstpointer b)
     const Placing *x = a, *y = b;
     if (x->standing != y->standing)
         return (int)x->standing - (int)y->standing;
-    if (x->standing == STANDING_NOT_RANKED)
+    if (x->standing == STANDING_NOT_RANKED || g_strcmp0(x->reason, y->reason) != 0)
         return g_strcmp0(x->reason, y->reason);
     return (x->score > y->score) - (x->score < y->score);
 }
@@ -99,7 +101,9 @@ GArray *ranking_new(const Overview *overview, const OverviewColumn *column, cons
     return ranking;
 }
 
-OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+/* ---- tests ---- */
+
+static OrderEvidence test_pair(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
     Finding finding = finding_of(overview, column, ahead, behind);
     RowId winner = finding.decision.winner == WINNER_BASE ? finding.rows.base : finding.rows.other;
@@ -109,4 +113,24 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
     const Estimate *difference = &finding.paired.difference;
     bool lacks_runs = difference->count < MIN_CONSTANT_PAIRS && estimate_is_constant(difference);
     return lacks_runs || !difference->count ? ORDER_UNTESTED : ORDER_MAY_BE_CHANCE;
+}
+
+/* A rare outage decides the time to 99 %, so runs that lack it can show a steady lead that is none. */
+static bool lead_may_lack_outage(const Overview *overview, const OverviewColumn *column, RowId ahead)
+{
+    return column->level == OVERVIEW_NEARLY_ALL &&
+           marks_of_row(overview->samples, ahead.variant, ahead.point) & 1U << MARK_FEW_RUNS;
+}
+
+OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+{
+    OrderEvidence evidence = test_pair(overview, column, ahead, behind);
+    if (evidence != ORDER_SHOWN || column->kind != OVERVIEW_TIME)
+        return evidence;
+    if (lead_may_lack_outage(overview, column, ahead))
+        return ORDER_MAY_BE_CHANCE;
+
+    /* A row that does not reach the level is placed by its share. */
+    bool falls_short = isinf(overview_cell(overview->samples, column, behind).estimate.value);
+    return falls_short ? test_pair(overview, column->share, ahead, behind) : ORDER_SHOWN;
 }

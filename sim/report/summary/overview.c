@@ -45,13 +45,15 @@ JudgedCell overview_cell(const Samples *samples, const OverviewColumn *column, R
     if (column->kind != OVERVIEW_TIME || cell.marks & 1U << MARK_NO_VALUE)
         return cell;
 
+    guint pending = cell.estimate.cut ? 1U << MARK_PENDING_TIME : 0;
     SimTime time = latencies_time_to(samples, column->metric, row, column->level);
     if (time == SIM_NEVER)
-        return (JudgedCell){ .estimate.value = INFINITY };
+        return (JudgedCell){ .estimate.value = INFINITY, .marks = pending };
 
+    /* Behind a growing queue, the pending deliveries are the slowest, so they cannot shorten the time. */
     guint growth = marks_of_growth(samples, column, row);
     return (JudgedCell){ .estimate = { .value = (double)time / SIM_MS, .cut = growth != 0 },
-                         .marks = (cell.marks & MARKS_STARRED) | growth };
+                         .marks = (cell.marks & MARKS_STARRED) | (growth ? growth : pending) };
 }
 
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row)
@@ -140,14 +142,23 @@ static void add_column(Overview *overview, OverviewColumn column)
     g_ptr_array_add(overview->columns, g_memdup2(&column, sizeof column));
 }
 
+static OverviewColumn *find_column(const Overview *overview, const char *metric)
+{
+    for (guint i = 0; i < overview->columns->len; i++) {
+        OverviewColumn *column = overview->columns->pdata[i];
+        if (g_str_equal(column->metric, metric))
+            return column;
+    }
+    return NULL;
+}
+
 /* Only a share has a column even if no run has measured it: its cells say why. */
 static void add_metric(Overview *overview, OverviewKind kind, const char *metric)
 {
     if (kind != OVERVIEW_SHARE && samples_find(overview->samples->metrics, metric) < 0)
         return;
-    for (guint i = 0; i < overview->columns->len; i++)
-        if (g_str_equal(((const OverviewColumn *)overview->columns->pdata[i])->metric, metric))
-            return;
+    if (find_column(overview, metric))
+        return;
 
     add_column(overview, (OverviewColumn){ kind, metric, .scale = cell_scale(overview->samples, metric) });
 }
@@ -179,7 +190,7 @@ static void add_times(Overview *overview, const char *share, const char *substit
 
     Scale scale = measure_scale(MEDIAN, measure_typical(MEDIAN, shortest > 0 ? shortest : 1, longest));
     for (size_t k = 0; k < reached; k++)
-        add_column(overview, (OverviewColumn){ OVERVIEW_TIME, share, levels[k], .scale = scale });
+        add_column(overview, (OverviewColumn){ OVERVIEW_TIME, share, levels[k], find_column(overview, share), .scale = scale });
 }
 
 static void add_multicast_columns(Overview *overview, bool has_answer)

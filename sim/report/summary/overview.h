@@ -15,10 +15,11 @@ typedef enum {
     OVERVIEW_METRIC,
 } OverviewKind;
 
-typedef struct {
+typedef struct OverviewColumn {
     OverviewKind kind;
     const char *metric; /* for a time: that of its share */
     double level;
+    const struct OverviewColumn *share; /* for a time: the column of its share */
     Scale scale;
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;

@@ -99,7 +99,8 @@ static void explain_times(Table *table, const Overview *overview)
             JudgedCell cell = overview_cell(overview->samples, column, overview->pairings[i].rows.other);
             share = column->metric;
             has_dash |= isinf(cell.estimate.value);
-            marks |= cell.marks & MARKS_LOWER_BOUND;
+            if (!isinf(cell.estimate.value))
+                marks |= cell.marks & (MARKS_LOWER_BOUND | 1U << MARK_PENDING_TIME);
         }
     }
     if (!share)

@@ -176,6 +176,21 @@ def values_without_rank():
     check(">" not in lines["Speed"] and ">" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
 
 
+def pending():
+    """The chain needs five hops of 1 s for half of the deliveries, but the run ends with the stream."""
+    lines = ("[network] latency = 1 s; [overlay] nodes = 11; [protocol] kind = tree; [variant chain] "
+             "[variant star] overlay.kind = star; network.latency = 5.5 s; [scenario] duration = ")
+    answer = by_hand(lines + "10 s")
+    has(lines_of(answer)["Speed"], "^not ranked", "the time of a share that is a lower bound has no rank")
+    equal([row[3][-1] for row in answer.table.rows], ["*", "*"], "but a mark")
+    has(answer.text, "time .* pending", "which a note explains")
+    equal([row["deliveries_pending"] for row in ask("compare", "out")["times"]["rows"]], [True, True], "as does JSON")
+
+    has(lines_of(by_hand(lines + "30 s"))["Speed"], r"^chain .* 5\.00 s; star", "a longer run shows the order")
+    has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain ends the run",
+        "a share that is still rising is not placed behind another")
+
+
 def columns():
     crash = "[failure f] kind = crash; nodes = 1; at = 4.5 s; [variant a] [variant b] "
     answer = by_hand(crash + "[scenario] answer = delivery_ratio")
@@ -200,6 +215,18 @@ def chance():
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
                      "[variant c] network.loss = 5 %")
     has(lines_of(answer)["Delivery"], "order of a, b and c may be", "a doubt names all variants of a tie")
+
+
+def rare_outages():
+    lines = study("rare-outage")
+    has(lines["Tail"], "^tree .* may be chance", "runs that lack a rare outage prove no lead in the tail")
+    check("chance" not in lines["Speed"] + lines["Cost"], "but in speed and cost", lines)
+
+    lines = changed("rare-outage", "degree = 3", "degree = 8")
+    has(lines["Tail"], "^mesh (?!.*chance)", "and a lead over the variant that lacks it")
+
+    lines = study("one-split")
+    check(all("chance" in lines[label] for label in ("Delivery", "Tail")), "a doubt on shares holds in the tail", lines)
 
 
 def verdict(name, metric):
@@ -231,7 +258,9 @@ sizes()
 sweeps()
 conditions()
 values_without_rank()
+pending()
 columns()
 chance()
+rare_outages()
 percentiles()
 end()
