@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Judges whether some runs meet a goal, which is an [expect] section.  `tune` and `choose` share this rule. */
+/* Judges whether some runs meet a goal, which is an [expect] section.  It applies the rule of proof.h to the
+ * runs of `tune` and `choose`. */
 #pragma once
+#include "report/judge/proof.h"
 #include "report/stored/estimator.h"
 #include "scenario/plan.h"
 
@@ -56,10 +58,6 @@ char *goal_bound_text(const Expect *goal);
 /* Returns the note that a search by the interruption favours slow settings; NULL if there is a deadline, or if neither
  * a goal (Expect *) nor the cost is the interruption.  Free it. */
 char *goal_lateness_note(const GPtrArray *goals, const char *cost, const Scenario *scenario);
-
-/* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
- * interval can prove it; it is met if no run misses it. */
-bool goal_is_exact(const Expect *goal);
 
 /* The least and the largest value that a goal allows; infinite if it has no such bound. */
 double goal_least(const Expect *goal);

@@ -267,7 +267,7 @@ bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, co
     print_violations(samples, plan, verdicts, is_format(order, "table"));
     if (!verdicts) return true;
 
-    warnings_of_expectations(plan, samples);
+    warnings_of_expectations(plan, samples, verdicts);
     if (is_format(order, "table") && !order->all && !order->metrics) warnings_of_defaults(plan, samples);
     GError *broken = expectation_error(plan, samples, verdicts);
     if (!broken) return true;

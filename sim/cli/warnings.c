@@ -52,13 +52,10 @@ void warnings_of_summary(Summary *summary)
     print_notices(summary->notices);
 }
 
-void warnings_of_expectations(const Plan *plan, const Samples *samples)
+void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts)
 {
-    g_autoptr(GPtrArray) warnings = expectation_warnings(plan, samples);
-    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples);
+    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
     g_autoptr(GPtrArray) notices = notices_new();
-    for (guint i = 0; i < warnings->len; i++)
-        notices_add(notices, NOTICE_WARNING, "%s", (char *)warnings->pdata[i]);
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
 

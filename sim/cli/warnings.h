@@ -29,8 +29,8 @@ void warnings_of_runs(const Samples *samples);
 /* Prints the notices that a summary does not show as marks. */
 void warnings_of_summary(Summary *summary);
 
-/* Prints the warnings about the [expect] sections. */
-void warnings_of_expectations(const Plan *plan, const Samples *samples);
+/* Prints the notes on the [expect] sections. */
+void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts);
 
 /* Prints the note that suggests the newest defaults, if there is one. */
 void warnings_of_defaults(const Plan *plan, const Samples *samples);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Metrics in less common combinations of features.  All numbers are worked out by hand."""
 import math
+import re
 import statistics
 
 from lab import HERE, NETWORK, banyan, check, end, equal, run, write
@@ -71,14 +72,16 @@ def pooled_nines():
     k = 2.776 ** 2 * variance / (pooled * (1 - pooled))
     low = (pooled + k / 2 - math.sqrt(k * pooled * (1 - pooled) + k * k / 4)) / (1 + k)
 
-    def warns(value, use):
+    def supported(value, use):
+        """The lower end that the note names, or None."""
         goal = f"[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {value}\nuse = {use}\n"
-        return "fewer nines" in " ".join(banyan("run", write("s.ini", star + goal), "--fresh").stderr.split())
+        found = re.search(r"not proven: 5 runs support ([\d.]+)", banyan("run", write("s.ini", star + goal), "--fresh").stderr)
+        return found and float(found[1]) / 100
 
-    equal([warns((mean + pooled) / 2, use) for use in ("pooled", "mean")], [True, False],
-          "a goal that only the pooled ratio reaches, but not its interval, has too many nines")
-    equal([warns(pooled - share * (pooled - low), "pooled") for share in (0.999, 1.001)], [True, False],
-          "the warning ends where the pooled interval does")
+    end = supported((mean + pooled) / 2, "pooled")
+    check(end and not supported((mean + pooled) / 2, "mean"), "a goal that only the pooled ratio reaches is not proven")
+    check(end <= low, "its interval is at least as wide as Wilson's", (end, low))
+    equal([supported(value, "pooled") for value in (end + 0.001, end)], [end, None], "the note ends where this interval does")
 
 
 publications_of_a_protocol()

@@ -106,13 +106,14 @@ shows 0 'source had not joined yet. Set a later start' "a source that has not jo
 ! grep -q spare <<< "$output"; outcome $? "gets no advice about failures"
 
 # ---- intervals ----
-shows 0 ' 1 of 1\b.*no-miss-seen.ini:15: \[expect seven-nines\] the runs are too few.* 49900 cases supports only 99.992 %' \
-    "seven nines hold, with a warning" said no-miss-seen
+shows 0 ' 1 of 1\b.*no-miss-seen.ini:15: \[expect seven-nines\] is met, but not proven: 10 runs support 99.9926 %' \
+    "seven nines hold, with a note" said no-miss-seen
 is no-miss-seen delivery_ratio 'mean == 1 && high == 1 && (low ^ 49900 - 0.025) ^ 2 < 1e-8'
 outcome $? "without a miss, the interval ends where no miss has the probability 2.5 %"
 for goal in 0.9999 1; do
     sed "s/0.9999999/$goal/" no-miss-seen.ini > goal.ini
-    "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1; outcome $? "a goal of $goal gets no warning"
+    "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1 && ! grep -q 'not proven' out
+    outcome $? "a goal of $goal gets no note"
 done
 shows 0 'note: .* [0-9]+ replications' "rare crashes need more runs" said rare-crashes --format none
 advised=$(grep -oE '[0-9]+ replications' <<< "$output")

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the [expect] sections of a scenario against its results. */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/stored/row_pair.h"
 #include "scenario/plan.h"
 
 typedef struct {
@@ -11,7 +11,7 @@ typedef struct {
     double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
-    char *warning;              /* that the runs are too few for the verdict, or NULL; owned by the array */
+    bool is_proven;             /* it holds, and no row leaves a doubt (proof.h) */
 } Verdict;
 
 /* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
@@ -25,6 +25,15 @@ void expectation_look_up(const Plan *plan, Samples *samples);
 /* True if the expectation is about this variant at this sweep point. */
 bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);
 
+/* The verdict in one row, with the mean, pooled ratio or difference that it is about. */
+typedef struct {
+    RowId row;
+    Estimate observed;
+    bool holds;
+} RowVerdict;
+
+RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowId row);
+
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
 #define EXPECTATION_CASES 0.9
 
@@ -36,8 +45,9 @@ double expectation_cases(const char *metric);
 const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
                               uint32_t point);
 
-/* Returns notes (char *) on expectations that are met with too few cases, and on named metrics without a value. */
-GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
+/* Returns notes (char *) on expectations that are met without a proof or with too few cases, and on named metrics without
+ * a value. */
+GPtrArray *expectation_notes(const Plan *plan, const Samples *samples, const GArray *verdicts);
 
 /* Returns the note that an expectation on delivery_ratio is not about the headline (report/stored/headline.h), or NULL.  Free
  * it. */
@@ -56,7 +66,12 @@ char *expectation_unended_text(const Samples *samples, const Verdict *verdict);
 /* True if the value of one of the two variants is a lower bound, so that their true difference could miss the goal. */
 bool expectation_difference_may_miss(const Expect *expect, const Samples *samples, guint variant, guint point);
 
-/* The same for times only.  Such a goal has no value, whereas one on costs keeps the verdict that releases gave it. */
+/* True if a value in this row is a lower bound, and the true one could miss the expectation. */
+bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
+
+#define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
+
+/* The same for a difference of times.  Such a goal has no value, whereas one on costs keeps the verdict that releases gave it. */
 bool expectation_subtracts_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
 
 /* True if the expectation judges the mean of a cost, which can differ from the pooled value in the tables. */

@@ -17,21 +17,3 @@ GPtrArray *remark_texts(const Samples *samples);
 
 /* Likewise for a single run, without the remark whose topic is `except`, which may be NULL. */
 GPtrArray *remark_texts_of_run(const RunResult *result, const char *except);
-
-/* Returns a warning if an [expect] asks for more nines than the runs support; otherwise NULL.  Free it. */
-char *expectation_warning(const Expect *expect, const Plan *plan, const Samples *samples);
-
-/* Without such a warning, returns a note if the interval of a delivery ratio still reaches below a goal of 99 % or more,
- * or if a lower bound meets an upper limit, as "FILE:LINE: …"; otherwise NULL.  Free it. */
-char *expectation_unproven_note(const Expect *expect, const Plan *plan, const Samples *samples);
-
-/* True if a higher value could miss the expectation, so that a lower bound does not prove it. */
-bool expectation_has_upper_limit(const Expect *expect);
-
-/* True if a value in this row is a lower bound, and the true one could miss the expectation. */
-bool expectation_rests_on_bound(const Expect *expect, const Samples *samples, guint variant, guint point);
-
-#define ONLY_LOWER_BOUND "is only a lower bound, because the measurement ended first"
-
-/* Returns the warnings of all [expect] sections, as "FILE:LINE: …". */
-GPtrArray *expectation_warnings(const Plan *plan, const Samples *samples);

@@ -3,7 +3,6 @@
 #include "report/described.h"
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
-#include "report/judge/result_warnings.h"
 #include "report/judge/violation.h"
 #include "report/stored/supplied.h"
 #include "world/features/note_topics.h"
@@ -16,6 +15,7 @@
     "delivery_gap_open: 0 " #second
 #define ROUNDS_LEFT "; remark(topic) VALUES ('" REMARK_ROUNDS_LEFT "')"
 #define EXACT "; run_facts(deterministic) VALUES (1)"
+#define WIDE "row b; messages: 10 20 30"
 #define SWEEP ";[sweep];overlay.nodes = 4, 5"
 #define PENDING "row b; delivery_ratio: 1/2*5; remark(topic) VALUES ('" REMARK_END "')"
 #define COVERS(share) "latency_mean_ms: 5; delivery_ratio: " #share ";"
@@ -27,12 +27,12 @@
 static const struct {
     const char *goal, *results;
     bool holds;
-    const char *words; /* of its error, warning or note; NULL: it has none */
+    const char *words; /* of its error or notes; NULL: it has none */
 } goals[] = {
     { GOAL(messages, eq, 1000), "row b; messages: 1000.0000001", true, NULL },
     { GOAL(messages, eq, 1000), "row b; messages: 1000.001", false, "is 1000.001" },
     { GOAL(messages, eq, 0), "row b; messages: 0", true, NULL },
-    { GOAL(messages, le, 1000), "row b; messages: 1000.0000000001", true, NULL },
+    { GOAL(messages, le, 1000), "row b; messages: 1000.0000000001" EXACT, true, NULL },
     { GOAL(messages, within, 1..2), "row b; messages: 3", false, "is 3" },
     { GOAL(delivery_ratio, le, 0.5), "row b; delivery_ratio: 0.9999999", false, "is 0.9999999" },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 2/1 12/3", false, "(mean of the runs) is 3" },
@@ -47,14 +47,14 @@ static const struct {
       "(source down)" },
     { GOAL(messages, le, 2) SWEEP, AT(b, 4) "messages: 2" AT(b, 5) "messages: 3", false, "nodes = 5" },
     { GOAL(messages, le, 2) SWEEP, AT(b, 4) "messages: 3" AT(b, 5) "messages: 4", false, "nodes = 4" },
-    { GOAL(messages, le, 2) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 3" AT(b, 5) "messages: 2", true,
+    { GOAL(messages, le, 2) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 3" AT(b, 5) "messages: 2" EXACT, true,
       NULL },
     { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2", false, "no data" },
-    { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2" META("planned", "4 0 0"), true, NULL },
+    { GOAL(messages, le, 2) SWEEP, AT(b, 5) "messages: 2" EXACT META("planned", "4 0 0"), true, NULL },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 3/1", false, "byte is 3" },
 
     /* A metric that only sections have needs a section's name only if there are several. */
-    { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.4", true, NULL },
+    { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.4" EXACT, true, NULL },
     { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.6", false, "rpc_utilisation[api] is 0.6" },
     { GOAL(rpc_utilisation, le, 0.5), "row b; rpc_utilisation[api]: 0.4; rpc_utilisation[web]: 0.4", false,
       "2 sections (name one, as in rpc_utilisation[api])" },
@@ -106,52 +106,75 @@ static const struct {
 
     /* A note says if the table shows another ratio. */
     { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "1/2", true, "whole stream" },
-    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "3/4", true, NULL },
-    { GOAL(delivery_ratio, ge, 0.5) ";[expect f];of = b;" GOAL(delivery_ratio_failure, ge, 0.5), MID_STREAM "1/2", true,
+    { GOAL(delivery_ratio, ge, 0.5), MID_STREAM "3/4" EXACT, true, NULL },
+    { GOAL(delivery_ratio, ge, 0.5) ";[expect f];of = b;" GOAL(delivery_ratio_failure, ge, 0.5), MID_STREAM "1/2" EXACT,
+      true, NULL },
+    { GOAL(delivery_ratio, ge, 0.5), "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" MID_STREAM "3/4" EXACT, true,
       NULL },
-    { GOAL(delivery_ratio, ge, 0.5), "delivery_ratio: 3/4; delivery_ratio_failure: 1/2;" MID_STREAM "3/4", true, NULL },
-    { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2", true, NULL },
+    { GOAL(delivery_ratio_during, ge, 0.5), MID_STREAM "1/2" EXACT, true, NULL },
 
     /* A latency says little if it covers few deliveries. */
     { GOAL(latency_mean_ms, le, 9),
-      "delivery_ratio: 0.5; latency_mean_ms: 5; row b; latency_mean_ms: 5; delivery_ratio: 0.9", true, NULL },
+      "delivery_ratio: 0.5; latency_mean_ms: 5; row b; latency_mean_ms: 5; delivery_ratio: 0.9" EXACT, true, NULL },
     { GOAL(latency_mean_ms, le, 9), "row b; latency_mean_ms: 5; delivery_ratio: 0.89", true, "only 89 %" },
     { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.8) AT(b, 5) COVERS(0.57), true,
       "57 % of the cases (variant b, nodes = 5); add" },
     { GOAL(latency_mean_ms, le, 9) SWEEP, AT(b, 4) COVERS(0.5) AT(b, 5) COVERS(0.5), true, "nodes = 4" },
-    { GOAL(latency_mean_ms, le, 9) ";[expect f];of = b;" GOAL(delivery_ratio, ge, 0.5), "row b;" COVERS(0.5), true,
-      NULL },
+    { GOAL(latency_mean_ms, le, 9) ";[expect f];of = b;" GOAL(delivery_ratio, ge, 0.5), "row b;" COVERS(0.5) EXACT,
+      true, NULL },
     { GOAL(latency_mean_ms, le, 9) ";[expect f];of = a;" GOAL(delivery_ratio, ge, 0.5),
       COVERS(0.5) "row b;" COVERS(0.5), true, "only 50 %" },
     { GOAL(latency_mean_ms[workload.w], le, 9), "row b; latency_p100_ms: 1;" COVERS(1), false,
       "runs have latency_mean_ms" },
     { GOAL(latency_p99_ms, le, 9), "row b; latency_p99_ms: 5; delivery_ratio: 0.98", true, "only 98 %" },
 
+    /* The whole interval must meet any inequality.  This one is 20 ± 4.303 × 10 / √3. */
+    { GOAL(messages, le, 44), WIDE, true, "-4.841 to 44.84" },
+    { GOAL(messages, le, 45), WIDE, true, NULL },
+    { GOAL(messages, lt, 44), WIDE, true, "not proven" },
+    { GOAL(messages, gt, 1), WIDE, true, "not proven" },
+    { GOAL(messages, ne, 44), WIDE, true, "not proven" },
+    { GOAL(messages, ne, 45), WIDE, true, NULL },
+    { GOAL(messages, within, -5..44), WIDE, true, "not proven" },
+    { GOAL(messages, within, -5..45), WIDE, true, NULL },
+    { GOAL(messages, eq, 20), WIDE, true, NULL },
+    { GOAL(messages, le, 44) ";where = overlay.nodes=5" SWEEP, AT(b, 4) "messages: 1 1" AT(b, 5) "messages: 10 20 30",
+      true, "for nodes = 5" },
+    { GOAL(messages, le, 44) ";where = overlay.nodes=4" SWEEP, AT(b, 4) "messages: 1 1" AT(b, 5) "messages: 10 20 30",
+      true, NULL },
+
+    /* One run proves something only if it draws nothing. */
+    { GOAL(messages, le, 9), "row b; messages: 1", true, "single run" },
+    { GOAL(messages, le, 9), "row b; messages: 1" EXACT, true, NULL },
+    { GOAL(atomic_ratio, ge, 1), "row b; atomic_ratio: 5/5", true, "single run" },
+    { GOAL(atomic_ratio, ge, 0.5), "row b; atomic_ratio: 500/500", true, "single run" },
+    { GOAL(atomic_ratio, ge, 1), "row b; atomic_ratio: 5/5" EXACT, true, NULL },
+
     /* 100 trials without a miss show 96.4 %, and 99 % need 368.  The last interval is 99.6 ± 0.25 %. */
-    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 20/20*5", true, "only 96 %" },
-    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "at least 19 replications" },
-    { GOAL(atomic_ratio, within, 0.9..1), "row b; atomic_ratio: 5/5*2", true, "in 10 cases" },
-    { GOAL(atomic_ratio, ge, 0.89), "row b; atomic_ratio: 5/5*2", true, NULL },
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 20/20*5", true, "support 96.3 %" },
+    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "at least 19 runs" },
+    { GOAL(atomic_ratio, within, 0.9..1), "row b; atomic_ratio: 5/5*2", true, "support 69 %" },
+    { GOAL(atomic_ratio, ge, 0.7), "row b; atomic_ratio: 5/5*2", true, "support 69 %" },
+    { GOAL(atomic_ratio, ge, 0.69), "row b; atomic_ratio: 5/5*2", true, NULL },
     { GOAL(atomic_ratio, ge, 1), "row b; atomic_ratio: 5/5*2", true, NULL },
     { GOAL(atomic_ratio, ge, 0.96), "row b; atomic_ratio: 20/20*5", true, NULL },
-    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 5/5*2; run_facts(deterministic) VALUES (1)", true, NULL },
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 5/5*2" EXACT, true, NULL },
     { GOAL(available_mean, ge, 0.99), "row b; available_mean: 1 1", true, NULL },
     { GOAL(reach_all_share, ge, 0.99), "row b; reach_all_share: 20/20*5", true, "not proven" },
-    { GOAL(atomic_ratio, ge, 0.95), "row b; atomic_ratio: 95/100 96/100 97/100", true, NULL },
-    { GOAL(atomic_ratio, ge, 0.99) SWEEP, AT(b, 5) "atomic_ratio: 20/20*5" AT(b, 4) "atomic_ratio: 99/99*5", true,
+    { GOAL(atomic_ratio, ge, 0.95), "row b; atomic_ratio: 95/100 96/100 97/100", true, "not proven" },
+    { GOAL(atomic_ratio, ge, 0.99) SWEEP, AT(b, 5) "atomic_ratio: 20/20*5" AT(b, 4) "atomic_ratio: 50/50*5", true,
       "for nodes = 5" },
-    { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "only 99.996 %" },
-    /* Wilson's interval reaches 0.285 points down, and the goal allows 0.1.  That needs 3 × 2.85² runs. */
+    { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "support 99.9963 %" },
     /* Wilson's limit reaches the goal if n >= 1.11 t^2, and t is 2.45 for seven runs. */
-    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "at least 7 rep" },
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "at least 7 runs" },
     { GOAL(atomic_ratio, ge, 0.9921875), "row b; atomic_ratio: 126/128 128/128", true, "many more" },
-    { GOAL(atomic_ratio, le, 0.999), "row b; atomic_ratio: 126/128 128/128", true, NULL },
-    { GOAL(atomic_ratio, ge, 0.995), "row b; atomic_ratio: 995/1000 996/1000 997/1000", true, "down to 99." },
+    { GOAL(atomic_ratio, le, 0.999), "row b; atomic_ratio: 126/128 128/128", true, "interval of atomic_ratio" },
+    { GOAL(atomic_ratio, ge, 0.995), "row b; atomic_ratio: 995/1000 996/1000 997/1000", true, "support 99." },
 
     /* One unseen event costs one of 10 receivers, so 99 % need 3.69 / 10 / 0.01 runs. */
     { GOAL(delivery_ratio, ge, 0.99), NO_MISS(36), true, "at least 37 runs" },
     { GOAL(delivery_ratio, ge, 0.99), NO_MISS(37), true, NULL },
-    { GOAL(delivery_ratio, ge, 0.98), NO_MISS(5), true, NULL },
+    { GOAL(delivery_ratio, ge, 0.98), NO_MISS(5), true, "at least 19 runs" },
 };
 
 static Plan *plan_with(const char *goal)
@@ -175,15 +198,32 @@ static void a_goal_has_its_verdict(void)
         g_autoptr(Samples) samples = invent(row->results);
         g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
         g_autoptr(GError) error = expectation_error(plan, samples, verdicts);
-        g_autoptr(GPtrArray) notes = expectation_notes(plan, samples);
+        g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
         const Verdict *verdict = &g_array_index(verdicts, Verdict, 0);
 
-        g_autofree char *said = g_strconcat(error ? error->message : "", verdict->warning ? verdict->warning : "",
-                                            notes->len ? notes->pdata[0] : "", NULL);
+        g_ptr_array_add(notes, NULL);
+        g_autofree char *noted = g_strjoinv("\n", (char **)notes->pdata);
+        g_autofree char *said = g_strconcat(error ? error->message : "", noted, NULL);
         g_test_message("%s: %s", row->goal, said);
         g_assert_cmpint(verdict->holds, ==, row->holds);
         g_assert_true(row->words ? strstr(said, row->words) != NULL : !*said);
+        g_assert_cmpint(verdict->is_proven, ==, row->holds && !strstr(said, "not proven"));
     }
+}
+
+#define ALSO(name) ";[expect " #name "];of = b;" GOAL(messages, le, 21)
+
+static void all_doubts_share_one_note(void)
+{
+    g_autoptr(Plan) plan = plan_with(GOAL(messages, le, 50) ALSO(f) ALSO(g) ALSO(h) ALSO(i) ALSO(j));
+    g_autoptr(Samples) samples = invent(WIDE);
+    g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
+    g_autoptr(GPtrArray) notes = expectation_notes(plan, samples, verdicts);
+
+    g_assert_cmpuint(notes->len, ==, 1);
+    g_assert_true(
+        g_pattern_match_simple("*[expect f]*44.84*[expect g]*[expect h]*[expect i]*[expect j]", notes->pdata[0]));
+    g_assert_null(strstr(notes->pdata[0], "[expect e]"));
 }
 
 /* n equal differences have the p-value 2 / 2^n of the sign test. */
@@ -262,6 +302,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(a_goal_has_its_verdict);
+    CASE(all_doubts_share_one_note);
     CASE(a_difference_has_its_significance);
     CASE(new_defaults_are_suggested_if_the_length_matters);
     CASE(one_violation_is_quoted_from_the_row_that_fails);

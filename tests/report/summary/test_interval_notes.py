@@ -47,5 +47,5 @@ SET = "[overlay] nodes = 9; [nodes s] members = 2; [expect e] op = ge; value = 0
 for metric, is_in_doubt in ("delivery_ratio", False), ("delivery_ratio[nodes.s]", True):
     source = Path(scenario(SET)).read_text(encoding="utf-8").replace("METRIC", metric)
     said = banyan("run", write("s.ini", source), "-o", "out", "--fresh", "--replications", 3).stderr
-    check(("too few to show" in said) == is_in_doubt, f"the warning on the nines of {metric}", said)
+    check(("not proven" in said) == is_in_doubt, f"the note on the nines of {metric}", said)
 end()

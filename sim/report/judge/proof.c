@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/proof.h"
+
+#include <math.h>
+
+#include "core/error.h"
+#include "report/judge/causes.h"
+#include "report/judge/comparison.h"
+#include "report/stored/estimator.h"
+#include "report/stored/row_facts.h"
+#include "scenario/place.h"
+
+enum { MOST_REASONS = 3 }; /* the note only names any further expectations */
+
+bool goal_is_exact(const Expect *goal)
+{
+    const MetricName *declared = measure_find(goal->metric);
+    bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
+    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER)))
+        return false;
+
+    if (goal->op == EXPECT_EQ)
+        return goal->value == 0 || all;
+    if (goal->op == EXPECT_WITHIN)
+        return all || goal->high == 0;
+    return (goal->op == EXPECT_GE && all) || (goal->op == EXPECT_LE && goal->value == 0);
+}
+
+bool goal_interval_meets(const Expect *goal, const Estimate *estimate)
+{
+    bool straddles = goal->op == EXPECT_NE && estimate->low <= goal->value && goal->value <= estimate->high;
+    return expectation_holds(goal, estimate->low) && expectation_holds(goal, estimate->high) && !straddles;
+}
+
+bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic)
+{
+    if (!expectation_holds(goal, estimate->value))
+        return false;
+    if (estimate->count < 2)
+        return estimate->exact || (is_deterministic && !goal->against);
+    return goal_is_exact(goal) || goal_interval_meets(goal, estimate);
+}
+
+/* ---- stored results ---- */
+
+/* Why a row meets an expectation without proving it.  The note prefers the later reasons. */
+typedef enum { DOUBT_NONE, DOUBT_CHANCE, DOUBT_EQUAL_PAIRS, DOUBT_PENDING, DOUBT_BOUND } DoubtKind;
+
+typedef struct {
+    DoubtKind kind;
+    RowVerdict verdict;
+    double runs_needed; /* to prove a minimum share of trials; else 0 */
+} Doubt;
+
+static bool is_deterministic(const Expect *expect, const Samples *samples, RowId row)
+{
+    return row_is_deterministic(samples, row.variant, row.point) && !samples_measures_machine(expect->metric) &&
+           samples_exposure(samples, row.variant, row.point, expect->metric).is_deterministic;
+}
+
+/* A difference holds only with its whole interval.  But that of equal differences has no width, however few they are. */
+static DoubtKind doubt_of_difference(const Expect *expect, const Samples *samples, RowId row)
+{
+    if (!is_delivery_ratio(expect->metric) || expectation_holds(expect, 0))
+        return DOUBT_NONE;
+
+    guint against = (guint)samples_find(samples->variants, expect->against);
+    guint metric = (guint)samples_find(samples->metrics, expect->metric);
+    Finding finding = comparison_finding(DIFFERENCE_REPORTED, samples, row.variant, against, row.point, metric);
+    if (finding.is_void)
+        return DOUBT_PENDING;
+
+    bool are_few = estimate_is_constant(&finding.paired.difference) && finding_kind(&finding) == FINDING_UNCLEAR;
+    return are_few ? DOUBT_EQUAL_PAIRS : DOUBT_NONE;
+}
+
+static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
+{
+    RowId row = verdict->row;
+    if (expectation_rests_on_bound(expect, samples, row.variant, row.point))
+        return DOUBT_BOUND;
+    if (expect->against)
+        return doubt_of_difference(expect, samples, row);
+
+    bool needs_proof = expect->op != EXPECT_EQ;
+    bool is_proven = goal_is_proven(expect, &verdict->observed, is_deterministic(expect, samples, row));
+    return needs_proof && !is_proven ? DOUBT_CHANCE : DOUBT_NONE;
+}
+
+static double runs_to_prove(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
+{
+    RowId row = verdict->row;
+    guint metric = (guint)samples_find(samples->metrics, expect->metric);
+    double trials = samples_cell(samples, row.variant, row.point, metric)->trials;
+    bool has_minimum = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
+    if (!(trials > 0) || !has_minimum || expect->value >= 1 || !(verdict->observed.low < expect->value))
+        return 0;
+
+    Exposure exposure = samples_exposure(samples, row.variant, row.point, expect->metric);
+    double runs = runs_needed_for(expect->metric, &verdict->observed, trials, &exposure, expect->value);
+    return fmax(runs, (double)verdict->observed.count + 1);
+}
+
+/* Returns the gravest doubt of all rows, and among equal ones that which needs the most runs. */
+static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    Doubt gravest = { .kind = DOUBT_NONE };
+    for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
+        uint32_t v = i / plan->point_count, p = i % plan->point_count;
+        int variant = samples_find(samples->variants, plan->variants[v]);
+        int point = samples_find(samples->points, plan->points[p].json);
+        if (variant < 0 || point < 0 || !expectation_applies(expect, plan, v, p))
+            continue;
+
+        Doubt doubt = { .verdict = expectation_in_row(expect, samples, (RowId){ (guint)variant, (guint)point }) };
+        if (doubt.verdict.holds) /* a search has rows without runs */
+            doubt.kind = doubt_kind(expect, samples, &doubt.verdict);
+        if (doubt.kind == DOUBT_CHANCE)
+            doubt.runs_needed = runs_to_prove(expect, samples, &doubt.verdict);
+        if (doubt.kind > gravest.kind || (doubt.kind == gravest.kind && doubt.runs_needed > gravest.runs_needed))
+            gravest = doubt;
+    }
+    return gravest;
+}
+
+bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    return gravest_doubt(expect, plan, samples).kind == DOUBT_NONE;
+}
+
+/* ---- the note; free all texts ---- */
+
+static char *reason_text(const Expect *expect, const Doubt *doubt)
+{
+    const Estimate *observed = &doubt->verdict.observed;
+    if (doubt->kind == DOUBT_BOUND)
+        return g_strdup_printf("%s%s " ONLY_LOWER_BOUND, expect->metric, expect->against ? " of one variant" : "");
+    if (doubt->kind == DOUBT_PENDING)
+        return g_strdup("deliveries were still pending at the end; use a longer run");
+    if (doubt->kind == DOUBT_EQUAL_PAIRS)
+        return g_strdup_printf("%zu equal differences may be chance; use at least %d replications", observed->count,
+                               MIN_CONSTANT_PAIRS);
+    if (observed->count < 2)
+        return g_strdup("a single run gives no proof; use more replications");
+    if (doubt->runs_needed > 0)
+        return delivery_support_text(observed, expect->value, doubt->runs_needed);
+
+    g_autofree char *low = digits_format("%.15g", expectation_rounded(expect, observed->low, 4));
+    g_autofree char *high = digits_format("%.15g", expectation_rounded(expect, observed->high, 4));
+    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s; use more replications", expect->metric,
+                           low, high);
+}
+
+static void append_reason(GString *text, const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    Doubt doubt = gravest_doubt(expect, plan, samples);
+    RowId row = doubt.verdict.row;
+    g_autofree char *setting = cause_setting_text(samples, (int)row.variant, (int)row.point);
+    g_autofree char *reason = reason_text(expect, &doubt);
+    g_string_append_printf(text, "%s%s: %s", *setting ? " for " : "", setting, reason);
+}
+
+char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)
+{
+    g_autoptr(GString) text = g_string_new("");
+    guint count = 0;
+    for (guint i = 0; i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (!verdict->holds || verdict->is_proven)
+            continue;
+
+        g_autofree char *place = plan_goal_place(plan, verdict->expect);
+        g_autofree char *title = plan_goal_title(plan, verdict->expect);
+        if (count == 0)
+            g_string_printf(text, "%s is met, but not proven", place);
+        else
+            g_string_append_printf(text, "%s [%s]", count <= MOST_REASONS ? ".  Nor is" : ", nor", title);
+        if (count++ < MOST_REASONS)
+            append_reason(text, verdict->expect, plan, samples);
+    }
+    return count ? error_text(text->str) : NULL;
+}

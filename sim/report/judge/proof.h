@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The mean decides whether an [expect] holds.  This file says whether the runs prove it; all commands share this rule. */
+#pragma once
+#include "report/judge/expectation.h"
+
+/* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
+ * interval can prove it; it is met if no run misses it. */
+bool goal_is_exact(const Expect *goal);
+
+/* True if all values of the confidence interval meet the goal. */
+bool goal_interval_meets(const Expect *goal, const Estimate *estimate);
+
+/* True if the mean meets the goal, and chance cannot explain that.  `is_deterministic`: the runs draw nothing. */
+bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic);
+
+/* True if no row leaves a doubt about an expectation that holds. */
+bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples);
+
+/* Returns the one note on all verdicts (Verdict) that are "met, but not proven", or NULL.  Free it. */
+char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts);
