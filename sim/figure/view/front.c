@@ -26,6 +26,7 @@ typedef struct {
     bool winner;
     Paint paint;
     const char *why_partial; /* as view_why_partial(); it is drawn hollow too, but may be on the front */
+    bool is_on_front;
 } FrontPoint;
 
 typedef struct {
@@ -35,6 +36,7 @@ typedef struct {
     GArray *points; /* array of FrontPoint with both values, the best x first */
     double sign[2]; /* for x and y: 1 if lower values are better, else -1 */
     bool all_hollow;
+    bool has_tie; /* a point has left the front because of a tie */
     PlotAxis x, y;
     GArray *guides; /* array of FrameGuide */
     GArray *drawn;  /* array of GridPoint */
@@ -69,16 +71,57 @@ static bool competes(const Front *front, const FrontPoint *point)
     return !point->hollow || front->all_hollow;
 }
 
-static bool is_on_front(const Front *front, const FrontPoint *point)
+static bool dominates(const Front *front, const FrontPoint *a, const FrontPoint *b)
 {
-    for (guint i = 0; i < front->points->len; i++) {
-        const FrontPoint *other = point_at(front, i);
-        int x = compare(other->x.value, point->x.value, front->sign[0]);
-        int y = compare(other->y.value, point->y.value, front->sign[1]);
-        if (competes(front, other) && x <= 0 && y <= 0 && x + y < 0)
-            return false;
+    int x = compare(a->x.value, b->x.value, front->sign[0]);
+    int y = compare(a->y.value, b->y.value, front->sign[1]);
+    return x <= 0 && y <= 0 && x + y < 0;
+}
+
+static bool has_interval(const Estimate *mean)
+{
+    return mean->low < mean->high && !mean->cut;
+}
+
+/* The distance from a mean to a value, as a multiple of the part of its interval on that side. */
+static double distance_from(const Estimate *mean, double value)
+{
+    double end = value < mean->value ? mean->low : mean->high;
+    return has_interval(mean) && end != mean->value ? (value - mean->value) / (end - mean->value) : INFINITY;
+}
+
+/* At most 1 if each mean lies within the interval of the other. */
+static double separation(const Estimate *a, const Estimate *b)
+{
+    return fmax(distance_from(a, b->value), distance_from(b, a->value));
+}
+
+/* Each of the points leads on one axis.  True if the lead of `b` is within the intervals, and that of `a` is clearer. */
+static bool wins_tie(const Front *front, const FrontPoint *a, const FrontPoint *b)
+{
+    double x = separation(&a->x, &b->x), y = separation(&a->y, &b->y);
+    bool a_leads_in_x = compare(a->x.value, b->x.value, front->sign[0]) < 0;
+    return a_leads_in_x ? y <= 1 && y < x : x <= 1 && x < y;
+}
+
+/* Ties are not transitive.  Only a point that is still on the front can win one, so the front is never empty. */
+static void find_front(Front *front)
+{
+    FrontPoint *first = (FrontPoint *)(void *)front->points->data, *end = first + front->points->len;
+    for (FrontPoint *point = first; point < end; point++) {
+        point->is_on_front = competes(front, point);
+        for (const FrontPoint *other = first; other < end; other++)
+            point->is_on_front &= !(competes(front, other) && dominates(front, other, point));
     }
-    return competes(front, point);
+
+    for (FrontPoint *point = first; point < end; point++) {
+        for (const FrontPoint *other = first; other < end; other++) {
+            if (point->is_on_front && other->is_on_front && wins_tie(front, other, point)) {
+                point->is_on_front = false;
+                front->has_tie = true;
+            }
+        }
+    }
 }
 
 /* The value above which points lie beyond the y axis. */
@@ -97,7 +140,7 @@ static double ceiling_of(const Front *front)
     }
 
     bool cut =
-        front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !is_on_front(front, greatest);
+        front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !greatest->is_on_front;
     return cut && !front->ask->y_axis.range_key ? next : INFINITY;
 }
 
@@ -169,11 +212,6 @@ static void ends_of(const PlotAxis *axis, const Estimate *mean, double ends[2])
     ends[1] = isnan(mean->high) || mean->cut ? value : fmax(fmin(mean->high * f, axis->high), value);
 }
 
-static bool has_interval(const Estimate *mean)
-{
-    return mean->low < mean->high && !mean->cut;
-}
-
 /* Returns what shows the intervals of these points, for view_statistics(). */
 static const char *interval_shape(const FrontPoint *points, guint count)
 {
@@ -186,7 +224,7 @@ static const char *interval_shape(const FrontPoint *points, guint count)
 static void write_point(Front *front, const FrontPoint *point, double ceiling)
 {
     double x = point->x.value * front->x.scale.factor, y = point->y.value * front->y.scale.factor, across[2], up[2];
-    bool best = is_on_front(front, point), beyond = point->y.value > ceiling;
+    bool best = point->is_on_front, beyond = point->y.value > ceiling;
     ends_of(&front->x, &point->x, across);
     ends_of(&front->y, &point->y, up);
     if (beyond)
@@ -239,7 +277,7 @@ static void write_stairs(Front *front)
     GridPoint last = { .y = front->sign[1] * INFINITY };
     for (guint i = 0; i < front->points->len; i++) {
         const FrontPoint *point = point_at(front, i);
-        if (!is_on_front(front, point))
+        if (!point->is_on_front)
             continue;
         add_corner(front, &last, point->x.value * front->x.scale.factor, last.y);
         add_corner(front, &last, last.x, point->y.value * front->y.scale.factor);
@@ -255,9 +293,9 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     fit_axis(front, false, INFINITY);
 
     g_autofree char *first = g_strdup_printf(
-        "%c%s versus %s%s%s. The grey steps join the marks that no other beats on both axes (Pareto front).%s",
+        "%c%s versus %s%s%s. The grey steps join the marks that no other beats on both axes (Pareto front).%s%s",
         g_ascii_toupper(*front->y.noun), front->y.noun + 1, front->x.noun, *where ? "; " : "", where,
-        sheet->key->len ? " " : "");
+        front->has_tie ? " A lead within the intervals counts as a tie." : "", sheet->key->len ? " " : "");
     g_string_prepend(sheet->key, first);
 
     g_autofree char *topic = g_strdup_printf("%s versus %s", front->y.noun, front->x.noun);
@@ -331,6 +369,7 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
     }
 
     g_array_sort_with_data(known, by_x, front.sign);
+    find_front(&front);
     front.sheet = plot_sheet_new("front.gp", view_width(ask, false), ask->height,
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow\tlook");
     if (missing->len)
@@ -383,7 +422,8 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
                                   may_be_hollow && reached < DELIVERY_RATIO_MIN,
                                   cell == winner,
                                   plot_cell_paint(samples, roles, cell),
-                                  why_partial ? why_partial : view_why_partial(samples, cell, ask->x) };
+                                  why_partial ? why_partial : view_why_partial(samples, cell, ask->x),
+                                  .is_on_front = false };
     }
 
     PlotSheet *sheet =

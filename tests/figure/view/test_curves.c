@@ -97,6 +97,18 @@ static const FigureCase two_metrics[] = {
     { "a partial x stays on the front", "x = latency_p99_ms; y = delivery_ratio;" PARTIAL,
       "hollow: 1 0; on the front: 1 1; says Hollow; ymax: 100" },
     { "so does a partial y", "x = delivery_ratio; y = latency_p99_ms;" PARTIAL, "hollow: 0 1; on the front: 1 1" },
+    { "a lead within the intervals is a tie",
+      "x = messages; y = control_messages; messages: 9 10 11; control_messages: 8 9 10;"
+      "row b; messages: 9 10 11.1; control_messages: 2 3 4",
+      "on the front: 0 1; says tie" },
+    { "also on the other axis",
+      "y = messages; x = control_messages; messages: 9 10 11; control_messages: 8 9 10;"
+      "row b; messages: 9 10 11.1; control_messages: 2 3 4",
+      "on the front: 1 0; says tie" },
+    { "a lead beyond them is none",
+      "x = messages; y = control_messages; messages: 9 10 11; control_messages: 8 9 10;"
+      "row b; messages: 12 13 14; control_messages: 2 3 4",
+      "on the front: 1 1; omits tie" },
     { "a line extends the front's axis", COSTS "marks = far 10", "ymax: 10.8; says 10 (dashed; says One run" },
     { "panels have no front", COSTS "panels = variant", "mean: 4 2; omits Pareto" },
     { "an overload", COSTS "overloaded_nodes: 1", "warns (b)" },
