@@ -8,7 +8,7 @@
 
 enum { MOST_WIDTHS = 3 }; /* a reader tells so many widths of lines apart */
 
-/* ROLE_FOLLOWS: the key changes together with keys that have a role, as with `zip`; or the metric with the variant. */
+/* ROLE_FOLLOWS: the key is zipped with keys that have a role; or the metric with the variant. */
 typedef enum { ROLE_FREE, ROLE_X, ROLE_CURVES, ROLE_PANELS, ROLE_FIXED, ROLE_FOLLOWS } Role;
 
 typedef struct {
@@ -136,19 +136,12 @@ static bool is_constant(const RoleAssignment *assignment, guint key)
     return true;
 }
 
-/* True if the values of the keys that have a role determine the sweep point. */
-static bool is_determined(const RoleAssignment *assignment)
+static bool follows_zipped_keys(const RoleAssignment *assignment, guint key)
 {
-    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; i < assignment->points->len; i++) {
-        GString *others = g_string_new("");
-        for (guint k = 0; k < assignment->samples->keys->len; k++)
-            if (assignment->of_keys[k] != ROLE_FREE)
-                g_string_append_printf(others, "%u ", place_of(assignment, k, i));
-        if (!g_hash_table_add(seen, g_string_free(others, FALSE)))
-            return false;
-    }
-    return true;
+    g_autofree bool *has_role = g_new(bool, assignment->samples->keys->len);
+    for (guint k = 0; k < assignment->samples->keys->len; k++)
+        has_role[k] = assignment->of_keys[k] != ROLE_FREE;
+    return sweep_follows(assignment->samples, key, has_role);
 }
 
 /* A default figure of latencies would say little about a point at which every variant is overloaded. */
@@ -197,17 +190,17 @@ static void vary_one_key(RoleAssignment *assignment)
     if (!assignment->rules->most_settings || assignment->points->len <= assignment->rules->most_settings)
         return;
 
-    guint worst = plot_worst_point(assignment->samples, assignment->points, index_at(assignment->variants, 0)),
-          varied = 0;
-    for (guint k = 0; k < assignment->samples->keys->len; k++) {
-        if (assignment->of_keys[k] != ROLE_CURVES || !varied++)
+    const Samples *samples = assignment->samples;
+    guint worst = plot_worst_point(assignment->samples, assignment->points, index_at(assignment->variants, 0));
+    int varied = -1;
+    for (guint k = 0; k < samples->keys->len; k++) {
+        if (assignment->of_keys[k] != ROLE_CURVES)
             continue;
 
-        guint place = sweep_key(assignment->samples, k)->places[worst], same = 0;
-        for (guint i = 0; i < assignment->points->len; i++)
-            same += place_of(assignment, k, i) == place;
-        if (same > 1)
-            fix_key(assignment, k, place); /* not a key that changes together with the first */
+        if (varied < 0)
+            varied = (int)k;
+        else if (!sweep_together(samples, (guint)varied, k))
+            fix_key(assignment, k, sweep_key(samples, k)->places[worst]);
     }
 }
 
@@ -313,7 +306,7 @@ static void assign_defaults(RoleAssignment *assignment)
             assignment->of_keys[k] = ROLE_FIXED;
         else if (!rules->all && curves_free)
             assignment->of_keys[k] = ROLE_CURVES;
-        else if (is_determined(assignment))
+        else if (follows_zipped_keys(assignment, k))
             assignment->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all)
             assignment->of_keys[k] = curves_free && !has_curves(assignment) ? ROLE_CURVES : ROLE_PANELS;
@@ -424,25 +417,37 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
 static void add_follower(const RoleAssignment *assignment, guint key, GString *text)
 {
     enum { MOST = 6 };
-    guint count = assignment->points->len;
-    const char *separator = count <= MOST ? ", " : " to ";
+    const Samples *samples = assignment->samples;
+    g_autofree bool *zipped = g_new(bool, samples->keys->len);
+    for (guint k = 0; k < samples->keys->len; k++)
+        zipped[k] = sweep_key(samples, k)->zipped;
 
-    g_string_append_printf(text, "%s%s (", text->len ? " and " : "", heading_of(sweep_key(assignment->samples, key)));
-    for (guint i = 0; i < count; i++) {
-        const char *value = sweep_value(assignment->samples, index_at(assignment->points, i), key)->mark;
-        if (count <= MOST || !i || i + 1 == count)
-            g_string_append_printf(text, "%s%s", i ? separator : "", value);
+    g_autofree guint *settings = sweep_first_alike(samples, zipped);
+    g_autofree bool *is_listed = g_new0(bool, samples->points->len);
+    g_autoptr(GPtrArray) values = g_ptr_array_new();
+    for (guint i = 0; i < assignment->points->len; i++) {
+        guint point = settings[index_at(assignment->points, i)];
+        if (!is_listed[point])
+            g_ptr_array_add(values, sweep_value(samples, point, key)->mark);
+        is_listed[point] = true;
     }
+
+    const char *separator = values->len <= MOST ? ", " : " to ";
+    g_string_append_printf(text, "%s%s (", text->len ? " and " : "", heading_of(sweep_key(samples, key)));
+    for (guint i = 0; i < values->len; i++)
+        if (values->len <= MOST || !i || i + 1 == values->len)
+            g_string_append_printf(text, "%s%s", i ? separator : "", (const char *)values->pdata[i]);
     g_string_append_c(text, ')');
 }
 
 /* The heading of the key that others follow. */
 static const char *leading_key(const RoleAssignment *assignment)
 {
+    const Samples *samples = assignment->samples;
     guint k = 0;
-    while (k + 1 < assignment->samples->keys->len && assignment->of_keys[k] >= ROLE_FIXED)
+    while (k + 1 < samples->keys->len && (assignment->of_keys[k] >= ROLE_FIXED || !sweep_key(samples, k)->zipped))
         k++;
-    return heading_of(sweep_key(assignment->samples, k));
+    return heading_of(sweep_key(samples, k));
 }
 
 /* True if the figure shows another key that has the same share at each point. */

@@ -4,41 +4,29 @@
 enum { MAX_LINES = 4 };   /* of panels; more would not fit on a page */
 enum { MAX_NUMBERS = 4 }; /* more curves hide each other's bands */
 
-/* Returns the first swept key from `start` on that has several values, which are names or else numbers; -1 if there is
- * none. */
-static int first_varying_key(const Samples *samples, guint start, bool of_names)
+/* Returns the first swept key that has several values, which are names or else numbers; -1 if there is none.  Passes over
+ * the key `taken`, which may be -1, and those that are zipped with it. */
+static int first_varying_key(const Samples *samples, int taken, bool of_names)
 {
-    for (guint k = start; k < samples->keys->len; k++)
-        if (sweep_key(samples, k)->count > 1 && plot_key_is_names(sweep_key(samples, k)) == of_names)
+    for (guint k = 0; k < samples->keys->len; k++) {
+        bool is_taken = taken >= 0 && sweep_together(samples, (guint)taken, k);
+        if (!is_taken && sweep_key(samples, k)->count > 1 && plot_key_is_names(sweep_key(samples, k)) == of_names)
             return (int)k;
+    }
     return -1;
-}
-
-static guint combinations_of(const Samples *samples, const SweepKey *a, const SweepKey *b)
-{
-    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
-    for (guint p = 0; p < samples->points->len; p++)
-        g_hash_table_add(seen, GUINT_TO_POINTER(a->places[p] * b->count + b->places[p]));
-    return g_hash_table_size(seen);
 }
 
 SummaryKeys summary_first_keys(const Samples *samples)
 {
-    int names = first_varying_key(samples, 0, true), numbers = first_varying_key(samples, 0, false);
-    if (names < 0 && numbers < 0)
-        return (SummaryKeys){ -1, -1, -1 };
+    int names = first_varying_key(samples, -1, true), numbers = first_varying_key(samples, -1, false);
+    if (numbers < 0)
+        return (SummaryKeys){ names, -1, -1 };
 
-    int second =
-        names < 0 && samples->variants->len == 1 ? first_varying_key(samples, (guint)numbers + 1, false) : names;
-    if (second >= 0 && numbers >= 0 && samples->variants->len <= MAX_LINES) {
-        const SweepKey *curves = sweep_key(samples, (guint)second);
-        guint points = combinations_of(samples, curves, sweep_key(samples, (guint)numbers));
-        if (points > curves->count && curves->count <= (names >= 0 ? PAINTS : MAX_NUMBERS))
-            return (SummaryKeys){ numbers, second, -1 };
-    }
-
-    int first = names >= 0 && (numbers < 0 || names < numbers) ? names : numbers;
-    return (SummaryKeys){ first, -1, -1 };
+    int second = names >= 0 || samples->variants->len == 1 ? first_varying_key(samples, numbers, names >= 0) : -1;
+    if (second >= 0 && samples->variants->len <= MAX_LINES &&
+        sweep_key(samples, (guint)second)->count <= (names >= 0 ? PAINTS : MAX_NUMBERS))
+        return (SummaryKeys){ numbers, second, -1 };
+    return (SummaryKeys){ names >= 0 && names < numbers ? names : numbers, -1, -1 };
 }
 
 /* Returns the first key of which the figure shows only one of several values; -1 if there is none. */

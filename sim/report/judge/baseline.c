@@ -68,6 +68,15 @@ static bool refuse_single_row(const Samples *samples, GError **error)
                      "nothing to compare: only one variant; add [variant NAME] sections or a [sweep]");
 }
 
+static bool has_pair(const Samples *samples, Baseline baseline)
+{
+    g_autofree Pairing *pairings = baseline_pairings(samples, baseline);
+    for (guint point = 0; point < samples->points->len; point++)
+        if (pairings[point].is_test)
+            return true;
+    return false;
+}
+
 bool baseline_find(const Samples *samples, const char *name, Baseline *baseline, GError **error)
 {
     *baseline = (Baseline){ .is_swept = samples->variants->len == 1 };
@@ -80,34 +89,39 @@ bool baseline_find(const Samples *samples, const char *name, Baseline *baseline,
         baseline->key++;
     if (baseline->key == samples->keys->len)
         return refuse_single_row(samples, error);
-    return !name || find_value(samples, name, baseline, error);
+    if (name && !find_value(samples, name, baseline, error))
+        return false;
+    return has_pair(samples, *baseline) || refuse_single_row(samples, error);
 }
 
 /* ---- pairs ---- */
 
-/* Identifies the values of all keys but one.  Free the text. */
-static char *other_values(const Samples *samples, guint point, guint omitted_key)
+/* Returns for each point the first that agrees with it in the compared keys, or else in the others.  Free the array. */
+static guint *first_alike(const Samples *samples, Baseline baseline, bool in_compared_keys)
 {
-    GString *places = g_string_new("");
+    g_autofree bool *selected = g_new0(bool, samples->keys->len + 1);
     for (guint key = 0; key < samples->keys->len; key++)
-        if (key != omitted_key)
-            g_string_append_printf(places, "%u ", sweep_key(samples, key)->places[point]);
-    return g_string_free(places, FALSE);
+        selected[key] = baseline_compares_key(samples, baseline, key) == in_compared_keys;
+    return sweep_first_alike(samples, selected);
 }
 
-/* A partner differs only in the baseline's key.  Zipped keys leave no such point, so the baseline's own stands in. */
 static void pair_sweep_points(const Samples *samples, Baseline baseline, Pairing *pairings)
 {
-    const guint *places = sweep_key(samples, baseline.key)->places;
-    g_autoptr(GHashTable) partners = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint point = 0; point < samples->points->len; point++)
-        if (places[point] == places[baseline.point])
-            g_hash_table_insert(partners, other_values(samples, point, baseline.key), &pairings[point].rows.other);
+    guint points = samples->points->len;
+    g_autofree guint *groups = first_alike(samples, baseline, false);
+    g_autofree guint *settings = first_alike(samples, baseline, true);
 
-    for (guint point = 0; point < samples->points->len; point++) {
-        g_autofree char *values = other_values(samples, point, baseline.key);
-        const RowId *partner = g_hash_table_lookup(partners, values);
-        pairings[point].rows.base.point = partner ? partner->point : baseline.point;
+    g_autofree const Pairing **of_groups = g_new0(const Pairing *, points);
+    for (guint point = 0; point < points; point++)
+        if (settings[point] == settings[baseline.point])
+            of_groups[groups[point]] = &pairings[point];
+
+    for (guint point = 0; point < points; point++) {
+        const Pairing *base = of_groups[groups[point]];
+        pairings[point].group = groups[point];
+        pairings[point].setting = settings[point];
+        pairings[point].lacks_baseline = !base;
+        pairings[point].rows.base.point = base ? base->rows.other.point : point;
     }
 }
 
@@ -143,7 +157,7 @@ Pairing *baseline_pairings(const Samples *samples, Baseline baseline)
     for (guint variant = 0; variant < samples->variants->len; variant++) {
         Pairing *of_variant = &pairings[(gsize)variant * points];
         for (guint point = 0; point < points; point++)
-            of_variant[point].rows = (RowPair){ { variant, point }, { baseline.variant, point } };
+            of_variant[point] = (Pairing){ { { variant, point }, { baseline.variant, point } }, .group = point };
 
         if (baseline.is_swept)
             pair_sweep_points(samples, baseline, of_variant);

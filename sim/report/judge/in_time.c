@@ -318,7 +318,7 @@ static void judge_rows(InTime *in_time, const Pairing *pairings)
 {
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(TestedPair));
     for (guint i = 0; i < row_count(in_time->samples); i++) {
-        in_time->rows[i] = (InTimeRow){ .rows = pairings[i].rows };
+        in_time->rows[i] = (InTimeRow){ .rows = pairings[i].rows, .lacks_baseline = pairings[i].lacks_baseline };
         if (pairings[i].is_test) {
             TestedPair pair = test_pair(in_time, &in_time->rows[i]);
             g_array_append_val(pairs, pair);

@@ -12,6 +12,7 @@ typedef struct {
     RowPair rows;
     Decision decision; /* none for a row of the baseline */
     bool is_exact;     /* nothing random affects the verdict */
+    bool lacks_baseline;
 } InTimeRow;
 
 typedef struct {

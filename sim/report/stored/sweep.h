@@ -17,8 +17,8 @@ typedef struct {
     guint first;                /* the first sweep point with this value */
 } SweepValue;
 
-/* A swept key, which can be the axis of a figure.  It also stands for the later keys of communication models that have the
- * same heading and values, such as the zipped rates of a caller and a producer. */
+/* A swept key, which can be the axis of a figure.  It also stands for the zipped keys of communication models that have the
+ * same heading and values, such as the rates of a caller and a producer. */
 typedef struct {
     char *key;                  /* such as "failure.crashes.fraction" */
     GPtrArray *paths;           /* `key`, and the keys for which it stands */
@@ -27,6 +27,7 @@ typedef struct {
     const char *unit;           /* unit of the axis, such as "%"; "" if it has none */
     const char *name;           /* the key within its section, such as "fraction"; points into `key` */
     bool of_failure;            /* the key belongs to a [failure] section */
+    bool zipped;                /* `zip` of [sweep] lists the key */
     bool has_namesake;          /* another key has the same words, so the heading also names the section */
     bool numeric;               /* every value has another number, which determines its position on the axis */
     bool logarithmic;           /* the values grow exponentially, as in 1, 10, 100, so the axis is logarithmic */
@@ -46,6 +47,19 @@ static inline const SweepValue *sweep_value(const Samples *samples, guint point,
 {
     return &sweep_key(samples, key)->values[sweep_key(samples, key)->places[point]];
 }
+
+/* True if two keys are the same, or if the scenario zips them. */
+static inline bool sweep_together(const Samples *samples, guint a, guint b)
+{
+    return a == b || (sweep_key(samples, a)->zipped && sweep_key(samples, b)->zipped);
+}
+
+/* Returns for each sweep point the first that has the same values of the keys k with selected[k].  Free the array. */
+guint *sweep_first_alike(const Samples *samples, const bool *selected);
+
+/* True if a key is zipped with keys k that have leads[k], and their values determine its own.  They need not, because a
+ * zipped list can repeat a value. */
+bool sweep_follows(const Samples *samples, guint key, const bool *leads);
 
 /* The name of a key within its section; its full name if another swept key would have the same. */
 const char *sweep_unique_name(const Samples *samples, guint key);

@@ -215,8 +215,9 @@ char *differences_verdict_text(const DifferenceTable *content, RowPair rows, Dec
 
     /* Below the heading "better", "yes" would read as an answer, and "2 up to 30 ms, then 8" as a range. */
     bool is_range = decision.winner == WINNER_DEPENDS && sweep_key(content->samples, content->baseline.key)->numeric;
-    return decision_text(decision, is_range || is_switch(base) ? "baseline" : base,
-                         is_range || is_switch(other) ? "this setting" : other);
+    bool is_ambiguous = is_range || g_str_equal(base, other); /* a zipped list can repeat a value */
+    return decision_text(decision, is_ambiguous || is_switch(base) ? "baseline" : base,
+                         is_ambiguous || is_switch(other) ? "this setting" : other);
 }
 
 /* A narrow table of several quantities has no room for "not comparable", so it leaves that to its notes. */

@@ -92,12 +92,9 @@ static const Finding *findings_against(const Overview *overview, const OverviewC
     const Samples *samples = overview->samples;
     Baseline baseline = overview->baseline;
     baseline.variant = base.variant;
-    guint rival = baseline.variant;
-    if (baseline.is_swept) {
-        baseline.point = sweep_value(samples, base.point, baseline.key)->first;
-        rival = baseline.point;
-    }
+    baseline.point = overview->pairings[row_index(samples, base)].setting;
 
+    guint rival = baseline.is_swept ? baseline.point : baseline.variant;
     Finding *findings = g_hash_table_lookup(column->findings, GUINT_TO_POINTER(rival));
     if (!findings) {
         findings = column->kind == OVERVIEW_TIME ? findings_of_times(samples, baseline, column)
@@ -114,14 +111,11 @@ Finding overview_finding(const Overview *overview, const OverviewColumn *column,
     if (metric < 0)
         return (Finding){ .rows = rows, .decision.obstacle = OBSTACLE_NO_PAIR };
 
-    /* If zipped keys repeat a value, no baseline joins the two rows. */
     Finding finding = findings_against(overview, column, rows.base, (guint)metric)[row_index(samples, rows.other)];
-    bool is_joined = finding.rows.base.point == rows.base.point;
+    g_assert(finding.rows.base.point == rows.base.point);
     if (column->kind != OVERVIEW_TIME)
-        return is_joined ? finding : decided_finding(samples, rows, (guint)metric);
+        return finding;
 
-    if (!is_joined)
-        finding = test_times(samples, column, rows);
     Winner leader = finding.paired.difference.value > 0 ? WINNER_OTHER : WINNER_BASE;
     finding.decision.winner = finding_is_significant(&finding) ? leader : WINNER_UNCLEAR;
     return finding;
@@ -250,18 +244,18 @@ RowId overview_baseline(const Overview *overview, RowId row)
     return overview->pairings[row_index(overview->samples, row)].rows.base;
 }
 
+bool overview_lacks_baseline(const Overview *overview, RowId row)
+{
+    return overview->pairings[row_index(overview->samples, row)].lacks_baseline;
+}
+
 static void select_groups(Overview *overview)
 {
     const Samples *samples = overview->samples;
-    double combinations = 1;
-    for (guint key = 0; key < samples->keys->len; key++)
-        combinations *= sweep_key(samples, key)->count;
-    overview->is_zipped = overview->baseline.is_swept && samples->points->len < combinations;
-
-    g_autofree GArray **by_baseline = g_new0(GArray *, samples->points->len);
+    g_autofree GArray **by_point = g_new0(GArray *, samples->points->len);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         RowId row = { i % samples->variants->len, samples->order[i / samples->variants->len] };
-        GArray **group = &by_baseline[overview->is_zipped ? 0 : overview_baseline(overview, row).point];
+        GArray **group = &by_point[overview->pairings[row_index(samples, row)].group];
         if (!*group) {
             *group = g_array_new(FALSE, FALSE, sizeof(RowId));
             g_ptr_array_add(overview->groups, *group);

@@ -30,16 +30,15 @@ typedef struct {
     GPtrArray *columns; /* OverviewColumn *; a share, if there is one, is the first */
 
     /* Each group is a GArray of the RowId that compete: the variants at one sweep point, or else the values of the
-     * baseline's key.  The groups are in the order of their swept values. */
+     * compared keys.  The groups are in the order of their swept values. */
     GPtrArray *groups;
-    bool is_zipped; /* there are no variants, and the swept keys change together, so all rows are one group */
     Pairing *pairings;
 } Overview;
 
 /* True if the rows of a group differ in this swept key. */
 static inline bool overview_compares_key(const Overview *overview, guint key)
 {
-    return overview->is_zipped || (overview->baseline.is_swept && key == overview->baseline.key);
+    return baseline_compares_key(overview->samples, overview->baseline, key);
 }
 
 /* The delivered or completed share of all senders together; NULL if the study has none. */
@@ -65,8 +64,9 @@ CellText overview_text(const Overview *overview, const OverviewColumn *column, R
  * is that of the shares at the earlier one. */
 Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
 
-/* Returns the row of the baseline in the group of this row. */
+/* Returns the row of the baseline in the group of this row; the row itself if the group lacks it. */
 RowId overview_baseline(const Overview *overview, RowId row);
+bool overview_lacks_baseline(const Overview *overview, RowId row);
 
 /* Adds the table with its notes, and the label "overview". */
 void overview_add_table(Document *document, const Overview *overview, bool has_title);

@@ -44,6 +44,11 @@ static void add_headings(Table *table, const Overview *overview)
 
 static void add_difference(Table *table, const Overview *overview, const OverviewColumn *column, RowId row)
 {
+    if (overview_lacks_baseline(overview, row)) {
+        table_add(table, "its baseline has no runs");
+        return;
+    }
+
     RowPair rows = { row, overview_baseline(overview, row) };
     Finding finding = overview_finding(overview, column, rows);
     if (row_pair_is_one_row(rows) || finding.decision.obstacle != OBSTACLE_NONE) {

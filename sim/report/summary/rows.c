@@ -7,17 +7,17 @@
 /* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends. */
 static bool is_on_grid(const Samples *samples, guint point, guint kept)
 {
+    bool zip_is_thinned = false;
     for (guint k = 0; k < samples->keys->len; k++) {
         const SweepKey *key = sweep_key(samples, k);
-        if (key->count <= kept)
+        if (key->count <= kept || (key->zipped && zip_is_thinned))
             continue;
 
         guint last = key->count - 1;
         guint nearest = (key->places[point] * (kept - 1) + last - 1) / last;
         if (nearest * last / (kept - 1) != key->places[point])
             return false;
-        if (key->count == samples->points->len)
-            break; /* the other parameters are zipped with this one */
+        zip_is_thinned |= key->zipped;
     }
     return true;
 }

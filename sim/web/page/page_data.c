@@ -39,17 +39,27 @@ static void add_variants(JsonBuilder *json, const Samples *samples)
 
 /* ---- settings ---- */
 
-/* Describes the values of all swept keys except `main` at a sweep point: "4 neighbors per node".  Returns "" if `main`
- * alone identifies the sweep point.  Free the text. */
-static char *combo_of(const Samples *samples, guint point, guint main)
+/* Describes the values of the keys k with is_named[k] at a sweep point: "4 neighbors per node".  Free the text. */
+static char *combo_of(const Samples *samples, guint point, const bool *is_named)
 {
     GString *name = g_string_new("");
-    bool crossed = samples->points->len > sweep_key(samples, main)->count;
-    for (guint key = 0; key < samples->keys->len && crossed; key++) {
+    for (guint key = 0; key < samples->keys->len; key++) {
         g_autofree char *phrase = sweep_phrase_of(samples, point, key);
-        if (key != main) g_string_append_printf(name, "%s%s", name->len ? ", " : "", phrase);
+        if (is_named[key]) g_string_append_printf(name, "%s%s", name->len ? ", " : "", phrase);
     }
     return g_string_free(name, FALSE);
+}
+
+/* Selects the keys that vary beside `main`, and do not follow it.  Free the array. */
+static bool *crossed_keys(const Samples *samples, guint main)
+{
+    g_autofree bool *leads = g_new0(bool, samples->keys->len);
+    leads[main] = true;
+
+    bool *is_crossed = g_new(bool, samples->keys->len);
+    for (guint key = 0; key < samples->keys->len; key++)
+        is_crossed[key] = key != main && sweep_key(samples, key)->count > 1 && !sweep_follows(samples, key, leads);
+    return is_crossed;
 }
 
 static void add_combos(JsonBuilder *json, const Samples *samples, guint main, guint first, guint end)
@@ -57,8 +67,9 @@ static void add_combos(JsonBuilder *json, const Samples *samples, guint main, gu
     const SweepKey *axis = sweep_key(samples, main);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GHashTable) points = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);    /* + 1; 0: none */
+    g_autofree bool *is_crossed = crossed_keys(samples, main);
     for (guint p = 0; p < samples->points->len; p++) {
-        g_autofree char *name = combo_of(samples, p, main);
+        g_autofree char *name = combo_of(samples, p, is_crossed);
         guint *own = g_hash_table_lookup(points, name);
         if (!own) {
             g_hash_table_insert(points, name, own = g_new0(guint, axis->count));

@@ -82,6 +82,7 @@ static void describe_words(Samples *samples, GString *out)
     POINT(FRACTION, 0.5) \
     CRASH "fraction = 0.5; row b {\"" FRACTION "\": 0.5}; messages: 1; [variant a]; " \
           "[variant b]; failure.f.fraction = 0.5; failure.f.kind = " kind
+#define ZIPPED_RATES "[sweep]; producer.p.arrivals = 1/s, 2/s; rpc-client.c.arrivals = 1/s, 2/s; zip = yes"
 #define RATES(a, b) PAIR("producer.p.arrivals", a, "rpc-client.c.arrivals", b)
 
 static void a_point_has_words_that_are_true_of_it(void)
@@ -113,10 +114,10 @@ static void a_point_has_words_that_are_true_of_it(void)
         { TWO("producer.p.arrivals", "1 s", "2/s"), "arrivals = 1 s|*" },
 
         /* Two rates that are always equal are one key. */
-        { RATES("1/s", "1/s") RATES("2/s", "2/s"), "offered load per process = 1/s|*" },
-        { RATES("1/s", "1/s") RATES("2/s", "3/s"), "* in p = 1/s and * in c = 1/s|*" },
-        { RATES("1/s", "1/s"), "* and *" },
-        { RATES("1 s", "1 s") RATES("2 s", "2 s"), "* and *" },
+        { ZIPPED_RATES RATES("1/s", "1/s") RATES("2/s", "2/s"), "offered load per process = 1/s|*" },
+        { ZIPPED_RATES RATES("1/s", "1/s") RATES("2/s", "3/s"), "* in p = 1/s and * in c = 1/s|*" },
+        { ZIPPED_RATES RATES("1/s", "1/s"), "* and *" },
+        { ZIPPED_RATES RATES("1 s", "1 s") RATES("2 s", "2 s"), "* and *" },
         { PAIR(NODES, 3, "overlay.arity", 3) PAIR(NODES, 4, "overlay.arity", 4), "nodes = 3 and arity = 3|*" },
     };
     EACH_ROW (row, rows)
@@ -241,7 +242,7 @@ static void comments_have_a_question_and_captions(void)
 
 static void a_merged_key_keeps_both_names(void)
 {
-    g_autoptr(Samples) samples = invent(RATES("1/s", "1/s") RATES("2/s", "2/s"));
+    g_autoptr(Samples) samples = invent(ZIPPED_RATES RATES("1/s", "1/s") RATES("2/s", "2/s"));
     g_assert_cmpint(sweep_find(samples, "producer.p.arrivals"), ==, 0);
     g_assert_cmpint(sweep_find(samples, "rpc-client.c.arrivals"), ==, 0);
 }
