@@ -23,8 +23,9 @@ static double append_image(GString *out, const char *file, const char *class, gu
     if (!start)
         return 0;
 
-    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
-    g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", 0, 0, NULL);
+    /* Without G_REGEX_RAW, each match checks that all the rest of the file is UTF-8. */
+    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", G_REGEX_RAW, 0, NULL);
+    g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", G_REGEX_RAW, 0, NULL);
     g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
     g_autofree char *prefix = g_strdup_printf("\\g<0>%s-%u-", class, number);
     g_autofree char *plain = bare ? g_regex_replace(names, bare, -1, 0, prefix, 0, NULL) : NULL;
