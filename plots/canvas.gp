@@ -9,11 +9,11 @@
 # labels: zoom: px of the drawing are enlarged by this factor;
 #        layer: repeated, how a block is drawn: "KIND STROKE FILL WIDTH DASHED", or "texts COLOUR SIZE BOLD ANCHOR"
 #        (ANCHOR: 0 the text starts at x, 1 its middle is there, 2 it ends there)
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 load ARG0[1:strlen(ARG0)-strlen("canvas.gp")]."style.gp"
 unset border; unset tics; unset grid; unset label
 set lmargin at screen 0; set rmargin at screen 1; set tmargin at screen 1; set bmargin at screen 0
-edge = width*96/25.4/number("zoom", 1)
+edge = number("width", 1)*96/25.4/number("zoom", 1)
 set xrange [0:edge]
 set yrange [height*96/25.4/number("zoom", 1):0]
 written(s) = swap(plain(s), "\\", "\\\\")      # texts of a plot obey escapes

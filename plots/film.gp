@@ -7,7 +7,7 @@
 #        nodes   x, y, time of the first delivery in ms (1e12: never), state: 0 up, 1 down, 2 source, 3 not a member
 # labels: curve: the names of the panels; paint: their colours for nodes and name, or "-";
 #         span: ms from the first to the last frame
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 load ARG0[1:strlen(ARG0)-strlen("film.gp")]."style.gp"
 frames = 40
 unset border; unset tics; unset grid; unset label

@@ -5,7 +5,7 @@
 #        the marks   name, x, y, low and high of y, low and high of x, 1 if it is on the front, 1 if it is hollow, look
 #        the line    -, x, y
 # A mark beyond the upper end of the y axis is drawn at this end.
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("front.gp")]
 filled_marks = 1                               # hollow marks have a meaning here
 load here."style.gp"

@@ -5,7 +5,7 @@
 #        the values of the two keys
 # labels: for each panel, cmin, cmax: the values of the palest and the darkest cell; or, repeated, class: the least value of a class, and
 #         shade: its colour
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("heat.gp")]
 load here."style.gp"
 load here."frame.gp"

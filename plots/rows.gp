@@ -5,7 +5,7 @@
 # data:  a header, then a block per row, two blank lines between: row, y (counted from below), value, low, high, inner
 #        low, inner high, the value in words; then the parts of a bar, or the share itself if the axis shows the share missed
 # labels: for each panel, form: 0 marks, 1 bars, 2 boxes; stack: the number of parts of a bar; shade: their colours
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("rows.gp")]
 filled_marks = 1                               # hollow marks have a meaning here
 load here."style.gp"

@@ -4,7 +4,7 @@
 # data:   a header, then a block per strip, two blank lines between: name, publication time, missed (%), late (%).
 #         A step has two rows, at its start and at its end.
 # labels: missed, late: the two colours; has_late (repeated): 1 if a strip has both; the failures, as in curves.gp
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("strips.gp")]
 load here."style.gp"
 load here."frame.gp"

@@ -4,7 +4,7 @@
 # data:   a header, then a block per curve or row of each panel, two blank lines between: name, place (x of a curve,
 #         height of a row), mean, low, high, hollow.  Further columns are not drawn.
 # labels: rows = 1 draws rows; curves have bands = 1
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("summary.gp")]
 filled_marks = 1                               # hollow marks have a meaning here
 load here."style.gp"

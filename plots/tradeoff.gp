@@ -2,7 +2,7 @@
 #
 # usage: gnuplot -c tradeoff.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:  see curves.gp
-data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
+data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1; has_columns = ARGC > 2
 here = ARG0[1:strlen(ARG0)-strlen("tradeoff.gp")]
 filled_marks = 1                               # in front.gp, which this figure can replace, hollow marks have a meaning
 load here."style.gp"

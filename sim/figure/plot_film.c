@@ -33,8 +33,8 @@ PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
     g_autoptr(PlotRoles) roles = NULL;
     g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask, &roles);
     if (!pictures) return NULL;
-    PlotSheet *sheet = plot_sheet_new("film.gp", pictures->len > 1 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0,
-                                      "see film.gp");
+    double usual_width = pictures->len > 1 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
+    PlotSheet *sheet = plot_sheet_new("film.gp", ask->width > 0 ? ask->width : usual_width, 0, "see film.gp");
     plot_roles_tell(roles, sheet);
     double last = 1, nodes = 1;
     for (guint i = 0; i < pictures->len; i++) {
@@ -52,6 +52,7 @@ PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
     guint rows = (pictures->len + across - 1) / across;
     plot_sheet_number(sheet, "nodes", nodes);
     plot_sheet_number(sheet, "span", 1.05 * last);
+    plot_sheet_number(sheet, "width", sheet->width);
     plot_sheet_number(sheet, "height", 6 + rows * (sheet->width / across + 4));
     return sheet;
 }

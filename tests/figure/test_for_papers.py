@@ -80,6 +80,25 @@ def printed_size():
         near(1000 * int.from_bytes(chunks[b"IHDR"][:4], "big") / across, width, "and its width", absolute=0.1)
 
 
+def redrawn_width(script, figure, *columns):
+    subprocess.run(["gnuplot", "-d", "-c", script, f"{figure}.tsv", "again.png", *columns], cwd="out/plots/data", check=True)
+    return int.from_bytes(chunks_of("out/plots/data/again.png")[b"IHDR"][:4], "big") * 25.4 / 300
+
+
+def width_of_scripts():
+    draw(CHAIN + "[variant a]\n[variant b]\n", narrow="x = variant; y = hops_max; size = 85 mm",
+         wide="x = variant; y = hops_max; size = 175 mm")
+    for figure, columns, width in ("narrow", ["2"], 175), ("wide", ["1"], 85), ("wide", [], 175):
+        near(redrawn_width("rows.gp", figure, *columns), width, f"'{figure}' with the columns {columns}", absolute=0.2)
+
+    for options, width in ([], 175), (["--columns", "1"], 85):
+        text("plot", "out", "--animate", "--format", "svg", *options)
+        across, down = map(float, re.search(r'viewBox="0 0 (\S+) (\S+)"',
+                                            Path("out/plots/film.svg").read_text(encoding="utf-8")).groups())
+        near(across * 25.4 / 96, width, f"a film of two variants is {width} mm wide", absolute=0.3)
+        near(down * 25.4 / 96, width / 2 + 10, "and has square panels below their texts", absolute=0.3)
+
+
 def labels():
     draw(CHAIN + "[sweep]\nnetwork.latency = 20 ms, 30 ms, 50 ms, 100 ms, 200 ms, 1 s\n",
          f="y = latency_max_ms, hops_max")
@@ -116,6 +135,7 @@ def metric_of_another_protocol():
 captions_and_setup()
 drawn_caption()
 printed_size()
+width_of_scripts()
 labels()
 metric_of_another_protocol()
 end()
