@@ -7,13 +7,34 @@ function download(name, blob) {
     setTimeout(() => URL.revokeObjectURL(link.href), 60e3);
 }
 
-/* Draws the SVG with 300 dots per inch. */
+const DOTS_PER_INCH = 300, PIXELS_PER_INCH = 96, MM_PER_INCH = 25.4;
+
+function crc32(bytes) {
+    let crc = ~0;
+    for (const byte of bytes) {
+        crc ^= byte;
+        for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? crc >>> 1 ^ 0xedb88320 : crc >>> 1;
+    }
+    return ~crc >>> 0;
+}
+
+/* Returns the PNG with the chunk pHYs, from which other programs take its size on paper. */
+function withResolution(png) {
+    const HEADER = 33, PER_METRE = Math.round(1000 * DOTS_PER_INCH / MM_PER_INCH);  // HEADER: the signature and IHDR
+    const word = (value) => [24, 16, 8, 0].map((shift) => value >>> shift & 255);
+    const data = [...word(PER_METRE), ...word(PER_METRE), 1], body = [...new TextEncoder().encode("pHYs"), ...data];
+    const chunk = Uint8Array.from([...word(data.length), ...body, ...word(crc32(body))]);
+    return new Blob([png.slice(0, HEADER), chunk, png.slice(HEADER)], { type: png.type });
+}
+
+/* Draws the SVG in the size that it has on paper. */
 function savePng(name, svg, text) {
     const image = new Image(), { width, height } = svg.viewBox.baseVal;
-    const canvas = el(null, "canvas", { width: Math.round(width * 300 / 96), height: Math.round(height * 300 / 96) });
+    const zoom = DOTS_PER_INCH / PIXELS_PER_INCH * (svg.width.baseVal.value || width) / width;
+    const canvas = el(null, "canvas", { width: Math.round(width * zoom), height: Math.round(height * zoom) });
     image.addEventListener("load", () => {
         canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
-        canvas.toBlob((blob) => download(name, blob));
+        canvas.toBlob((blob) => download(name, withResolution(blob)));
     });
     image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
 }

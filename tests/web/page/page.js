@@ -271,6 +271,18 @@ async function saves() {
     result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
 }
 
+async function savesResolution() {
+    const [bytes, width] = await browser.ask("POST", "/execute/async", { args: [], script: `const done = arguments[0];
+        const figure = document.querySelector("#section-answer figure"), width = figure.querySelector("svg").getAttribute("width");
+        HTMLAnchorElement.prototype.click = () => {};
+        URL.createObjectURL = (blob) => { blob.arrayBuffer().then((png) => done([[...new Uint8Array(png, 0, 54)], width])); return "blob:none"; };
+        figure.querySelector("[aria-label$=PNG]").click();` });
+    const png = Buffer.from(bytes);
+    const chunk = "00000009" + "70485973" + "00002e23" + "00002e23" + "01" + "78a53f76";   // pHYs with 11,811 pixels per metre
+    result(png.subarray(33).toString("hex") === chunk && Math.abs(png.readUInt32BE(16) / 300 - width / 96) < 0.01,
+        "a saved PNG records its size on paper", `${png.toString("hex")}, ${width}`);
+}
+
 /* A saved chart needs no style sheet, and has the texts that the page shows in it and around it. */
 async function savesCharts() {
     const [svg, png, shown, colour] = await browser.ask("POST", "/execute/async", { args: [], script: `const done = arguments[0], blobs = [];
@@ -301,7 +313,7 @@ async function nothingToReplay() {
     await browser.start(path.join(directory, "profile"));
     try {
         for (const [name, checks] of Object.entries({ variants: [opening, variants, prints], single: [], bare: [], talk: [talk], group: [group],
-            strips: [strips], sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesCharts, nothingToReplay] })) {
+            strips: [strips], sweep: [once, slider, replay, nodes, hostile, themes, prints, saves, savesResolution, savesCharts, nothingToReplay] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);
