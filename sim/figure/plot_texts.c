@@ -19,9 +19,9 @@ bool plot_write_caption(const char *directory, const char *stem, const char *nam
     g_autofree char *escaped = table_escape(caption, TABLE_MARKDOWN);
     g_autofree char *markdown = g_strconcat(escaped, "\n", NULL);
 
-    g_autofree char *markup = table_markup(caption, TABLE_LATEX);
+    g_autofree char *command = latex_figure_caption(caption);
     g_autofree char *labels = latex_figure_labels(stem, name);
-    g_autofree char *latex = g_strdup_printf("\\caption{%s}%s\n", markup, labels);
+    g_autofree char *latex = g_strconcat(command, labels, "\n", NULL);
 
     return write_text(directory, name, ".caption.md", markdown, error) &&
            write_text(directory, name, ".caption.tex", latex, error);

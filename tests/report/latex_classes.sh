@@ -56,6 +56,35 @@ for columns in onecolumn twocolumn; do
         plots/interruption.pdf "a report that opens with eight strips fits: $columns"
 done
 
+# Prints where the words begin that follow the pattern $1 in paper.pdf, or with $2 = 0 the matching words themselves.
+left_edges() {
+    pdftotext -bbox -l 1 paper.pdf - | grep -E -A "${2:-1}" --no-group-separator ">($1)<" |
+        awk -F '"' -v after="${2:-1}" '!after || NR % 2 == 0 { printf "%.0f\n", $2 }' | sort -u | paste -sd ' '
+}
+if command -v pdftotext > /dev/null; then
+    "$BANYAN" plot eight > /dev/null 2> said
+    "$BANYAN" compare eight --format tex | sed -n '/^.begin{list}/,/^.end{list}/p' > lists.tex
+    grep -q 'item.*Interruption' lists.tex
+    outcome $? "the answer has a wide label"
+    faults_in '\documentclass{article}' '\input{lists}' > /dev/null
+    equals "$(left_edges 'Speed|Interruption|Cost' | wc -w)" 1 "all its texts begin at the same place"
+
+    indented=('\documentclass{article}\let\plainlist\list\def\list#1#2{\plainlist{#1}{#2}\parshape0 \leftskip\leftmargin}')
+    kpsewhich revtex4-2.cls > /dev/null && indented+=('\documentclass[reprint]{revtex4-2}')
+    for class in "${indented[@]}"; do
+        faults_in "$class" '\noindent Margin\input{eight/plots/setup}' > /dev/null
+        equals "$(left_edges 'Scenario|Network' 0)" "$(left_edges Margin 0)" "labels stay in their column: ${class:0:36}"
+    done
+fi
+
+printf '%s\n' '# Tree vs. mesh in "St. Gallen", by 1.5 [hops].  The rest.' '[plot own]' 'y = hops_mean' >> s.ini
+"$BANYAN" plot s.ini --results r > /dev/null 2> said
+listed() { faults_in '\documentclass{article}' "\\listoffigures $1"; sed -n 's/.*ignorespaces \(.*\)}}{[0-9]*}.*/\1/p' paper.lof; }
+equals "$(listed '\begin{figure}\input{r/plots/own.caption}\end{figure}' | tr -cd '[:alnum:]. ')" \
+    "Tree vs. mesh in St. Gallen by 1.5 hops." "the list of figures has the first sentence of a caption"
+listed '\input{eight/report}' > entries
+equals "$(grep -c . entries) $(grep -c '\. [A-Z]' entries)" "$(grep -c includegraphics eight/report.tex) 0" "also in a report"
+
 printf '%s\n' '\let\Umathcode\relax\AtEndDocument{\typeout{encoding \encodingdefault}}\input{compare}' > unicode.tex
 equals "$(faults pdflatex unicode; grep '^encoding' unicode.log)" "encoding OT1" "an engine for Unicode keeps its own fonts"
 if command -v xelatex > /dev/null && command -v pdftotext > /dev/null; then

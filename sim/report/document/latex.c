@@ -169,14 +169,25 @@ static void write_table(Writer *writer, const Block *block)
 
 /* ---- other blocks ---- */
 
+/* Begins a list whose margin holds the widest label, unless that leaves too little for the text.  REVTeX indents lists
+ * with \leftskip, which \raggedright would reset. */
+static void begin_list(Writer *writer, const GPtrArray *blocks, guint first, guint end)
+{
+    g_string_append(writer->out, "\\begin{list}{}{\\settowidth\\labelwidth{\\vbox{\\hbox to5.5em{}");
+    for (guint i = first; i < end; i += blocks_count_same_label(blocks, i))
+        put(writer, "\\hbox{\\textbf{", ((const Block *)blocks->pdata[i])->label, "}}");
+
+    g_string_append(writer->out, "}}%\n\\ifdim\\labelwidth>.35\\linewidth\\labelwidth.35\\linewidth\\fi\n"
+                                 "\\labelsep.5em\\leftmargin\\labelwidth\\advance\\leftmargin\\labelsep"
+                                 "\\topsep0pt\\itemindent0pt\\itemsep0pt\\parsep0pt}\\rightskip0pt plus1fil\\relax\n");
+}
+
 /* Writes the fields from index `first` on as a list, and returns their number. */
 static guint write_fields(Writer *writer, const GPtrArray *blocks, guint first)
 {
-    g_string_append(writer->out,
-                    "\\begin{list}{}{\\labelwidth5.5em\\labelsep.5em\\leftmargin6em\\topsep0pt\\itemindent0pt"
-                    "\\itemsep0pt\\parsep0pt}\\raggedright\n");
-
     guint end = first + blocks_count_fields(blocks, first);
+    begin_list(writer, blocks, first, end);
+
     for (guint i = first; i < end; i += blocks_count_same_label(blocks, i)) {
         put(writer, "\\item[\\textbf{", ((const Block *)blocks->pdata[i])->label, "}\\hfill]\n");
 
@@ -245,7 +256,8 @@ static void write_code(Writer *writer, const Block *block)
 static void write_image_and_caption(Writer *writer, const Block *block)
 {
     g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
-    put(writer, "\\caption{", block->text, "}");
+    g_autofree char *caption = latex_figure_caption(block->text);
+    g_string_append(writer->out, caption);
     write_named_label(writer, FLOAT_FIGURE, block->name);
     write_waiting_labels(writer, FLOAT_FIGURE);
     writer->written[FLOAT_FIGURE]++;

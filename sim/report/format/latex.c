@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "report/format/table.h"
+
 typedef struct {
     gunichar character;
     const char *latex;
@@ -253,4 +255,29 @@ char *latex_named_table_label(const char *stem, const char *name)
 {
     g_autofree char *both = g_strconcat(stem, "-", name, NULL);
     return latex_table_label(both, 0);
+}
+
+/* Returns the length of the first sentence.  A stop before a small letter or within quotation marks does not end it,
+ * as in "tree vs. mesh". */
+static size_t first_sentence_length(const char *text)
+{
+    bool is_quoted = false;
+    for (const char *c = text; *c; c++) {
+        is_quoted ^= *c == '"';
+        if (is_quoted || !strchr(".?!", *c) || c[1] != ' ')
+            continue;
+
+        const char *next = c + 1 + strspn(c + 1, " ");
+        if (!g_unichar_islower(g_utf8_get_char(next)))
+            return (size_t)(c + 1 - text);
+    }
+    return strlen(text);
+}
+
+char *latex_figure_caption(const char *text)
+{
+    g_autofree char *sentence = g_strndup(text, first_sentence_length(text));
+    g_autofree char *brief = table_markup(sentence, TABLE_LATEX);
+    g_autofree char *whole = table_markup(text, TABLE_LATEX);
+    return g_strdup_printf("\\caption[{%s}]{%s}", brief, whole);
 }

@@ -65,7 +65,7 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     g_assert_nonnull(strstr(markdown, "](plots/summary.svg)"));
     g_assert_nonnull(strstr(markdown, "\nbanyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics{\\banyandir plots/summary.pdf}}\n\\caption{"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{\\banyandir plots/summary.pdf}}\n\\caption[{"));
 }
 
 static void texts_are_escaped(void)
