@@ -64,6 +64,10 @@ static void ticks_are_round_and_apart(void)
         { { .high = 100 }, 60, "0,20,40,60,80,100," },
         { { .high = 100 }, 12, "0,50,100," },
         { { .low = -1, .high = 1 }, 60, "−1,−0.5,0,0.5,1," },
+        { { .high = 1200, .data = { 0, 1050, 1 } }, 18, "0,300,600,900,1200," },
+        { { .high = 1200, .data = { 0, 1050, 1 } }, 10, "0,600,1200," },
+        { { .low = 60, .high = 90, .data = { 0, 100, 1 }, .wish.range_key = "x-range" }, 10, "60,75,90," },
+        { { .low = 0.75, .high = 3, .data = { 0.75, 3, 0.75 } }, 15, "0.75,1.5,2.25,3," },
         { { .high = 2, .scale.whole = true }, 60, "0,1,2," },
         { { .high = 80, .step = 40, .unit_at_tick = true, .scale.unit = "ms" }, 60, "0,40,80 ms," },
         { { .high = 90, .step = 30 }, 9, "0,90," },
@@ -80,6 +84,15 @@ static void ticks_are_round_and_apart(void)
             g_string_append_printf(texts, "%s,", g_array_index(ticks, AxisTick, i).text);
         g_assert_cmpstr(texts->str, ==, row->ticks);
     }
+}
+
+static bool are_even(const GArray *ticks)
+{
+    const AxisTick *tick = &g_array_index(ticks, AxisTick, 0);
+    for (guint i = 2; i < ticks->len; i++)
+        if (fabs((tick[i].at - tick[i - 1].at) / (tick[1].at - tick[0].at) - 1) > 1e-6)
+            return false;
+    return true;
 }
 
 static void numbers_enclose_the_data(void)
@@ -107,7 +120,23 @@ static void numbers_enclose_the_data(void)
                 extent_add(&labelled, g_array_index(ticks, AxisTick, k).at);
         g_assert_cmpfloat(labelled.least, <=, least);
         g_assert_cmpfloat(labelled.most, >=, most);
+        g_assert_true(log || are_even(ticks));
     }
+}
+
+static void a_long_sweep_gets_round_numbers(void)
+{
+    SweepValue values[20];
+    for (guint i = 0; i < G_N_ELEMENTS(values); i++)
+        values[i] = (SweepValue){ .raw = "", .at = i + 1 };
+    SweepKey key = { .title = "fanout", .unit = "", .numeric = true, .count = G_N_ELEMENTS(values), .values = values };
+
+    PlotAxis axis = axis_of_key(&key, &(AxisWish){ 0 });
+    axis_fit_key(&axis, &(Extent){ 1, 20, 1 }, NULL, NULL);
+    g_autoptr(GArray) ticks = axis_ticks(&axis, 70, true);
+    g_assert_cmpuint(ticks->len, ==, 5);
+    for (guint i = 0; i < ticks->len; i++)
+        g_assert_cmpfloat(g_array_index(ticks, AxisTick, i).at, ==, 5 * i);
 }
 
 #define CASE(name) g_test_add_func("/axis/" #name, name)
@@ -119,5 +148,6 @@ int main(int argc, char **argv)
     CASE(round_ends_include_the_values);
     CASE(ticks_are_round_and_apart);
     CASE(numbers_enclose_the_data);
+    CASE(a_long_sweep_gets_round_numbers);
     return g_test_run();
 }

@@ -174,8 +174,8 @@ def distributions():
 
     draw(star, "overlay.nodes=100000; network.latency=uniform(0 ms, 300 ms); plot h.x=histogram(latency)",
          "plot zoom.x=histogram(latency); plot zoom.x-range=100 ms .. 110 ms")
-    errors = [abs(y - 100 * 8 / 300) for x, y in points("h") if x + 8 < 300]
-    check(max(errors) < 3.5 * 0.051, "a uniform latency has bars within 3.5 standard errors", errors)
+    errors = [abs(y - 100 * 9 / 300) for x, y in points("h") if x + 9 < 300]  # 40 whole widths cover 350 ms
+    check(max(errors) < 3.5 * 0.054, "a uniform latency has bars within 3.5 standard errors", errors)
     equal([x for x, y in points("zoom") if y], [100 + bar / 4 for bar in range(40)], "bins divide the range shown")
 
 

@@ -11,8 +11,11 @@
 #define GAP 2.0             /* smallest distance between the texts of two ticks, mm */
 #define EDGE_TOLERANCE 1e-6 /* of an axis; a value at its end stays inside despite rounding errors */
 #define FULL_SHARE 100.001  /* 100 % with a rounding error */
+#define NARROW_AXIS 35.0    /* mm, as in a summary with four panels */
 enum { MOST_TICKS = 7, MOST_KEY_TICKS = 11 };
 enum { MOST_STEPS = 6 }; /* between round ends; a low panel could label only each second, and would miss the last */
+
+static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal);
 
 void extent_add(Extent *extent, double value)
 {
@@ -218,7 +221,7 @@ void axis_round_ends(PlotAxis *axis)
         return;
     }
 
-    double step = axis_step(axis->high - axis->low);
+    double step = fmax(axis_step(axis->high - axis->low), axis->scale.whole ? 1 : 0);
     axis->low = fmin(axis->low, step * floor(least / step + EDGE_TOLERANCE));
     axis->high = fmax(axis->high, step * ceil(most / step - EDGE_TOLERANCE));
 }
@@ -270,6 +273,11 @@ void axis_fit_key(PlotAxis *axis, const Extent *values, PlotSheet *sheet, Sample
         last = log ? last * 2 : last + 1;
     }
     axis_span(axis, first, last, log, values, sheet, samples);
+
+    /* Values that are too many or too close for a tick each leave the axis to round numbers. */
+    g_autoptr(GArray) ticks = g_array_new(FALSE, FALSE, sizeof(AxisTick));
+    if (!axis->log && !key_ticks(ticks, axis, NARROW_AXIS, true))
+        axis_round_ends(axis);
 }
 
 double axis_share(const PlotAxis *axis, double value)
@@ -320,7 +328,7 @@ static bool are_apart(const AxisTick *a, const AxisTick *b, const PlotAxis *axis
 static double end_number(const PlotAxis *axis, bool high)
 {
     double end = data_end(axis, high);
-    if (axis->key)
+    if (axis->key && !axis->wish.range_key)
         return end;
 
     int first = (int)ceil(log10(fmax(fabs(axis->low), fabs(axis->high))));
@@ -357,10 +365,9 @@ static void add_end_ticks(GArray *ticks, const PlotAxis *axis, double length, bo
     add_end_tick(ticks, axis, false, length, horizontal);
 }
 
-/* Adds the ends, and the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
+/* Adds the unit if it is needed.  Returns true if no texts touch; otherwise removes all ticks. */
 static bool ticks_accept(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
 {
-    add_end_ticks(ticks, axis, length, horizontal);
     if (ticks->len && axis->unit_at_tick) {
         AxisTick *last = tick_at(ticks, ticks->len - 1);
         g_strlcat(last->text, " ", sizeof last->text);
@@ -386,6 +393,7 @@ static bool key_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     for (; stride <= longest; stride++) {
         for (guint i = 0; i < key->count; i += stride)
             add_tick(ticks, axis, key->values[i].at * axis->scale.factor);
+        add_end_ticks(ticks, axis, length, horizontal);
         if (ticks_accept(ticks, axis, length, horizontal))
             return true;
     }
@@ -491,29 +499,83 @@ static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool 
     return false;
 }
 
+static bool encloses_data(const PlotAxis *axis, double first, double last)
+{
+    if (isnan(axis->data.most))
+        return true;
+    return axis_share(axis, first) <= axis_share(axis, data_end(axis, false)) + EDGE_TOLERANCE &&
+           axis_share(axis, last) >= axis_share(axis, data_end(axis, true)) - EDGE_TOLERANCE;
+}
+
+static bool suits_unit(const PlotAxis *axis, double step)
+{
+    return !axis->scale.whole || axis->high - axis->low < 1 || (step > 0.5 && fabs(step - round(step)) < 1e-9);
+}
+
+/* Tries ticks at the multiples of a step.  The steps are the `factors`, from 1 to below 10, times a power of ten. */
+static bool multiple_ticks(GArray *ticks, const PlotAxis *axis, const double *factors, double length, bool horizontal)
+{
+    double range = axis->high - axis->low;
+    for (int shift = -1; shift <= 0; shift++) {
+        for (const double *factor = factors; *factor; factor++) {
+            double step = *factor * pow(10, floor(log10(range)) + shift);
+            if (range / step > MOST_TICKS + 0.5 || !suits_unit(axis, step))
+                continue;
+
+            double first = ceil(axis->low / step - 1e-6);
+            for (int k = 0; k <= MOST_TICKS + 1; k++)
+                add_tick(ticks, axis, (first + k) * step);
+
+            bool is_scale = ticks->len > 2 && encloses_data(axis, tick_at(ticks, 0)->at, tick_at(ticks, ticks->len - 1)->at);
+            if (is_scale && ticks_accept(ticks, axis, length, horizontal))
+                return true;
+            g_array_set_size(ticks, 0);
+        }
+    }
+    return false;
+}
+
+static bool has_few_digits(double value, int digits)
+{
+    double scaled = value / pow(10, floor(log10(value)) + 1 - digits);
+    return fabs(scaled - round(scaled)) < 1e-6;
+}
+
+/* Tries ticks that divide the span from `first` to `last` into equal parts of a short number. */
+static bool dividing_ticks(GArray *ticks, const PlotAxis *axis, double first, double last, double length,
+                           bool horizontal)
+{
+    enum { MOST_PARTS = 4 };
+    for (int parts = MOST_PARTS; parts > 1 && last > first; parts--) {
+        double step = (last - first) / parts;
+        if (!has_few_digits(step, parts == 2 ? 3 : 2) || !suits_unit(axis, step))
+            continue;
+
+        for (int k = 0; k <= parts; k++)
+            add_tick(ticks, axis, fabs(first + k * step) < EDGE_TOLERANCE * step ? 0 : first + k * step);
+        if (ticks_accept(ticks, axis, length, horizontal))
+            return true;
+    }
+    return false;
+}
+
+/* Tries three or more ticks at equal distances, the roundest numbers first. */
+static bool even_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+{
+    static const double usual[] = { 1, 2, 5, 0 };
+    static const double others[] = { 1.5, 2.5, 3, 4, 6, 8, 0 };
+    return multiple_ticks(ticks, axis, usual, length, horizontal) ||
+           multiple_ticks(ticks, axis, others, length, horizontal) ||
+           dividing_ticks(ticks, axis, end_number(axis, false), end_number(axis, true), length, horizontal);
+}
+
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
 {
-    static const double factors[] = { 1, 2, 5, 10, 20, 50, 100 };
     GArray *ticks = g_array_new(FALSE, FALSE, sizeof(AxisTick));
     if (key_ticks(ticks, axis, length, horizontal) || log_ticks(ticks, axis, length, horizontal) ||
-        step_ticks(ticks, axis, length, horizontal))
+        step_ticks(ticks, axis, length, horizontal) || even_ticks(ticks, axis, length, horizontal))
         return ticks;
 
-    double range = axis->high - axis->low, power = pow(10, floor(log10(range)) - 1);
-    for (size_t i = 0; i < G_N_ELEMENTS(factors); i++) {
-        double step = factors[i] * power, first = ceil(axis->low / step - 1e-6);
-        if (range / step > MOST_TICKS + 0.5 || (axis->scale.whole && step < 1 && range >= 1))
-            continue;
-        for (int k = 0; k <= MOST_TICKS + 1; k++)
-            add_tick(ticks, axis, (first + k) * step);
-        if (ticks_accept(ticks, axis, length, horizontal))
-            break;
-    }
-
-    if (ticks->len > 1)
-        return ticks;
-
-    g_array_set_size(ticks, 0); /* one tick alone would show no scale */
     add_tick(ticks, axis, end_number(axis, false));
     add_tick(ticks, axis, end_number(axis, true));
     if (!ticks_accept(ticks, axis, length, horizontal))

@@ -7,17 +7,17 @@
 
 static const FigureCase values[] = {
     { "a CDF", RUNS(cdf, messages) "4 2 1 2",
-      "x: 0 1 2 4 4.2; mean: 0 25 75 100*2; median:; says over the runs; says covers 4 runs; omits without a value; "
+      "x: 0 1 2 4 5; mean: 0 25 75 100*2; median:; says over the runs; says covers 4 runs; omits without a value; "
       "omits bounds; omits no distribution" },
     { "it ends at the runs with a value", RUNS(cdf, messages) "1 - 2 0/0",
       "mean: 0 25 50*2; draws keep a curve below; warns : 2 of 4 (a).; says excludes the runs" },
     { "the complement leaves them out", RUNS(ccdf, messages) "1 - 2",
       "mean: 100 50*2; draws left out; omits left end" },
-    { "an outlier stays", RUNS(cdf, messages) "10*499 30", "xmax: 31.5" },
+    { "an outlier stays", RUNS(cdf, messages) "10*499 30", "xmax: 35" },
     { "high shares have a short axis", RUNS(cdf, delivery_ratio) "0.91 1", "x: 90 91 100*2" },
     { "unless it is logarithmic", RUNS(cdf, delivery_ratio) "0 0.5; x-scale = log", "xmin: 10/3" },
     { "misses", MISSES(cdf) "0.9 0.97", "x: 0 3 10*2; draws deliveries missed" },
-    { "counts have whole bins", RUNS(histogram, messages) "1 3*3", "x: -0.5 0.5 1.5 2.5 3.5; mean: 0 25 0 75 0" },
+    { "counts have whole bins", RUNS(histogram, messages) "1 3*3", "x: -0.5 0.5 1.5 2.5 3.5 4; mean: 0 25 0 75 0*2" },
     { "times do not", RUNS(histogram, latency_p99_ms) "1 3", "xmin: 0" },
     { "the bins of shares divide their axis", RUNS(histogram, delivery_ratio) "0.91 1", "mean: 0*4 50 0*34 50 0" },
     { "a box has the extreme runs", RUNS(box, messages) "1 5*200 9",
