@@ -71,6 +71,8 @@ do for [p = 1:panels] {
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."(placed($2)):(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
+    if (steps == 1) { command = command.", for [b = lowest:highest] data index at_[b] every ::0::0 using (placed($2)):(lifted($3)) ".\
+        "with impulses linewidth 1 linecolor rgb tint[pen(b)]" }       # the left edge of the first bar
     command = command.", for [b = lowest:highest] line_data index at_[b] using (placed($2)):(lifted($3)) ".line_.\
         (steps == 1 ? " linewidth 1" : (others ? " linestyle 1" : " linestyle dash_[pen(b)]").\
         (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"

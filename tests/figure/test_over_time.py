@@ -52,6 +52,7 @@ def check_coordinates(figure, what):
 
 draw(CRASH + THREE + "[plot both]\nx = time\ny = delivery_ratio, latency_p99_ms\n"
      "[plot fixed]\nx = time\ny-range = 50 % .. 100 %\nvariants = ring, star\n"
+     "[plot apart]\nx = time\nvariants = chain, ring\n"
      "[plot together]\nx = time\ncurves = variant\n[plot rate]\nx = time\ny = deliveries\nvariants = chain, ring\n")
 equal([points("time", name)[-1][1] for name in ("chain", "ring", "star")], [70, 100, 100], "the data, by hand")
 equal(len(layout("time", "panel")), 3, "the star would hide the ring, so each curve has a panel")
@@ -63,8 +64,18 @@ check_coordinates("rate", "rates that coincide before the crash")
 (low, high, *_), = layout("together", "yaxis")
 check(low <= 65 and high == 100, "the axis has room below the lowest curve, and ends at 100 %", f"{low} to {high}")
 
-names = {row[7]: float(row[1]) for row in table("together.layout") if row[0] == "text"}
-check(all(names[name] > left + width for name in ("chain", "ring", "star")), "the names stand at the ends", str(names))
+
+def name_places(figure):
+    return {row[7]: float(row[1]) for row in table(f"{figure}.layout") if row[0] == "text"}
+
+
+names = name_places("together")
+samples = [row for row in layout("together", "line") if row[1] == row[3] and row[4] > 0]
+check(len(samples) == 3 and all(names[name] < left + width for name in ("chain", "ring", "star")),
+      "curves that end at one spot get a legend with their lines", str(names))
+
+(left, _, width, *_), = layout("apart", "panel")
+check(all(name_places("apart")[name] > left + width for name in ("chain", "ring")), "other names stand at the ends")
 
 equal(layout("fixed", "yaxis")[0][:2], [50, 100], "a written range stays")
 check_coordinates("fixed", "in a written range")

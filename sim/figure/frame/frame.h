@@ -142,5 +142,6 @@ double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count
 double frame_ends_width(const PlotSheet *sheet, const GArray *names);
 double frame_ends_height(const PlotSheet *sheet, const GArray *names);
 
-/* Writes each name to the right of the panel, as near as possible to the end of its curve.  Sorts `names`. */
-void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box);
+/* Writes each name to the right of the panel, as near as possible to the end of its curve.  Sorts `names`.  With
+ * `as_samples`, the line that leads to a name looks like its curve. */
+void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool as_samples);

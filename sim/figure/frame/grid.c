@@ -73,14 +73,18 @@ guint grid_across(guint count, double most)
     return down ? MAX((count + down - 1) / down, 1) : 1;
 }
 
-/* True if two curves end at the same height.  Only a legend with their dashes and marks then tells them apart. */
-static bool ends_meet(const Grid *grid)
+/* True if two curves of a panel end at the same height.  Only their dashes and marks then tell them apart. */
+static bool ends_meet(const Grid *grid, const GArray *names)
 {
-    for (guint a = 0; a < grid->names->len; a++)
-        for (guint b = 0; b < a; b++)
-            if (fabs(axis_share(grid->y, g_array_index(grid->names, FrameName, a).end) -
-                     axis_share(grid->y, g_array_index(grid->names, FrameName, b).end)) < SAME_HEIGHT)
+    for (guint a = 0; a < names->len; a++) {
+        for (guint b = 0; b < a; b++) {
+            const FrameName *one = &g_array_index(names, FrameName, a);
+            const FrameName *other = &g_array_index(names, FrameName, b);
+            double distance = fabs(axis_share(grid->y, one->end) - axis_share(grid->y, other->end));
+            if (one->panel == other->panel && distance < SAME_HEIGHT)
                 return true;
+        }
+    }
     return false;
 }
 
@@ -114,9 +118,9 @@ static void choose_ends(GridLayout *layout)
     const Grid *grid = layout->grid;
     guint last = grid->panels->len - 1;
     if (grid->column)
-        layout->at_ends = last > 0 || !ends_meet(grid);
+        layout->at_ends = last > 0 || !ends_meet(grid, grid->names);
     else
-        layout->at_ends = !grid->aligned && ends_fit(layout) && (grid->ends_differ || !ends_meet(grid));
+        layout->at_ends = !grid->aligned && ends_fit(layout) && !ends_meet(grid, grid->names);
     layout->guides_at_ends = !grid->named_points && !grid->aligned && (layout->at_ends || last == 0);
 
     for (guint i = 0; layout->at_ends && i < grid->names->len; i++) {
@@ -284,12 +288,13 @@ static double write_head(const GridLayout *layout)
 
 static void write_ends(const GridLayout *layout, GArray *names, const FrameBox *box)
 {
+    bool need_samples = ends_meet(layout->grid, names);
     for (guint i = 0; i < names->len; i++) {
         FrameName *name = &g_array_index(names, FrameName, i);
         name->end = box->top + box->height * (1 - CLAMP(axis_share(layout->grid->y, name->end), 0, 1));
     }
     if (names->len)
-        frame_ends(layout->sheet, names, box);
+        frame_ends(layout->sheet, names, box, need_samples);
 }
 
 /* The height from the bottom of a panel to what stands above the next one.  A column has numbers only at its foot. */

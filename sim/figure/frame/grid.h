@@ -51,7 +51,6 @@ typedef struct {
     bool lines, marks;     /* the curves have lines; they have marks */
     bool named_points;     /* points have names; those of horizontal guides then also stand inside the panel */
     bool column;           /* the panels stand below each other, and `names` has the curves of each of them */
-    bool ends_differ;      /* curves that end at the same value can still be told apart there */
     bool aligned;          /* it is one of several parts, whose panels have the same left and right ends */
     double height;         /* of a single panel, mm; 0: the usual one */
 } Grid;

@@ -114,7 +114,7 @@ static int by_end(gconstpointer a, gconstpointer b)
     return (x > y) - (x < y);
 }
 
-void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box)
+void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool as_samples)
 {
     double room = ends_room(sheet, names), right = box->left + box->width, limit = -INFINITY;
     g_autofree double *tops = g_new(double, names->len + 1);
@@ -129,7 +129,7 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box)
     for (guint i = names->len; i-- > 0;) /* and up if they are below the panel */
         limit = tops[i] = fmin(tops[i], limit - frame_height(name_at(names, i)->text, room));
 
-    bool moved = false;
+    bool moved = as_samples;
     for (guint i = 0; i < names->len; i++)
         moved = moved || fabs(tops[i] + FRAME_LINE / 2 - name_at(names, i)->end) > FRAME_LINE / 2;
 
@@ -137,7 +137,8 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box)
         const FrameName *name = name_at(names, i);
         double middle = tops[i] + FRAME_LINE / 2;
         frame_text(sheet, right + (moved ? LEADER : END_LABEL_GAP), tops[i], room, FRAME_LEFT, name->look, name->text);
+        int look = as_samples && name->look > 0 ? name->look : FRAME_FAINT;
         if (moved) /* without a mark, which would look like one more point of the curve */
-            frame_line(sheet, right + LEADER_START, name->end, right + LEADER - LEADER_END, middle, FRAME_FAINT);
+            frame_line(sheet, right + LEADER_START, name->end, right + LEADER - LEADER_END, middle, look);
     }
 }

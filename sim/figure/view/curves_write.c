@@ -214,7 +214,6 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
                                      .column = curves_in_column(chart),
                                      .named_points = chart->kind == CURVES_TRADEOFF,
                                      .point_key = chart->point_key,
-                                     .ends_differ = chart->kind == CURVES_TIME,
                                      .aligned = chart->ask->stacked,
                                      .height = chart->ask->stacked ? PART_HEIGHT : 0 } };
 
