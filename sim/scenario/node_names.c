@@ -10,7 +10,11 @@
 #include "core/file.h"
 #include "core/name_list.h"
 #include "core/table/sheet.h"
+#include "failure/domains.h"
+#include "failure/link_cut.h"
+#include "registry/plugins.h"
 #include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
 
 static const Part *graph_part(const Scenario *scenario)
 {
@@ -114,6 +118,12 @@ static void name_key(const Making *making, Keys *keys, const char *key, const Pa
     const Keys *overlay = making_keys(making, "overlay", NULL);
     bool names_are_lost = making->table_failed && !making->names &&
                           (making->scenario->overlay.config || (overlay && keys_given(overlay, "node-table")));
+    if (link_cut_is_links(param)) {
+        g_autofree char *links = names_are_lost ? NULL : links_replace(making, keys, key);
+        keys_replace(keys, key, links ? links : "0-1");
+        return;
+    }
+
     g_autofree char *numbers = names_are_lost ? NULL : without_names(making->names, keys, key, param);
     bool is_name = numbers && making->names && names_find(making->names, numbers) != NODE_NONE;
     if (numbers && !is_name && (param->type != PARAM_TEXT || making->scenario->rows)) {
@@ -196,6 +206,19 @@ static void note_numbers(const Making *making)
     file_note(file->path, note, "");
 }
 
+/* Call it after name_key(), which leaves place(…) as it is. */
+static void name_failure(const Making *making, Keys *keys, const Variant *kind)
+{
+    const Param *nodes = params_find(kind->params, "nodes");
+    const char *value = nodes && nodes->type == PARAM_NODES ? keys_value(keys, "nodes") : NULL;
+    g_autofree char *places = value ? places_as_set(value) : NULL;
+    if (places)
+        keys_replace(keys, "nodes", places);
+
+    if (!registry_is_added(kind) && params_find(kind->params, DOMAINS_KEY))
+        making_domain_column(making, keys);
+}
+
 void making_name_nodes(Making *making)
 {
     note_numbers(making);
@@ -206,5 +229,7 @@ void making_name_nodes(Making *making)
         const char *key;
         for (unsigned i = 0; (key = keys_name(section->keys, i)); i++)
             name_key(making, section->keys, key, vocabulary_find(&words, key));
+        if (section->type == section_kind("failure") && words.variant)
+            name_failure(making, section->keys, words.variant);
     }
 }

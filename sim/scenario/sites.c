@@ -45,16 +45,15 @@ static void assign_column(const NodeRows *rows, SiteAssignment *assignment)
     memcpy(assignment->site_of, rows->site_of, assignment->nodes * sizeof *rows->site_of);
 }
 
-/* Divides the nodes into consecutive blocks of nearly equal size, as the failure `correlated` does. */
-static void assign_blocks(const SiteLayout *layout, SiteAssignment *assignment)
+uint32_t blocks_assign(uint32_t blocks, uint32_t nodes, uint32_t *block_of)
 {
-    uint64_t nodes = assignment->nodes;
-    assignment->count = MIN(layout->count, assignment->nodes);
+    blocks = MIN(blocks, nodes);
 
     NodeId node = 0;
-    for (uint32_t site = 0; site < assignment->count; site++)
-        while (node < nodes * (site + 1) / assignment->count)
-            assignment->site_of[node++] = site;
+    for (uint32_t block = 0; block < blocks; block++)
+        while (node < (uint64_t)nodes * (block + 1) / blocks)
+            block_of[node++] = block;
+    return blocks;
 }
 
 /* Places without nodes get no site. */
@@ -106,7 +105,7 @@ bool sites_assign(const Scenario *scenario, SiteAssignment *assignment, GError *
     else if (scenario->sites->kind == SITES_COLUMN)
         assign_column(scenario->rows, assignment);
     else
-        assign_blocks(scenario->sites, assignment);
+        assignment->count = blocks_assign(scenario->sites->count, assignment->nodes, assignment->site_of);
     return true;
 }
 

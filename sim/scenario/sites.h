@@ -23,6 +23,10 @@ bool scenario_limits_sites(const Scenario *scenario);
 /* Returns the number of nodes or sites that `placement` assigns to places; 0 if only a run can tell. */
 uint32_t scenario_placed_count(const Scenario *scenario);
 
+/* Divides the nodes into consecutive blocks of nearly equal size, as the failure `correlated` does.  Returns the number
+ * of blocks, which is at most that of the nodes. */
+uint32_t blocks_assign(uint32_t blocks, uint32_t nodes, uint32_t *block_of);
+
 /* The nodes of one run, and their sites. */
 typedef struct {
     uint32_t nodes;

@@ -6,6 +6,7 @@
 #include "scenario/sets/sets.h"
 #include "world/changes.h"
 #include "world/origin.h"
+#include "world/transport/cut.h"
 
 /* ---- the keys of a section ---- */
 
@@ -112,7 +113,7 @@ static void index_outside_cuts(World *world)
     changes->outside_cuts = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     for (guint i = 0; i < changes_count(changes); i++) {
         const Change *change = change_at(changes, i);
-        if (change->type != CHANGE_LINK || change->up || !is_outside_overlay(world, record_of_change(world, change)))
+        if (!change_is_of_pair(change) || change->up || !is_outside_overlay(world, record_of_change(world, change)))
             continue;
 
         uint64_t key = pair_key(change->node, change->other);
@@ -132,6 +133,11 @@ void failure_records_drop_at_cut(const World *world, NodeId from, NodeId to)
         if (record->first_hit <= world->now && world->now < record->period.end)
             failure_record_drop(record);
     }
+
+    const SetCut *cut;
+    for (guint i = 0; (cut = set_cut(world, i)); i++)
+        if (cut->active && set_cut_separates(cut, from, to))
+            failure_record_drop(&world->changes->records[cut->section]);
 }
 
 bool failure_was_idle(const World *world, const FailureRecord *record)
@@ -180,6 +186,7 @@ void failure_records_free(const World *world, FailureRecord *records)
 {
     for (guint i = 0; i <= world->scenario->failures->len; i++) {
         g_free(records[i].candidates);
+        domains_free(records[i].domains);
         g_clear_pointer(&records[i].outages, g_array_unref);
     }
     g_free(records);

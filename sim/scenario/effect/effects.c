@@ -8,6 +8,7 @@
 #include "core/key_note.h"
 #include "core/line_map.h"
 #include "core/warning.h"
+#include "failure/link_cut.h"
 #include "scenario/layers.h"
 #include "scenario/sets/sets.h"
 
@@ -267,6 +268,13 @@ static void groups_collect(const GPtrArray *parts, GHashTable *used)
                 group = *(char *const *)field;
             if (group)
                 g_hash_table_add(used, group);
+        }
+
+        const GArray *links = link_cut_set_links(part->variant, part->config);
+        for (guint k = 0; links && k < 2 * links->len; k++) {
+            const Nodes *end = &g_array_index(links, SetLink, k / 2).ends[k % 2];
+            if (end->kind == NODES_MEMBERS)
+                g_hash_table_add(used, end->group);
         }
     }
 }

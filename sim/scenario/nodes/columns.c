@@ -74,27 +74,31 @@ static bool read_places(const Column *column, GError **error)
 
 /* ---- sites ---- */
 
-/* Sites are numbered in the order of their first nodes.  A node with an empty cell is a site with the node's name. */
-static bool read_sites(const Column *column, GError **error)
+GPtrArray *node_rows_group(const NodeRows *rows, guint column, uint32_t *group_of)
 {
-    NodeRows *rows = column->rows;
-    GPtrArray *names = rows->site_names = g_ptr_array_new_with_free_func(g_free);
-    rows->site_of = g_new0(uint32_t, rows->size);
-
-    g_autoptr(GHashTable) sites = g_hash_table_new(g_str_hash, g_str_equal);
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) groups = g_hash_table_new(g_str_hash, g_str_equal);
     for (NodeId v = 0; v < rows->count; v++) {
-        g_autofree char *name = node_rows_text(rows, v, column->index);
-        gpointer site;
-        if (g_hash_table_lookup_extended(sites, name, NULL, &site)) {
-            rows->site_of[v] = GPOINTER_TO_UINT(site);
+        g_autofree char *name = node_rows_text(rows, v, column);
+        gpointer group;
+        if (g_hash_table_lookup_extended(groups, name, NULL, &group)) {
+            group_of[v] = GPOINTER_TO_UINT(group);
             continue;
         }
 
-        rows->site_of[v] = names->len;
+        group_of[v] = names->len;
         g_ptr_array_add(names, g_strdup(*name ? name : rows->table->names[rows->row_of[v]]));
         if (*name)
-            g_hash_table_insert(sites, names->pdata[rows->site_of[v]], GUINT_TO_POINTER(rows->site_of[v]));
+            g_hash_table_insert(groups, names->pdata[group_of[v]], GUINT_TO_POINTER(group_of[v]));
     }
+    return names;
+}
+
+static bool read_sites(const Column *column, GError **error)
+{
+    NodeRows *rows = column->rows;
+    rows->site_of = g_new0(uint32_t, rows->size);
+    const GPtrArray *names = rows->site_names = node_rows_group(rows, column->index, rows->site_of);
 
     g_autofree char *doubt = names_doubt_note((char *const *)names->pdata, names->len);
     if (doubt)

@@ -3,6 +3,7 @@
 #pragma once
 #include "scenario/make.h"
 #include "scenario/nodes/rows.h"
+#include "scenario/sets/sets.h"
 
 /* Gives the keys with column(NAME) values that their types accept.  Call it before any section is filled. */
 void columns_defer(const Making *making);
@@ -18,6 +19,16 @@ void making_columns(const Making *making);
 char *where_replace(const Making *making, const Keys *keys, const char *key, const char *text, bool ranges,
                     bool single);
 
+/* Returns the key `links` of link-cut with numbers in place of names and of where(…); free it.  Reports an error and
+ * returns NULL if that fails. */
+char *links_replace(const Making *making, const Keys *keys, const char *key);
+
+/* Looks up the column that the key `domains` of a failure names, if it names one. */
+void making_domain_column(const Making *making, const Keys *keys);
+
+/* Checks the domains of a failure, its place(…), and the ends of its links.  A part of fits_selectors(). */
+void fits_failure_selectors(const Making *making, const Part *failure);
+
 /* Notes the selectors that match nothing, or may be misunderstood. */
 void fits_selectors(const Making *making);
 
@@ -31,6 +42,10 @@ bool making_has_column(const Making *making, const char *section, const char *ke
 
 /* Returns the column of the node table that a key names.  Reports an error and returns SHEET_NONE if there is none. */
 guint making_find_column(const Making *making, const Keys *keys, const char *key, const char *title);
+
+/* Returns the nodes that a key means, after resolving members(GROUP) and nodes(NAME) once.  If they are the members of a
+ * [nodes] section, sets *set to it, unless `set` is NULL. */
+const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes, const NodeSet **set);
 
 /* Splits at the separators outside double quotes and parentheses, and trims the items.  Free the list. */
 char **split_unquoted(const char *text, char separator);

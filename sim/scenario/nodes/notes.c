@@ -33,8 +33,7 @@ static void note_small_count(const Making *making, const char *kind, const char 
                   count, count, count);
 }
 
-/* Returns the nodes that a key means, after resolving nodes(NAME) and members(GROUP) once. */
-static const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes)
+const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes, const NodeSet **set)
 {
     for (guint i = 0; nodes->kind == NODES_MEMBERS && i < scenario->groups->len; i++) {
         const Group *group = scenario->groups->pdata[i];
@@ -42,8 +41,13 @@ static const Nodes *nodes_meant(const Scenario *scenario, const Nodes *nodes)
             nodes = &group->members;
     }
 
-    int set = scenario->sets && nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
-    return set >= 0 && (uint32_t)set < scenario->sets->count ? &scenario->sets->list[set].members : nodes;
+    int index = scenario->sets && nodes->kind == NODES_SET ? node_set_index(scenario->sets, nodes->group) : -1;
+    if (index < 0 || (uint32_t)index == scenario->sets->count)
+        return nodes;
+
+    if (set)
+        *set = &scenario->sets->list[index];
+    return &scenario->sets->list[index].members;
 }
 
 static void note_idle_sources(const Making *making, const Part *workload)
@@ -53,7 +57,7 @@ static void note_idle_sources(const Making *making, const Part *workload)
     if (!publish_schedule(workload->variant, workload->config, &schedule) || !schedule.publications)
         return;
 
-    const Nodes *sources = nodes_meant(scenario, schedule.sources);
+    const Nodes *sources = nodes_meant(scenario, schedule.sources, NULL);
     uint32_t count = node_set_size(&(NodeSet){ .members = *sources }, scenario->nodes);
     uint32_t busy = schedule.publications;
     if (count == SET_SIZE_UNKNOWN || count <= busy)
@@ -123,6 +127,7 @@ void fits_selectors(const Making *making)
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
         check_match(making, "failure", failure->name, match_of_failure(scenario, failure));
+        fits_failure_selectors(making, failure);
     }
 
     for (guint i = 0; i < scenario->workloads->len; i++)

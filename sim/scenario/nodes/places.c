@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/nodes/places.h"
 
+#include "core/spelling.h"
+#include "failure/link_cut.h"
 #include "registry/plugins.h"
 #include "scenario/node_names.h"
-#include "scenario/nodes/rows.h"
+#include "scenario/nodes/make.h"
 #include "scenario/sites.h"
 
 enum { MAX_NODES = 1 << 20 }; /* the check must stay quick at every sweep point */
@@ -117,6 +119,40 @@ void fixed_layout_clear(FixedLayout *layout)
 }
 
 /* ---- selection ---- */
+
+bool nodes_are_places(const Nodes *nodes)
+{
+    g_autofree char *arguments = nodes->kind == NODES_SET ? call_arguments(nodes->group, "place") : NULL;
+    return arguments != NULL;
+}
+
+char *places_as_set(const char *text)
+{
+    g_autofree char *arguments = call_arguments(text, "place");
+    g_auto(GStrv) items = arguments ? split_unquoted(text, ',') : NULL;
+    bool is_one_call = items && !items[1] && !link_next_hyphen(text);
+    return is_one_call ? g_strdup_printf("nodes(place(%s))", arguments) : NULL;
+}
+
+char **place_patterns(const Scenario *scenario, const char *arguments)
+{
+    /* The name of a place can contain a comma. */
+    g_autoptr(GPtrArray) known = strchr(arguments, ',') ? scenario_place_names(scenario) : NULL;
+    bool whole = known && g_ptr_array_find_with_equal_func(known, arguments, g_str_equal, NULL);
+    char **patterns = whole ? g_strdupv((char *[]){ (char *)arguments, NULL }) : parse_list(arguments);
+
+    for (char **pattern = patterns; *pattern; pattern++) {
+        g_autofree char *quoted = *pattern;
+        *pattern = quotes_removed(quoted);
+    }
+    return patterns;
+}
+
+char **nodes_place_patterns(const Scenario *scenario, const Nodes *nodes)
+{
+    g_autofree char *arguments = nodes->kind == NODES_SET ? call_arguments(nodes->group, "place") : NULL;
+    return arguments ? place_patterns(scenario, arguments) : NULL;
+}
 
 bool network_has_place(const Scenario *scenario, const char *const *patterns)
 {

@@ -21,6 +21,18 @@ GPtrArray *scenario_place_names(const Scenario *scenario);
  * match only the site. */
 bool labels_match(const char *const *patterns, const char *name, const char *place, const char *site);
 
+/* In a failure, place(…) is a set without a section: NODES_SET, with the whole selector as its name. */
+bool nodes_are_places(const Nodes *nodes);
+
+/* If `text` is place(…), returns the text that nodes_parse() reads as such a set; else NULL.  Free it. */
+char *places_as_set(const char *text);
+
+/* Returns the patterns of such a set, which also match sites; NULL for other nodes.  Free them. */
+char **nodes_place_patterns(const Scenario *scenario, const Nodes *nodes);
+
+/* Splits the arguments of place(…) into patterns.  Free them. */
+char **place_patterns(const Scenario *scenario, const char *arguments);
+
 /* Estimates the share of the nodes that match, in a scenario with a node table.  Needs no Scenario.sites. */
 double table_share_at_places(const Scenario *scenario, const char *const *patterns);
 

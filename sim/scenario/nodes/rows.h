@@ -35,6 +35,10 @@ static inline char *node_rows_text(const NodeRows *rows, NodeId node, guint colu
     return sheet_name(&rows->table->sheet, rows->row_of[node], column);
 }
 
+/* Groups the nodes by their cells, and returns the names of the groups; free them.  Groups are numbered in the order of
+ * their first nodes.  A node with an empty cell is a group with the node's name. */
+GPtrArray *node_rows_group(const NodeRows *rows, guint column, uint32_t *group_of);
+
 /* Returns the bandwidth of a node in bit/s, if `law` is a member of scenario->network that comes from a column; else
  * NaN.  INFINITY is unlimited. */
 double scenario_column_bandwidth(const Scenario *scenario, const Distribution *law, NodeId node);

@@ -125,6 +125,10 @@ static void add_sites(GPtrArray *lines, const Scenario *scenario, SelectorChoice
 
 static char *nodes_text(const Scenario *scenario, const Nodes *nodes, const char *how_chosen)
 {
+    g_auto(GStrv) places = nodes_place_patterns(scenario, nodes);
+    if (places)
+        return match_places(scenario, NULL, (const char *const *)places, SITES_TOO).text;
+
     uint32_t count;
     switch (nodes->kind) {
     case NODES_ABSENT:

@@ -5,7 +5,6 @@
 
 #include "core/name_list.h"
 #include "core/share.h"
-#include "core/spelling.h"
 #include "core/suggest.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
@@ -111,16 +110,11 @@ static bool is_site_number(const Scenario *scenario, const char *place)
 static void places_read(const Scenario *scenario, NodeSet *set, const Keys *keys, const char *text,
                         const GPtrArray *known)
 {
-    /* The name of a place can contain a comma. */
-    bool whole = g_ptr_array_find_with_equal_func((GPtrArray *)known, text, g_str_equal, NULL);
-    set->places = whole ? g_strdupv((char *[]){ (char *)text, NULL }) : parse_list(text);
+    set->places = place_patterns(scenario, text);
     if (!*set->places)
         keys_fault(keys, "members", "place missing; write place(NAME)");
 
     for (char **place = set->places; *place; place++) {
-        g_autofree char *quoted = *place;
-        *place = quotes_removed(quoted);
-
         guint i = 0;
         while (i < known->len && !pattern_matches(*place, known->pdata[i]))
             i++;

@@ -74,5 +74,12 @@ bool sets_draw(World *world, GError **error);
  * nodes have no places. */
 uint64_t *sets_preview(const World *world);
 
-/* named.c: replaces World.scenario by a copy in which each nodes(NAME) is the list of these nodes. */
+/* True if the name or the place of a node matches a pattern, or with `names_sites` its site. */
+bool is_at_places(const World *world, char *const *patterns, bool names_sites, NodeId node);
+
+/* named_sets.c: returns the nodes of a value that is still NODES_SET, ascending: place(…), or the end of a link.  Free
+ * them. */
+NodeId *named_set_nodes(const World *world, const Nodes *nodes, uint32_t *count);
+
+/* named_sets.c: replaces World.scenario by a copy in which each nodes(NAME) is the list of these nodes. */
 bool sets_substitute(World *world, GError **error);

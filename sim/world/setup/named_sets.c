@@ -3,6 +3,7 @@
  * of nodes.  No kind of protocol, workload or failure needs to know about sets. */
 #include "core/chance.h"
 #include "core/error.h"
+#include "scenario/nodes/places.h"
 #include "world/features/sets.h"
 
 typedef struct {
@@ -32,9 +33,25 @@ static void count_draws(const Sets *sets, uint32_t used)
             chance_uses += sets->list[s].size;
 }
 
+NodeId *named_set_nodes(const World *world, const Nodes *nodes, uint32_t *count)
+{
+    g_auto(GStrv) places = nodes_place_patterns(world->scenario, nodes);
+    int set = places ? -1 : node_set_index(world->scenario->sets, nodes->group);
+    g_assert(places || set >= 0);
+    if (!places)
+        count_draws(world->sets, (uint32_t)set);
+
+    NodeId *list = g_new(NodeId, world->nodes + 1);
+    *count = 0;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (places ? is_at_places(world, places, world->sites != NULL, v) : bit_get(world->sets->list[set].is_member, v))
+            list[(*count)++] = v;
+    return list;
+}
+
 static void substitute(Substitution *copying, Nodes *nodes)
 {
-    if (nodes->kind != NODES_SET)
+    if (nodes->kind != NODES_SET || nodes_are_places(nodes))
         return;
 
     const Sets *sets = copying->sets;

@@ -6,11 +6,18 @@
 #include "world/transport/flap.h"
 #include "world/transport/pair_table.h"
 
+static void set_cut_clear(gpointer cut)
+{
+    g_free(((SetCut *)cut)->ends);
+}
+
 void link_cuts_prepare(World *world)
 {
     if (world->cuts.links) return;
     world->cuts.links = g_new0(LinkCuts, 1);
     world->cuts.links->holds = pair_table_new();
+    world->cuts.links->of_sets = g_array_new(FALSE, FALSE, sizeof(SetCut));
+    g_array_set_clear_func(world->cuts.links->of_sets, set_cut_clear);
     if (world->graph) world->cuts.links->links = big_new(world_links(world) / 64 + 1, sizeof(uint64_t));
 }
 
@@ -20,11 +27,33 @@ void link_cuts_free(World *world)
     if (!cuts) return;
     big_free(cuts->links, world_links(world) / 64 + 1, sizeof(uint64_t));
     g_hash_table_unref(cuts->holds);
+    g_array_unref(cuts->of_sets);
     g_free(cuts);
+}
+
+uint32_t set_cut_add(World *world, SetCut cut)
+{
+    link_cuts_prepare(world);
+    g_array_append_val(world->cuts.links->of_sets, cut);
+    return world->cuts.links->of_sets->len - 1;
+}
+
+bool change_concerns_link(const World *world, const Change *change, NodeId a, NodeId b)
+{
+    if (change_is_of_sets(change))
+        return set_cut_separates(set_cut(world, change->index), a, b);
+    return change_is_of_pair(change) && MIN(change->node, change->other) == MIN(a, b) &&
+           MAX(change->node, change->other) == MAX(a, b);
 }
 
 void link_cut_change(World *world, const Change *change)
 {
+    if (change_is_of_sets(change)) {
+        g_array_index(world->cuts.links->of_sets, SetCut, change->index).active = !change->up;
+        world->link_changes++;
+        return;
+    }
+
     NodeId a = MIN(change->node, change->other), b = MAX(change->node, change->other);
     uint32_t *holds = pair_table_get(world->cuts.links->holds, a, b, sizeof *holds);
     if (change->up && !*holds) return;
@@ -42,6 +71,12 @@ bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
     const LinkCuts *cuts = world->cuts.links;
     if (world->cuts.flaps && flap_failure(world, from, to, world->now)) return true;
     if (!cuts) return false;
+
+    const SetCut *cut;
+    for (guint i = 0; (cut = set_cut(world, i)); i++)
+        if (cut->active && set_cut_separates(cut, from, to))
+            return true;
+
     if (cuts->links && link != LINK_NONE) return bit_get(cuts->links, link);
     const uint32_t *holds = pair_table_find(cuts->holds, MIN(from, to), MAX(from, to));
     return holds && *holds;

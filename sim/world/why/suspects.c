@@ -204,7 +204,7 @@ static void change_read(Suspects *all, const World *world, const Change *change,
     if (cause_of(world, change) == CAUSE_PAUSE)
         pauses_read(world, change, by, transitions);
 
-    if (change->type != CHANGE_NODE && change->type != CHANGE_LINK)
+    if (change->type != CHANGE_NODE && !change_is_of_pair(change))
         return;
     Transition transition = { { MIN(change->node, change->other), MAX(change->node, change->other), change->time,
                                 SIM_NEVER, by },

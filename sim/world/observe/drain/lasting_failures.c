@@ -11,6 +11,7 @@ struct LastingFailures {
     GHashTable *healing;   /* the names of the sections of which a failure ends after the run */
     GHashTable *cuts;      /* for a pair of nodes, lower number first: how many lasting failures cut it, as int */
     GPtrArray *partitions; /* of Partition */
+    GPtrArray *set_cuts;   /* of SetCut */
     uint64_t *spared;
 };
 
@@ -77,6 +78,12 @@ static void cuts_read(LastingFailures *lasting)
             continue;
         }
 
+        if (change_is_of_sets(change)) {
+            if (!change->up)
+                g_ptr_array_add(lasting->set_cuts, (gpointer)set_cut(world, change->index));
+            continue;
+        }
+
         NodeId low = MIN(change->node, change->other);
         NodeId high = MAX(change->node, change->other);
         int *cuts = pair_table_get(lasting->cuts, low, high, sizeof *cuts);
@@ -91,6 +98,7 @@ LastingFailures *lasting_failures_new(const World *world, SimTime patience)
                                   .healing = g_hash_table_new(g_str_hash, g_str_equal),
                                   .cuts = pair_table_new(),
                                   .partitions = g_ptr_array_new(),
+                                  .set_cuts = g_ptr_array_new(),
                                   .spared = g_memdup2(world->up, world->words * sizeof(uint64_t)) };
 
     healings_read(lasting, patience);
@@ -104,6 +112,7 @@ void lasting_failures_free(LastingFailures *lasting)
     g_hash_table_unref(lasting->healing);
     g_hash_table_unref(lasting->cuts);
     g_ptr_array_unref(lasting->partitions);
+    g_ptr_array_unref(lasting->set_cuts);
     g_free(lasting->spared);
     g_free(lasting);
 }
@@ -118,6 +127,12 @@ static bool is_partitioned(const LastingFailures *lasting, NodeId from, NodeId t
     for (guint i = 0; i < lasting->partitions->len; i++)
         if (partition_holds(lasting->partitions->pdata[i], from, to))
             return true;
+
+    for (guint i = 0; i < lasting->set_cuts->len; i++) {
+        const SetCut *cut = lasting->set_cuts->pdata[i];
+        if (cut->active && set_cut_separates(cut, from, to))
+            return true;
+    }
     return false;
 }
 

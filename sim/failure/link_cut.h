@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The key `links` of the failure `link-cut`, whose ends can be sets of nodes. */
+#pragma once
+#include "core/variant.h"
+
+/* A link of which at least one end is a set. */
+typedef struct {
+    Nodes ends[2];
+} SetLink;
+
+bool link_cut_is_links(const Param *param);
+
+/* Returns the links (SetLink) that have a set as an end; NULL if the failure has none, or is of another kind.  The
+ * configuration owns the array. */
+const GArray *link_cut_set_links(const Variant *kind, const void *config);
+
+/* Returns the next hyphen from `from` on that is outside parentheses and double quotes; NULL if there is none. */
+const char *link_next_hyphen(const char *from);
+
+/* Reads a node, a range, all, nodes(NAME), members(GROUP), or a list in parentheses.  Clear the result. */
+bool link_end_read(const char *text, Nodes *end);
+
+#define LINK_FORMS "write two different nodes, for example 0-5, or two sets, as in place(east)-place(west) or 0..9-10..19"

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks the domains of a failure, its place(…), and the sets at the ends of its links. */
+#include <string.h>
+
+#include "core/key_note.h"
+#include "core/suggest.h"
+#include "failure/link_cut.h"
+#include "scenario/nodes/domains.h"
+#include "scenario/nodes/make.h"
+#include "scenario/nodes/places.h"
+#include "scenario/nodes/selectors.h"
+#include "scenario/sites.h"
+
+/* ---- place(…) ---- */
+
+/* The names that place(…) can mean in a failure, which include those of all sites. */
+static GPtrArray *places_known(const Scenario *scenario)
+{
+    g_autoptr(GPtrArray) places = scenario_place_names(scenario);
+    GPtrArray *known = g_ptr_array_new_with_free_func(g_free);
+    const SiteLayout *sites = scenario->sites;
+    if (sites && sites->kind == SITES_PLACES)
+        g_ptr_array_extend_and_steal(known, network_place_names(scenario));
+    for (uint32_t site = 0; sites && (sites->kind == SITES_BLOCKS || sites->kind == SITES_SETS) && site < sites->count;
+         site++)
+        g_ptr_array_add(known, site_name_new(scenario, site, 0));
+
+    for (guint i = 0; i < places->len; i++)
+        g_ptr_array_add(known, g_strdup(places->pdata[i]));
+    return known;
+}
+
+static void check_places(const Scenario *scenario, const Keys *keys, const char *key, const Nodes *nodes)
+{
+    g_auto(GStrv) patterns = nodes_place_patterns(scenario, nodes);
+    if (!patterns)
+        return;
+    if (!*patterns)
+        keys_fault(keys, key, "place missing; write place(NAME)");
+
+    g_autoptr(GPtrArray) known = places_known(scenario);
+    for (char **pattern = patterns; *pattern; pattern++) {
+        guint i = 0;
+        while (i < known->len && !pattern_matches(*pattern, known->pdata[i]))
+            i++;
+        if (i < known->len)
+            continue;
+
+        g_autofree char *hint = known->len ? suggest_from(*pattern, known) : NULL;
+        keys_fault(keys, key, "unknown site or place '%s'%s", *pattern,
+                   hint ? hint : ", because the network has none with a name; add 'sites' to [network]");
+    }
+}
+
+/* Returns the nodes (NodeId) of a selector, ascending; NULL if only a run can tell.  Free the array. */
+static GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes)
+{
+    g_auto(GStrv) patterns = nodes_place_patterns(scenario, nodes);
+    if (patterns)
+        return nodes_at_places(scenario, (const char *const *)patterns, SITES_TOO);
+
+    const NodeSet *set = NULL;
+    const Nodes *meant = nodes_meant(scenario, nodes, &set);
+    if (set && set->places)
+        return nodes_at_places(scenario, (const char *const *)set->places,
+                               set->names_sites ? SITES_TOO : SITES_IGNORED);
+
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    if (!node_set_size(&(NodeSet){ .members = *meant }, scenario->nodes))
+        return found;
+    if (meant->kind != NODES_LISTED && meant->kind != NODES_ALL) {
+        g_array_unref(found);
+        return NULL;
+    }
+
+    uint32_t count;
+    g_autofree NodeId *list = nodes_resolve(meant, scenario->nodes, NULL, 0, NULL, &count);
+    return g_array_append_vals(found, list, count);
+}
+
+/* ---- links between sets ---- */
+
+static void note_ends(const Scenario *scenario, const Keys *keys, const SetLink *link)
+{
+    g_autoptr(GArray) first = nodes_fixed(scenario, &link->ends[0]);
+    g_autoptr(GArray) second = nodes_fixed(scenario, &link->ends[1]);
+    if ((first && !first->len) || (second && !second->len))
+        keys_note(keys, "links", "the %s end of a link has no node, so this link cuts nothing; use a set with nodes",
+                  first && !first->len ? "first" : "second");
+    if (!first || !second)
+        return;
+
+    g_autoptr(GArray) shared = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (guint i = 0, k = 0; i < first->len; i++) {
+        NodeId node = g_array_index(first, NodeId, i);
+        while (k < second->len && g_array_index(second, NodeId, k) < node)
+            k++;
+        if (k < second->len && g_array_index(second, NodeId, k) == node)
+            g_array_append_val(shared, node);
+    }
+    if (!shared->len)
+        return;
+
+    g_autofree char *list = node_list_text(scenario, &g_array_index(shared, NodeId, 0), shared->len);
+    keys_note(keys, "links",
+              "the ends of a link overlap in %s; such a node is cut off from both ends, so use separate sets unless "
+              "you mean that",
+              list);
+}
+
+/* ---- domains ---- */
+
+void making_domain_column(const Making *making, const Keys *keys)
+{
+    g_auto(DomainRule) rule;
+    if (domain_rule_parse(keys_value(keys, DOMAINS_KEY), &rule) && rule.kind == DOMAINS_COLUMN)
+        (void)making_find_column(making, keys, DOMAINS_KEY, rule.column);
+}
+
+static void check_domain_rule(const Scenario *scenario, const Keys *keys, const char *text)
+{
+    g_auto(DomainRule) rule;
+    (void)domain_rule_parse(text, &rule);
+    if (rule.kind == DOMAINS_SITES && !scenario->network.sites)
+        keys_fault(keys, DOMAINS_KEY, "the network has no sites; add 'sites' to [network], as in sites = 4");
+    if (rule.kind == DOMAINS_BLOCKS && rule.blocks > scenario->nodes)
+        keys_fault(keys, DOMAINS_KEY, "'%s' is out of range for %u nodes; use 1 to %u blocks", text, scenario->nodes,
+                   scenario->nodes);
+}
+
+static const void *field_of(const Part *failure, const char *key, ParamType type)
+{
+    const Param *param = params_find(failure->variant->params, key);
+    return param && param->type == type ? G_STRUCT_MEMBER_P(failure->config, param->offset) : NULL;
+}
+
+/* Counts the domains that have one of the nodes; NULL stands for all nodes. */
+static uint32_t domains_among(const Domains *domains, const GArray *nodes)
+{
+    g_autofree bool *has_node = g_new0(bool, domains->count);
+    uint32_t count = nodes ? 0 : domains->count;
+    for (guint i = 0; nodes && i < nodes->len; i++) {
+        uint32_t domain = domains->of_node[g_array_index(nodes, NodeId, i)];
+        count += !has_node[domain];
+        has_node[domain] = true;
+    }
+    return count;
+}
+
+static void note_domain_count(const Scenario *scenario, const Keys *keys, const Part *failure)
+{
+    const uint32_t *count = field_of(failure, "count", PARAM_COUNT);
+    g_autoptr(Domains) domains = count && *count != PARAM_NO_COUNT ? domains_fixed(scenario, failure) : NULL;
+    if (!domains)
+        return;
+
+    const Nodes *nodes = field_of(failure, "nodes", PARAM_NODES);
+    g_autoptr(GArray) candidates = nodes->kind == NODES_ABSENT ? NULL : nodes_fixed(scenario, nodes);
+    uint32_t offered = domains_among(domains, candidates);
+    g_autofree char *noun = domain_noun_for(domains->noun, offered);
+    if (*count > offered)
+        keys_note(keys, "count", "with 'domains', it counts domains, and %s only %u %s; use %u or fewer",
+                  candidates ? "the nodes are in" : "the scenario has", offered, noun, offered);
+}
+
+/* ---- all of them ---- */
+
+void fits_failure_selectors(const Making *making, const Part *failure)
+{
+    const Scenario *scenario = making->scenario;
+    const Keys *keys = making_keys(making, "failure", failure->name);
+    const GArray *links = link_cut_set_links(failure->variant, failure->config);
+    const Nodes *nodes = field_of(failure, "nodes", PARAM_NODES);
+    if (nodes)
+        check_places(scenario, keys, "nodes", nodes);
+    for (guint i = 0; links && i < links->len; i++)
+        for (int end = 0; end < 2; end++)
+            check_places(scenario, keys, "links", &g_array_index(links, SetLink, i).ends[end]);
+    check_domain_rule(scenario, keys, failure_domains_text(failure));
+    if (faults_count(making->faults))
+        return;
+
+    for (guint i = 0; links && i < links->len; i++)
+        note_ends(scenario, keys, &g_array_index(links, SetLink, i));
+    note_domain_count(scenario, keys, failure);
+}
