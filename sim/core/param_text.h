@@ -10,5 +10,10 @@ bool params_is_absent(const Param *param, const char *text);
  * arguments. */
 char *params_argument_name(const char *arg, const char **value);
 
+/* Returns a text that is the same for the spellings of a value, such as "uniform(10ms,0.1 s)" and "uniform(10 ms, 100 ms)".
+ * It is not valid in a scenario.  No file is read.  `param` is NULL for an unknown key.  Free the text. */
+char *param_canonical(const Param *param, const char *text);
+bool param_values_equal(const Param *param, const char *a, const char *b);
+
 /* True if keys_directory() has been called for these keys.  keys.c defines this function. */
 bool keys_directory_was_asked(const Keys *keys);

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/param_text.h"
 #include "scenario/look.h"
 
 double value_constant(const char *text)
@@ -19,14 +20,8 @@ double value_constant(const char *text)
 
 bool value_is_default(const Param *param, const char *text)
 {
-    if (!param->fallback)
-        return false;
-
-    bool given;
-    bool usual;
-    if (param->type == PARAM_BOOL && parse_bool(text, &given, NULL) && parse_bool(param->fallback, &usual, NULL))
-        return given == usual;
-    return g_ascii_strcasecmp(text, param->fallback) == 0 || value_constant(text) == value_constant(param->fallback);
+    return param->fallback &&
+           (g_ascii_strcasecmp(text, param->fallback) == 0 || param_values_equal(param, text, param->fallback));
 }
 
 bool value_is_looked_up(const char *text)

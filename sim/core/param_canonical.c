@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* One text for all spellings of a value. */
+#include <string.h>
+
+#include "core/param_text.h"
+
+/* The rounding lets 7 % equal 0.07. */
+static void append_number(GString *out, double value, Unit unit)
+{
+    char digits[G_ASCII_DTOSTR_BUF_SIZE];
+    g_string_append(out, g_ascii_formatd(digits, sizeof digits, "%.15g", value));
+    if (unit != UNIT_NONE && unit != UNIT_SHARE && value != 0)
+        g_string_append_printf(out, " unit %d", unit);
+}
+
+/* Returns false if the text is no number.  Without `takes_bare`, a number that has no unit is a name. */
+static bool append_quantity(GString *out, const char *text, bool takes_bare)
+{
+    double value;
+    if (parse_number(text, &value, NULL)) {
+        if (takes_bare)
+            append_number(out, value, UNIT_NONE);
+        return takes_bare;
+    }
+
+    for (Unit unit = UNIT_TIME; unit <= UNIT_SHARE; unit++) {
+        if (parse_quantity(text, unit, &value, NULL)) {
+            append_number(out, value, unit);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void append_list(GString *out, const char *text, bool takes_bare, guint depth);
+
+static void append_item(GString *out, const char *text, bool takes_bare, guint depth)
+{
+    const char *value;
+    g_autofree char *name = depth ? params_argument_name(text, &value) : NULL;
+    if (name) {
+        g_string_append_printf(out, "%s=", name);
+        text = value;
+    }
+
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(text, &inner);
+    if (g_strcmp0(function, "constant") == 0) {
+        append_list(out, inner, true, depth + 1);
+    } else if (function) {
+        g_string_append_printf(out, "%s(", function);
+        append_list(out, inner, true, depth + 1);
+        g_string_append_c(out, ')');
+    } else if (!append_quantity(out, text, takes_bare)) {
+        g_string_append(out, text);
+    }
+}
+
+static void append_list(GString *out, const char *text, bool takes_bare, guint depth)
+{
+    enum { MAX_DEPTH = 8 };
+    if (depth > MAX_DEPTH) {
+        g_string_append(out, text);
+        return;
+    }
+
+    g_auto(GStrv) items = parse_list(text);
+    for (guint i = 0; items[i]; i++) {
+        g_string_append(out, i ? "," : "");
+        append_item(out, items[i], takes_bare, depth);
+    }
+}
+
+static void append_ranges(GString *out, const Nodes *nodes)
+{
+    for (uint32_t i = 0; i < nodes->count;) {
+        NodeRange joined = nodes->ranges[i++];
+        while (i < nodes->count && nodes->ranges[i].first == joined.last + 1)
+            joined.last = nodes->ranges[i++].last;
+        g_string_append_printf(out, "%u..%u ", joined.first, joined.last);
+    }
+}
+
+/* Among members, 1 is one node, and 1.0 is all of them. */
+static void append_nodes(GString *out, ParamType type, const char *text)
+{
+    Nodes nodes = { 0 };
+    bool is_read = (type == PARAM_MEMBERS ? nodes_parse_members : nodes_parse)(text, &nodes, NULL);
+    if (is_read && nodes.kind == NODES_LISTED) {
+        append_ranges(out, &nodes);
+    } else if (is_read && nodes.kind == NODES_SHARE) {
+        append_number(g_string_append(out, "share "), nodes.share, UNIT_SHARE);
+    } else {
+        append_list(out, text, false, 0);
+    }
+
+    if (is_read)
+        nodes_clear(&nodes);
+}
+
+char *param_canonical(const Param *param, const char *text)
+{
+    ParamType type = param ? param->type : PARAM_TEXT;
+    uint64_t count;
+    bool is_on;
+    if (type == PARAM_FILE)
+        return g_strdup(g_str_has_prefix(text, "./") ? text + strlen("./") : text);
+    if (type == PARAM_BOOL && parse_bool(text, &is_on, NULL))
+        return g_strdup(is_on ? "yes" : "no");
+    if ((type == PARAM_COUNT || type == PARAM_WHOLE) && parse_count(text, &count, NULL))
+        return g_strdup_printf("%" G_GUINT64_FORMAT, count);
+
+    GString *out = g_string_new("");
+    if (type == PARAM_NODES || type == PARAM_MEMBERS)
+        append_nodes(out, type, text);
+    else
+        append_list(out, text, type != PARAM_TEXT, 0);
+    return g_string_free(out, FALSE);
+}
+
+bool param_values_equal(const Param *param, const char *a, const char *b)
+{
+    if (g_str_equal(a, b))
+        return true;
+
+    g_autofree char *first = param_canonical(param, a);
+    g_autofree char *second = param_canonical(param, b);
+    return g_str_equal(first, second);
+}
