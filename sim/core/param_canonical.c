@@ -102,11 +102,8 @@ char *param_canonical(const Param *param, const char *text)
 {
     ParamType type = param ? param->type : PARAM_TEXT;
     uint64_t count;
-    bool is_on;
     if (type == PARAM_FILE)
         return g_strdup(g_str_has_prefix(text, "./") ? text + strlen("./") : text);
-    if (type == PARAM_BOOL && parse_bool(text, &is_on, NULL))
-        return g_strdup(is_on ? "yes" : "no");
     if ((type == PARAM_COUNT || type == PARAM_WHOLE) && parse_count(text, &count, NULL))
         return g_strdup_printf("%" G_GUINT64_FORMAT, count);
 

@@ -30,7 +30,6 @@ static void spellings_are_equal(void)
         { PARAM_RATE, "60 /min", "1 /s" },
         { PARAM_SHARE, "7 %", "0.07" },
         { PARAM_LOSS, "0 %", "0" },
-        { PARAM_BOOL, "yes", "true" },
         { PARAM_COUNT, "7", "07" },
         { PARAM_CHOICE, "after(1 s)", "after(1000ms)" },
         { PARAM_NODES, "1, 2, 3, 7", "1..3,7" },
