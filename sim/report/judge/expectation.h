@@ -15,7 +15,7 @@ typedef struct {
 } Verdict;
 
 /* Checks all expectations of the scenario, and returns a GArray with a Verdict for each, in file order.  Two values
- * count as equal if their relative difference is at most 1e-9.  Free the array with g_array_unref(). */
+ * count as equal if their relative difference is at most 1e-9.  Also sets samples->goal_rows.  Free the array. */
 GArray *expectation_judge(const Plan *plan, Samples *samples);
 
 /* Its first step: calls samples_add_zeros() for the metric of each expectation.  If only one section has that metric,
@@ -39,6 +39,7 @@ RowVerdict expectation_in_row(const Expect *expect, const Samples *samples, RowI
 
 /* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a p99 or a maximum. */
 double expectation_cases(const char *metric);
+bool expectation_lacks_cases(const Expect *expect, double share);
 
 /* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the metric counts all cases,
  * or if another expectation for this variant and sweep point names the share. */

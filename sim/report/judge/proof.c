@@ -87,6 +87,29 @@ static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const 
     return needs_proof && !is_proven ? DOUBT_CHANCE : DOUBT_NONE;
 }
 
+bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict)
+{
+    static const int opposites[] = {
+        [EXPECT_LT] = EXPECT_GE, [EXPECT_LE] = EXPECT_GT, [EXPECT_GT] = EXPECT_LE, [EXPECT_GE] = EXPECT_LT
+    };
+    g_assert(limit->op >= EXPECT_LT && limit->op <= EXPECT_GE && !limit->against);
+    if (verdict->holds)
+        return doubt_kind(limit, samples, verdict) == DOUBT_NONE;
+
+    Expect miss = *limit;
+    miss.op = opposites[limit->op];
+    RowId row = verdict->row;
+    const Estimate *observed = &verdict->observed;
+    if (expectation_rests_on_bound(&miss, samples, row.variant, row.point))
+        return false;
+    if (observed->count < 2)
+        return observed->exact || is_deterministic(limit, samples, row);
+
+    /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
+    bool lacks_end = expectation_holds(limit, observed->value);
+    return goal_is_exact(limit) || lacks_end || goal_interval_meets(&miss, observed);
+}
+
 static double runs_to_prove(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;

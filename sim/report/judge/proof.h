@@ -13,6 +13,9 @@ bool goal_interval_meets(const Expect *goal, const Estimate *estimate);
 /* True if the mean meets the goal, and chance cannot explain that.  `is_deterministic`: the runs draw nothing. */
 bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_deterministic);
 
+/* True if a row proves its verdict on a one-sided limit, be it met or missed. */
+bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict);
+
 /* True if no row leaves a doubt about an expectation that holds. */
 bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples);
 

@@ -10,6 +10,7 @@
 #include "report/stored/plugins.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
+#include "scenario/ini.h"
 
 #define FIRST_REPLICATION "scenario.first-replication="
 
@@ -43,6 +44,15 @@ Plan *repeat_plan(Samples *samples)
         point->json = g_utf8_make_valid(query_text(row, 1), -1);
     }
     return plan;
+}
+
+Plan *repeat_plan_if_expecting(Samples *samples)
+{
+    const GPtrArray *sections = settings_file(samples)->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (g_str_equal(((const Section *)sections->pdata[i])->kind, "expect"))
+            return repeat_plan(samples);
+    return NULL;
 }
 
 /* True if the stored runs are those with which `precision` ends. */

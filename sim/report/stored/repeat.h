@@ -11,6 +11,9 @@ char **repeat_overrides(const Samples *samples);
 /* Returns the scenario of the samples with these values, as plan_parse_stored() does; NULL if it is damaged. */
 Plan *repeat_plan(Samples *samples);
 
+/* The same, but NULL if the scenario has no [expect] section. */
+Plan *repeat_plan_if_expecting(Samples *samples);
+
 /* Returns the command, for the directory of the scenario.  Free it. */
 char *repeat_command(const Samples *samples);
 

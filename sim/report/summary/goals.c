@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/judge/flaw.h"
 #include "report/summary/goals.h"
 
 #include <math.h>
 
 #include "report/judge/cell.h"
-#include "report/judge/expectation.h"
+#include "report/judge/flaw.h"
+#include "report/judge/goal_rows.h"
 #include "report/stored/absence.h"
 #include "report/stored/sweep.h"
 #include "report/summary/cell_text.h"
+#include "report/summary/goal_sentence.h"
 
 #define MEAN_COSTS "A goal on a cost uses the mean of the runs, whereas the tables divide the totals of all runs."
 
@@ -16,8 +17,37 @@ static bool omits_publications(const Samples *samples, const Verdict *verdict)
 {
     int variant = verdict->variant ? samples_find(samples->variants, verdict->variant) : -1;
     int point = verdict->point ? samples_find(samples->points, verdict->point) : -1;
-    return variant >= 0 && point >= 0 &&
+    return verdict->holds && variant >= 0 && point >= 0 &&
            absence_affects(samples, (guint)variant, (guint)point, verdict->expect->metric);
+}
+
+/* The same for a goal, in any row that meets it. */
+static bool goal_omits_publications(const Samples *samples, const Expect *goal)
+{
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        RowId row = { i / samples->points->len, i % samples->points->len };
+        if (goal_row(samples, row)->outcome <= OUTCOME_MET_IN_PART &&
+            absence_affects(samples, row.variant, row.point, goal->metric))
+            return true;
+    }
+    return false;
+}
+
+static char *count_text(const Samples *samples, const GArray *verdicts)
+{
+    g_autoptr(GString) failed = g_string_new("");
+    guint met = 0;
+    bool has_mean_cost = false;
+    for (guint i = 0; i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
+        if (verdict->holds)
+            met++;
+        else
+            g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
+    }
+    return g_strdup_printf("Expectations met: %u of %u%s.%s", met, verdicts->len, failed->str,
+                           has_mean_cost ? " " MEAN_COSTS : "");
 }
 
 void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts)
@@ -25,42 +55,28 @@ void goals_add_sentence(Document *document, const Samples *samples, const GArray
     if (!verdicts || !verdicts->len)
         return;
 
-    g_autoptr(GString) failed = g_string_new("");
     g_autoptr(GString) caveats = g_string_new("");
-    guint met = 0;
-    bool has_mean_cost = false;
     for (guint i = 0; i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        has_mean_cost |= expectation_has_mean_cost(verdict->expect, samples);
-        if (verdict->holds && omits_publications(samples, verdict))
+        if (samples->goal_rows ? goal_omits_publications(samples, verdict->expect)
+                               : omits_publications(samples, verdict))
             g_string_append_printf(
                 caveats,
                 " But \"%s\" leaves out the publications for which the source was down, or no receiver was up.",
                 verdict->expect->name);
-        if (verdict->holds)
-            met++;
-        else
-            g_string_append_printf(failed, "%s%s", failed->len ? ", " : ". Failed: ", verdict->expect->name);
     }
 
-    document_paragraph(document, "Expectations met: %u of %u%s.%s%s", met, verdicts->len, failed->str, caveats->str,
-                       has_mean_cost ? " " MEAN_COSTS : "");
+    g_autofree char *text = samples->goal_rows ? goal_sentence(samples, verdicts) : count_text(samples, verdicts);
+    document_paragraph(document, "%s%s", text, caveats->str);
 }
 
 /* ---- the table; free all texts ---- */
 
-static char *all_digits(double value, Scale scale)
-{
-    g_autofree char *digits = digits_format("%.12g", fabs(value) * scale.factor);
-    g_autofree char *grouped = digits_grouped(digits);
-    return g_strconcat(value < 0 ? "−" : "", grouped, NULL);
-}
-
 /* Such as "≥ 99.9". */
 static char *limit_text(const Expect *expect, Scale scale)
 {
-    g_autofree char *low = all_digits(expect->value, scale);
-    g_autofree char *high = expect->op == EXPECT_WITHIN ? all_digits(expect->high, scale) : NULL;
+    g_autofree char *low = goal_digits(expect->value, scale);
+    g_autofree char *high = expect->op == EXPECT_WITHIN ? goal_digits(expect->high, scale) : NULL;
     return g_strconcat(expectation_sign(expect), low, high ? " to " : NULL, high, NULL);
 }
 
@@ -75,7 +91,7 @@ static char *observed_text(const Verdict *verdict, Scale scale)
 
     if (expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value))
         return value_text(value, scale);
-    return all_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
+    return goal_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
 }
 
 /* Such as "tree, with 20 % of the nodes crashed". */

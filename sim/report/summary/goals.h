@@ -4,7 +4,7 @@
 #include "report/document/document.h"
 #include "report/stored/samples.h"
 
-/* Says how many are met, and names the others. */
+/* Says which rows meet the goals (goal_sentence.h).  Without samples->goal_rows, says how many expectations are met. */
 void goals_add_sentence(Document *document, const Samples *samples, const GArray *verdicts);
 
 /* Lists each with its limit, and the value that decides it. */

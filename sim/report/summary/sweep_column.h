@@ -5,3 +5,6 @@
 #include "report/stored/sweep_mean.h"
 
 void sweep_column_add(Table *table, const SweepKey *key);
+
+/* Returns its heading.  Free it. */
+char *sweep_column_heading(const SweepKey *key);

@@ -35,7 +35,6 @@ static bool introduce_tables(const Page *page, Passage *passage, guint first, co
 static void add_answer(const Page *page, const Comparison *comparison)
 {
     g_autoptr(Overview) overview = overview_new(comparison);
-    document_section(page->document, "Answer", false);
     answer_add(page->document, overview);
     page_add_first_figure(page);
 
@@ -78,7 +77,7 @@ static void add_setup(const Page *page)
     document_section(page->document, "Set-up", false);
     setup_add_to_document(page->document, page->samples);
     add_warnings(page);
-    if (misses_goal(page) && !inventory_is_of_search(page->samples->db))
+    if (misses_goal(page) && !page->samples->goal_rows && !inventory_is_of_search(page->samples->db))
         goals_add_sentence(page->document, page->samples, page->verdicts);
     page_add_definitions(page);
 }
@@ -205,6 +204,9 @@ void page_add_sections(const Page *page)
         !inventory_is_of_search(page->samples->db) && baseline_find(page->samples, NULL, &comparison.baseline, NULL);
 
     page_add_question(page);
+    document_section(page->document, "Answer", false);
+    if (page->samples->goal_rows)
+        goals_add_sentence(page->document, page->samples, page->verdicts);
     if (compares)
         add_answer(page, &comparison);
     add_setup(page);

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/goal_rows.h"
+
+#include <math.h>
+
+#include "experiment/database/inventory.h"
+#include "report/judge/proof.h"
+
+static bool is_goal(const Expect *expect)
+{
+    const MetricName *declared = measure_find(expect->metric);
+    if (!declared || expect->of || expect->where || expect->against)
+        return false;
+
+    if (declared->better == BETTER_HIGHER)
+        return expect->op == EXPECT_GE || expect->op == EXPECT_GT;
+    return declared->better == BETTER_LOWER && (expect->op == EXPECT_LE || expect->op == EXPECT_LT);
+}
+
+static bool has_only_goals(const Plan *plan)
+{
+    for (guint i = 0; i < plan->expects->len; i++)
+        if (!is_goal(plan->expects->pdata[i]))
+            return false;
+    return plan->expects->len > 0;
+}
+
+static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples, RowId row)
+{
+    const Expect *goal = plan->expects->pdata[index];
+    RowVerdict verdict = expectation_in_row(goal, samples, row);
+    if (isnan(verdict.observed.value))
+        return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN };
+
+    bool is_proven = proof_in_row(goal, samples, &verdict);
+    if (!verdict.holds)
+        return (GoalRow){ OUTCOME_MISSED, is_proven, index, NAN };
+
+    const char *share = expectation_share(goal, plan, samples, 0, 0); /* the same in all rows */
+    double coverage = share ? samples_named(samples, row.variant, row.point, share).value : NAN;
+    if (expectation_lacks_cases(goal, coverage))
+        return (GoalRow){ OUTCOME_MET_IN_PART, is_proven, index, coverage };
+    return (GoalRow){ OUTCOME_MET, is_proven, 0, NAN };
+}
+
+static bool is_miss(const GoalRow *row)
+{
+    return row->outcome >= OUTCOME_NO_VALUE;
+}
+
+/* One proven miss is enough, but meeting the goals needs a proof of each. */
+static GoalRow combine(GoalRow first, GoalRow second)
+{
+    if (is_miss(&first) && is_miss(&second) && first.is_proven != second.is_proven)
+        return first.is_proven ? first : second;
+
+    GoalRow worse = second.outcome > first.outcome ? second : first;
+    if (!is_miss(&worse))
+        worse.is_proven = first.is_proven && second.is_proven;
+    return worse;
+}
+
+void goal_rows_judge(const Plan *plan, Samples *samples)
+{
+    g_clear_pointer(&samples->goal_rows, g_free);
+
+    /* A search has left rows without runs, and has its own verdicts. */
+    if (!has_only_goals(plan) || inventory_is_of_search(samples->db))
+        return;
+
+    guint points = samples->points->len, count = samples->variants->len * points;
+    samples->goal_rows = g_new(GoalRow, count);
+    for (guint i = 0; i < count; i++) {
+        RowId row = { i / points, i % points };
+        GoalRow all = judge_goal(plan, 0, samples, row);
+        for (guint goal = 1; goal < plan->expects->len; goal++)
+            all = combine(all, judge_goal(plan, goal, samples, row));
+        samples->goal_rows[i] = all;
+    }
+}
+
+bool goal_verdicts_differ(const Samples *samples, RowId a, RowId b)
+{
+    if (!samples->goal_rows)
+        return false;
+
+    const GoalRow *first = goal_row(samples, a), *second = goal_row(samples, b);
+    return first->outcome != second->outcome || first->goal != second->goal;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* One verdict per row on all goals together.  Here, a goal is an [expect] that sets a limit on the better side of its
+ * metric, for all rows.  Any other [expect] is a claim about some rows, and then the rows get no verdicts. */
+#pragma once
+#include "report/judge/expectation.h"
+
+/* A row has the worst outcome of its goals, which is the last. */
+typedef enum {
+    OUTCOME_MET,
+    OUTCOME_MET_IN_PART, /* by a metric that counts too few of its cases */
+    OUTCOME_NO_VALUE,
+    OUTCOME_MISSED,
+} GoalOutcome;
+
+typedef struct GoalRow {
+    GoalOutcome outcome;
+    bool is_proven;
+    guint goal;      /* index of the [expect] with this outcome; 0 for OUTCOME_MET */
+    double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases; else NaN */
+} GoalRow;
+
+/* Sets samples->goal_rows.  expectation_judge() calls it. */
+void goal_rows_judge(const Plan *plan, Samples *samples);
+
+static inline const GoalRow *goal_row(const Samples *samples, RowId row)
+{
+    return &samples->goal_rows[row.variant * samples->points->len + row.point];
+}
+
+/* True if the rows have verdicts, and these differ in more than their proof. */
+bool goal_verdicts_differ(const Samples *samples, RowId a, RowId b);

@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The sentence on goals in generated sweeps, against verdicts that are computed from the means and intervals in JSON."""
+import collections
+import json
+import operator
+import random
+import re
+from pathlib import Path
+
+from document_reader import html_text, latex_text, markdown_text, one_line
+from lab import SLOW, banyan, check, end, equal, text, write
+
+STUDY = """[scenario]
+seed = {seed}
+replications = {runs}
+[network]
+latency = uniform(10 ms, 60 ms)
+[overlay]
+nodes = 20
+[workload w]
+kind = publish
+publications = 5
+[failure f]
+kind = crash
+at = 0 s
+count = 1
+"""
+VARIANTS = {"tree": "overlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n",
+            "mesh": "overlay.kind = random-regular\noverlay.degree = 4\nprotocol.kind = flood\n",
+            "ring": "overlay.kind = ring\nprotocol.kind = flood\n"}
+GOALS = {"delivery_ratio": ("delivery ratio", ("ge", "gt"), (0.4, 0.6, 0.8, 0.95)),
+         "latency_p99_ms": ("latency p99", ("le", "lt"), (130, 160, 300)),
+         "messages": ("messages", ("le", "lt"), (70, 200))}
+SENTENCE = r"The goals? (?:is|are) .*?\. (?:By |The scenario |\d+ of ).*?\.(?= |$)"
+Goal = collections.namedtuple("Goal", "metric op limit")
+seen = collections.Counter()
+
+
+def scenario(seed, runs, variants, sweep, goals):
+    sections = [f"[variant {name}]\n{VARIANTS[name]}" for name in variants]
+    sections += [f"[expect {goal.metric}]\nmetric = {goal.metric}\nop = {goal.op}\nvalue = {goal.limit}\n" for goal in goals]
+    return write("s.ini", STUDY.format(seed=seed, runs=runs) + "".join(sections) + f"[sweep]\n{sweep}\n")
+
+
+def sentence_in(words):
+    found = re.findall(SENTENCE, one_line(words))
+    return found[0] if len(found) == 1 else found
+
+
+def judge(goal, metrics):
+    """Returns whether the mean meets the goal, and whether both ends of its interval agree with it."""
+    def holds(value):
+        return getattr(operator, goal.op)(round(value, 10), goal.limit)
+
+    estimate = metrics.get(goal.metric, {"mean": None})
+    if estimate["mean"] is None:
+        return False, True
+    met = holds(estimate["mean"])
+    return met, estimate["n"] > 1 and all(holds(value) == met for value in estimate["ci95"])
+
+
+def allowed(goals, metrics):
+    """Returns the verdicts that are true of a row: each is a kind, the name of a missed goal, and its proof."""
+    verdicts = {goal: judge(goal, metrics) for goal in goals}
+    misses = {goal: proven for goal, (met, proven) in verdicts.items() if not met}
+    if misses:
+        return {("miss", GOALS[goal.metric][0] if len(goals) > 1 else "", proven)
+                for goal, proven in misses.items() if proven == any(misses.values())}
+
+    names = {goal.metric for goal in goals}
+    in_part = "latency_p99_ms" in names and "delivery_ratio" not in names and metrics["delivery_ratio"]["mean"] < 0.99
+    return {("part" if in_part else "meet", "", all(proven for _, proven in verdicts.values()))}
+
+
+def values_in(places, values):
+    found = []
+    for first, last, single in re.findall(r"from (\d+) to (\d+)|(\d+)", places):
+        found += [int(single)] if single else [value for value in values if int(first) <= value <= int(last)]
+    return found
+
+
+def verdicts_in(sentence, values):
+    """Returns all verdicts that the sentence gives to each variant and swept value."""
+    said = collections.defaultdict(list)
+    for clause in sentence.split(": ", 1)[1].rstrip(".").split("; "):
+        subject, *parts = re.split(r"(?:,| )(?: and)? ?(?=meets? |miss(?:es)? )", clause)
+        for part in parts:
+            main, has_doubt, doubt = part.partition(" (not proven")
+            goal, places, rest = re.fullmatch(r"\w+ (?:it|them|the goal on (.*?)) ((?:at|from) .*?)( only .*| for .*)?", main).groups()
+            kind = "miss" if part.startswith("miss") else "part" if rest else "meet"
+            name = next((words for words, _, _ in GOALS.values() if words in (goal or "")), "")
+            unproven = values_in(doubt, values) or values if has_doubt else []
+            for variant in re.split(", | and ", subject):
+                for value in values_in(places, values):
+                    said[variant, value].append((kind, name, value not in unproven))
+    return said
+
+
+def results_of(file):
+    done = banyan("run", file, "-o", "out", "--fresh", "-j", 1)
+    return done, json.loads(Path("out/summary.json").read_text(encoding="utf-8"))
+
+
+def generated_sweep(seed):
+    draw = random.Random(seed)
+    variants = draw.sample(sorted(VARIANTS), draw.randint(1, 3))
+    values = draw.sample(range(12), draw.randint(2, 7))
+    goals = [Goal(metric, draw.choice(GOALS[metric][1]), draw.choice(GOALS[metric][2]))
+             for metric in draw.sample(sorted(GOALS), draw.choice((1, 1, 2, 3)))]
+    done, results = results_of(scenario(seed, draw.choice((1, 4, 8, 8)), variants,
+                                        f"failure.f.count = {', '.join(map(str, values))}", goals))
+
+    sentence = sentence_in(done.stdout)
+    said = verdicts_in(sentence, values)
+    wanted = {(row["name"] if len(variants) > 1 else "the scenario", row["point"]["failure.f.count"]):
+              allowed(goals, row["metrics"]) for row in results["variants"]}
+    equal({row: len(verdicts) for row, verdicts in said.items()}, dict.fromkeys(wanted, 1),
+          f"study {seed}: each swept value stands in one range")
+    wrong = {row: (said[row], wanted[row]) for row in wanted if not set(said[row]) <= wanted[row]}
+    check(not wrong, "with the verdict of its mean and interval", (sentence, wrong))
+
+    flat = [verdicts[0] for verdicts in said.values() if verdicts]
+    seen.update((kind, proven) for kind, _, proven in flat)
+    is_met = all(kind != "miss" for kind, _, _ in flat)
+    equal((done.returncode, all(goal["holds"] for goal in results["expectations"])), (0 if is_met else 3, is_met),
+          "and with that of run")
+    if is_met:
+        equal(all(goal["proven"] for goal in results["expectations"]), "not proven" not in sentence, "also on the proof")
+
+
+def two_keys():
+    goal = Goal("delivery_ratio", "ge", 0.8)
+    done, results = results_of(scenario(1, 6, ["tree", "mesh"], "failure.f.count = 0, 3, 9\nnetwork.loss = 0, 5 %", [goal]))
+    counts = collections.Counter(judge(goal, row["metrics"]) for row in results["variants"])
+    equal(list(map(int, re.findall(r"\d+", sentence_in(done.stdout))[1:])),
+          [counts[True, True] + counts[True, False], 12, counts[True, False],
+           counts[False, True] + counts[False, False], counts[False, False]], "with two keys, the rows are counted")
+
+
+def one_sentence_everywhere():
+    label = r"<b>a&b</b> *c* $d_e$ %s"
+    file = scenario(1, 4, ["tree", "mesh"], "failure.f.count = 0, 2, 4, 9", [Goal("delivery_ratio", "ge", 0.8)])
+    write(file, Path(file).read_text(encoding="utf-8").replace("[variant mesh]\n", f"[variant mesh]\nlabel = {label}\n"))
+    sentence = sentence_in(results_of(file)[0].stdout)
+    check(f" {label} meets it " in sentence, "a label stays text", sentence)
+
+    def latex_words(markup):
+        return latex_text(markup.replace(r"\textasteriskcentered", "*"))
+
+    for form, read in ("table", str), ("markdown", markdown_text), ("latex", latex_words):
+        for command in ("run", file, "-o", "out"), ("compare", file, "-o", "out"), ("compare", "out"):
+            equal(sentence_in(read(banyan(*command, "--format", form).stdout)), sentence, f"{command[:2]} as {form}")
+
+    for form, name, read in ("html", "html", html_text), ("markdown", "md", markdown_text), ("latex", "tex", latex_words):
+        text("report", "out", "--format", form)
+        report = read(Path(f"out/report.{name}").read_text(encoding="utf-8"))
+        equal(sentence_in(report), sentence, f"the report as {form}")
+        check(report.index(sentence) < report.index("the best first"), "has it before the other lines")
+
+    equal(banyan("compare", "out").returncode, 0, "a missed goal is no error of compare")
+    for form in "csv", "json":
+        check("The goal" not in text("compare", "out", "--format", form), f"{form} has no sentence")
+
+    write(file, Path(file).read_text(encoding="utf-8").replace("value = 0.8", "value = 0.1"))
+    check("at least 10 %" in sentence_in(text("compare", file, "-o", "out")), "an edited goal applies to the stored runs")
+    write(file, Path(file).read_text(encoding="utf-8").replace("op = ge", "op = ge\nof = mesh"))
+    shown = text("run", file, "-o", "out")
+    check("The goal" not in shown and " 1 of 1" in shown, "a claim about one variant is only counted", shown)
+
+
+for study in range(200 if SLOW else 16):
+    generated_sweep(study)
+check(len(seen) >= 5, "the studies have nearly all kinds of verdict", seen)
+two_keys()
+one_sentence_everywhere()
+end()
