@@ -14,7 +14,9 @@
 #include "report/judge/overload.h"
 #include "analysis/tune/tuning.h"
 #include "analysis/plan_fields.h"
+#include "report/stored/settings.h"
 #include "report/summary/blocks.h"
+#include "scenario/ini.h"
 #include "scenario/label.h"
 
 enum { MAX_ROWS = 30 }; /* of a large sweep, the table has the settings around the best */
@@ -429,6 +431,18 @@ static void add_confirmation(Document *document, const Tuning *tuning)
         document_note(document, "", "Nothing in the best setting is random, so its delivery ratio is exact.");
 }
 
+static bool differ_in_failure(const Samples *samples)
+{
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        for (guint e = 0; g_str_equal(section->kind, "failure") && e < section->entries->len; e++)
+            if (!g_array_index(section->entries, Entry, e).value)
+                return true;
+    }
+    return false;
+}
+
 Document *tuning_screen(const Tuning *tuning)
 {
     Document *document = document_new();
@@ -446,6 +460,10 @@ Document *tuning_screen(const Tuning *tuning)
     document_note(document, "", "A setting meets a goal if its whole 95" NO_BREAK "%% confidence interval does.");
     if (!tuning->of_key && g_str_equal(tuning->metric, "messages"))
         document_note(document, "", "The cost is the number of messages that all nodes together send in one run.");
+    if (tuning->best && differ_in_failure(tuning->samples))
+        document_note(document, "",
+                      "The settings differ in a failure, so the search may have preferred the mildest failure to the "
+                      "best design. To see which failures each design can stand, use \"banyan compare\".");
     add_table(document, tuning);
     add_cases(document, tuning);
     add_endless(document, tuning);

@@ -168,9 +168,17 @@ def one_sentence_everywhere():
     check("The goal" not in shown and " 1 of 1" in shown, "a claim about one variant is only counted", shown)
 
 
+def tune_points_to_compare():
+    goal = [Goal("delivery_ratio", "ge", 0.1)]
+    for sweep, differ in ("failure.f.count = 0, 2", True), ("network.loss = 0, 1 %", False):
+        shown = one_line(text("tune", scenario(1, 4, ["mesh"], sweep, goal), "--fresh", "-j", 1))
+        equal("mildest" in shown and "banyan compare" in shown, differ, f"the note of tune with {sweep}")
+
+
 for study in range(200 if SLOW else 16):
     generated_sweep(study)
 check(len(seen) >= 5, "the studies have nearly all kinds of verdict", seen)
 two_keys()
 one_sentence_everywhere()
+tune_points_to_compare()
 end()
