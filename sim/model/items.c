@@ -102,6 +102,7 @@ uint64_t items_send(Items *all, uint32_t producer, SimTime planned, const Receiv
     own->sent++;
 
     uint32_t count = receivers_items(receivers);
+    due_steps_count(own->completion->steps, DUE_ATTEMPTED, planned, count);
     if (count) {
         Work *work = g_malloc0(sizeof(Work) + count * sizeof(Item));
         work->planned = planned;

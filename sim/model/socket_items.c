@@ -53,6 +53,7 @@ void socket_items_begin(SocketItems *items, SimTime planned)
     else if (items->real_timeline)
         timeline_compare(items->real_timeline, items->next, planned);
 
+    due_steps_count(items->completion->steps, DUE_ATTEMPTED, planned, 1);
     items->is_open = true;
     items->begun++;
     items->next++;
@@ -80,6 +81,7 @@ void socket_items_fail(SocketItems *items, ItemState state)
 {
     socket_items_end(items, state);
     items->abandoned[state] += items->left;
+    due_steps_count(items->completion->steps, DUE_ATTEMPTED, items->current.time, items->left);
 }
 
 uint64_t socket_items_attempted(const SocketItems *items)

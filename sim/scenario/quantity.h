@@ -64,6 +64,9 @@ const QuantityShare *quantity_share(const Quantity *quantity);
 /* "deliveries", "nodes", "links", "values", "runs" or "calls or messages". */
 const char *quantity_population(const Quantity *quantity);
 
+/* What a run needs to have the histograms by depth. */
+#define DEPTH_NEEDS "they need a static overlay other than complete, such as kary-tree, and no deadline"
+
 /* ---- quantities over time ---- */
 
 typedef enum {
@@ -71,6 +74,7 @@ typedef enum {
     SERIES_COUNTED,    /* how much was added in each step */
     SERIES_RATE,       /* how much was added per second in each step */
     SERIES_BY_SENDING, /* the value for the publications that were made in each step */
+    SERIES_BY_DUE,     /* the value for the calls or messages that were due in each step */
 } SeriesKind;
 
 typedef struct {
@@ -81,6 +85,7 @@ typedef struct {
     const char *needs;         /* what a run needs to have this series, or NULL */
     bool ends_with_stream;     /* it counts deliveries, so its fall to 0 after the last one means nothing */
     const char *sampled_since; /* runs before this release have counted only for the publications of a step; or NULL */
+    const char *weight;        /* the series that counts the cases of each step; NULL: all steps are equal */
     bool is_of_publications;   /* all runs count in this way */
 } TimeSeries;
 

@@ -39,7 +39,7 @@ typedef struct {
 typedef struct {
     gint64 run;
     int step;
-    double value;
+    double value, weight;
 } Reading;
 
 static int by_run(gconstpointer a, gconstpointer b)
@@ -125,7 +125,7 @@ static void add_reading(Collector *collector, double start, double end, double v
     double time = fmax((start + end) / 2, first_change(collector->curve, start, end));
     double step = floor(time / collector->length + TOLERANCE / 2) + 1;
     if (isfinite(value) && step >= 0 && step <= STEPS)
-        g_array_append_vals(collector->readings, &(Reading){ collector->run, (int)step, value }, 1);
+        g_array_append_vals(collector->readings, &(Reading){ collector->run, (int)step, value, 1 }, 1);
 }
 
 /* Adds a count of 0 for the next steps of the run, up to the one before `end`. */
@@ -174,6 +174,18 @@ static GArray *readings_of(Samples *samples, const PlotCurve *curve, const char 
     return collector.readings;
 }
 
+/* Gives each reading of a share the number of its cases.  Both series have their steps in the same order. */
+static void weigh(GArray *readings, const PlotCurves *chart, const PlotCurve *curve, Binning binning)
+{
+    const char *section = strchr(plot_cell_metric(chart->roles, curve->cell), '[');
+    g_autofree char *name = g_strconcat(binning.series.weight, section, NULL);
+    g_autoptr(GArray) cases = readings_of(chart->samples, curve, name, &binning);
+
+    for (guint i = 0, next = 0; i < cases->len && next < readings->len; i++)
+        if (g_array_index(cases, Reading, i).value > 0)
+            g_array_index(readings, Reading, next++).weight = g_array_index(cases, Reading, i).value;
+}
+
 /* Returns the mean (double) of each run that has some of the readings. */
 static GArray *means_of_runs(const Reading *readings, guint count)
 {
@@ -181,10 +193,12 @@ static GArray *means_of_runs(const Reading *readings, guint count)
     GArray *means = g_array_new(FALSE, FALSE, sizeof(double));
     qsort(reading, count, sizeof *reading, by_run);
     for (guint first = 0, end = 0; first < count; first = end) {
-        double sum = 0;
-        while (end < count && reading[end].run == reading[first].run)
-            sum += reading[end++].value;
-        g_array_append_vals(means, &(double){ sum / (end - first) }, 1);
+        double sum = 0, weights = 0;
+        for (; end < count && reading[end].run == reading[first].run; end++) {
+            sum += reading[end].weight * reading[end].value;
+            weights += reading[end].weight;
+        }
+        g_array_append_vals(means, &(double){ sum / weights }, 1);
     }
     return means;
 }
@@ -320,8 +334,9 @@ static bool is_apart(const PlotCurve *curve, const Binning *binning, const RateS
         if (steps[step].in_gap != steps[step - 1].in_gap)
             return true;
 
-    /* In a rate, the step in which a failure starts or ends mixes both states, so it stands alone. */
-    double from = (is_rate(binning) ? first - 1 : first) * binning->length;
+    /* In a rate or a share of calls, the step in which a failure starts or ends mixes both states, so it stands alone. */
+    bool mixes = is_rate(binning) || binning->series.kind == SERIES_BY_DUE;
+    double from = (mixes ? first - 1 : first) * binning->length;
     return next - first >= binning->joined || !isnan(first_change(curve, from, next * binning->length));
 }
 
@@ -344,7 +359,8 @@ static void add_silence(PlotCurves *chart, Binning *binning, PlotCurve *curve, i
 /* Fills `steps`, whose first has the number 1, and returns their number.  Only a rate or a share can have a gap. */
 static int count_steps(const PlotCurve *curve, const Binning *binning, const GArray *all, RateStep steps[STEPS])
 {
-    bool is_share = binning->series.kind == SERIES_BY_SENDING && measure_is_share(binning->series.like);
+    SeriesKind kind = binning->series.kind;
+    bool is_share = (kind == SERIES_BY_SENDING || kind == SERIES_BY_DUE) && measure_is_share(binning->series.like);
     if (!(is_rate(binning) || is_share) || !all->len)
         return 0;
 
@@ -466,6 +482,8 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
     bool due[STEPS + 1] = { 0 };
     int last = binning->series.kind == SERIES_BY_SENDING ? find_due(chart, curve, binning, due) : STEPS;
     g_autoptr(GArray) all = readings_of(chart->samples, curve, plot_cell_metric(chart->roles, curve->cell), binning);
+    if (binning->series.weight)
+        weigh(all, chart, curve, *binning);
     if (binning->of_work && binning->has_idle)
         last = last_step(curve, binning, all);
     if (binning->series.ends_with_stream && !chart->ask->x_axis.range_key)
@@ -637,15 +655,29 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
     chart->y = axis_new(rate, measure_scale(series->like, curves_most(chart)), &ask->y_axis);
 }
 
+static bool has_unfinished_work(const PlotCurves *chart)
+{
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        if (samples_value(chart->samples, cell->variant, cell->point, "work_unfinished") > 0)
+            return true;
+    }
+    return false;
+}
+
 static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *binning)
 {
     const TimeSeries *series = &binning->series;
     bool is_metric =
         !series->label && !series->about && series->kind != SERIES_COUNTED && !chart->roles->counts_skipped;
     const char *metric = is_metric && !chart->y.missed ? view_only_metric(chart->roles) : NULL;
-    g_autofree char *what = g_strconcat(chart->y.noun, series->kind == SERIES_BY_SENDING ? NULL : " over time", NULL);
-    view_describe(sheet, what, series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL,
-                  chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
+    const char *by = series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL;
+    if (series->kind == SERIES_BY_DUE)
+        by = "the time at which they were due";
+    g_autofree char *what = g_strconcat(chart->y.noun, by ? NULL : " over time", NULL);
+    view_describe(sheet, what, by, chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
+    if (series->kind == SERIES_BY_DUE && has_unfinished_work(chart))
+        plot_sheet_explain(sheet, "Those still in progress at the end of a run count as not completed.");
     if (chart->roles->counts_skipped)
         plot_sheet_explain(sheet, "This is the delivery ratio, or 0 while the source is down in all runs.");
     for (char **name = chart->roles->metrics; *name; name++) {
@@ -733,11 +765,13 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
         return NULL;
     }
 
+    chart.x = axis_new("time", (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     set_y(&chart, &binning.series);
     PlotSheet *sheet = curves_of_metrics(&chart);
 
     Extent times = ask->parts ? times_of_all_parts(samples, ask) : curves_extent(&chart, EXTENT_X, 1);
-    curves_set_time_axis(&chart, sheet, by_sending ? "publication time" : "time", &times);
+    const char *noun = binning.series.kind == SERIES_BY_DUE ? "time when due" : "time";
+    curves_set_time_axis(&chart, sheet, by_sending ? "publication time" : noun, &times);
 
     describe(&chart, sheet, &binning);
     curves_record_minima(&chart, sheet);
