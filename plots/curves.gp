@@ -82,7 +82,7 @@ do for [p = 1:panels] {
     if (hollow) { command = command.", for [b = lowest:highest] for [inner = 0:1] data index at_[b] using ".hollow_at.\
         " with points pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)]*(inner ? 0.6 : 1.15) ".\
         "linecolor rgb (inner ? '#ffffff' : tint[pen(b)])" }
-    eval lowest <= highest ? command : empty
+    eval (lowest <= highest ? command : empty).formulas[p]
     if (p == 1) { unset label; eval drawn }
 }
 unset multiplot

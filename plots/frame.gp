@@ -2,9 +2,10 @@
 #
 # reads: NAME.layout.tsv next to the data; tab-separated: kind, six numbers, text, the same text for TeX.
 #        Lengths are in mm from the top left corner.
-#   look   number of a variant or curve, from 0; width of a solid line, or 0; 1 for a line without marks; text: its
-#          colours for line and name, or "-" for those of style.gp
+#   look   number of a variant or curve, from 0; width of a solid line, or 0; 1 for a line without marks; width of a
+#          dashed line, or 0; text: its colours for line and name, or "-" for those of style.gp
 #   block  look, hollow: how the next block of the data is drawn; looks count from 1
+#   formula   look, count: the last block is a line on top of the next `count` panels
 #   panel  left, top, width, height, first block, last block
 #   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
 #   line   x, y, x, y, colour
@@ -20,6 +21,7 @@
 #        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
 #        placed(x): the same for a swept key on the x axis, with the label `xzero`;
+#        formulas[p]: ends the plot command of panel p;
 #        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
 #        dot_size[look], unmarked[look]; band_data: the data, with the bands cut to the axes if there are the labels `bands` and `clipped`
 layout = data[1:strlen(data)-4].".layout.tsv"
@@ -31,6 +33,7 @@ array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[ite
 array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
 array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
 array unmarked[items]; array bold_[items]; array axes_[items]; array x_of[items]; array y_of[items]
+array formulas[items]; do for [i = 1:items] { formulas[i] = "" }
 n = 0
 take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
            words_[n] = plain(strcol(t)), 0)
@@ -68,13 +71,20 @@ do for [i = 1:items] {
         k = int(a_[i]); looks = looks + 1; s = k % 12; own = words_[i] ne "-"
         tint[looks] = own ? word(words_[i], 1) : colour[k + 1]
         name_tint[looks] = own ? word(words_[i], 2) : named[k + 1]
-        dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i]; unmarked[looks] = c_[i] == 1
+        dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i] + d_[i]; unmarked[looks] = c_[i] == 1
         dot[looks] = s < 8 ? shape[s + 1] : more_shapes[s - 7]
         if (all_filled) { dot[looks] = dot[looks] | 1 }
         dot_size[looks] = s < 8 ? size_[s + 1] : 0.62
     }
     if (kind_[i] eq "block") {
         blocks = blocks + 1; look_of[blocks] = int(a_[i]); hollow_[blocks] = int(b_[i])
+    }
+    if (kind_[i] eq "formula") {
+        k = int(a_[i])
+        do for [p = panels + 1:panels + int(b_[i])] {
+            formulas[p] = formulas[p].sprintf(", data index %d using (placed($2)):(lifted($3)) with lines ".\
+                "linestyle dash_[%d] linewidth bold_[%d] linecolor rgb tint[%d]", blocks, k, k, k)
+        }
     }
     if (kind_[i] eq "panel") {
         panels = panels + 1; box_[panels] = i; first_[panels] = int(e_[i]); last_[panels] = int(f__[i])
@@ -140,7 +150,7 @@ if (cut_bands) {
     set print $bands; print "header"; written = 0
     do for [i = 1:points] {
         k = block_[i]
-        if (k == 0 || !known(x_[i])) { continue }
+        if (k == 0 || !known(x_[i]) || hollow_[k]) { continue }
         j = written == k && piece_[i - 1] == piece_[i] ? i - 1 : i
         if (j == i && written == k) { print "" }
         while (written < k) { written = written + 1; print ""; print ""; if (written < k) { print "NaN" } }

@@ -14,7 +14,7 @@ eval place(1)
 set clip two
 within(v) = v < ymin ? ymin : v > ymax ? ymax : v
 own(v) = column(10) == k ? v : NaN
-stairs = "plot NaN, data index 2 using 2:3 with lines linecolor rgb faint linewidth 0.8 dashtype (3, 4)"
+stairs = "plot NaN, data index 2 using 2:3 with lines linecolor rgb faint linewidth 0.8 dashtype (3, 4)".formulas[1]
 if (!looks) { eval stairs; exit }
 @stairs, \
      for [k = 1:looks] data index 1 using (own($2)):(within($4)):(0):(within($5) - within($4)) with vectors nohead \

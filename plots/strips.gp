@@ -29,7 +29,8 @@ do for [p = 1:panels] {
         if (z > a && number("ends", i) == 1) { eval edge(1001 + 2*i, z) }
         if (z > a) { set object i rectangle from a, graph 0 to z, graph 1 behind fillcolor rgb "#f1f2f5" fillstyle solid 1 noborder }
     }
-    eval "plot NaN".(number("has_late", p) == 1 ? area("$3 + $4", "late") : "").(hollow_[p] ? "" : area("$3", "missed"))
+    eval "plot NaN".(number("has_late", p) == 1 ? area("$3 + $4", "late") : "").(hollow_[p] ? "" : area("$3", "missed")).\
+        formulas[p]
     if (p == 1) { unset label; eval drawn }
 }
 unset multiplot

@@ -34,7 +34,7 @@ do for [p = 1:panels] {
     eval place(p)
     axis_start = number(rows ? "xmin" : "ymin", p)
     pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
-    eval "plot NaN".(last_[p] < first_[p] ? "" : (rows ? bars : bands.lines).marks)
+    eval "plot NaN".(last_[p] < first_[p] ? "" : (rows ? bars : bands.lines).marks).formulas[p]
     if (p == 1) { unset label; eval drawn }
 }
 unset multiplot

@@ -189,6 +189,7 @@ const Command command_plot = {
         "  variant             a row per variant\n"
         "  section             a row per section with this metric, such as a queue or a consumer\n"
         "  difference          a row per sweep point: the difference from the first variant\n"
+        "  depth               the delivery ratio versus the hops from the source\n"
         "  time                a metric over time, with the failures marked\n"
         "                      y = interruption_ms: who misses the stream, and who gets it late\n"
         "  METRIC              y versus another metric, such as benefit versus cost\n"

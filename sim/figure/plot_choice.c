@@ -143,10 +143,9 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
     SeriesKind kind = quantity_series(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,
-                      kind == SERIES_COUNTED      ? "; run the scenario again with this section and --update"
-                      : kind == SERIES_RATE       ? "; run the scenario again with --update"
-                      : kind == SERIES_BY_SENDING ? "; run the scenario again with this section and --update"
-                                                  : hint);
+                      kind == SERIES_SAMPLED ? hint
+                      : kind == SERIES_RATE  ? "; run the scenario again with --update"
+                                             : "; run the scenario again with this section and --update");
 }
 
 /* Removes the series that are always 0, such as `deliveries` without publications. */
@@ -161,6 +160,12 @@ static void keep_informative(Samples *samples, char **series)
     series[kept] = NULL;
 }
 
+/* A metric of this name keeps its meaning, also if its plug-in is not loaded. */
+static bool is_depth(const Samples *samples, const char *x)
+{
+    return look_is_depth(x) && samples_find(samples->metrics, x) < 0;
+}
+
 /* Chooses the function that draws the figure, and checks x and y. */
 static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
 {
@@ -173,6 +178,7 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
         ask->make = plot_interruption;
         return true;
     }
+    if (is_depth(samples, ask->x)) ask->make = plot_depth;
     if (!ask->make && sweep_find(samples, ask->x) >= 0) ask->make = plot_sweep;
     if (!ask->make && is_grid(samples, ask->x)) ask->make = plot_heat;
     if (!ask->make && !plot_resolve_x(ask, samples, section)) return false;
@@ -231,6 +237,7 @@ static void read_look(PlotAsk *ask, Samples *samples, const char *section)
     ask->variants = value_of(samples, section, "variants", NULL);
     ask->at = value_of(samples, section, "at", NULL);
     ask->marks = value_of(samples, section, "marks", NULL);
+    ask->formulas = value_of(samples, section, "formula", NULL);
     ask->format = value_of(samples, section, "format", NULL);
     (void)parse_bool(value_of(samples, section, "caption", "no"), &ask->caption, NULL);
     if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
@@ -277,7 +284,8 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     const char *x = value_of(samples, section, "x", NULL), *title = value_of(samples, section, "title", "");
     bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, answer) != 0;
     const char *ratio = exchange_leads_with_work(samples) ? *work_metrics(samples) : "delivery_ratio";
-    const char *y = value_of(samples, section, "y", answer && of_metric ? answer : ratio);
+    const char *usual = answer && of_metric ? answer : ratio;
+    const char *y = value_of(samples, section, "y", is_depth(samples, x) ? "delivery_ratio" : usual);
     g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
     bool bars;
     g_auto(GStrv) metrics = look_metrics(y, &bars);

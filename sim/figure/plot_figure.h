@@ -44,6 +44,7 @@ struct PlotAsk {
     const char *y_ranges;       /* a range or "auto" for each metric, with commas; NULL: only that of y_axis */
     const char *y_labels;       /* `y-label` as written, which may have a label for each metric; NULL: none */
     const char *marks;          /* NULL: "auto" */
+    const char *formulas;       /* the key `formula`; NULL: none */
     const PlotLine *lines;      /* further lines, the last one with the metric NULL; NULL: none */
     PlotSheet *above;           /* the figure continues this one; NULL: it is a new one */
     bool stacked;               /* it is one of several such parts */
@@ -78,6 +79,7 @@ PlotMaker plot_tradeoff;        /* draws y against the metric x: curves along th
 PlotMaker plot_distribution;    /* draws the quantity x as CDF, CCDF or share of each value */
 PlotMaker plot_box;             /* draws the median, the middle half and the ends of the quantity x, in rows */
 PlotMaker plot_rank;            /* draws the values of the quantity x, the greatest first */
+PlotMaker plot_depth;           /* draws the delivery ratio against the depth of the receivers */
 PlotMaker plot_time;            /* draws the series y over time, and marks the failures */
 PlotMaker plot_interruption;    /* draws a strip for each row: who misses a publication, and who gets it late */
 PlotMaker plot_overlay;         /* draws nodes and links, and which nodes one publication reached */

@@ -45,6 +45,7 @@ typedef struct {
     bool is_map;                /* it shows the nodes and links of an overlay */
     bool is_plain_map;          /* it is sparse, without added links; the lists for programs have no other default map */
     bool shows_misses;          /* it has the logarithmic axis of misses */
+    bool has_formulas;          /* it has an axis for the key `formula` */
     int looks;                  /* number of calls of frame_look() */
     guint blocks;               /* number of calls of plot_sheet_block() */
     /* A figure can have several parts below each other, each with its own axes. */

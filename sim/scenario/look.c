@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/spelling.h"
+#include "scenario/metrics.h"
 
 enum { MIN_WIDTH = 50, MIN_HEIGHT = 30, MAX_SIDE = 1000 }; /* limits of the size of a figure, mm */
 enum { ONE_COLUMN_WIDTH = 85, TWO_COLUMN_WIDTH = 175 };    /* usual in a two-column paper, mm */
@@ -301,6 +302,11 @@ char *look_metric_of_runs(const char *text, bool *misses)
     char *share = metric ? look_argument(metric, "misses") : NULL;
     *misses = share != NULL;
     return share ? share : g_steal_pointer(&metric);
+}
+
+bool look_is_depth(const char *x)
+{
+    return g_strcmp0(x, "depth") == 0 && !metric_find(x);
 }
 
 const char *const look_forms[] = { "cdf", "ccdf", "histogram", "box", "rank", NULL };

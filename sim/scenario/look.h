@@ -51,6 +51,9 @@ guint look_misses(const char *text);
 /* Returns the metric of "runs(METRIC)" or "runs(misses(METRIC))", and sets *misses; NULL for other texts.  Free it. */
 char *look_metric_of_runs(const char *text, bool *misses);
 
+/* True if the key `x`, which may be NULL, asks for the depth of the receivers, and not for a user's metric. */
+bool look_is_depth(const char *x);
+
 /* The functions of the key `x` that show many values of a run; look_forms has their names and ends with NULL. */
 typedef enum { LOOK_CDF, LOOK_CCDF, LOOK_HISTOGRAM, LOOK_BOX, LOOK_RANK } LookForm;
 extern const char *const look_forms[];

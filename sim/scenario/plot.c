@@ -2,6 +2,7 @@
 #include "core/error.h"
 #include "core/key_note.h"
 #include "core/suggest.h"
+#include "scenario/formula.h"
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
@@ -10,7 +11,7 @@
 
 typedef struct {
     char *y, *x, *at, *title, *format, *of;     /* NULL: not set */
-    char *curves, *panels, *variants, *size, *marks, *nodes;
+    char *curves, *panels, *variants, *size, *marks, *formula, *nodes;
     char *x_label, *y_label, *x_range, *y_range;
     int x_scale, y_scale;
     SimTime from, until;                        /* -1: not set */
@@ -25,7 +26,7 @@ const Param plot_params[] = {
     { "x", PARAM_TEXT, FIELD(x), "", 0, 0,
       "x axis: one or two keys of [sweep]; the name of a metric; cdf, ccdf, histogram, box or rank of a quantity, such "
       "as cdf(latency), or of a metric over the runs, such as histogram(runs(delivery_ratio)); "
-      "or one of the words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
+      "or one of the words 'time', 'depth', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
     { "curves", PARAM_TEXT, FIELD(curves), "", 0, 0,
       "variable that distinguishes the curves: 'variant', a key of [sweep], or 'sets' of nodes; default: the variants",
       NULL },
@@ -39,6 +40,9 @@ const Param plot_params[] = {
     { "marks", PARAM_TEXT, FIELD(marks), "auto", 0, 0,
       "reference lines: auto (failures, the deadline, goals of [expect], limits), no, or labels with values, as in "
       "'auto, goal 400 ms'; a label that ends with 'at' marks the x axis", NULL },
+    { "formula", PARAM_TEXT, FIELD(formula), "", 0, 0,
+      "dashed curves, each with an optional label, as in 'theory: 0.9 ^ (x - 1), 50 ms * log2(x)'; use numbers, x, "
+      "+ - * / ^, brackets, exp, ln, log2, log10 and sqrt; shares count as fractions, and times as seconds", NULL },
     { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "label of the x axis", NULL },
     { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0,
       "label of the y axis, printed above it; for metrics with different units, a label or auto for each; put a label "
@@ -142,7 +146,7 @@ static void check_y(const Keys *keys, const Config *plot)
 static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
 {
     static const char *const others[] = {
-        "time", "variant", "section", "difference", "overlay", "sequence", "cdf(latency)"
+        "time", "depth", "variant", "section", "difference", "overlay", "sequence", "cdf(latency)"
     };
     if (!plot->x) return;
     g_autofree char *inner = NULL, *function = parse_call(plot->x, &inner);
@@ -161,8 +165,62 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     if (metric_find(plot->x)) return;
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++) g_ptr_array_add(names, (gpointer)others[i]);
     if (g_ptr_array_find_with_equal_func(names, plot->x, g_str_equal, NULL)) return;
+    if (g_str_equal(plot->x, "sets")) {
+        keys_fault(keys, "x", "'sets' is not an x axis; write curves = sets");
+        return;
+    }
+
+    g_ptr_array_add(names, "a metric such as bytes_per_byte");
     g_autofree char *hint = suggest_from(plot->x, names);
     keys_fault(keys, "x", "unknown x axis '%s'%s", plot->x, hint);
+}
+
+/* Runs count only the deliveries by depth, and only for all nodes together. */
+static void check_depth(const Keys *keys, const Config *plot)
+{
+    static const char *const roles[] = { "curves", "panels" };
+    if (!look_is_depth(plot->x))
+        return;
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "delivery_ratio", &bars);
+    if (bars || g_strv_length(names) != 1 || strchr(*names, '[') || !metric_is_reach(metric_find(*names)))
+        keys_fault(keys, "y", "'%s' is not supported with x = depth; use delivery_ratio or misses(delivery_ratio)",
+                   plot->y);
+    for (size_t i = 0; i < G_N_ELEMENTS(roles); i++)
+        if (g_strcmp0(keys_value(keys, roles[i]), "sets") == 0)
+            keys_fault(keys, roles[i], "x = depth shows all nodes together; remove it");
+}
+
+/* Returns the column, from 1, of a place in the value of a key.  Without a line, the column counts in the value. */
+static glong column_of(const Keys *keys, const char *key, const Plan *plan, gsize offset)
+{
+    const char *value = keys_value(keys, key);
+    g_auto(GStrv) lines = g_strsplit(plan->text, "\n", -1);
+    guint number = (guint)keys_line(keys, key);
+    const char *line = number && number <= g_strv_length(lines) ? lines[number - 1] : "";
+    const char *start = strstr(line + strcspn(line, "=:"), value);
+    return 1 + (start ? g_utf8_strlen(line, start - line) : 0) + g_utf8_strlen(value, (gssize)offset);
+}
+
+static void check_formula(const Keys *keys, const Config *plot, const Plan *plan)
+{
+    if (!plot->formula)
+        return;
+
+    gsize offset;
+    g_autoptr(GError) error = NULL;
+    g_autoptr(GPtrArray) formulas = formulas_parse(plot->formula, &offset, &error);
+    if (!formulas)
+        keys_fault(keys, "formula", "column %ld: %s", column_of(keys, "formula", plan, offset), error->message);
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(plot->y ? plot->y : "", &bars);
+    g_autofree char *boxed = look_argument(plot->x ? plot->x : "", look_forms[LOOK_BOX]);
+    if (bars || boxed)
+        keys_fault(keys, "formula", "has no effect with %s; remove it", bars ? "bars()" : "box()");
+    else if (!plot->x && !plan->axis_count)
+        keys_fault(keys, "formula", "needs an x axis with numbers; set 'x' to depth, time or a metric, or add a [sweep]");
 }
 
 /* Checks the keys that select a point of the sweep, or a part of a message-sequence chart. */
@@ -216,9 +274,10 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
 static void check_useless(const Keys *keys, const Config *plot)
 {
     static const struct { const char *x, *keys; } useless[] = {
-        { "sequence", "curves, panels, variants, x-label, y-label, x-range, y-range, x-scale, y-scale, marks" },
-        { "overlay", "curves, x-label, y-label, x-range, y-range, x-scale, y-scale, marks" },
-        { "section", "curves" }, { "difference", "curves" }, { ",", "curves, x-range, x-scale, y-scale, marks" },
+        { "sequence", "curves, panels, variants, x-label, y-label, x-range, y-range, x-scale, y-scale, marks, formula" },
+        { "overlay", "curves, x-label, y-label, x-range, y-range, x-scale, y-scale, marks, formula" },
+        { "section", "curves, formula" }, { "difference", "curves, formula" }, { "variant", "formula" },
+        { ",", "curves, x-range, x-scale, y-scale, marks, formula" },
     };
     const char *x = !plot->x ? "" : strchr(plot->x, ',') ? "," : plot->x;
     for (size_t i = 0; i < G_N_ELEMENTS(useless); i++) {
@@ -322,6 +381,8 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     params_fill(plot_params, keys, &plot);
     check_y(keys, &plot);
     check_x(keys, &plot, plan);
+    check_depth(keys, &plot);
+    check_formula(keys, &plot, plan);
     check_part(keys, &plot, plan);
     check_roles(keys, &plot, plan);
     check_useless(keys, &plot);

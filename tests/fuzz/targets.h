@@ -25,6 +25,7 @@
 #include "report/export.h"
 #include "web/live/live_world.h"
 #include "web/page/page.h"
+#include "scenario/formula.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -220,6 +221,23 @@ static void feed_nodes(const Input *input)
     nodes_clear(&nodes);
 }
 
+static void feed_formula(const Input *input)
+{
+    g_autofree char *text = g_strndup(input->size ? (const char *)input->bytes : "", input->size);
+    gsize offset = 0;
+    GError *error = NULL;
+    g_autoptr(GPtrArray) formulas = formulas_parse(text, &offset, &error);
+    expect_answer(formulas, error);
+    g_assert_cmpuint(offset, <=, strlen(text));
+
+    for (guint i = 0; formulas && i < formulas->len; i++)
+        for (int x = -2; x <= 2; x++) {
+            double value = formula_value(formulas->pdata[i], x);
+            g_assert_false(isinf(value));
+            g_assert_false(isnan(value) && formula_connects(formulas->pdata[i], x, x + 0.5));
+        }
+}
+
 static void feed_scenario(const Input *input)
 {
     GError *error = NULL;
@@ -285,6 +303,7 @@ static const struct { const char *name; void (*feed)(const Input *); } targets[]
     { "avt", feed_avt }, { "tables", feed_tables }, { "units", feed_units },
     { "distribution", feed_distribution }, { "nodes", feed_nodes }, { "scenario", feed_scenario },
     { "run", feed_run }, { "wire", feed_wire }, { "database", feed_database }, { "live", feed_live },
+    { "formula", feed_formula },
 };
 
 /* Gives the bytes to a target, or to the reader of the topology format with this name. */

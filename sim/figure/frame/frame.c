@@ -153,6 +153,18 @@ int frame_look(PlotSheet *sheet, const Paint *paint, double width)
     return ++sheet->looks;
 }
 
+int frame_thin_look(PlotSheet *sheet, guint number)
+{
+    const double width = 0.9; /* pt */
+    put(sheet, "look", (double[6]){ number, 0, true, width }, "0x14181d 0x14181d");
+    return ++sheet->looks;
+}
+
+void frame_formula(PlotSheet *sheet, int look, guint panels)
+{
+    put(sheet, "formula", (double[6]){ look, panels }, "");
+}
+
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour)
 {
     put(sheet, "line", (double[6]){ x0, y0, x1, y1, colour }, "");

@@ -54,6 +54,12 @@ void frame_upright(PlotSheet *sheet, double x, double y, const char *text);
  * and this wide, in pt. */
 int frame_look(PlotSheet *sheet, const Paint *paint, double width);
 
+/* The same for a thin black line without marks, with the dashes of the paint `number`. */
+int frame_thin_look(PlotSheet *sheet, guint number);
+
+/* Draws the last block of the data, which must be hollow, as a line on top of the next `panels` panels. */
+void frame_formula(PlotSheet *sheet, int look, guint panels);
+
 /* Fills a box behind the data with the colour 0xrrggbb.  White lies in front, and hides the grid. */
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb);
 

@@ -251,7 +251,7 @@ static double write_legend(const GridLayout *layout, double top, bool annotated)
     layout->sheet->legend = g_intern_string(texts->str);
     if (!names->len || layout->sheet->legend == above)
         return 0;
-    return 1 + frame_legend(layout->sheet, names, top + 1, grid->lines, grid->marks);
+    return 1 + frame_legend(layout->sheet, names, top + 1, grid->lines || layout->sheet->has_formulas, grid->marks);
 }
 
 /* Writes all that stands above the panels, and returns its height. */

@@ -191,6 +191,7 @@ static double write_head(const Layout *layout)
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
         g_array_append_val(lines, name);
     }
+    g_array_append_vals(lines, figure->formulas->data, figure->formulas->len);
     top += FRAME_EDGE + frame_legend(sheet, lines, top + FRAME_EDGE, true, false);
     top += frame_swatches(sheet, figure->legend, figure->colours, FRAME_EDGE, right, top);
     if (!layout->is_wide)

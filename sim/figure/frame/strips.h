@@ -21,6 +21,7 @@ typedef struct {
     guint count;
     const GArray *failures; /* array of GridFailure, or NULL */
     const GArray *guides;   /* array of FrameGuide */
+    const GArray *formulas; /* array of FrameName */
     const FrameSwatch *legend;
     guint colours; /* of the legend */
 } Strips;

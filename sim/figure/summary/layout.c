@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Places a panel for each metric: side by side, or stacked in one column.  Lengths are in mm. */
 #include "figure/summary/chart.h"
+#include "figure/view/formulas.h"
 
 #define CURVES_HEIGHT 35.0 /* of a panel with curves */
 #define STACKED_HEIGHT 28.0
@@ -220,6 +221,8 @@ static double place_axis(const SummaryChart *chart, const PanelLine *line, const
     if (panel->is_empty)
         frame_text(sheet, box->left + box->width / 2, box->top + box->height / 2, box->width, FRAME_CENTER, FRAME_SOFT,
                    "no value");
+    if (x == 0 && panel == chart->panels)
+        formulas_draw(sheet, chart->ask, axis, &panel->axis, 1, NULL);
 
     guint first_block = sheet->blocks + 1;
     for (guint i = line->first_cell; i < line->end_cell; i = curve_end(chart->roles, i))
@@ -420,6 +423,8 @@ static double write_legend(const SummaryChart *chart, double top)
     }
 
     g_autoptr(GArray) symbols = g_array_new(FALSE, FALSE, sizeof(FrameName));
+    if (chart->has_curves)
+        formulas_name(chart->sheet, chart->ask, symbols);
     add_guide_entries(symbols, chart->x_guides);
     for (guint p = 0; p < chart->panel_count; p++)
         add_guide_entries(symbols, chart->panels[p].guides);

@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "figure/view/formulas.h"
+
 enum {
     MOST_TOGETHER = 8,  /* greatest number of curves with bands in one picture */
     MOST_NOISY = 4,     /* so many noisy curves that are tangled get a panel each */
@@ -233,6 +235,9 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
         marks_extend(chart->guides, &chart->y, false, &all);
 
     bool wide = means.least > 0 && means.most > VIEW_LOG_SCALE_RATIO * means.least;
+    bool is_log = chart->y.wish.scale == AXIS_AUTO ? wide && !chart->y.is_share : chart->y.wish.scale == AXIS_LOG;
+    formulas_extend(chart->ask, &chart->x, curves_extent(chart, EXTENT_X, chart->x.scale.factor), &chart->y, is_log,
+                    &all);
     if (means.least > 0 && all.least <= 0 && chart->ask->y_axis.scale == AXIS_LOG) {
         if (sheet)
             plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");

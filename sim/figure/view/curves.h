@@ -79,7 +79,8 @@ Extent curves_extent(const PlotCurves *chart, ExtentOf what, double factor);
 /* The maximum absolute value of the means. */
 double curves_most(const PlotCurves *chart);
 
-/* Fits chart->y, which shows the metrics of the roles, to the values and the marks, and makes the sheet. */
+/* Fits chart->y, which shows the metrics of the roles, to the values, marks and formulas, and makes the sheet.  Formulas
+ * need the unit of chart->x. */
 PlotSheet *curves_of_metrics(PlotCurves *chart);
 
 /* Makes the sheet; the caller then sets the ranges of the axes. */

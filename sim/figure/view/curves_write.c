@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "figure/view/curves.h"
+#include "figure/view/formulas.h"
 
 #define SMALL_STEP 0.012      /* a share of the length of an axis that is about as wide as a line */
 #define PART_HEIGHT 27.0      /* of the panel in a figure with several parts, mm */
@@ -229,6 +230,8 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
         if (chart->split || !text || !*text)
             g_array_remove_index(names, i);
     }
+
+    formulas_draw(sheet, chart->ask, &chart->x, &chart->y, panels->len, names);
 
     writer.grid.marks = has_marks(&writer);
     plot_sheet_number(sheet, "marked", writer.grid.marks);

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "figure/view/formulas.h"
 #include "figure/view/view.h"
 #include "report/stored/headline.h"
 
@@ -185,6 +186,9 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
     bool wide =
         all.least > 0 && all.most > (vertical ? LOG_SCALE_RATIO : 3 * LOG_SCALE_RATIO) * least && !axis->is_share;
     bool log = axis->wish.scale == AXIS_AUTO ? wide : axis->wish.scale == AXIS_LOG;
+    if (vertical && front->x.title && !isfinite(ceiling))
+        formulas_extend(ask, &front->x, front->x.data, axis, log, &all);
+
     double below = log_margin(&all, LOG_MARGIN_LOW), room = log ? log_margin(&all, LOG_MARGIN_HIGH) : LINEAR_MARGIN;
     if (isfinite(ceiling))
         room = OUTLIER_MARGIN;
@@ -291,6 +295,8 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     double ceiling = ceiling_of(front);
     fit_axis(front, true, ceiling);
     fit_axis(front, false, INFINITY);
+    if (front->ask->formulas) /* they need the x axis, but marks go to the y axis first */
+        fit_axis(front, true, ceiling);
 
     g_autofree char *first = g_strdup_printf(
         "%c%s versus %s%s%s. The grey steps join the marks that no other beats on both axes (Pareto front).%s%s",
@@ -327,6 +333,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(FrameName));
     g_array_append_vals(panels, &(GridPanel){ "", FRAME_INK, 1, 2 }, 1);
+    formulas_draw(sheet, front->ask, &front->x, &front->y, 1, names);
     Grid grid = { .x = &front->x,
                   .y = &front->y,
                   .where = where,

@@ -3,6 +3,7 @@
 #include "core/duration.h"
 #include "figure/frame/strips.h"
 #include "figure/view/affected.h"
+#include "figure/view/formulas.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/summary/cell_text.h"
@@ -307,6 +308,9 @@ static void write_strips(const Figure *figure)
     plot_sheet_number(figure->sheet, "missed", MISSED_RGB);
     plot_sheet_number(figure->sheet, "late", LATE_RGB);
 
+    g_autoptr(GArray) formulas = g_array_new(FALSE, FALSE, sizeof(FrameName));
+    formulas_draw(figure->sheet, chart->ask, &chart->x, &chart->y, chart->curves->len, formulas);
+
     strips_place(figure->sheet,
                  &(Strips){ .x = &chart->x,
                             .y = &chart->y,
@@ -316,6 +320,7 @@ static void write_strips(const Figure *figure)
                             .count = chart->curves->len,
                             .failures = chart->failures,
                             .guides = chart->guides,
+                            .formulas = formulas,
                             .legend = legend,
                             .colours = figure->with_deadline == chart->curves->len ? 1 : 2 });
 }

@@ -4,6 +4,7 @@
 
 #include "figure/view/curves.h"
 #include "figure/view/empirical.h"
+#include "figure/view/formulas.h"
 #include "figure/view/over_runs.h"
 
 enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
@@ -114,6 +115,7 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
     if (!chart.y.wish.range_key)
         marks_extend(chart.guides, &chart.y, false, &values);
+    formulas_extend(ask, &chart.x, ranks, &chart.y, values.most > LOG_SCALE_RATIO * values.least, &values);
 
     if (chart.y.is_share && values.most <= SMALL_SHARES)
         axis_fit_marks(&chart.y, &values, &values, false, sheet, samples);

@@ -17,7 +17,6 @@ static RoleRules rules_along(int key)
 
 static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 {
-    chart->x = axis_of_key(key, &chart->ask->x_axis);
     Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
     marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
     axis_fit_key(&chart->x, &x, sheet, chart->samples);
@@ -78,6 +77,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
         point->printed = view_quantity(chart.roles->metrics[cell->y], &mean);
     }
 
+    chart.x = axis_of_key(axis, &ask->x_axis);
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
     set_x(&chart, sheet, axis);
@@ -197,10 +197,10 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
 
     const PlotCell *winner = plain ? plot_front_winner(samples, chart.roles) : NULL;
     add_points(&chart, along, winner ? winner : best, with_keys);
+    chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
 
-    chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
     Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
     marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
     if (!chart.x.wish.range_key)

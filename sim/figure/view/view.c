@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/metric_text.h"
+#include "figure/view/formulas.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -186,6 +187,7 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
     if (!has_panels && has_unused_range(ask))
         plot_sheet_advise(sheet,
                           "y-range: metrics with the same unit share an axis, which has the first of their ranges");
+    formulas_advise(sheet, ask);
     if (ask->y_axis.of_misses && !sheet->shows_misses)
         plot_sheet_advise(sheet,
                           "y-scale = misses has no effect; it needs the means of one share, such as delivery_ratio, "
