@@ -4,13 +4,14 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "report/format/layout.h"
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
 #include "report/stored/estimator.h"
 #include "report/stored/row_facts.h"
 #include "scenario/place.h"
 
-enum { MOST_REASONS = 3 }; /* the note only names any further expectations */
+enum { MOST_REASONS = 3 }; /* the note only names an expectation with a further or a repeated one */
 
 bool goal_is_exact(const Expect *goal)
 {
@@ -174,32 +175,38 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
                            low, high);
 }
 
-static void append_reason(GString *text, const Expect *expect, const Plan *plan, const Samples *samples)
-{
-    Doubt doubt = gravest_doubt(expect, plan, samples);
-    RowId row = doubt.verdict.row;
-    g_autofree char *setting = cause_setting_text(samples, (int)row.variant, (int)row.point);
-    g_autofree char *reason = reason_text(expect, &doubt);
-    g_string_append_printf(text, "%s%s: %s", *setting ? " for " : "", setting, reason);
-}
-
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)
 {
     g_autoptr(GString) text = g_string_new("");
-    guint count = 0;
+    g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) others = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
         if (!verdict->holds || verdict->is_proven)
             continue;
 
-        g_autofree char *place = plan_goal_place(plan, verdict->expect);
+        Doubt doubt = gravest_doubt(verdict->expect, plan, samples);
+        g_autofree char *reason = reason_text(verdict->expect, &doubt);
         g_autofree char *title = plan_goal_title(plan, verdict->expect);
-        if (count == 0)
-            g_string_printf(text, "%s is met, but not proven", place);
+        if (reasons->len == MOST_REASONS || g_ptr_array_find_with_equal_func(reasons, reason, g_str_equal, NULL)) {
+            g_ptr_array_add(others, g_strdup_printf("[%s]", title));
+            continue;
+        }
+
+        g_autofree char *place = plan_goal_place(plan, verdict->expect);
+        if (reasons->len)
+            g_string_append_printf(text, ".  Nor is [%s]", title);
         else
-            g_string_append_printf(text, "%s [%s]", count <= MOST_REASONS ? ".  Nor is" : ", nor", title);
-        if (count++ < MOST_REASONS)
-            append_reason(text, verdict->expect, plan, samples);
+            g_string_printf(text, "%s is met, but not proven", place);
+
+        RowId row = doubt.verdict.row;
+        g_autofree char *setting = cause_setting_text(samples, (int)row.variant, (int)row.point);
+        g_string_append_printf(text, "%s%s: %s", *setting ? " for " : "", setting, reason);
+        g_ptr_array_add(reasons, g_steal_pointer(&reason));
     }
-    return count ? error_text(text->str) : NULL;
+
+    g_autofree char *rest = layout_list(others);
+    if (others->len)
+        g_string_append_printf(text, ".  Nor %s %s", others->len > 1 ? "are" : "is", rest);
+    return text->len ? error_text(text->str) : NULL;
 }

@@ -223,6 +223,7 @@ static void all_doubts_share_one_note(void)
     g_assert_cmpuint(notes->len, ==, 1);
     g_assert_true(
         g_pattern_match_simple("*[expect f]*44.84*[expect g]*[expect h]*[expect i]*[expect j]", notes->pdata[0]));
+    g_assert_false(g_pattern_match_simple("*44.84*44.84*", notes->pdata[0]));
     g_assert_null(strstr(notes->pdata[0], "[expect e]"));
 }
 
