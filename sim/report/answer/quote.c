@@ -11,10 +11,13 @@ static void add_title(Document *document, const Overview *overview, const GArray
             g_ptr_array_add(phrases, sweep_phrase_of(overview->samples, group_row(group, 0).point, key));
 
     g_autofree char *point = layout_list(phrases);
+    g_autofree char *headings = answer_headings(overview, true);
+    g_autofree char *order =
+        ranking_is_of_conditions(overview) ? g_strconcat("by ", headings, NULL) : g_strdup("the best first");
     if (phrases->len)
-        document_lead_in(document, "With %s, the best first:", point);
+        document_lead_in(document, "With %s, %s:", point, order);
     else
-        document_lead_in(document, "The answer, the best first:");
+        document_lead_in(document, "The answer, %s:", order);
 }
 
 /* Each point has its own conditions, so that it can be copied alone. */

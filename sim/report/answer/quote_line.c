@@ -2,38 +2,20 @@
 /* One line of the answer.  All columns have one template, and differ only in its words:
  *
  *     Tail   mesh and pull deliver 99 % within 213 ms; gossip within 220 ms; tree stays at 69.7 %.
- *            Not ranked (still growing): flood within >900 ms. The order of pull and gossip may be chance. */
-#include <string.h>
-
+ *            Not ranked (still growing): flood needs at least 900 ms. The order of pull and gossip may be chance. */
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
-#include "report/setup/setup.h"
 #include "report/stored/account.h"
-#include "report/stored/final_losses.h"
-#include "report/stored/headline.h"
-#include "report/stored/row_facts.h"
-#include "report/stored/sweep_mean.h"
 #include "report/stored/work.h"
 
 #define MIN_FACTOR 1.5
-
-typedef struct {
-    const char *singular, *plural;
-} Verb;
-
-/* The first value reads: topic, names, verb, object, preposition, value, rest.  The others keep only the preposition. */
-typedef struct {
-    const char *label;
-    const char *topic;
-    Verb verb;
-    const char *object, *preposition, *rest;
-} Wording;
 
 /* The neighbors of a ranking that have the same printed value. */
 typedef struct {
     guint first, end;
     char *value;
+    const char *remark; /* follows the value in brackets; may be NULL */
 } Tie;
 
 typedef struct {
@@ -41,124 +23,23 @@ typedef struct {
     const OverviewColumn *column;
     Wording words;
     GArray *ranking;
-    GArray *ties; /* only those with a quoted row */
+    bool is_ordered;
+    AccountRest rest; /* the worst of its rows */
+    bool *is_quoted; /* for each place of the ranking */
+    GArray *ties;    /* only those with a quoted row */
     GString *text;
 } Line;
 
-/* ---- words ---- */
+/* ---- values ---- */
 
-G_GNUC_PRINTF(1, 2) static const char *interned(const char *format, ...)
+static bool is_time(const OverviewColumn *column)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *text = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
-    return g_intern_string(text);
+    return column->kind == OVERVIEW_TIME || measure_is_time(column->metric);
 }
 
-guint group_count_periods(const Samples *samples, const GArray *group)
+static bool is_least_time(const Line *line, const Placing *placing)
 {
-    guint count = 0;
-    for (guint i = 0; i < group->len; i++)
-        count += row_facts(samples, group_row(group, i).variant, group_row(group, i).point)->due_during > 0;
-    return headline_is_of_failure(samples) ? count : 0;
-}
-
-static Wording wording_of_share(const Samples *samples, const char *metric, const GArray *group)
-{
-    Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the publications" };
-    if (g_str_equal(metric, headline_metric(samples))) {
-        if (group_count_periods(samples, group) == group->len)
-            words.rest = interned("%s sent %s", words.rest, failure_period_words(samples));
-        return words;
-    }
-
-    const char *item = account_common_item(samples);
-    g_autofree char *sender = measure_object(metric);
-    words.rest = interned(" of the %ss", item ? item : "calls or message");
-    if (sender)
-        words.rest = interned("%s of \"%s\"", words.rest, sender);
-    if (measure_find(metric) == measure_find(WORK_COMPLETED)) {
-        words.label = "Completed";
-        words.verb = (Verb){ "completes", "complete" };
-    }
-    return words;
-}
-
-static Wording wording_of_metric(const Samples *samples, const char *metric, const GArray *group)
-{
-    const Verb has = { "has", "have" };
-    if (g_str_equal(metric, "bytes_per_byte") && measure_is_built_in(metric))
-        return (Wording){ "Cost", "", { "sends", "send" }, "", "", " bytes per byte delivered" };
-    if (is_interruption(metric))
-        return (Wording){ "Interruption", "", has, "", "", " per receiver" };
-
-    /* Beside the share of a failure, the reader must learn that a metric covers more. */
-    static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    g_autofree char *share = measure_base(cases ? cases->share : metric);
-    bool is_of_stream = g_strv_contains(of_stream, share) && group_count_periods(samples, group) > 0;
-    g_autofree char *heading = cell_heading(samples, metric, (Scale){ .unit = "" });
-    const char *topic = interned("%s%s: ", heading, is_of_stream ? " (all publications)" : "");
-
-    const char *label = "Result";
-    if (measure_is_time(metric))
-        label = "Time";
-    else if (measure_is_pooled(metric))
-        label = "Cost";
-    return (Wording){ label, topic, has, "", "", "" };
-}
-
-static Wording wording_of(const Samples *samples, const OverviewColumn *column, const GArray *group)
-{
-    if (column->kind == OVERVIEW_METRIC)
-        return wording_of_metric(samples, column->metric, group);
-
-    Wording share = wording_of_share(samples, column->metric, group);
-    if (column->kind == OVERVIEW_SHARE)
-        return share;
-    if (column->level == OVERVIEW_HALF)
-        return (Wording){ "Speed", "", share.verb, " half of them", " within", "" };
-    return (Wording){ "Tail", "", share.verb, " 99 %", " within", "" };
-}
-
-/* ---- names and values ---- */
-
-char *answer_name(const Overview *overview, RowId row)
-{
-    const Samples *samples = overview->samples;
-    if (!overview->baseline.is_swept)
-        return table_clean(samples_label(samples, row.variant));
-
-    GString *name = g_string_new("");
-    for (guint k = 0; k < samples->keys->len; k++) {
-        const SweepKey *key = sweep_key(samples, k);
-        if (overview_compares_key(overview, k))
-            g_string_append_printf(name, "%s%s" NO_BREAK "%s", name->len ? ", " : "", key->heading,
-                                   sweep_short_text(key, sweep_value(samples, row.point, k)));
-    }
-
-    if (strchr(name->str, ' '))
-        g_string_append_c(g_string_prepend_c(name, '"'), '"');
-    return g_string_free(name, FALSE);
-}
-
-static int by_text(gconstpointer a, gconstpointer b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-void answer_sort(GPtrArray *texts)
-{
-    g_ptr_array_sort(texts, by_text);
-}
-
-char *answer_list(const GPtrArray *texts)
-{
-    g_autoptr(GPtrArray) listed = g_ptr_array_new();
-    for (guint i = 0; i < texts->len && i <= MAX_QUOTED; i++)
-        g_ptr_array_add(listed, i < MAX_QUOTED ? texts->pdata[i] : "others");
-    return layout_list(listed);
+    return is_time(line->column) && placing->marks & MARKS_LOWER_BOUND;
 }
 
 /* A row that does not reach the level is quoted with its share. */
@@ -166,14 +47,59 @@ static char *value_of(const Line *line, const Placing *placing)
 {
     const OverviewColumn *column = placing->standing == STANDING_NOT_REACHED ? line->column->share : line->column;
     g_auto(CellText) cell = overview_text(line->overview, column, placing->row);
-    g_autofree char *number = g_strconcat(cell.value, cell.mark, NULL);
-    return cell.is_empty ? g_strconcat("(", cell.value, ")", NULL) : value_with_unit(number, column->scale);
+    if (cell.is_empty)
+        return g_strconcat("(", cell.value, ")", NULL);
+
+    g_autoptr(GString) number = g_string_new(cell.value);
+    g_string_append(number, cell.mark);
+    if (is_least_time(line, placing))
+        g_string_replace(number, ">", "at least ", 1);
+    return value_with_unit(number->str, column->scale);
 }
 
-/* Of many rows, a line names the first ones and the last. */
-static bool is_quoted(const Line *line, guint index)
+static const char *const words_of_rest[] = {
+    [REST_IN_PROGRESS] = "the rest is still in progress",
+    [REST_WAITING] = "the rest is still waiting or in progress",
+    [REST_FAILED] = NULL,
+};
+
+static AccountRest rest_of(const Line *line, const Placing *placing)
 {
-    return index + 1 < MAX_QUOTED || index + 1 == line->ranking->len;
+    if (line->column->kind != OVERVIEW_SHARE || measure_find(line->column->metric) != measure_find(WORK_COMPLETED))
+        return REST_NONE;
+
+    g_autofree char *sender = measure_object(line->column->metric);
+    return account_rest(line->overview->samples, placing->row.variant, placing->row.point, sender);
+}
+
+static AccountRest worst_rest(const Line *line)
+{
+    AccountRest worst = REST_NONE;
+    for (guint i = 0; i < line->ranking->len; i++) {
+        AccountRest rest = rest_of(line, ranking_at(line->ranking, i));
+        worst = MAX(worst, rest);
+    }
+    return worst;
+}
+
+/* Says what neither the value nor the sentences around it tell. */
+static const char *remark_on(const Line *line, const Placing *placing)
+{
+    if (placing->marks & MARKS_GROWING && !(line->is_ordered && placing->reason))
+        return STILL_GROWING;
+
+    return line->rest == REST_FAILED ? words_of_rest[rest_of(line, placing)] : NULL;
+}
+
+/* ---- the quoted rows ---- */
+
+/* Of many rows, a line names the first ones and the last.  Free the array. */
+static bool *select_quoted(const GArray *ranking)
+{
+    bool *is_quoted = g_new(bool, ranking->len);
+    for (guint i = 0; i < ranking->len; i++)
+        is_quoted[i] = i + 1 < MAX_QUOTED || i + 1 == ranking->len;
+    return is_quoted;
 }
 
 static bool have_same_standing(const Placing *one, const Placing *other)
@@ -191,55 +117,76 @@ static const Tie *tie_at(const Line *line, guint index)
     return &g_array_index(line->ties, Tie, index);
 }
 
+static bool joins_tie(const Line *line, const Tie *tie, const Placing *placing)
+{
+    g_autofree char *value = value_of(line, placing);
+    return have_same_standing(ranking_at(line->ranking, tie->first), placing) && g_str_equal(tie->value, value) &&
+           g_strcmp0(tie->remark, remark_on(line, placing)) == 0;
+}
+
 static void find_ties(const Line *line)
 {
-    for (guint first = 0, end; first < line->ranking->len; first = end) {
+    for (guint first = 0; first < line->ranking->len;) {
         const Placing *placing = ranking_at(line->ranking, first);
-        g_autofree char *value = value_of(line, placing);
-        for (end = first + 1; end < line->ranking->len; end++) {
-            g_autofree char *next = value_of(line, ranking_at(line->ranking, end));
-            if (!have_same_standing(placing, ranking_at(line->ranking, end)) || !g_str_equal(value, next))
-                break;
-        }
+        Tie tie = { first, first + 1, value_of(line, placing), remark_on(line, placing) };
+        bool is_quoted = line->is_quoted[first];
+        while (tie.end < line->ranking->len && joins_tie(line, &tie, ranking_at(line->ranking, tie.end)))
+            is_quoted |= line->is_quoted[tie.end++];
 
-        if (is_quoted(line, first) || is_quoted(line, end - 1))
-            g_array_append_vals(line->ties, &(Tie){ first, end, g_steal_pointer(&value) }, 1);
+        first = tie.end;
+        if (is_quoted)
+            g_array_append_val(line->ties, tie);
+        else
+            tie_clear(&tie);
     }
+}
+
+static const Placing *placing_of_tie(const Line *line, const Tie *tie)
+{
+    return ranking_at(line->ranking, tie->first);
 }
 
 static char *names_of(const Line *line, const Tie *tie)
 {
-    if (line->ties->len == 1 && ranking_at(line->ranking, 0)->standing != STANDING_NO_VALUE)
-        return g_strdup(tie->end == 2 ? "both" : "all");
+    const char *everyone = tie->end == 2 ? "both" : "all";
+    if (line->ties->len == 1 && placing_of_tie(line, tie)->standing != STANDING_NO_VALUE &&
+        !answer_word_is_name(line->overview, everyone))
+        return g_strdup(everyone);
 
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint i = tie->first; i < tie->end; i++)
-        if (is_quoted(line, i))
+        if (line->is_quoted[i])
             g_ptr_array_add(names, answer_name(line->overview, ranking_at(line->ranking, i)->row));
-    if (names->len < tie->end - tie->first)
+
+    guint omitted = tie->end - tie->first - names->len;
+    if (omitted && answer_word_is_name(line->overview, "others"))
+        g_ptr_array_add(names, g_strdup_printf("%u more", omitted));
+    else if (omitted)
         g_ptr_array_add(names, g_strdup("others"));
     return layout_list(names);
 }
 
 /* ---- the sentences ---- */
 
-/* The rows without a rank get a sentence for each reason. */
+/* In an order, the rows without a rank get a sentence for each reason. */
 static void append_separator(const Line *line, guint index)
 {
-    const Placing *placing = ranking_at(line->ranking, tie_at(line, index)->first);
+    const Placing *placing = placing_of_tie(line, tie_at(line, index));
     const Tie *previous = index ? tie_at(line, index - 1) : NULL;
-    bool begins_sentence = (placing->reason || placing->standing == STANDING_NO_VALUE) &&
-                           !(previous && have_same_standing(placing, ranking_at(line->ranking, previous->first)));
+    bool is_new = !previous || !have_same_standing(placing, placing_of_tie(line, previous));
+    bool lacks_rank = is_new && line->is_ordered && placing->reason;
+    bool lacks_value = is_new && placing->standing == STANDING_NO_VALUE;
+    bool begins_sentence = previous && line->is_ordered && (lacks_rank || lacks_value);
 
     if (previous && previous->end < tie_at(line, index)->first)
         g_string_append(line->text, "; …");
     if (previous)
         g_string_append(line->text, begins_sentence ? ". " : "; ");
 
-    if (begins_sentence && placing->reason)
-        g_string_append_printf(line->text, "%s ranked (%s): ", previous ? "Not" : "not", placing->reason);
-    else if (begins_sentence)
-        g_string_append_printf(line->text, "%s value for ", previous ? "No" : "no");
+    if (lacks_rank)
+        g_string_append_printf(line->text, "%s ranked (%s): ", begins_sentence ? "Not" : "not", placing->reason);
+    else if (lacks_value)
+        g_string_append_printf(line->text, "%s value for ", begins_sentence ? "No" : "no");
 }
 
 static void append_verb(const Line *line, const Tie *tie, Verb verb)
@@ -260,39 +207,83 @@ static Verb verb_of_shortfall(const Line *line, RowId row)
     return (Verb){ "stays at", "stay at" };
 }
 
-static void append_ties(const Line *line)
+static void append_value(const Line *line, const Tie *tie, const char *rest)
+{
+    g_string_append_printf(line->text, " %s%s", tie->value, rest);
+    if (tie->remark)
+        g_string_append_printf(line->text, " (%s)", tie->remark);
+}
+
+/* Only the first value of a line has the verb and its object. */
+static void append_result(const Line *line, const Tie *tie, bool is_first, bool has_rest)
 {
     const Wording *words = &line->words;
-    bool is_first = true;
+    if (is_first || (line->overview->baseline.is_swept && !*words->preposition))
+        append_verb(line, tie, words->verb); /* without it, a swept value would run into the result */
+
+    g_string_append_printf(line->text, "%s%s", is_first ? words->object : "", words->preposition);
+    append_value(line, tie, has_rest ? words->rest : "");
+}
+
+static void append_least_time(const Line *line, const Tie *tie, bool is_first)
+{
+    g_autofree char *level = g_strconcat(" for", line->words.object, NULL);
+    append_verb(line, tie, (Verb){ "needs", "need" });
+    append_value(line, tie, is_first ? level : "");
+}
+
+/* Returns the tie whose value is followed by words such as "per receiver": the first that has a value, or the first
+ * that is not growing. */
+static const Tie *tie_with_rest(const Line *line)
+{
+    const Tie *first = NULL;
     for (guint i = 0; i < line->ties->len; i++) {
         const Tie *tie = tie_at(line, i);
-        RankState standing = ranking_at(line->ranking, tie->first)->standing;
+        if (placing_of_tie(line, tie)->standing == STANDING_NO_VALUE)
+            continue;
+        if (!(placing_of_tie(line, tie)->marks & 1U << MARK_GROWING))
+            return tie;
+        if (!first)
+            first = tie;
+    }
+    return first;
+}
+
+static void append_ties(const Line *line)
+{
+    const Tie *with_rest = tie_with_rest(line);
+    bool has_result = false;
+    for (guint i = 0; i < line->ties->len; i++) {
+        const Tie *tie = tie_at(line, i);
+        const Placing *placing = placing_of_tie(line, tie);
         g_autofree char *names = names_of(line, tie);
         append_separator(line, i);
         g_string_append(line->text, names);
 
-        if (standing == STANDING_NOT_REACHED || standing == STANDING_NO_VALUE) {
-            if (standing == STANDING_NOT_REACHED)
-                append_verb(line, tie, verb_of_shortfall(line, ranking_at(line->ranking, tie->first)->row));
-            g_string_append_printf(line->text, " %s", tie->value);
-            continue;
+        if (placing->standing == STANDING_NO_VALUE) {
+            append_value(line, tie, "");
+        } else if (placing->standing == STANDING_NOT_REACHED) {
+            append_verb(line, tie, verb_of_shortfall(line, placing->row));
+            append_value(line, tie, "");
+        } else if (line->column->kind == OVERVIEW_TIME && is_least_time(line, placing)) {
+            append_least_time(line, tie, i == 0);
+        } else {
+            append_result(line, tie, !has_result, tie == with_rest);
+            has_result = true;
         }
-
-        /* Without a verb, a swept value would run into the result. */
-        if (is_first || (line->overview->baseline.is_swept && !*words->preposition))
-            append_verb(line, tie, words->verb);
-        g_string_append_printf(line->text, "%s%s %s%s", is_first ? words->object : "", words->preposition, tie->value,
-                               is_first ? words->rest : "");
-        is_first = false;
     }
+}
+
+static bool allows_factor(const Placing *placing)
+{
+    return placing->standing == STANDING_RANKED && !(placing->marks & MARKS_LOWER_BOUND);
 }
 
 static void append_factor(const Line *line)
 {
     const OverviewColumn *column = line->column;
-    bool is_time = column->kind == OVERVIEW_TIME || measure_is_time(column->metric);
-    if (line->ranking->len != 2 || ranking_at(line->ranking, 1)->standing != STANDING_RANKED ||
-        !(is_time || measure_is_pooled(column->metric)))
+    if (line->ranking->len != 2 || !allows_factor(ranking_at(line->ranking, 0)) ||
+        !allows_factor(ranking_at(line->ranking, 1)) || !(is_time(column) || measure_is_pooled(column->metric)))
         return;
 
     double best = value_as_printed(ranking_at(line->ranking, 0)->score, column->scale);
@@ -302,7 +293,15 @@ static void append_factor(const Line *line)
 
     g_autofree char *digits = digits_fixed(factor, factor < 10 ? 1 : 0);
     g_autofree char *grouped = digits_grouped(digits);
-    g_string_append_printf(line->text, ", or %s times as %s", grouped, is_time ? "long" : "many");
+    g_string_append_printf(line->text, ", or %s times as %s", grouped, is_time(column) ? "long" : "many");
+}
+
+/* If no row has lost any work, one sentence stands for the remarks of all. */
+static void append_rest(const Line *line)
+{
+    const char *words = words_of_rest[line->rest];
+    if (words)
+        g_string_append_printf(line->text, " %c%s.", g_ascii_toupper(*words), words + 1);
 }
 
 /* Tests the quoted rows of two ties against each other, and adds those whose order may be chance to `doubts`.  Returns
@@ -311,9 +310,9 @@ static bool test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPt
 {
     g_autofree bool *is_doubtful = g_new0(bool, behind->end);
     bool is_tested = true;
-    for (guint a = ahead->first; a < ahead->end && is_quoted(line, a); a++) {
+    for (guint a = ahead->first; a < ahead->end; a++) {
         for (guint b = behind->first; b < behind->end; b++) {
-            if (!is_quoted(line, b))
+            if (!line->is_quoted[a] || !line->is_quoted[b])
                 continue;
 
             OrderEvidence evidence = ranking_test(line->overview, line->column, ranking_at(line->ranking, a)->row,
@@ -333,16 +332,17 @@ static bool test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPt
     return is_tested;
 }
 
-/* Returns false if some neighbors have too few runs for a test. */
+/* Of swept values, only the first place is tested.  Returns false if some neighbors have too few runs for a test. */
 static bool append_doubts(const Line *line)
 {
     g_autoptr(GPtrArray) doubts = g_ptr_array_new_with_free_func(g_free);
     bool is_tested = true;
-    for (guint i = 1; i < line->ties->len; i++) {
+    guint tested = line->overview->baseline.is_swept ? MIN(line->ties->len, 2) : line->ties->len;
+    for (guint i = 1; i < tested; i++) {
         const Tie *ahead = tie_at(line, i - 1);
         const Tie *behind = tie_at(line, i);
-        const Placing *second = ranking_at(line->ranking, behind->first);
-        if (ranking_at(line->ranking, ahead->first)->standing == STANDING_RANKED && !second->reason &&
+        const Placing *second = placing_of_tie(line, behind);
+        if (placing_of_tie(line, ahead)->standing == STANDING_RANKED && !second->reason &&
             second->standing != STANDING_NO_VALUE)
             is_tested &= test_ties(line, ahead, behind, doubts);
     }
@@ -358,35 +358,48 @@ static bool append_doubts(const Line *line)
 
 static bool none_reaches_level(const GArray *ranking)
 {
-    return ranking_at(ranking, 0)->standing == STANDING_NOT_REACHED &&
-           ranking_at(ranking, ranking->len - 1)->standing == STANDING_NOT_REACHED;
+    for (guint i = 0; i < ranking->len; i++)
+        if (ranking_at(ranking, i)->standing != STANDING_NOT_REACHED)
+            return false;
+    return true;
+}
+
+static void append_shortfall_of_all(const Line *line)
+{
+    bool may_rise = false;
+    for (guint i = 0; i < line->ranking->len; i++)
+        may_rise |= share_may_rise(line->overview->samples, line->column->metric, ranking_at(line->ranking, i)->row);
+
+    const char *nobody = line->ranking->len == 2 ? "neither" : "none";
+    g_string_append_printf(line->text, "%s %s%s%s.",
+                           answer_word_is_name(line->overview, nobody) ? "no variant" : nobody,
+                           line->words.verb.singular, line->words.object, may_rise ? " before the run ends" : "");
 }
 
 const char *answer_add_line(Document *document, const Overview *overview, const OverviewColumn *column,
                             const GArray *group)
 {
-    Wording words = wording_of(overview->samples, column, group);
+    Wording words = answer_wording(overview->samples, column, group);
     g_autoptr(GArray) ranking = ranking_new(overview, column, group);
-    if (none_reaches_level(ranking)) {
-        bool may_rise = false;
-        for (guint i = 0; i < group->len; i++)
-            may_rise |= share_may_rise(overview->samples, column->metric, group_row(group, i));
-
-        document_field(document, words.label, "%s %s%s%s.", group->len == 2 ? "neither" : "none", words.verb.singular,
-                       words.object, may_rise ? " before the run ends" : "");
-        return NULL;
-    }
-
+    g_autofree bool *is_quoted = select_quoted(ranking);
     g_autoptr(GString) text = g_string_new(words.topic);
     g_autoptr(GArray) ties = g_array_new(FALSE, FALSE, sizeof(Tie));
     g_array_set_clear_func(ties, tie_clear);
-    Line line = { overview, column, words, ranking, ties, text };
+    Line line = { overview, column, words, ranking, .is_quoted = is_quoted, .ties = ties, .text = text };
+    line.is_ordered = !ranking_is_of_conditions(overview);
+    line.rest = worst_rest(&line);
 
-    find_ties(&line);
-    append_ties(&line);
-    append_factor(&line);
-    g_string_append_c(text, '.');
-    bool is_tested = append_doubts(&line);
+    bool is_tested = true;
+    if (none_reaches_level(ranking)) {
+        append_shortfall_of_all(&line);
+    } else {
+        find_ties(&line);
+        append_ties(&line);
+        append_factor(&line);
+        g_string_append_c(text, '.');
+        append_rest(&line);
+        is_tested = !line.is_ordered || append_doubts(&line);
+    }
 
     document_field(document, words.label, "%s", text->str);
     return is_tested ? NULL : words.label;

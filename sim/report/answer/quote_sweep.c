@@ -8,6 +8,7 @@
 #include "report/stored/sweep_mean.h"
 
 #define NOTABLE_LEAD (0.01 - 1e-12) /* one percentage point */
+#define NOTABLE_FACTOR 0.05         /* of any other value */
 
 /* Returns NULL if the study has no share. */
 static const OverviewColumn *leading_share(const Overview *overview)
@@ -54,21 +55,30 @@ GPtrArray *answer_select_groups(const Overview *overview)
 
 /* ---- the lead ---- */
 
-/* Returns the sorted names of the best row, and of those that are not clearly behind it.  Returns none if that leaves
- * out no row, or if a share without a rank is as high. */
-static GPtrArray *leaders_of(const Overview *overview, const GArray *group)
+static bool is_notably_behind(const OverviewColumn *column, const Placing *placing, const Placing *best)
 {
-    g_autoptr(GArray) ranking = ranking_new(overview, leading_share(overview), group);
+    if (placing->standing == STANDING_NOT_REACHED)
+        return true;
+
+    double gap = placing->score - best->score;
+    return measure_is_share(column->metric) && column->kind != OVERVIEW_TIME ? gap >= NOTABLE_LEAD
+                                                                             : gap > NOTABLE_FACTOR * fabs(best->score);
+}
+
+/* Returns the sorted names of the best row, and of those that are not clearly behind it.  Returns none if that leaves
+ * out no row, or if a value without a rank may be as good. */
+static GPtrArray *leaders_of(const Overview *overview, const OverviewColumn *column, const GArray *group)
+{
+    g_autoptr(GArray) ranking = ranking_new(overview, column, group);
     const Placing *best = ranking_at(ranking, 0);
     GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    bool is_known = true;
+    bool is_known = best->standing == STANDING_RANKED;
     for (guint i = 0; is_known && i < ranking->len; i++) {
         const Placing *placing = ranking_at(ranking, i);
-        bool is_behind = placing->score - best->score >= NOTABLE_LEAD;
-        if (placing->standing != STANDING_RANKED)
-            is_known = is_behind;
-        else if (!is_behind ||
-                 ranking_test(overview, leading_share(overview), best->row, placing->row) == ORDER_MAY_BE_CHANCE)
+        bool is_behind = is_notably_behind(column, placing, best);
+        if (placing->reason || placing->standing == STANDING_NO_VALUE)
+            is_known = is_behind && !(placing->marks & 1U << MARK_PENDING_TIME);
+        else if (!is_behind || ranking_test(overview, column, best->row, placing->row) == ORDER_MAY_BE_CHANCE)
             g_ptr_array_add(names, answer_name(overview, placing->row));
     }
 
@@ -78,13 +88,28 @@ static GPtrArray *leaders_of(const Overview *overview, const GArray *group)
     return names;
 }
 
-/* Returns the leaders (char *) of each group, or "" if it has none.  Returns NULL if one variant is always among them. */
-static GPtrArray *changing_leaders(const Overview *overview)
+/* Removes the names of the rows that are notably behind a ranked one, even if that may be chance. */
+static void remove_trailing(GPtrArray *names, const Overview *overview, const OverviewColumn *column, const GArray *group)
+{
+    g_autoptr(GArray) ranking = ranking_new(overview, column, group);
+    const Placing *best = ranking_at(ranking, 0);
+    for (guint i = 1; best->standing == STANDING_RANKED && i < ranking->len; i++) {
+        g_autofree char *name = answer_name(overview, ranking_at(ranking, i)->row);
+        guint index;
+        if (is_notably_behind(column, ranking_at(ranking, i), best) &&
+            g_ptr_array_find_with_equal_func(names, name, g_str_equal, &index))
+            g_ptr_array_remove_index(names, index);
+    }
+}
+
+/* Returns the leaders (char *) of each group, or "" if it has none.  Returns NULL if one variant is always among them.
+ * Times are tested less sharply than shares, so there a leader must also be level wherever none leads. */
+static GPtrArray *changing_leaders(const Overview *overview, const OverviewColumn *column)
 {
     g_autoptr(GPtrArray) lists = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) always = NULL;
     for (guint g = 0; g < overview->groups->len; g++) {
-        g_autoptr(GPtrArray) names = leaders_of(overview, overview->groups->pdata[g]);
+        g_autoptr(GPtrArray) names = leaders_of(overview, column, overview->groups->pdata[g]);
         g_ptr_array_add(lists, answer_list(names));
         if (!names->len)
             continue;
@@ -95,6 +120,10 @@ static GPtrArray *changing_leaders(const Overview *overview)
             if (!g_ptr_array_find_with_equal_func(names, always->pdata[i], g_str_equal, NULL))
                 g_ptr_array_remove_index(always, i);
     }
+
+    for (guint g = 0; always && column->kind == OVERVIEW_TIME && g < lists->len; g++)
+        if (g_str_equal(lists->pdata[g], ""))
+            remove_trailing(always, overview, column, overview->groups->pdata[g]);
     return always && !always->len ? g_steal_pointer(&lists) : NULL;
 }
 
@@ -117,55 +146,85 @@ static void append_values(GString *text, const GPtrArray *keys, const GArray *gr
     }
 }
 
-/* Lists the points that have the leaders of group `first`, and clears their entries.  Consecutive numbers form a range. */
-static char *take_points(const Overview *overview, const GPtrArray *keys, GPtrArray *leaders, guint first)
+/* Lists all points that have these leaders.  Consecutive numbers form a range. */
+static void append_points(GString *text, const Overview *overview, const GPtrArray *leaders, const char *names)
 {
-    g_autofree char *names = g_strdup(leaders->pdata[first]);
+    g_autoptr(GPtrArray) keys = keys_of_groups(overview);
     bool has_ranges = keys->len == 1 && ((const SweepKey *)keys->pdata[0])->numeric;
     g_autoptr(GPtrArray) places = g_ptr_array_new_with_free_func(g_free);
-    for (guint g = first; g < leaders->len; g++) {
-        guint end = g;
-        while (end < leaders->len && (has_ranges || end == g) && g_str_equal(leaders->pdata[end], names))
-            *(char *)leaders->pdata[end++] = '\0';
-        if (end == g)
+    for (guint g = 0; g < leaders->len; g++) {
+        if (!g_str_equal(leaders->pdata[g], names))
             continue;
 
         GString *place = g_string_new("");
         append_values(place, keys, overview->groups->pdata[g]);
-        if (end > g + 1)
-            append_values(g_string_append(place, " to "), keys, overview->groups->pdata[end - 1]);
+
+        guint first = g;
+        while (has_ranges && g + 1 < leaders->len && g_str_equal(leaders->pdata[g + 1], names))
+            g++;
+        if (g > first)
+            append_values(g_string_append(place, " to "), keys, overview->groups->pdata[g]);
         g_ptr_array_add(places, g_string_free(place, FALSE));
     }
 
-    g_autofree char *list = answer_list(places);
-    return g_strconcat(names, " at ", list, NULL);
+    g_autofree char *list = layout_list(places);
+    g_string_append_printf(text, " at %s", list);
+}
+
+static void append_subject(GString *text, const Samples *samples, const OverviewColumn *column)
+{
+    if (column->kind == OVERVIEW_METRIC) {
+        g_autofree char *heading = cell_heading(samples, column->metric, (Scale){ .unit = "" });
+        g_string_append_printf(text, "\"%s\"", heading);
+        return;
+    }
+
+    if (column->kind == OVERVIEW_TIME)
+        g_string_append_printf(text, "speed, the time to %.0f" NO_BREAK "%%", 100 * column->level);
+    else
+        g_string_append(text, exchange_leads_with_work(samples) ? "completed work" : "delivery");
+
+    g_autofree char *sender = measure_object(column->metric);
+    if (sender)
+        g_string_append_printf(text, " of \"%s\"", sender);
+    if (column->kind == OVERVIEW_TIME)
+        g_string_append_c(text, ',');
+}
+
+static char *describe_leaders(const Overview *overview, const OverviewColumn *column, GPtrArray *leaders)
+{
+    g_autofree char *headings = answer_headings(overview, false);
+    GString *text = g_string_new("The lead in ");
+    append_subject(text, overview->samples, column);
+    g_string_append_printf(text, " changes with the sweep (%s)", headings);
+
+    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint g = 0; g < leaders->len; g++) {
+        char *names = leaders->pdata[g];
+        if (!*names || !g_hash_table_add(named, names))
+            continue;
+
+        g_string_append_printf(text, "%s%s", g_hash_table_size(named) == 1 ? ": " : "; ", names);
+        append_points(text, overview, leaders, names);
+    }
+
+    if (g_ptr_array_find_with_equal_func(leaders, "", g_str_equal, NULL)) {
+        g_string_append_printf(text, "; no %s leads", overview->baseline.is_swept ? "setting" : "variant");
+        append_points(text, overview, leaders, "");
+    }
+    return g_string_free(g_string_append_c(text, '.'), FALSE);
 }
 
 char *answer_lead_sentence(const Overview *overview)
 {
-    g_autoptr(GPtrArray) leaders = leading_share(overview) ? changing_leaders(overview) : NULL;
-    if (!leaders)
+    if (ranking_is_of_conditions(overview))
         return NULL;
 
-    g_autoptr(GPtrArray) keys = keys_of_groups(overview);
-    g_autofree char *sender = measure_object(leading_share(overview)->metric);
-    GString *text = g_string_new("The lead in ");
-    g_string_append(text, exchange_leads_with_work(overview->samples) ? "completed work" : "delivery");
-    if (sender)
-        g_string_append_printf(text, " of \"%s\"", sender);
-
-    g_string_append(text, " changes with the sweep (");
-    for (guint k = 0; k < keys->len; k++)
-        g_string_append_printf(text, "%s%s", k ? " / " : "", ((const SweepKey *)keys->pdata[k])->heading);
-
-    const char *separator = "): ";
-    for (guint g = 0; g < leaders->len; g++) {
-        if (!*(char *)leaders->pdata[g])
-            continue;
-
-        g_autofree char *points = take_points(overview, keys, leaders, g);
-        g_string_append_printf(text, "%s%s", separator, points);
-        separator = "; ";
+    for (guint c = 0; c < MIN(overview->columns->len, 2); c++) {
+        const OverviewColumn *column = overview->columns->pdata[c];
+        g_autoptr(GPtrArray) leaders = changing_leaders(overview, column);
+        if (leaders)
+            return describe_leaders(overview, column, leaders);
     }
-    return g_string_free(g_string_append_c(text, '.'), FALSE);
+    return NULL;
 }

@@ -3,6 +3,28 @@
 #include <math.h>
 
 #include "report/answer/quote_private.h"
+#include "report/stored/sweep_title.h"
+
+/* ---- conditions ---- */
+
+/* The offered load is the workload of calls and messages. */
+static bool is_condition(const char *path)
+{
+    static const char *const sections[] = { "network", "link", "failure", "workload", NULL };
+    g_auto(GStrv) parts = g_strsplit(path, ".", 0);
+    bool is_of_node_set = g_str_equal(parts[0], "nodes") && g_strv_length(parts) > 3;
+    return g_strv_contains(sections, parts[is_of_node_set ? 2 : 0]) || sweep_model_heading(path, KEY_TAKES_RATE);
+}
+
+bool ranking_is_of_conditions(const Overview *overview)
+{
+    for (guint key = 0; key < overview->samples->keys->len; key++)
+        if (overview_compares_key(overview, key) && is_condition(sweep_key(overview->samples, key)->key))
+            return true;
+    return false;
+}
+
+/* ---- the order ---- */
 
 /* Returns 1 if lower values are better, -1 if higher ones are, and else 0. */
 static int direction_of(const OverviewColumn *column)
@@ -13,12 +35,14 @@ static int direction_of(const OverviewColumn *column)
     return declared && declared->better == BETTER_HIGHER ? -1 : 0;
 }
 
+/* An interruption that is still growing is compared like any other. */
 static const char *why_not_ranked(const OverviewColumn *column, guint marks)
 {
+    marks &= ~(1U << MARK_GROWING);
     if (!direction_of(column))
         return "no better direction";
-    if (marks & (1U << MARK_GROWING | 1U << MARK_BACKLOG | 1U << MARK_QUEUEING))
-        return "still growing";
+    if (marks & MARKS_GROWING)
+        return STILL_GROWING;
     if (marks & MARKS_LOWER_BOUND)
         return "lower bound";
     if (marks & 1U << MARK_PENDING_TIME)
@@ -39,11 +63,11 @@ static Placing placing_of(const Overview *overview, const OverviewColumn *column
     const char *reason = why_not_ranked(column, cell.marks);
     if (isinf(cell.estimate.value)) {
         double share = samples_value(overview->samples, row.variant, row.point, column->metric);
-        return (Placing){ row, STANDING_NOT_REACHED, reason, -share };
+        return (Placing){ row, STANDING_NOT_REACHED, reason, -share, cell.marks };
     }
 
     return (Placing){ row, reason ? STANDING_NOT_RANKED : STANDING_RANKED, reason,
-                      direction_of(column) * cell.estimate.value };
+                      direction_of(column) * cell.estimate.value, cell.marks };
 }
 
 /* The sort is stable, so rows without a rank keep the order of the table. */
@@ -84,6 +108,9 @@ GArray *ranking_new(const Overview *overview, const OverviewColumn *column, cons
         Placing placing = placing_of(overview, column, group_row(group, i));
         g_array_append_val(ranking, placing);
     }
+    if (ranking_is_of_conditions(overview))
+        return ranking;
+
     g_array_sort(ranking, by_standing);
 
     /* Only a metric can lead for a false reason, and only the first rows are quoted. */

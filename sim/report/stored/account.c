@@ -201,3 +201,60 @@ GPtrArray *account_backlog(const Samples *samples)
                 add_if_occurs(found, samples, models[i], counter->name);
     return found;
 }
+
+const char *const account_duplicates[] = { "rpc_repeated_effects", "consumer_duplicates", NULL };
+
+bool account_counts_duplicates(const char *metric)
+{
+    return g_strv_contains(account_duplicates, metric) && measure_is_built_in(metric);
+}
+
+/* ---- the rest ---- */
+
+static double sum_of_counts(const Samples *samples, guint variant, guint point, const GPtrArray *counts)
+{
+    double sum = 0;
+    for (guint i = 0; i < counts->len; i++)
+        sum += samples_value(samples, variant, point, counts->pdata[i]);
+    return sum;
+}
+
+/* Returns the copies in queues or on their way, or 0 if any copy was dropped, returned or dead-lettered. */
+static double copies_waiting(const Samples *samples, guint variant, guint point)
+{
+    g_autoptr(GPtrArray) waiting = g_ptr_array_new();
+    for (guint i = 0; models[i]; i++) {
+        if (counts_copies(models[i])) {
+            add_if_occurs(waiting, samples, models[i], "queued");
+            add_if_occurs(waiting, samples, models[i], "in_flight");
+        }
+    }
+
+    g_autoptr(GPtrArray) undelivered = account_drops(samples);
+    g_ptr_array_extend_and_steal(undelivered, account_backlog(samples));
+    for (guint i = 0; i < waiting->len; i++)
+        g_ptr_array_remove(undelivered, waiting->pdata[i]);
+    if (sum_of_counts(samples, variant, point, undelivered) > 0)
+        return 0;
+    return sum_of_counts(samples, variant, point, waiting);
+}
+
+AccountRest account_rest(const Samples *samples, guint variant, guint point, const char *sender)
+{
+    if (!account_is_recorded(samples))
+        return REST_FAILED;
+
+    static const char *const sound[] = { ACCOUNT_COMPLETED, ACCOUNT_UNFINISHED, ACCOUNT_NOT_RECEIVED, NULL };
+    g_autoptr(GPtrArray) states = declared_states();
+    for (guint i = 0; i < states->len; i++) {
+        const char *state = states->pdata[i];
+        if (!g_strv_contains(sound, state) && account_count(samples, variant, point, state, sender) > 0)
+            return REST_FAILED;
+    }
+
+    const double rounding = 1e-6;
+    double missing = account_count(samples, variant, point, ACCOUNT_NOT_RECEIVED, sender);
+    if (missing > 0)
+        return missing <= copies_waiting(samples, variant, point) + rounding ? REST_WAITING : REST_FAILED;
+    return account_count(samples, variant, point, ACCOUNT_UNFINISHED, sender) > 0 ? REST_IN_PROGRESS : REST_NONE;
+}

@@ -9,6 +9,8 @@
 #define ACCOUNT_PLANNED "work_planned"
 #define ACCOUNT_EXTRA "work_extra"
 #define ACCOUNT_COMPLETED "work_completed"
+#define ACCOUNT_UNFINISHED "work_unfinished"
+#define ACCOUNT_NOT_RECEIVED "work_not_received"
 #define ACCOUNT_UNWANTED "work_unwanted"
 #define ACCOUNT_ADDRESSED "consumer_planned"
 #define ACCOUNT_PROCESSED "consumer_completed"
@@ -51,3 +53,19 @@ bool account_hides_counter(const char *metric);
 
 /* True if a built-in metric is above 0 in some row. */
 bool account_occurs(const Samples *samples, const char *metric);
+
+/* The counts of items that were executed or received more than once; ended by NULL. */
+extern const char *const account_duplicates[];
+
+bool account_counts_duplicates(const char *metric);
+
+/* From the best to the worst. */
+typedef enum {
+    REST_NONE,        /* all were completed */
+    REST_IN_PROGRESS, /* it was being sent or processed when the run ended */
+    REST_WAITING,     /* the same, but some of it was still in a queue or on its way */
+    REST_FAILED,      /* some of it has failed, or the results do not tell */
+} AccountRest;
+
+/* What has become of the items that were not completed.  `sender` is NULL for the whole run. */
+AccountRest account_rest(const Samples *samples, guint variant, guint point, const char *sender);

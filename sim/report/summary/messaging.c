@@ -395,7 +395,7 @@ static const char *note_on_drops(const Summary *summary)
         if (dropped > all - count_in(samples, row, ACCOUNT_COMPLETED) + rounding)
             return "A message can be dropped more than once, or be completed although a copy was dropped.";
 
-        double missing = count_in(samples, row, "work_not_received");
+        double missing = count_in(samples, row, ACCOUNT_NOT_RECEIVED);
         if (missing > 0 && dropped > missing + count_in(samples, row, ACCOUNT_UNWANTED) + rounding)
             note = "Not every lost or dropped message counts as \"not received\": its receiver may have got a copy, or "
                    "its send may have failed.";

@@ -200,6 +200,15 @@ static void add_multicast_columns(Overview *overview, bool has_answer)
     add_metric(overview, OVERVIEW_METRIC, headline_cost(samples));
 }
 
+static bool rows_differ_in(const Samples *samples, const char *metric)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (samples_value(samples, v, p, metric) != samples_value(samples, 0, 0, metric))
+                return true;
+    return false;
+}
+
 static void add_work_columns(Overview *overview, bool has_answer)
 {
     const char *const *metrics = work_metrics(overview->samples);
@@ -213,6 +222,10 @@ static void add_work_columns(Overview *overview, bool has_answer)
         if (!has_answer)
             add_times(overview, account_metric(metrics[0], sender), account_metric(time, sender));
     }
+
+    for (const char *const *metric = account_duplicates; !has_answer && *metric; metric++)
+        if (account_counts_duplicates(*metric) && rows_differ_in(overview->samples, *metric))
+            add_metric(overview, OVERVIEW_METRIC, *metric);
 }
 
 const char *overview_share(const Samples *samples)
@@ -235,6 +248,12 @@ static void select_columns(Overview *overview, const GArray *detailed)
     const GArray *further = asked->len || overview->columns->len ? asked : detailed;
     for (guint i = 0; i < further->len; i++)
         add_metric(overview, OVERVIEW_METRIC, samples_metric(samples, g_array_index(further, guint, i)));
+
+    const char *first = choice_first_answer(samples);
+    for (guint i = 0; i < overview->columns->len; i++) {
+        OverviewColumn *column = overview->columns->pdata[i];
+        column->has_difference = first ? g_str_equal(column->metric, first) : column->kind == OVERVIEW_SHARE;
+    }
 }
 
 /* ---- rows ---- */

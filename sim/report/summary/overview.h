@@ -10,7 +10,7 @@
 #define OVERVIEW_NEARLY_ALL 0.99
 
 typedef enum {
-    OVERVIEW_SHARE, /* the delivered or completed share; its difference stands beside it */
+    OVERVIEW_SHARE, /* the delivered or completed share */
     OVERVIEW_TIME,  /* the time that this share needs to reach a level */
     OVERVIEW_METRIC,
 } OverviewKind;
@@ -21,6 +21,7 @@ typedef struct OverviewColumn {
     double level;
     const struct OverviewColumn *share; /* for a time: the column of its share */
     Scale scale;
+    bool has_difference;  /* beside it; true for the first metric of `answer`, and else for the shares */
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;
 

@@ -27,6 +27,14 @@ static char *heading_of(const Samples *samples, const OverviewColumn *column)
     return cell_heading(samples, column->metric, column->scale);
 }
 
+static void add_difference_heading(Table *table, const OverviewColumn *column)
+{
+    const char *unit = measure_is_share(column->metric) ? "points" : column->scale.unit;
+    g_autofree char *heading =
+        g_strdup_printf("difference%s%s (95" NO_BREAK "%%" NO_BREAK "interval)", *unit ? " in " : "", unit);
+    table_column(table, 'l', heading, "");
+}
+
 static void add_headings(Table *table, const Overview *overview)
 {
     for (guint c = 0; c < overview->columns->len; c++) {
@@ -34,8 +42,8 @@ static void add_headings(Table *table, const Overview *overview)
         g_autofree char *heading = heading_of(overview->samples, column);
         TableColumn layout = { .align = 'r', .hyphen = is_interruption(column->metric) ? sizeof "inter" - 1 : 0 };
         table_add_column(table, layout, heading);
-        if (column->kind == OVERVIEW_SHARE)
-            table_column(table, 'l', "difference in points (95" NO_BREAK "%" NO_BREAK "interval)", "");
+        if (column->has_difference)
+            add_difference_heading(table, column);
     }
     table_join_last_columns(table, 1);
 }
@@ -79,7 +87,7 @@ static void add_row(Table *table, const Overview *overview, RowId row)
         g_autofree char *marks = g_strconcat(cell.mark, c ? "" : row_marks, NULL);
 
         table_add_marked(table, cell.is_empty && column->kind == OVERVIEW_TIME ? "" : cell.value, marks);
-        if (column->kind == OVERVIEW_SHARE)
+        if (column->has_difference)
             add_difference(table, overview, column, row);
     }
 }
@@ -116,9 +124,11 @@ static void explain_times(Table *table, const Overview *overview)
     table_add_notes(table, notes);
     table_note(table, "", "%s%s",
                g_str_equal(share, WORK_COMPLETED)
-                   ? "Unlike those of \"run\", the times count failed work as never completed."
-                   : "Unlike the latencies of \"run\", the times count a miss as never arriving.",
-               has_dash ? " A dash means that the share is not reached." : "");
+                   ? "Unlike those of \"run\", the times pool all runs, and count failed or unfinished work as never "
+                     "completed."
+                   : "The times pool all runs, and count a miss as never arriving. The latencies of \"run\" are means of "
+                     "the runs' percentiles.",
+               has_dash ? " A dash: the share is not reached." : "");
 }
 
 static void add_notes(Table *table, const Overview *overview, const DifferenceTable *content)
@@ -138,7 +148,7 @@ static void add_notes(Table *table, const Overview *overview, const DifferenceTa
         const OverviewColumn *column = overview->columns->pdata[c];
         if (column->kind != OVERVIEW_TIME)
             differences_explain_values(content, column->metric, table);
-        if (column->kind == OVERVIEW_SHARE)
+        if (column->has_difference)
             differences_explain_pairing(content, column->metric, table);
     }
 }

@@ -21,7 +21,7 @@ def read_point(title, block):
 def read(document):
     """`text` has all that follows the table."""
     end = document.rpartition("|\n")[2]
-    points = [read_point(*found) for found in re.findall(r"^(.*best first:)\n\n((?: *- .*\n)+)", end, re.M)]
+    points = [read_point(*found) for found in re.findall(r"^((?:The answer|With ).*:)\n\n((?: *- .*\n)+)", end, re.M)]
     return Answer(markdown_tables(document)[-1], points, markdown_text(end))
 
 

@@ -34,7 +34,8 @@ def check_line(label, line, cells, shares):
         assert set(cells.values()) == {"–"}, line
         return
 
-    words = re.sub(r" 99 %(?= within)|, or \S+ times| The order.*|sent from \S+", "", line)
+    line = line.replace("at least ", ">")
+    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| The order.*|sent from \S+", "", line)
     named, ranked, is_ranked = [], [], True
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)
@@ -47,7 +48,7 @@ def check_line(label, line, cells, shares):
             assert values == ([cell] if VALUE.fullmatch(cell) else []), (clause, cell)
             assert bool(is_short) == (cells[name] == "–"), clause
         if is_ranked:
-            ranked.append(number(values[0].rstrip("#"))[0])
+            ranked.append(number(values[0].strip(">#"))[0])
 
     assert ranked == sorted(ranked, reverse=label == "Delivery"), line
     assert len(named) == len(set(named)) and len(named) in (len(cells), 6), line

@@ -50,7 +50,7 @@ def sizes():
     equal(len(numbers(lines["Cost"])), 2, "similar costs get no factor")
 
     lines = study("call-or-queue")
-    equal(list(lines), ["Completed", "Speed", "Tail"], "the throughput does not repeat the completed share")
+    equal(list(lines), ["Completed", "Speed", "Tail", "Duplicates"], "the throughput does not repeat the completed share")
     has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc ends the run at 8\d", "10 s of 60 are delayed, or fail")
 
     lines = study("crossing-curves")
@@ -72,10 +72,12 @@ def sweeps():
     has(str([point.title for point in answer.points]), "no nodes crashed.*40 % of", "both ends are quoted")
     equal(lines_of(answer)["Tail"], "neither delivers 99 %.", "a level that no variant reaches at this point")
 
+    has(read(markdown("rising-rate")).text, "lead in speed.*tree at 2.5 Mbit/s; no variant leads at .*4 Mbit/s",
+        "with equal shares, the turn in speed is named")
+
     answer = read(markdown("attack"))
-    check("attack" in answer.points[1].title and "The lead" not in answer.text, "one variant leads throughout")
+    check("attack" in answer.points[1].title and "lead in delivery" not in answer.text, "one variant leads throughout")
     has(read(markdown("two-keys")).points[1].title, "30 % .* and 10 % ", "a point has both keys")
-    has(study("sweep-only")["Delivery"], "crashed 0 %.*crashed 10 %.*crashed 30 %", "swept values replace variants")
 
     answer = read(text("compare", f"{HERE}/../../../scenarios/tree-or-mesh.ini", "--format", "md"))
     has(answer.text, "tree at 2.3 Mbit/s; pull at 3.5 Mbit/s; flood.* at 5 Mbit/s", "the winner of each bandwidth")
@@ -86,10 +88,6 @@ def sweeps():
                      "[sweep] network.loss = 0 %, 40 %, 95 %, 99 %, 100 %")
     has(str([point.title for point in answer.points]), "40 %.*100 %", "the widest gap, and the end farthest from it")
 
-    lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
-    equal(re.findall(r"nodes (\d)", lines["Tail"]), list("234569"), "of many, the best five and the worst")
-    has(lines["Delivery"], "^all deliver 100", "equal values need no names")
-
     answer = by_hand("[sweep] zip = yes; overlay.nodes = 3, 3, 4; network.latency = 10 ms, 20 ms, 30 ms")
     equal((len(answer.points), numbers(lines_of(answer)["Tail"]), "chance" in answer.text),
           (1, [3, 10, 20, 3, 20, 40, 4, 30, 90], False), "zipped keys name a setting together")
@@ -97,10 +95,53 @@ def sweeps():
     answer = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms")
     equal([numbers(lines_of(answer, i)["Tail"]) for i in (0, 1)], [[3, 20, 4, 30, 1.5], [3, 40, 4, 60, 1.5]],
           "without zip, the first key is compared at both ends of the second")
-    has(answer.text, "a miss as never arriving", "a note defines the times")
+    has(answer.text, "pool all runs.*a miss as never arriving.*means of", "a note tells the times from those of run")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
     equal([" sent " in lines_of(answer, i)["Delivery"] for i in (0, 1)], [False, True], "only a failure has a period")
+
+
+def swept_values():
+    lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
+    equal(re.findall(r'(?<!")nodes = (\d)', lines["Tail"]), list("234569"), "of many, the best five and the worst")
+    has(lines["Delivery"], "^all deliver 100", "equal values need no names")
+
+    lossy = "[scenario] replications = 3; [network] loss = 20 %; "
+    line = lines_of(by_hand(lossy + "[sweep] overlay.nodes = 3, 4, 5, 6"))["Delivery"]
+    equal(re.findall(r"\d", line.partition("The order")[2]), ["3", "4"], "only the first place gets a doubt")
+
+    for key, values in ("network.upload", "1 Mbit/s, 2 Mbit/s, 4 Mbit/s"), ("workload.w.size", "1 kB, 2 kB, 4 kB"):
+        answer = by_hand(f"[scenario] replications = 2; [network] jitter = 1 ms; upload = 9 Mbit/s; "
+                         f"[sweep] {key} = {values}")
+        for label in "Speed", "Cost":
+            equal(re.findall(r"= (\d)", lines_of(answer)[label]) or list("124"), list("124"), f"{key} keeps its order")
+        check(not re.search("best first|The order|too few", answer.text), "and has no rank", answer.text)
+
+    has(study("sweep-only")["Delivery"], "^fraction = 0 %.* = 10 %.* = 30 %", "so does the size of a failure")
+    line = lines_of(by_hand("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"))["Speed"]
+    has(line, r"^upload = 6 kbit/s needs at least .*growing.; upload = 1 Mbit/s delivers", "a bound keeps its place")
+
+
+def names():
+    has(lines_of(by_hand("[variant push] [variant both]"))["Delivery"], "^push and both ", "a variant called both")
+    has(lines_of(by_hand("[variant a] [variant b] [variant c] label = All"))["Delivery"], "^a, b and All ", "or all")
+    lines = lines_of(by_hand("[variant none] [variant b] [variant c] [sweep] network.loss = 0 %, 100 %"))
+    has(lines["Tail"], "^no variant delivers", "or none")
+    lines = lines_of(by_hand("".join(f"[variant {name}] " for name in ("others", "all", *"abcdef"))))
+    has(lines["Delivery"], "^others, all, .* and 2 more ", "or others")
+
+
+def work():
+    """A twentieth of the replies to 500 calls is lost, and so is a twentieth of those to their repetitions."""
+    has(study("payments")["Duplicates"], "^maybe and at-most-once have 0 ", "only one variant repeats a call")
+    near(numbers(study("payments")["Duplicates"])[1], 500 / 19, "once for each lost reply", relative=0.2)
+    check("Duplicates" not in changed("payments", "loss = 5 %", "loss = 0 %"), "equal rows need no line")
+    check("in progress" not in study("payments")["Completed"], "a lost call is not in progress")
+
+    has(study("idle-workers")["Completed"], r"%\. The rest .* in progress", "jobs in service are no loss")
+    line = changed("idle-workers", "process.clerk.count = 4, 8", "queue.jobs.maxdepth = 2, 999")["Completed"]
+    has(line, r"= 2 completes [\d.]+ %[;.]", "those that a full queue refuses are")
+    has(line, r"= 999 completes [^;]*\(.* in progress\)", "so only the other row says so")
 
 
 def conditions():
@@ -144,7 +185,9 @@ def conditions():
 
 
 def values_without_rank():
-    has(study("open")["Interruption"], r"^repaired .*Not ranked .*thin >", "a growing interruption follows")
+    line = study("open")["Interruption"]
+    has(line, r"^thin has at least [\d.,]+ m?s .still growing.; repaired", "a growing interruption has its place")
+    check(numbers(line) == sorted(numbers(line)) and "times as" not in line, "by its value, but no factor", line)
     has(study("starred-metric")["Time"], r"not ranked .*\* ms; .*\* ms.$", "starred latencies have no order or factor")
     equal(study("nothing"), {"Delivery": "both deliver 0.0 % of the publications."}, "nothing is delivered")
     says(2, "nothing to compare", "one variant", "compare", f"{HERE}/studies/one-variant.ini")
@@ -154,7 +197,7 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant full] network.upload = 6 kbit/s; [variant far] "
                              "network.latency = 100 s"))
-    has(lines["Speed"], r"^far .*Not ranked .*full within >", "a time that grows under overload does not win")
+    has(lines["Speed"], r"^far .*Not ranked .*full needs at least ", "a time that grows under overload does not win")
     equal([row["time_to_50_grows"] for row in ask("compare", "out")["times"]["rows"]], [True, False], "JSON says so")
 
     answer = by_hand("[scenario] answer = publications; [variant b] workload.w.publications = 5; [variant a] "
@@ -167,13 +210,13 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
-    has(lines["Tail"], "full delivers 99 %.*; lossy stays", "a lower bound precedes a share that is not reached")
+    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays", "a lower bound precedes a share that is not reached")
 
     answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
     has(lines_of(answer)["Tail"], "^neither .* before the run ends.$", "3 of 20 deliveries are still on their way")
 
     lines = changed("slow-leaf", "299..299", "290..299")
-    check(">" not in lines["Speed"] and ">" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
+    check("least" not in lines["Speed"] and "least" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
 
 
 def pending():
@@ -199,6 +242,10 @@ def columns():
 
     answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
     has(answer.text, '"Delivered" covers only', "a single column has no times")
+
+    table = by_hand("[scenario] answer = latency_max_ms, hops_max; [sweep] overlay.nodes = 3, 6").table
+    equal([list(map(numbers, table.rows[1])), len(table.rows[0])], [[[6], [100], [50], [30], [5]], 5],
+          "the difference is that of the first metric of `answer`: three more hops")
 
     lines = changed("membership", "[scenario]", "[scenario]\nanswer = messages")
     has(str(lines), r"^{'Result': 'messages: [^']*'}$", "without a share, `answer` gives the only column")
@@ -256,6 +303,9 @@ def percentiles():
 
 sizes()
 sweeps()
+swept_values()
+names()
+work()
 conditions()
 values_without_rank()
 pending()
