@@ -39,6 +39,8 @@ typedef enum {
     METRIC_UNENDED, /* it is the length of a period, and a goal with an upper limit fails if that does not end in a run.
                      * The text says what such runs do, such as "never recover" */
 
+    METRIC_PEAK_OF, /* it is the highest value over time of this count */
+
     METRIC_PERCENTILE, /* it is this percentile of a time, such as "99" */
     METRIC_TIMES_OF,   /* then this ratio counts its cases, and a run stores the histogram of their times */
 } MetricTextKind;

@@ -5,6 +5,7 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/metric_text.h"
 #include "ipc/amqp/amqp_topology.h"
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
@@ -390,6 +391,8 @@ static const MetricName metrics[] = {
     { "amqp_depth_max", "messages", "longest queue", BETTER_LOWER, 5, "maximum number of messages in the queue" },
     METRIC_END
 };
+
+METRIC_TEXTS(metrics, { "amqp_depth_max", METRIC_PEAK_OF, "amqp_queued" })
 
 static void report_exchange(void *built, ModelScope *scope)
 {
