@@ -16,6 +16,8 @@
 #include "report/stored/work.h"
 #include "scenario/ini.h"
 
+#define RUN_SHOWS_EACH " \"banyan run\" shows each."
+
 typedef bool RowPredicate(const Samples *samples, RowId row);
 
 /* Returns a sentence that names the rows for which the predicate holds, unless these are all; NULL if there are none. */
@@ -76,19 +78,63 @@ static char *describe_period(const Overview *overview, const GArray *group)
     return sentence_on_rows(overview, group, lacks_failure_period, statement);
 }
 
-static bool has_several_workloads(const Samples *samples, RowId row)
+/* Returns the deliveries that all runs of a row expect of a section; 0 unless it is a workload. */
+static double expected_of(const Samples *samples, RowId row, const Section *section)
+{
+    if (section->type != section_kind("workload"))
+        return 0;
+
+    g_autofree char *ratio = g_strdup_printf("delivery_ratio[workload.%s]", section->name);
+    int metric = samples_find(samples->metrics, ratio);
+    guint count = 0;
+    const Sample *runs = metric < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)metric, &count);
+
+    double expected = 0;
+    for (guint i = 0; i < count; i++)
+        expected += runs[i].denominator;
+    return expected;
+}
+
+/* Returns a text such as `"video" 95 %` for each workload of a row, with its share of the expected deliveries. */
+static GPtrArray *weights_of_workloads(const Samples *samples, RowId row)
 {
     const GPtrArray *sections = settings_of(samples, row.variant, row.point)->sections;
-    guint count = 0;
+    double total = 0;
+    for (guint i = 0; i < sections->len; i++)
+        total += expected_of(samples, row, sections->pdata[i]);
+
+    GPtrArray *weights = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
-        if (section->type != section_kind("workload"))
+        double expected = expected_of(samples, row, section);
+        if (expected == 0)
             continue;
 
-        g_autofree char *ratio = g_strdup_printf("delivery_ratio[workload.%s]", section->name);
-        count += samples_named(samples, row.variant, row.point, ratio).count > 0;
+        g_autofree char *percent = value_brief(expected / total, measure_scale("delivery_ratio", 0));
+        g_ptr_array_add(weights, g_strdup_printf("\"%s\" %s" NO_BREAK "%%", section->name, percent));
     }
-    return count > 1;
+    return weights;
+}
+
+static bool has_several_workloads(const Samples *samples, RowId row)
+{
+    g_autoptr(GPtrArray) weights = weights_of_workloads(samples, row);
+    return weights->len > 1;
+}
+
+/* Returns NULL unless all rows have the same weights. */
+static char *common_weights(const Samples *samples, const GArray *group)
+{
+    g_autofree char *common = NULL;
+    for (guint i = 0; i < group->len; i++) {
+        g_autoptr(GPtrArray) weights = weights_of_workloads(samples, group_row(group, i));
+        g_autofree char *list = answer_list(weights);
+        if (!common)
+            common = g_steal_pointer(&list);
+        else if (!g_str_equal(common, list))
+            return NULL;
+    }
+    return g_steal_pointer(&common);
 }
 
 static bool has_several_senders(const Samples *samples, RowId row)
@@ -101,8 +147,12 @@ static char *describe_workloads(const Overview *overview, const GArray *group)
 {
     const OverviewColumn *first = overview->columns->pdata[0];
     if (g_str_equal(first->metric, WORK_COMPLETED))
-        return sentence_on_rows(overview, group, has_several_senders, "several senders are counted together.");
-    return sentence_on_rows(overview, group, has_several_workloads, "several workloads are counted together.");
+        return sentence_on_rows(overview, group, has_several_senders, "several senders are counted together." RUN_SHOWS_EACH);
+
+    g_autofree char *weights = common_weights(overview->samples, group);
+    g_autofree char *statement = g_strconcat("several workloads are counted together", weights ? ", with the weights " : "",
+                                             weights ? weights : "", "." RUN_SHOWS_EACH, NULL);
+    return sentence_on_rows(overview, group, has_several_workloads, statement);
 }
 
 static char *describe_deadline(const Overview *overview, const GArray *group)

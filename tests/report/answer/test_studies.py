@@ -150,6 +150,8 @@ def conditions():
     has(study("groups")["Unequal"], "in the number of receivers.$", "so are unequal groups")
     has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
     has(study("workloads")["Workloads"], "together", "two workloads are counted together")
+    lines = lines_of(by_hand("[workload big] kind = publish; publications = 30; [variant a] [variant b]"))
+    has(lines["Workloads"], '"w" 25 % and "big" 75 %.*banyan run', "by their deliveries; another command separates them")
 
     lines = study("source-crash")
     check(list(lines)[0] == "Source" and not numbers(lines["Delivery"]), "a source that is down comes first", lines)
