@@ -157,6 +157,7 @@ void document_code(Document *document, const char *lines)
 void document_table(Document *document, const char *title, Table *table)
 {
     Block *block = add_block(document, BLOCK_TABLE, title ? title : "");
+    table_tell_notes_apart(table);
     block->table = table;
     block->labels = g_ptr_array_new_with_free_func(g_free);
 }

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/format/notice.h"
 
+#include "report/format/layout.h"
+
 static void notice_free(gpointer data)
 {
     ResultNotice *notice = data;
     g_free(notice->text);
     g_free(notice->advice);
     g_free(notice->prose);
+    if (notice->columns)
+        g_ptr_array_unref(notice->columns);
     g_free(notice);
 }
 
@@ -53,6 +57,21 @@ ResultNotice *notices_add_footnote(GPtrArray *footnotes, const char *mark, const
     return footnote;
 }
 
+static guint column_count(const ResultNotice *footnote)
+{
+    return footnote->columns ? footnote->columns->len : 0;
+}
+
+void notice_add_column(ResultNotice *footnote, const char *heading)
+{
+    if (!footnote->columns)
+        footnote->columns = g_ptr_array_new();
+
+    gpointer interned = (gpointer)g_intern_string(heading);
+    if (!g_ptr_array_find(footnote->columns, interned, NULL))
+        g_ptr_array_add(footnote->columns, interned);
+}
+
 void notices_merge(GPtrArray *footnotes, const GPtrArray *more)
 {
     for (guint i = 0; i < more->len; i++) {
@@ -60,8 +79,72 @@ void notices_merge(GPtrArray *footnotes, const GPtrArray *more)
         ResultNotice *copy = notices_add_footnote(footnotes, notice->mark, notice->text);
         if (!copy->advice)
             copy->advice = g_strdup(notice->advice);
+        for (guint c = 0; c < column_count(notice); c++)
+            notice_add_column(copy, notice->columns->pdata[c]);
     }
 }
+
+/* ---- a mark with several meanings ---- */
+
+static bool share_mark(const ResultNotice *one, const ResultNotice *other)
+{
+    return one != other && *one->mark && g_str_equal(one->mark, other->mark);
+}
+
+static bool have_same_columns(const ResultNotice *one, const ResultNotice *other)
+{
+    if (column_count(one) != column_count(other))
+        return false;
+
+    for (guint c = 0; c < column_count(one); c++)
+        if (!g_ptr_array_find(other->columns, one->columns->pdata[c], NULL))
+            return false;
+    return true;
+}
+
+static void join_later_footnotes(GPtrArray *footnotes, guint index)
+{
+    ResultNotice *first = footnotes->pdata[index];
+    for (guint i = index + 1; i < footnotes->len; i++) {
+        const ResultNotice *later = footnotes->pdata[i];
+        if (!share_mark(first, later) || !have_same_columns(first, later))
+            continue;
+
+        g_autofree char *beginning = first->text;
+        first->text = g_strjoin(" ", beginning, later->text, NULL);
+        g_ptr_array_remove_index(footnotes, i--);
+    }
+}
+
+static void name_columns(ResultNotice *footnote)
+{
+    enum { MAX_NAMED = 6 };
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint c = 0; c < MIN(footnote->columns->len, MAX_NAMED); c++)
+        g_ptr_array_add(names, g_strdup_printf("\"%s\"", (char *)footnote->columns->pdata[c]));
+    if (footnote->columns->len > MAX_NAMED)
+        g_ptr_array_add(names, g_strdup_printf("%u more", footnote->columns->len - MAX_NAMED));
+
+    g_autofree char *list = layout_list(names);
+    g_autofree char *sentence = footnote->text;
+    footnote->text = g_strdup_printf("In %s, %c%s", list, g_ascii_tolower(*sentence), sentence + 1);
+}
+
+void notices_tell_apart(GPtrArray *footnotes)
+{
+    for (guint i = 0; i < footnotes->len; i++)
+        join_later_footnotes(footnotes, i);
+
+    for (guint i = 0; i < footnotes->len; i++) {
+        bool is_ambiguous = false;
+        for (guint k = 0; k < footnotes->len; k++)
+            is_ambiguous |= share_mark(footnotes->pdata[i], footnotes->pdata[k]);
+        if (is_ambiguous && column_count(footnotes->pdata[i]))
+            name_columns(footnotes->pdata[i]);
+    }
+}
+
+/* ---- text ---- */
 
 char *notice_line(const ResultNotice *notice)
 {

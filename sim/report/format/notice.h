@@ -15,6 +15,7 @@ typedef struct {
     char *text;
     char *advice; /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
     char *prose;  /* what a report prints instead of the text, or NULL */
+    GPtrArray *columns; /* the headings (interned) of the columns in which its mark has this meaning, or NULL */
 } ResultNotice;
 
 /* Returns an empty array that owns its ResultNotice *. */
@@ -29,8 +30,13 @@ ResultNotice *notices_find(const GPtrArray *notices, const char *mark, const cha
 /* Adds a footnote unless the array has it, and returns it.  Those with a mark come before the others. */
 ResultNotice *notices_add_footnote(GPtrArray *footnotes, const char *mark, const char *text);
 
-/* The same for each notice of `more`, with its advice. */
+/* The same for each notice of `more`, with its advice and columns. */
 void notices_merge(GPtrArray *footnotes, const GPtrArray *more);
+
+void notice_add_column(ResultNotice *footnote, const char *heading);
+
+/* Where a mark has several footnotes, joins those on the same columns.  If several remain, each names its columns. */
+void notices_tell_apart(GPtrArray *footnotes);
 
 /* Returns the text with its prefix: "warning: ", "note: " or the mark.  Free it. */
 char *notice_line(const ResultNotice *notice);

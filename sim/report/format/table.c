@@ -152,6 +152,11 @@ void table_add_notes(Table *table, const GPtrArray *notices)
     notices_merge(table->notes, notices);
 }
 
+void table_tell_notes_apart(Table *table)
+{
+    notices_tell_apart(table->notes);
+}
+
 void table_drop_seen_notes(Table *table, GHashTable *seen)
 {
     GPtrArray *notes = table->notes;

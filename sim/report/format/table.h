@@ -66,6 +66,9 @@ void table_drop_seen_notes(Table *table, GHashTable *seen);
 /* Returns the notes (ResultNotice *), which the writers of a document print. */
 const GPtrArray *table_notes(const Table *table);
 
+/* Applies notices_tell_apart(); call it once, after the last note. */
+void table_tell_notes_apart(Table *table);
+
 /* Append a pipe table, or the elements <thead> and <tbody>. */
 void table_write_markdown(const Table *table, GString *out);
 void table_write_html(const Table *table, GString *out);

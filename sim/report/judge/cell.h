@@ -106,3 +106,12 @@ extern const MarkSymbol mark_symbols[]; /* ended by a NULL symbol */
 
 /* Appends a footnote for each mark. */
 void marks_explain(const Samples *samples, guint marks, GPtrArray *footnotes);
+
+typedef struct {
+    const char *heading;
+    guint marks; /* of its cells */
+} MarkedColumn;
+
+/* The same for a table.  Each footnote learns which of its `count` columns have the mark. */
+void marks_explain_columns(const Samples *samples, guint marks, const MarkedColumn *columns, guint count,
+                           GPtrArray *footnotes);

@@ -57,20 +57,42 @@ void columns_remove(GPtrArray *columns, const GPtrArray *shown)
             g_ptr_array_remove_index(columns, c);
 }
 
+/* The text is interned. */
+static const char *name_in_notes(const Samples *samples, const SummaryColumn *column)
+{
+    g_autofree char *heading = column->metric ? column_heading(samples, column->metric) : g_strdup(column->heading);
+    return g_intern_string(heading);
+}
+
+static void explain_marks(const Samples *samples, const GPtrArray *columns, guint marks, GPtrArray *footnotes)
+{
+    g_autofree MarkedColumn *marked = g_new(MarkedColumn, columns->len);
+    for (guint c = 0; c < columns->len; c++) {
+        const SummaryColumn *column = columns->pdata[c];
+        marked[c] = (MarkedColumn){ name_in_notes(samples, column), column->marks };
+    }
+    marks_explain_columns(samples, marks, marked, columns->len, footnotes);
+}
+
 /* Each metric declares which cases it covers.  The note adds their share, unless the table has it. */
 static void explain_partial(const Samples *samples, const GPtrArray *columns, GPtrArray *footnotes)
 {
-    g_autoptr(GHashTable) said = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) note_of_caveat = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint c = 0; c < columns->len; c++) {
         const SummaryColumn *column = columns->pdata[c];
         const char *caveat = column->marks & 1U << MARK_PARTIAL ? caveat_sentence(column->metric) : NULL;
-        if (!caveat || !g_hash_table_add(said, (gpointer)caveat))
+        if (!caveat)
             continue;
 
-        int share = caveat_share(samples, column->metric);
-        bool needs_share = share >= 0 && !columns_have(columns, samples_metric(samples, (guint)share));
-        g_autofree char *text = needs_share ? caveat_with_share(samples, column->metric) : g_strdup(caveat);
-        notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), text);
+        ResultNotice *note = g_hash_table_lookup(note_of_caveat, caveat);
+        if (!note) {
+            int share = caveat_share(samples, column->metric);
+            bool needs_share = share >= 0 && !columns_have(columns, samples_metric(samples, (guint)share));
+            g_autofree char *text = needs_share ? caveat_with_share(samples, column->metric) : g_strdup(caveat);
+            note = notices_add_footnote(footnotes, summary_symbols(1U << MARK_PARTIAL), text);
+            g_hash_table_insert(note_of_caveat, (gpointer)caveat, note);
+        }
+        notice_add_column(note, name_in_notes(samples, column));
     }
 }
 
@@ -117,7 +139,7 @@ void columns_explain(const Summary *summary, const GPtrArray *columns, guint *ea
             marks &= ~(1U << mark);
     *earlier |= marks;
 
-    marks_explain(summary->samples, marks & ~(1U << MARK_PARTIAL), footnotes);
+    explain_marks(summary->samples, columns, marks & ~(1U << MARK_PARTIAL), footnotes);
     explain_partial(summary->samples, columns, footnotes);
     explain_missing_runs(summary, columns, footnotes);
     columns_explain_words(summary, columns, footnotes);

@@ -43,8 +43,10 @@ static void append_sentence(ResultNotice *note, const char *sentence)
     note->text = g_strjoin(" ", beginning, sentence, NULL);
 }
 
-static void explain_stars(const Samples *samples, const char *metric, guint stars, Table *table)
+void differences_explain_stars(const Samples *samples, const char *metric, MarkedColumn column, Table *table)
 {
+    guint stars = column.marks & MARKS_STARRED;
+
     /* The caveat of a metric says better than the general note what it leaves out. */
     const guint partial = 1U << MARK_PARTIAL;
     const char *caveat = stars & partial ? caveat_sentence(metric) : NULL;
@@ -55,6 +57,8 @@ static void explain_stars(const Samples *samples, const char *metric, guint star
     if (!notes->len)
         return;
 
+    for (guint i = 0; i < notes->len; i++)
+        notice_add_column(notes->pdata[i], column.heading);
     append_sentence(notes->pdata[notes->len - 1], "Such a value cannot win a comparison.");
     table_add_notes(table, notes);
 }
@@ -75,14 +79,15 @@ static void explain_unseen_failure(const Samples *samples, RowId row, const char
                metric_is_delivery_latency(declared) ? "latency" : "cost");
 }
 
-void differences_explain_values(const DifferenceTable *content, const char *metric, Table *table)
+void differences_explain_values(const DifferenceTable *content, const char *metric, const char *heading, Table *table)
 {
     const Samples *samples = content->samples;
     g_autoptr(GPtrArray) notes = notices_new();
     guint marks = explain_pairs(content, metric, notes);
+    MarkedColumn column = { heading, marks & (MARKS_AFTER_NUMBER | MARKS_LOWER_BOUND) };
 
-    explain_stars(samples, metric, marks & MARKS_STARRED, table);
-    marks_explain(samples, marks & ~(guint)MARKS_STARRED, notes);
+    differences_explain_stars(samples, metric, column, table);
+    marks_explain_columns(samples, marks & ~(guint)MARKS_STARRED, &column, 1, notes);
     if (is_interruption(metric) && !content->is_wide)
         interruption_explain(samples, notes);
     table_add_notes(table, notes);
@@ -283,7 +288,7 @@ void differences_explain(const DifferenceTable *content, Table *table)
     for (guint q = 0; q < content->quantities->len; q++) {
         const ComparedQuantity *quantity = content->quantities->pdata[q];
         if (!quantity->shows_counts)
-            differences_explain_values(content, quantity->metric, table);
+            differences_explain_values(content, quantity->metric, quantity->heading, table);
         if (quantity->findings)
             explain_differences(content, quantity, &tests, table);
     }

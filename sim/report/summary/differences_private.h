@@ -95,7 +95,10 @@ void differences_explain_rows(const Samples *samples, Table *table);
 void differences_explain(const DifferenceTable *content, Table *table);
 
 /* Add only those on the values of one metric, or on the runs that its differences leave out. */
-void differences_explain_values(const DifferenceTable *content, const char *metric, Table *table);
+void differences_explain_values(const DifferenceTable *content, const char *metric, const char *heading, Table *table);
+
+/* Only the stars of a column. */
+void differences_explain_stars(const Samples *samples, const char *metric, MarkedColumn column, Table *table);
 void differences_explain_pairing(const DifferenceTable *content, const char *metric, Table *table);
 
 /* Adds only those on the row labels, and on the marks and words of one metric. */

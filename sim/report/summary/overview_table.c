@@ -100,28 +100,44 @@ static bool has_times(const Overview *overview)
     return overview->columns->len > 1 && ((const OverviewColumn *)overview->columns->pdata[1])->kind == OVERVIEW_TIME;
 }
 
-static void explain_times(Table *table, const Overview *overview)
+/* Returns true if some row does not reach the level. */
+static bool explain_time_marks(Table *table, const Overview *overview, const OverviewColumn *column)
 {
     const Samples *samples = overview->samples;
+    g_autofree char *heading = heading_of(samples, column);
+    MarkedColumn marked = { heading, 0 };
+    bool has_dash = false;
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        JudgedCell cell = overview_cell(samples, column, overview->pairings[i].rows.other);
+        if (isinf(cell.estimate.value))
+            has_dash = true;
+        else
+            marked.marks |= cell.marks;
+    }
+
+    MarkedColumn of_share = { heading, marked.marks & ~(1U << MARK_PENDING_TIME) };
+    differences_explain_stars(samples, column->metric, of_share, table);
+
+    g_autoptr(GPtrArray) notes = notices_new();
+    marks_explain_columns(samples, marked.marks & (MARKS_LOWER_BOUND | 1U << MARK_PENDING_TIME), &marked, 1, notes);
+    table_add_notes(table, notes);
+    return has_dash;
+}
+
+static void explain_times(Table *table, const Overview *overview)
+{
     const char *share = NULL;
     bool has_dash = false;
-    guint marks = 0;
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
-        for (guint i = 0; column->kind == OVERVIEW_TIME && i < samples->variants->len * samples->points->len; i++) {
-            JudgedCell cell = overview_cell(overview->samples, column, overview->pairings[i].rows.other);
+        if (column->kind == OVERVIEW_TIME) {
             share = column->metric;
-            has_dash |= isinf(cell.estimate.value);
-            if (!isinf(cell.estimate.value))
-                marks |= cell.marks & (MARKS_LOWER_BOUND | 1U << MARK_PENDING_TIME);
+            has_dash |= explain_time_marks(table, overview, column);
         }
     }
     if (!share)
         return;
 
-    g_autoptr(GPtrArray) notes = notices_new();
-    marks_explain(samples, marks, notes);
-    table_add_notes(table, notes);
     table_note(table, "", "%s%s",
                g_str_equal(share, WORK_COMPLETED)
                    ? "Unlike those of \"run\", the times pool all runs, and count failed or unfinished work as never "
@@ -146,8 +162,9 @@ static void add_notes(Table *table, const Overview *overview, const DifferenceTa
     differences_explain_study(samples, table);
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
+        g_autofree char *heading = heading_of(samples, column);
         if (column->kind != OVERVIEW_TIME)
-            differences_explain_values(content, column->metric, table);
+            differences_explain_values(content, column->metric, heading, table);
         if (column->has_difference)
             differences_explain_pairing(content, column->metric, table);
     }

@@ -224,7 +224,7 @@ static void a_footnote_names_the_marked_rows(void)
         { FOUR(c, GROWS) FOUR(d, GROWS) B GROWS, ">* one run.|" },
         { AT(a, 5) UNDEFINED AT(a, 9) RUNS, "* 1 of 3 runs, *" },
         { AT(a, 5) UNDEFINED AT(a, 9) UNDEFINED AT(b, 5) RUNS, "* 1 of 3 runs of \"a\", *" },
-        { UNDEFINED "messages: 1", "* another reason. * 1 of 3 runs, *" },
+        { UNDEFINED "messages: 1", "*.|* 1 of 3 runs, *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_marks);
