@@ -6,6 +6,7 @@
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
+#include "report/judge/goal_rows.h"
 #include "report/stored/account.h"
 #include "report/stored/work.h"
 
@@ -93,12 +94,26 @@ static const char *remark_on(const Line *line, const Placing *placing)
 
 /* ---- the quoted rows ---- */
 
-/* Of many rows, a line names the first ones and the last.  Free the array. */
-static bool *select_quoted(const GArray *ranking)
+static void quote_row(bool *is_quoted, const GArray *ranking, RowId row)
+{
+    for (guint i = 0; i < ranking->len; i++)
+        is_quoted[i] |= row_pair_is_one_row((RowPair){ row, ranking_at(ranking, i)->row });
+}
+
+/* Of many rows, a line names the first ones, the last, and the swept values between which the verdict of a goal
+ * changes.  Free the array. */
+static bool *select_quoted(const Overview *overview, const GArray *group, const GArray *ranking)
 {
     bool *is_quoted = g_new(bool, ranking->len);
     for (guint i = 0; i < ranking->len; i++)
         is_quoted[i] = i + 1 < MAX_QUOTED || i + 1 == ranking->len;
+
+    for (guint i = 1; overview->baseline.is_swept && i < group->len; i++) {
+        if (goal_verdicts_differ(overview->samples, group_row(group, i - 1), group_row(group, i))) {
+            quote_row(is_quoted, ranking, group_row(group, i - 1));
+            quote_row(is_quoted, ranking, group_row(group, i));
+        }
+    }
     return is_quoted;
 }
 
@@ -381,7 +396,7 @@ const char *answer_add_line(Document *document, const Overview *overview, const 
 {
     Wording words = answer_wording(overview->samples, column, group);
     g_autoptr(GArray) ranking = ranking_new(overview, column, group);
-    g_autofree bool *is_quoted = select_quoted(ranking);
+    g_autofree bool *is_quoted = select_quoted(overview, group, ranking);
     g_autoptr(GString) text = g_string_new(words.topic);
     g_autoptr(GArray) ties = g_array_new(FALSE, FALSE, sizeof(Tie));
     g_array_set_clear_func(ties, tie_clear);

@@ -6,7 +6,7 @@ from pathlib import Path
 from answer_reader import numbers, read
 from by_hand import scenario
 from document_reader import markdown_tables
-from lab import HERE, ask, check, end, equal, near, run, says, text, write
+from lab import HERE, ask, banyan, check, end, equal, near, run, says, text, write
 
 
 def markdown(name, *options):
@@ -105,6 +105,13 @@ def swept_values():
     lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
     equal(re.findall(r'(?<!")nodes = (\d)', lines["Tail"]), list("234569"), "of many, the best five and the worst")
     has(lines["Delivery"], "^all deliver 100", "equal values need no names")
+
+    goal = "[expect fast] metric = latency_max_ms; op = le; value = 75 ms; [sweep] "
+    for key, values, kept in (("overlay.nodes", range(2, 13), [2, 3, 4, 5, 6, 8, 9, 12]),
+                              ("network.latency", [f"{5 * i} ms" for i in range(1, 12)], [5, 10, 15, 20, 25, 35, 40, 55])):
+        path = scenario(f"{goal}{key} = {', '.join(map(str, values))}")
+        line = lines_of(read(banyan("compare", path, "-j", 1, "-o", key, "--format", "md").stdout))["Tail"]
+        equal(list(map(int, re.findall(r"= (\d+)", line))), kept, f"a short list of {key} keeps the turn of a goal")
 
     lossy = "[scenario] replications = 3; [network] loss = 20 %; "
     line = lines_of(by_hand(lossy + "[sweep] overlay.nodes = 3, 4, 5, 6"))["Delivery"]
