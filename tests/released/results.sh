@@ -97,6 +97,10 @@ for release in "$here"/[0-9]*; do
     continues file
 
     unpack sweep
+    sqlite3 use/results.db "UPDATE meta SET value = replace(value, 'of = mesh', '') WHERE key = 'scenario'"
+    shows 0 'The goal is a delivery ratio of at least 50 %.* mesh meets? it' "$version: a goal gets its sentence" "$BANYAN" compare use
+
+    unpack sweep
     shows 0 '30 % +tree( +[0-9.]+)+ +\(baseline\)' "$version: compare has the deliveries in time" "$BANYAN" compare use --details
     shows 2 'other settings' "$version: other settings are refused" \
         "$BANYAN" run "$release/sweep.ini" -o use --set overlay.nodes=22
