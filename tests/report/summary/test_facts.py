@@ -123,13 +123,14 @@ def notes():
     has(screen(star), r"large \(4 of 4 runs\), last \(2 of 4 runs\)", "a count belongs to one variant")
 
 
-def warnings_in_json():
+def proof_in_json():
     tree = ("[network]\nlatency = uniform(1 ms, 2 ms)\n[overlay]\nkind = kary-tree\narity = 3\nnodes = 2000\n"
             "[protocol]\nkind = tree\n[workload w]\nkind = publish\n")
     goal = "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 99.9999 %\n"
     done = banyan("run", write("s.ini", tree + goal), "-o", "out", "--fresh", "--strict", "--format", "json")
-    check(done.returncode == 2 and "too few" in str(json.loads(done.stdout)["warnings"]),
-          "too few runs for a goal fail --strict, and are a warning in JSON", done.stderr)
+    shown = json.loads(done.stdout)
+    equal((done.returncode, shown["warnings"], shown["expectations"][0]["proven"]), (0, [], False),
+          "a goal that is not proven is no warning, and passes --strict")
 
 
 def messaging():
@@ -152,6 +153,6 @@ def messaging():
 failure_tables()
 costs()
 notes()
-warnings_in_json()
+proof_in_json()
 messaging()
 end()
