@@ -142,7 +142,7 @@ static void append_values(GString *text, const GPtrArray *keys, const GArray *gr
     for (guint k = 0; k < keys->len; k++) {
         const SweepKey *key = keys->pdata[k];
         const SweepValue *value = &key->values[key->places[group_row(group, 0).point]];
-        g_string_append_printf(text, "%s%s", k ? " / " : "", sweep_short_text(key, value));
+        g_string_append_printf(text, "%s%s", k ? " / " : "", sweep_prose_text(key, value));
     }
 }
 

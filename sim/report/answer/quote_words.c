@@ -121,7 +121,7 @@ char *answer_name(const Overview *overview, RowId row)
         if (count)
             g_string_append(name, count == 1 ? " (" : ", ");
         g_string_append_printf(name, "%s" NO_BREAK "=" NO_BREAK "%s", name_of_key(samples, k),
-                               sweep_short_text(sweep_key(samples, k), sweep_value(samples, row.point, k)));
+                               sweep_prose_text(sweep_key(samples, k), sweep_value(samples, row.point, k)));
         count++;
     }
 

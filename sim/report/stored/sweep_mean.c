@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/sweep_mean.h"
 
+#include <string.h>
+
+#include "report/format/layout.h"
+
 /* Returns "10 min" for "exponential(10 min)"; NULL for any other value.  The text is never freed. */
 static const char *exponential_mean(const SweepValue *value)
 {
@@ -20,4 +24,12 @@ bool sweep_has_means(const SweepKey *key)
 const char *sweep_short_text(const SweepKey *key, const SweepValue *value)
 {
     return sweep_has_means(key) ? exponential_mean(value) : value->text;
+}
+
+const char *sweep_prose_text(const SweepKey *key, const SweepValue *value)
+{
+    g_autoptr(GString) text = g_string_new(sweep_short_text(key, value));
+    if (key->numeric && !strchr(text->str, '('))
+        g_string_replace(text, " ", NO_BREAK, 0);
+    return g_intern_string(text->str);
 }

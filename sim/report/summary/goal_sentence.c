@@ -179,7 +179,7 @@ static bool is_among(const Samples *samples, const Cohort *cohort, guint index, 
 
 static const char *swept_text(const SweepKey *key, RowId row)
 {
-    return sweep_short_text(key, &key->values[key->places[row.point]]);
+    return sweep_prose_text(key, &key->values[key->places[row.point]]);
 }
 
 /* Appends the swept values of the rows: " at 0 %, 10 % and from 30 % to 50 %". */
@@ -205,7 +205,7 @@ static void append_places(GString *text, const Sentence *sentence, const Cohort 
     }
 
     g_autofree char *list = layout_list(places);
-    g_autofree char *clean = table_clean(list);
+    g_autofree char *clean = table_clean_unbroken(list);
     g_string_append_printf(text, " %s", clean);
 }
 

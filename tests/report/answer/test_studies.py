@@ -74,6 +74,7 @@ def sweeps():
 
     has(read(markdown("rising-rate")).text, "lead in speed.*tree at 2.5 Mbit/s; no variant leads at .*4 Mbit/s",
         "with equal shares, the turn in speed is named")
+    has(text("compare", "results/rising-rate"), "lead in speed[^.]*2.5 Mbit/s", "no line ends before a unit")
 
     answer = read(markdown("attack"))
     check("attack" in answer.points[1].title and "lead in delivery" not in answer.text, "one variant leads throughout")
