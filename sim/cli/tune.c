@@ -108,18 +108,18 @@ const Command command_tune = {
     .example = "goal.ini --minimize messages",
     .usage = "SCENARIO --minimize COST [options]",
     .summary = "find the cheapest setting that meets the expectations",
-    .details =
-        "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
-        "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
-        "`of` or `where` applies only to the matching settings, and a setting without any goal cannot win.  A "
-        "goal on a metric that counts only some cases, such as a latency, also requires that it covers 90 % of "
-        "the cases (99 % for a p99 or a maximum), unless another [expect] sets that share.\n\n"
-        "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
-        "The winner is confirmed with new seeds.  If no setting can prove a delivery ratio within replications-max, "
-        "the cheapest whose mean meets the goals is named as not proven.  The runs are stored, so the same "
-        "command resumes after Ctrl-C, and `banyan plot` draws benefit versus cost.\n\n"
-        "Exit status: 0 a setting was found; 3 no setting meets the goals, or with --strict, none is proven "
-        "to; otherwise as for `run`.",
+    .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
+               "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
+               "`of` or `where` applies only to the matching settings, and a setting without any goal cannot win.  A "
+               "goal on a metric that counts only some cases, such as a latency, also requires that it covers 90 % of "
+               "the cases (99 % for a p99 or a maximum), unless another [expect] sets that share.\n\n"
+               "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
+               "At least 400 runs with new seeds confirm the winner, unless its results are exact, or replications-max "
+               "or a budget of 200 million events allows only fewer.  If no setting can prove a share of successes, "
+               "the cheapest whose mean meets the goals is named as not proven.  The runs are stored, so the same "
+               "command resumes after Ctrl-C, and `banyan plot` draws benefit versus cost.\n\n"
+               "Exit status: 0 a setting was found; 3 no setting meets the goals, or with --strict, none is proven "
+               "to; otherwise as for `run`.",
     .options = options,
     .least = 1,
     .most = 1,

@@ -48,9 +48,10 @@ def correlated_misses() -> None:
           "with ten seeds, no degree is proven in 1,000 runs of 29 receivers", proven)
 
     best = next(s for s in answers[-1]["settings"] if s["point"] == answers[-1]["best"]["point"])
-    check(best["verdict"] == "not_proven" and best["runs_needed"] >= EVENTS / 29 / 1e-4 and best["runs"] <= 30,
-          "tune stops early, and says how many runs a proof needs", best)
-    says(0, "Not proven: 30 runs support", "the text says what they support", "tune", file, "--seed", 10)
+    searching = best["runs"] - best["confirming_runs"]
+    check(best["verdict"] == "not_proven" and best["runs_needed"] >= EVENTS / 29 / 1e-4 and searching <= 30,
+          "the search stops early, and says how many runs a proof needs", best)
+    says(0, "Not proven: 1,000 runs support", "the text says what they support", "tune", file, "--seed", 10)
 
     answer = ask("tune", write("easier.ini", Path(file).read_text().replace("value = 99.99 %", "value = 99 %")))
     check(answer["proven"] and answer["best"]["point"]["overlay.degree"] in (4, 5), "99 % can be proven", answer)

@@ -21,10 +21,14 @@ def go_on(command, rows):
     return before, query(command)(rows), answer, then
 
 
+def searching_runs(answer):
+    return answer["runs"] - sum(setting["confirming_runs"] for setting in answer["settings"])
+
+
 before, after, answer, then = go_on("tune", "SELECT run, value FROM metric WHERE name = 'wall_s'")
-equal((answer["best"], answer["runs"], answer["settings"][0]["verdict"]), (then["best"], then["runs"], "misses"),
-      "tune ends as in 0.4.0")
-check(len(before) == 9 and set(before) < set(after) and len(after) == then["runs"], "and does only the missing runs",
+equal((answer["best"], searching_runs(answer), answer["settings"][0]["verdict"]),
+      (then["best"], searching_runs(then), "misses"), "the search of tune ends as in 0.4.0")
+check(len(before) == 9 and set(before) < set(after) and len(after) == answer["runs"], "and does only the missing runs",
       (before, after))
 
 before, after, answer, then = go_on("sensitivity", "SELECT * FROM changed_run JOIN changed_metric ON run = id")

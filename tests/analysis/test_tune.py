@@ -19,7 +19,7 @@ check(right >= seeds * 19 / 20, f"fanout 5 is the answer for {right} of {seeds} 
 last = answers[-1]
 equal(last["runner_up"]["point"], {"protocol.fanout": 6}, "the runner-up")
 runs = {s["point"]["protocol.fanout"]: s["runs"] for s in last["settings"]}
-check(runs[1] == runs[10] == 3 and runs[5] >= 12, "runs are spent where the decision is close", runs)
+check(runs[1] == runs[10] == 3 and runs[5] >= 406, "runs are spent where the decision is close", runs)
 stored = query("out")("SELECT id, wall_s FROM run")
 equal(len(stored), last["runs"], "the runs are stored")
 equal(ask("tune", gossip, "--seed", seeds - 1, "-o", "out"), last, "a resumed search gives the same answer")
@@ -68,8 +68,8 @@ shapes = write("shapes.ini", NETWORK + "jitter = uniform(0 ms, 1 ms)\n"
                "overlay.kind = ring\n[variant chain]\noverlay.kind = chain\n" + GOAL.replace("99", "100"))
 exact = ask("tune", shapes)
 equal((exact["best"]["variant"], exact["runner_up"]["variant"]), ("ring", "all"), "a goal of exactly 100 %")
-check(abs((1 - exact["miss_bound"]) ** 60 - 0.05) < 1e-9, "its bound is that of 60 runs without a miss", exact)
-says(0, "met it in all 60 runs, but more runs could still show", "the screen claims no proof", "tune", shapes)
+check(abs((1 - exact["miss_bound"]) ** 430 - 0.05) < 1e-9, "its bound is that of 30 + 400 runs without a miss", exact)
+says(0, "No number of runs can prove a goal that allows no miss", "the screen claims no proof", "tune", shapes)
 # No miss allows for -ln(0.025) = 3.69 more events.  Each costs one of 10 publications, so 99 % needs 37 runs.
 with open(shapes, encoding="utf-8") as file:
     nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99 %")))
@@ -87,7 +87,7 @@ NONE = (NETWORK + "[scenario]\nreplications-max = 60\n[overlay]\nkind = chain\nn
 answer = ask("tune", write("violations.ini", NONE))
 equal({s["variant"]: s["verdict"] for s in answer["settings"]}, {"lossy": "misses", "safe": "meets"},
       "one violation misses a goal of none")
-check(abs((1 - answer.get("miss_bound", 0)) ** 60 - 0.05) < 1e-9, "which is met like a goal of 100 %", answer)
+check(abs((1 - answer.get("miss_bound", 0)) ** 30 - 0.05) < 1e-9, "which is met like a goal of 100 %", answer)
 says(0, "the failure 'few' hit nothing", "a winner that met no failure gets a note", "tune",
      write("spared.ini", NONE + "[failure few]\nkind = crash\nfraction = 1 %\n"))
 

@@ -18,6 +18,7 @@
 #include "report/interval/interruption_interval.h"
 #include "report/stored/lower_bound.h"
 #include "report/interval/validity.h"
+#include "report/stored/query.h"
 #include "scenario/hint/metrics.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
@@ -32,6 +33,7 @@ typedef struct {
     Experiment experiment;
     uint32_t *wanted;    /* for each variant and point: number of replications to run */
     uint32_t most;       /* largest number of replications for the search, and again for the confirmation */
+    uint32_t asked;      /* `replications`; no confirmation has fewer runs */
     uint32_t exact_runs; /* number of runs in which a goal of exactly 0 or 100 % must not be missed */
 } Tuner;
 
@@ -99,9 +101,9 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
-static bool is_unprovable(const Tuner *tuner, const Expect *goal, const GoalJudgement *judgement)
+static bool is_unprovable(const Tuner *tuner, const GoalJudgement *judgement)
 {
-    return is_delivery_ratio(goal->metric) && judgement->runs_least > tuner->most;
+    return judgement->runs_least > tuner->most;
 }
 
 /* Turns the verdict on a goal into a state of the search, which also needs enough runs. */
@@ -123,11 +125,12 @@ static CandidateState state_for(const Tuner *tuner, const Candidate *setting, co
     if (excludes(goal, wide.low, wide.high) && !equal_by_chance)
         return CANDIDATE_MISSES;
 
-    /* A goal that cannot be proven gets as many runs as one of exactly 100 %. */
-    if (runs < (is_unprovable(tuner, goal, judgement) ? tuner->exact_runs : tuner->most))
+    /* In the search, a goal that cannot be proven gets as many runs as one of exactly 100 %. */
+    bool ends_early = is_unprovable(tuner, judgement) && !setting->unseen;
+    if (runs < (ends_early ? tuner->exact_runs : setting->most))
         return CANDIDATE_OPEN;
     bool mean_meets = judgement->verdict != GOAL_MISSED && judgement->runs_needed > 0;
-    return mean_meets && is_delivery_ratio(goal->metric) ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
+    return mean_meets ? CANDIDATE_UNPROVEN : CANDIDATE_CLOSE;
 }
 
 static bool is_worse(CandidateState state, CandidateState than)
@@ -137,6 +140,12 @@ static bool is_worse(CandidateState state, CandidateState than)
     return ranks[state] > ranks[than];
 }
 
+static bool is_same_for_all_seeds(const GoalRuns *runs, const Estimate *estimate)
+{
+    bool has_random_baseline = runs->baseline && !runs->baseline_exposure.is_deterministic;
+    return runs->exposure.is_deterministic && !has_random_baseline && estimate_is_constant(estimate);
+}
+
 /* Judges `tested`, which is `goal` or its share of cases.  If this verdict is the first or the worst so far, makes it
  * that of the setting, and returns true. */
 static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, const Expect *tested)
@@ -144,8 +153,9 @@ static bool decides(const Tuner *tuner, Candidate *setting, const Expect *goal, 
     g_auto(GoalRuns) runs = runs_for(tuner->tuning, setting, tested, setting->unseen);
     GoalJudgement judgement = goal_judge(tested, &runs);
     CandidateState state = state_for(tuner, setting, tested, &judgement);
-    setting->unprovable |= is_unprovable(tuner, tested, &judgement);
+    setting->unprovable |= is_unprovable(tuner, &judgement);
     setting->needs_bound |= goal_is_exact(tested) && !judgement.estimate.exact;
+    setting->is_exact &= is_same_for_all_seeds(&runs, &judgement.estimate);
     if (!is_worse(state, setting->state))
         return false;
 
@@ -311,6 +321,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
     setting->state = CANDIDATE_WITHOUT_GOAL;
     setting->unprovable = false;
     setting->needs_bound = false;
+    setting->is_exact = true;
     setting->cut_goal = NULL;
 
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
@@ -331,7 +342,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
             setting->cut_goal = goal;
     }
 
-    if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
+    if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= setting->most)
         setting->state = CANDIDATE_CLOSE;
     judge_load(tuner->tuning, setting);
 
@@ -364,20 +375,25 @@ static int by_cost(const void *a, const void *b)
     return (x->point > y->point) - (x->point < y->point);
 }
 
-/* Plans the runs of a setting, and those of the variants that its goals compare it with. */
+/* True for the variant of a setting, and for those that its goals compare it with. */
+static bool needs_variant(const Plan *plan, const Candidate *setting, uint32_t variant)
+{
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        if (g_strcmp0(goal->against, plan->variants[variant]) == 0 &&
+            expectation_applies(goal, plan, setting->variant, setting->point))
+            return true;
+    }
+    return variant == setting->variant;
+}
+
 static void want(Tuner *tuner, Candidate *setting, uint32_t runs)
 {
     const Plan *plan = tuner->tuning->plan;
     setting->runs = runs;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        bool needed = v == setting->variant;
-        for (guint i = 0; !needed && i < plan->expects->len; i++) {
-            const Expect *goal = plan->expects->pdata[i];
-            needed = g_strcmp0(goal->against, plan->variants[v]) == 0 &&
-                     expectation_applies(goal, plan, setting->variant, setting->point);
-        }
         uint32_t *wanted = &tuner->wanted[v * plan->point_count + setting->point];
-        if (needed)
+        if (needs_variant(plan, setting, v))
             *wanted = MAX(*wanted, runs);
     }
 }
@@ -385,8 +401,33 @@ static void want(Tuner *tuner, Candidate *setting, uint32_t runs)
 static void want_more(Tuner *tuner, Candidate *setting)
 {
     uint32_t judged = setting->runs - setting->unseen;
-    uint32_t most = judged < tuner->exact_runs ? tuner->exact_runs : tuner->most;
+    uint32_t most = judged < tuner->exact_runs ? MIN(tuner->exact_runs, setting->most) : setting->most;
     want(tuner, setting, setting->unseen + MIN(MAX(judged + FIRST_RUNS, judged * 3 / 2), most));
+}
+
+/* Returns how many further replications of a setting the budget of events allows. */
+static double runs_within_budget(const Tuning *tuning, const Candidate *setting)
+{
+    double events = 0;
+    for (uint32_t v = 0; v < tuning->plan->variant_count; v++) {
+        Candidate needed = { .variant = v, .point = setting->point, .runs = setting->runs };
+        if (needs_variant(tuning->plan, setting, v))
+            events += mean_of(tuning, &needed, "events").value;
+    }
+    return floor(1e6 * CONFIRMING_MILLION_EVENTS / fmax(events, 1));
+}
+
+/* Plans new replications, which alone judge the winner from now on.  Whatever they cost, they are as many as it has had,
+ * and as the scenario asks for. */
+static void want_confirmation(Tuner *tuner, Candidate *winner)
+{
+    g_assert(!winner->unseen && winner->runs <= tuner->most);
+    uint32_t least = MAX(winner->runs, tuner->asked);
+    winner->most = (uint32_t)fmin(fmax(runs_within_budget(tuner->tuning, winner), least), tuner->most);
+    winner->has_budget = winner->most < tuner->most;
+
+    winner->unseen = winner->runs;
+    want(tuner, winner, winner->unseen + MIN(MAX(least, CONFIRMING_RUNS), winner->most));
 }
 
 static bool can_be_ranked(const Tuning *tuning, const Candidate *setting)
@@ -420,7 +461,7 @@ static bool check_rivals(Tuner *tuner, const Candidate *best)
     const Tuning *tuning = tuner->tuning;
     for (Candidate *rival = tuning->settings + (best - tuning->settings) + 1; rival < tuning->settings + tuning->count;
          rival++) {
-        if (!can_win(tuning, rival) || !(rival->cost.low < best->cost.high) ||
+        if (!can_win(tuning, rival) || !(rival->cost.low < best->cost.high) || rival->unseen ||
             rival->runs >= MIN(best->runs, tuner->most))
             continue;
         want_more(tuner, rival);
@@ -435,14 +476,14 @@ static bool plan_round(Tuner *tuner)
     Tuning *tuning = tuner->tuning;
     uint32_t open = 0, at_once = 2 + tuning->count / 16;
     Candidate *meeting[2] = { NULL, NULL };
-    tuning->unproven = NULL;
+    Candidate *unproven = NULL;
 
     for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
         if (open + (meeting[0] != NULL) == at_once)
             break;
-        if (s->state == CANDIDATE_UNPROVEN && can_be_ranked(tuning, s) && !tuning->unproven && !meeting[0])
-            tuning->unproven = s;
-        if (!can_win(tuning, s) || (s->unprovable && (tuning->unproven || meeting[0])))
+        if (s->state == CANDIDATE_UNPROVEN && can_be_ranked(tuning, s) && !unproven && !meeting[0])
+            unproven = s;
+        if (!can_win(tuning, s) || (s->unprovable && (unproven || meeting[0])))
             continue;
         if (s->state == CANDIDATE_MEETS) {
             meeting[meeting[0] != NULL] = s;
@@ -452,18 +493,18 @@ static bool plan_round(Tuner *tuner)
         }
     }
 
-    tuning->best = meeting[0] ? meeting[0] : tuning->unproven;
+    Candidate *best = meeting[0] ? meeting[0] : unproven;
+    tuning->best = best;
     tuning->second = meeting[1];
-    if (open || !meeting[0])
+    tuning->unproven = unproven;
+    if (open || !best)
         return open;
-    if (check_rivals(tuner, meeting[0]))
+    if (best != unproven && check_rivals(tuner, best))
         return true;
-    if (meeting[0]->unseen)
+    if (best->unseen || best->is_exact)
         return false;
 
-    /* Confirms the winner with as many new seeds. */
-    meeting[0]->unseen = meeting[0]->runs;
-    want(tuner, meeting[0], 2 * meeting[0]->runs);
+    want_confirmation(tuner, best);
     return true;
 }
 
@@ -484,6 +525,45 @@ static bool has_costs(const Tuning *tuning, GError **error)
                      hint);
 }
 
+/* Returns the ids of the stored runs that the search has not asked for yet; NULL if there are none.  Free the text. */
+static char *unwanted_runs(const Tuner *tuner, const Samples *samples)
+{
+    const Plan *plan = tuner->tuning->plan;
+    g_autofree uint32_t *wanted = g_new0(uint32_t, (size_t)samples->variants->len * samples->points->len + 1);
+    for (uint32_t i = 0; i < tuner->tuning->count; i++) {
+        int v = samples_find(samples->variants, plan->variants[i / plan->point_count]);
+        int p = samples_find(samples->points, plan->points[i % plan->point_count].json);
+        if (v >= 0 && p >= 0)
+            wanted[(guint)v * samples->points->len + (guint)p] = tuner->wanted[i];
+    }
+
+    g_autoptr(GString) ids = g_string_new("");
+    g_autoptr(sqlite3_stmt) run =
+        query_of_runs(samples, "SELECT variant, point, replication, id FROM run WHERE " QUERY_RUNS, NULL);
+    while (sql_next(run)) {
+        int v = samples_find(samples->variants, query_text(run, 0));
+        int p = samples_find(samples->points, query_text(run, 1));
+        int64_t number = sqlite3_column_int64(run, 2) - plan->first_replication;
+        if (v >= 0 && p >= 0 && number >= wanted[(guint)v * samples->points->len + (guint)p])
+            g_string_append_printf(ids, ",%lld", sqlite3_column_int64(run, 3));
+    }
+    return ids->len ? g_strdup(ids->str + 1) : NULL;
+}
+
+/* A resumed search finds the runs of its later rounds.  They would change the intervals of this one, which use all runs
+ * of a setting to tell what can go wrong. */
+static Samples *read_wanted_runs(const Tuner *tuner, const Outcome *outcome, GError **error)
+{
+    SampleRange range = { .first = outcome->first, .last = outcome->last, .finished = true };
+    g_autoptr(Samples) stored = samples_read(tuner->experiment.directory, range, error);
+    g_autofree char *unwanted = stored ? unwanted_runs(tuner, stored) : NULL;
+    if (!unwanted)
+        return g_steal_pointer(&stored);
+
+    range.without = unwanted;
+    return samples_read(tuner->experiment.directory, range, error);
+}
+
 static bool run_round(Tuner *tuner, GError **error)
 {
     Tuning *tuning = tuner->tuning;
@@ -497,9 +577,7 @@ static bool run_round(Tuner *tuner, GError **error)
         return false;
     }
 
-    tuning->samples =
-        samples_read(tuner->experiment.directory,
-                     (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true }, error);
+    tuning->samples = read_wanted_runs(tuner, &outcome, error);
     if (!tuning->samples)
         return false;
 
@@ -567,15 +645,17 @@ static bool search(const Experiment *experiment, Plan *plan, Tuning *out, GError
     enum { REPLICATIONS_MOST = 100000 };
     uint32_t count = plan->variant_count * plan->point_count;
     g_autofree uint32_t *wanted = g_new0(uint32_t, count);
-    Tuner tuner = { out, *experiment, wanted, CLAMP(plan->replications_max, FIRST_RUNS, REPLICATIONS_MOST), 0 };
-    tuner.exact_runs = MIN(MAX(plan->replications, EXACT_RUNS), tuner.most);
+    Tuner tuner = { .tuning = out, .experiment = *experiment, .wanted = wanted, .asked = plan->replications };
+    tuner.most = CLAMP(plan->replications_max, FIRST_RUNS, REPLICATIONS_MOST);
+    tuner.exact_runs = MIN(MAX(tuner.asked, EXACT_RUNS), tuner.most);
     tuner.experiment.wanted = wanted;
     plan->precision = NAN;
 
     out->settings = g_new0(Candidate, count);
     out->count = count;
     for (uint32_t i = 0; i < count; i++) {
-        out->settings[i] = (Candidate){ .variant = i / plan->point_count, .point = i % plan->point_count };
+        out->settings[i] =
+            (Candidate){ .variant = i / plan->point_count, .point = i % plan->point_count, .most = tuner.most };
         want(&tuner, &out->settings[i], FIRST_RUNS);
     }
 

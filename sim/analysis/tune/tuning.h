@@ -2,8 +2,9 @@
 /* Searches the variants and sweep points for the cheapest setting that meets the [expect] sections.
  *
  * Every setting gets a few runs.  After that only the cheapest settings that can still win get more, until their
- * confidence intervals lie on one side of each goal.  The winner must meet the goals again in replications that the
- * search has not seen.  Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
+ * confidence intervals lie on one side of each goal.  The winner must meet the goals again in many replications that
+ * the search has not seen, because a few dozen runs can lack a rare failure that no interval allows for.
+ * Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
  * A goal on a metric that counts only some cases also needs enough of the cases (report/judge/expectation.h).
  *
  * A setting is a variant at a sweep point.  Cases are the events that a metric could cover; for example, the latency
@@ -13,6 +14,9 @@
 #include "experiment/experiment.h"
 #include "report/document/document.h"
 #include "report/stored/sweep.h"
+
+/* A confirmation has at least these runs, unless replications-max or this budget of events allows only fewer. */
+enum { CONFIRMING_RUNS = 400, CONFIRMING_MILLION_EVENTS = 200 };
 
 typedef enum {
     CANDIDATE_OPEN,  /* needs more runs, or is too expensive to be worth them */
@@ -29,6 +33,9 @@ typedef struct {
     CandidateState state;
     uint32_t runs;           /* its replications 0 to runs - 1 are judged, counted from first-replication */
     uint32_t unseen;         /* the replications from this one on confirm it; 0: it is not being confirmed */
+    uint32_t most;           /* the largest number of runs for its search, or for its confirmation */
+    bool has_budget;         /* the budget of events has lowered that number */
+    bool is_exact;           /* every seed gives the same values for its goals, so it needs no confirmation */
     Estimate cost;           /* as `run` shows it: a cost per delivery is pooled */
     Estimate mean_cost;      /* the mean over the runs */
     bool cost_is_bound;      /* it has a flaw FOR_COST */

@@ -120,7 +120,9 @@ static void add_unproven(GString *text, const Tuning *tuning)
 
     g_autofree char *doubt = goal_unproven_text(&unproven->judgement);
     g_string_append_printf(text, "  %s", doubt);
-    if (!count_in(tuning, CANDIDATE_CLOSE, tuning->best)) /* else the next sentence names this key */
+
+    /* Otherwise the next sentence, or the note on the budget, has the remedy. */
+    if (!count_in(tuning, CANDIDATE_CLOSE, tuning->best) && !unproven->has_budget)
         g_string_append(text, "  A proof needs a larger replications-max.");
 }
 
@@ -412,23 +414,43 @@ char *tuning_note(const Tuning *tuning)
 static void add_confirmation(Document *document, const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
-    if (!best || best == tuning->unproven)
+    if (!best)
         return;
-
-    document_note(
-        document, "",
-        "To guard against luck, the best setting was checked again with new random seeds. That took %u of its %u runs.",
-        best->runs - best->unseen, best->runs);
-    if (!has_exact_goal(tuning, best))
+    if (!best->unseen) {
+        document_note(document, "", "Every seed gives the best setting the same result, so it needs no further check.");
         return;
+    }
 
+    g_autofree char *further = measure_grouped(best->runs - best->unseen), *all = measure_grouped(best->runs);
+    g_autofree char *rarity = measure_grouped(floor(1 / miss_bound(best->runs)));
+    document_note(document, "",
+                  "To guard against luck, the best setting was checked again with new random seeds. That took %s of "
+                  "its %s runs. A bad run that none of them has shown could still occur once in %s runs.",
+                  further, all, rarity);
     if (best->needs_bound)
+        document_note(document, "", "No number of runs can prove a goal that allows no miss.");
+}
+
+/* True if the budget of events has ended a confirmation before its usual length, or before its verdict was clear. */
+static bool lacks_budget(const Candidate *setting)
+{
+    uint32_t further = setting->runs - setting->unseen;
+    bool is_unclear = setting->state == CANDIDATE_UNPROVEN || setting->state == CANDIDATE_CLOSE;
+    return setting->has_budget && (is_unclear || (setting->state == CANDIDATE_MEETS && further < CONFIRMING_RUNS));
+}
+
+static void add_budget(Document *document, const Tuning *tuning)
+{
+    for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++) {
+        if (!lacks_budget(s))
+            continue;
+
+        g_autofree char *name = name_of(tuning, s);
         document_note(document, "",
-                      "No number of runs can prove a goal that allows no miss. The best setting met it in all %u runs, "
-                      "but more runs could still show a rare exception.",
-                      best->runs);
-    else
-        document_note(document, "", "Nothing in the best setting is random, so its delivery ratio is exact.");
+                      "The check of %s was cut short by its budget of %d million events. For a longer one, set "
+                      "replications to more than %u.",
+                      name, CONFIRMING_MILLION_EVENTS, s->most);
+    }
 }
 
 static bool differ_in_failure(const Samples *samples)
@@ -468,6 +490,7 @@ Document *tuning_screen(const Tuning *tuning)
     add_cases(document, tuning);
     add_endless(document, tuning);
     add_confirmation(document, tuning);
+    add_budget(document, tuning);
     return document;
 }
 
