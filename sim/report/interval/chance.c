@@ -112,6 +112,8 @@ unsigned chance_of_keys(const RunSet *runs, const Section *section)
         chance |= chance_of_draw(section, param, entry->value) | listed(implied, section, param, CHANCE_NONE);
         if (is_tight_limit(param, entry->value))
             chance |= CHANCE_HAZARD;
+        if (section->type && section->type->model && g_str_equal(param->name, "route"))
+            chance |= CHANCE_RELAYS;
     }
     return chance;
 }
@@ -179,6 +181,20 @@ static Chance chance_of_random_failure(const Variant *kind)
     return crashes_once ? CHANCE_VICTIMS : CHANCE_DECIDES;
 }
 
+static bool draws_targets_once(const Section *failure)
+{
+    const Variant *kind = written_kind(failure);
+    if (kind_always_has(kind, TRAIT_OWN_SESSIONS))
+        return false;
+
+    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++) {
+        const char *text = written_or_default(failure, param->name);
+        if (*text && (param->type == PARAM_NODES || is_amount(param)) && value_is_drawn(param, text))
+            return true;
+    }
+    return !has_given_victims(failure);
+}
+
 static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
 {
     bool nothing_was_hit = runs->count > 0 && runs->unharmed == runs->count;
@@ -188,7 +204,9 @@ static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
     unsigned chance = has_given_victims(failure) ? chance_of_keys(runs, failure) : CHANCE_DECIDES;
     if (!(chance & CHANCE_DECIDES))
         return CHANCE_FAILURE | chance;
-    return CHANCE_FAILURE | CHANCE_DAMAGE | chance_of_random_failure(written_kind(failure));
+
+    chance = CHANCE_FAILURE | CHANCE_DAMAGE | chance_of_random_failure(written_kind(failure));
+    return draws_targets_once(failure) ? chance | CHANCE_TARGETS : chance;
 }
 
 /* ---- node sets ---- */
@@ -244,7 +262,7 @@ static unsigned chance_of_set(const RunSet *runs, const Section *set)
     const char *members = written_or_default(set, "members");
     bool may_vary = chance & CHANCE_DECIDES || (strchr(members, '(') && !value_is_looked_up(members));
     if (may_vary && is_named_in(runs->setting, "failure", set))
-        chance |= CHANCE_DAMAGE;
+        chance |= CHANCE_DAMAGE | CHANCE_TARGETS;
 
     if (has_own_keys(runs, set) || (may_vary && is_named_in(runs->setting, NULL, set)))
         return chance | CHANCE_HAZARD;

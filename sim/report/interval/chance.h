@@ -36,6 +36,8 @@ typedef enum {
     /* Remarks */
     CHANCE_DAMAGE = 1 << 13,  /* one of the draws is a failure or a loss */
     CHANCE_IGNORED = 1 << 14, /* a limit or a node set was ignored, because it has changed no run */
+    CHANCE_TARGETS = 1 << 15, /* a failure draws once which nodes or links it hits */
+    CHANCE_RELAYS = 1 << 16,  /* calls or messages pass through other nodes of the overlay */
 } Chance;
 
 unsigned chance_of_setting(const RunSet *runs);

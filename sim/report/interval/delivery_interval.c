@@ -185,6 +185,21 @@ Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *ex
     return usual;
 }
 
+/* The event is as large as a whole run, so further ones can only cost a share of what is left.  With this, runs without a
+ * miss get exactly the limit of Clopper and Pearson. */
+Estimate interval_with_lost_run(Estimate usual, double confidence)
+{
+    if (usual.count < 2 || !(usual.value > 0 && usual.value <= 1) || !isfinite(usual.variance))
+        return usual;
+
+    double runs = (double)usual.count;
+    double missed = 1 - usual.value;
+    double weight = usual.value / runs;
+    double most = gamma_quantile((1 + confidence) / 2, missed + weight, usual.variance / runs + weight * weight);
+    usual.low = fmin(usual.low, usual.value * exp((missed - most) / usual.value));
+    return usual;
+}
+
 bool delivery_needs_interval(const char *metric, ExposedRatio ratio)
 {
     const double one_point = 0.01;

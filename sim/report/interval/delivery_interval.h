@@ -10,6 +10,9 @@ bool is_delivery_ratio(const char *metric);
 /* Widens the usual interval of a mean or pooled ratio. */
 Estimate delivery_interval(Estimate usual, double deliveries, const Exposure *exposure, double confidence);
 
+/* Lowers the interval of another share of successes, for one more run in which nothing succeeds. */
+Estimate interval_with_lost_run(Estimate usual, double confidence);
+
 typedef struct {
     Estimate estimate; /* with the interval above */
     const Exposure *exposure;

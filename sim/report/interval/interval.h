@@ -22,6 +22,9 @@
  * 0.016, and its quantile is 3.69 * 0.016 = 0.059.  So the interval is 94.1 to 100 %.  If nothing can fail, the event is
  * one of the 780 deliveries of 20 publications, and the interval is 99.95 to 100 %.
  *
+ * A run records how many nodes one failure can cost: a relay, a domain or a site (world/observe/risk.c).  Other shares,
+ * such as that of the calls, have no such record.  Their event is a whole run if a failure may hit a relay.
+ *
  * Most of this directory finds c.  It reads only the scenario and stored values, so it also serves earlier results.
  *
  *     limits.c                  Did the runs come near a deadline, a hop limit or a capacity?
@@ -57,6 +60,7 @@ typedef struct Exposure {
     bool has_random_set;      /* a node set is drawn at random, but only its own metrics depend on it */
     bool repairs;             /* the nodes replace failed paths, so the first paths may differ between the runs */
     bool draw_decides_run;    /* a single random draw may harm a receiver for a whole run */
+    bool may_hit_relay;       /* chance decides whether a failure hits a node that all calls of a run need */
     bool is_sampled;          /* all random damage recurs within a run, or is repaired, so the runs show its cost */
     bool may_have_bottleneck; /* a few links may be all that joins two parts of the overlay */
     bool loses_all;           /* the network has a loss of 100 %, and no link has its own */
