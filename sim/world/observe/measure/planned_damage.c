@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/observe/measure/planned_damage.h"
+
+#include "world/changes.h"
+#include "world/transport/cut.h"
+
+static void cut_link(const Graph *graph, NodeId from, NodeId to, uint64_t *cut)
+{
+    uint32_t link = graph_find(graph, from, to);
+    if (link != UINT32_MAX)
+        bit_set(cut, link);
+}
+
+/* The change is a partition, or a cut between two sets. */
+static void cut_between_parts(const World *world, const Change *change, uint64_t *cut)
+{
+    const Graph *graph = world->graph;
+    const Partition *partition =
+        change->type == CHANGE_PARTITION ? &g_array_index(world->cuts.partitions, Partition, change->index) : NULL;
+
+    for (NodeId v = 0; v < graph->nodes; v++) {
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            NodeId to = graph->links[i].to;
+            if (partition ? partition_separates(partition, v, to) : change_concerns_link(world, change, v, to))
+                bit_set(cut, i);
+        }
+    }
+}
+
+PlannedDamage planned_damage(const World *world, const FailureRecord *except)
+{
+    const Graph *graph = world->graph;
+    g_assert(graph != NULL);
+    PlannedDamage damage = { g_new0(uint64_t, world->words + 1),
+                             g_new0(uint64_t, graph->first[graph->nodes] / 64 + 1) };
+    g_autofree bool *has_divided = g_new0(bool, world->scenario->failures->len + 1);
+
+    const GArray *absences = world->changes->absences;
+    for (guint i = 0; i < absences->len && !except; i++)
+        bit_set(damage.down, g_array_index(absences, NodeId, i));
+
+    const GArray *changes = world->changes->list;
+    for (guint i = 0; i < changes->len; i++) {
+        const Change *change = &g_array_index(changes, Change, i);
+        if (change->up || record_of_change(world, change) == except)
+            continue;
+
+        if (change->type == CHANGE_NODE) {
+            bit_set(damage.down, change->node);
+        } else if (change_is_of_pair(change)) {
+            cut_link(graph, change->node, change->other, damage.cut);
+            cut_link(graph, change->other, change->node, damage.cut);
+        } else if (change_is_of_sets(change)) {
+            cut_between_parts(world, change, damage.cut);
+        } else if (change->type == CHANGE_PARTITION && !has_divided[change->section]) {
+            /* Of a partition that recurs, the first is enough. */
+            has_divided[change->section] = true;
+            cut_between_parts(world, change, damage.cut);
+        }
+    }
+    return damage;
+}
+
+void planned_damage_clear(PlannedDamage *damage)
+{
+    g_free(damage->down);
+    g_free(damage->cut);
+}

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An interval allows for what can fail at once: a site, a failure domain, or a relay of calls.
+
+With "-m slow", the coverage is measured with more seeds."""
+import math
+import statistics
+
+from by_hand import scenario
+from lab import SLOW, ask, check, end, near, run, write
+
+EVENTS = -math.log(0.025)  # the upper limit for a Poisson count of 0
+PERFECT_RUNS = 0.025 ** (1 / 10)  # the limit of Clopper and Pearson for ten trials without a miss
+SEEDS = 400 if SLOW else 30
+
+ONE_PUBLICATION = "[workload w] publications = 1; [record] series = no; "
+SITES = ONE_PUBLICATION + "[network] sites = 3; [overlay] kind = random-regular; nodes = 90; by-site = yes; "
+RACK_AND_CUT = "[failure rack] kind = crash; nodes = 30..35; [failure wan] kind = link-cut; links = 0..29-30..59; "
+
+
+def estimate(file, metric="delivery_ratio", seed=1):
+    answer = ask("run", file, "-o", "ten", "--fresh", "-j", 1, "--replications", 10, "--seed", seed)
+    found = answer["variants"][0]["metrics"][metric]
+    return found["mean"], *found["ci95"]
+
+
+def values(text, runs, metric="delivery_ratio"):
+    rows = run(scenario(text), "-j", 1, "--replications", runs, "--seed", 0)
+    return [value for value, in rows("SELECT value FROM metric WHERE name = ?", metric)]
+
+
+def sites():
+    runs, chance = 1500, math.comb(6, 2) / math.comb(30, 2)
+    isolations = sum(ratio < 0.8 for ratio in values(SITES + "degree = 5; " + RACK_AND_CUT, runs))
+    check(abs(isolations - runs * chance) < 3 * math.sqrt(runs * chance),
+          f"a site with two links is cut off in {chance:.1%} of the runs", isolations)
+
+    mean, low, _ = estimate(scenario(SITES + "degree = 6; " + RACK_AND_CUT))
+    check(mean == 1 and low < 1 - EVENTS * 24 / 83 / 10, "so ten perfect runs allow for the loss of its 24 nodes", low)
+
+    for what, failure in (("two crashes cannot cut six links", "[failure f] kind = crash; count = 2"),
+                          ("nor can a cut to one of two sites", "[failure f] kind = link-cut; links = 0..29-30..59"),
+                          ("a tenth of the nodes hardly can", "[failure f] kind = crash; fraction = 10 %")):
+        mean, low, _ = estimate(scenario(SITES + "degree = 6; " + failure))
+        check(mean == 1 and low > 0.95, f"{what}: ten runs prove 95 %", low)
+
+
+def delivered_share(links, down):
+    found, queue = {0}, [0]
+    for node in queue:
+        for other in [a + b - node for a, b in links if node in (a, b)]:
+            if other not in found and other not in down:
+                found.add(other)
+                queue.append(other)
+    return (len(found) - 1) / (59 - len(down))
+
+
+def mean_over_domains(links):
+    """Each block of four nodes crashes in turn.  The source is spared."""
+    return statistics.fmean(delivered_share(links, set(range(first, first + 4)) - {0}) for first in range(0, 60, 4))
+
+
+def covers(what, text, truth):
+    file = scenario(text)
+    intervals = [estimate(file, seed=seed)[1:] for seed in range(1, SEEDS + 1)]
+    covered = sum(low - 1e-9 <= truth <= high + 1e-9 for low, high in intervals)
+    check(covered >= 0.93 * SEEDS, f"{what}: {covered} of {SEEDS} intervals cover {truth:.4f}")
+
+
+def domains():
+    """The first of 15 domains has the only neighbors of the source, so most samples of ten runs lack the worst case."""
+    crash = "[failure f] kind = crash; count = 1; domains = 15; "
+    tree = [((v - 1) // 3, v) for v in range(1, 60)]
+    covers("a tree", ONE_PUBLICATION + "[overlay] kind = kary-tree; arity = 3; nodes = 60; [protocol] kind = tree; " + crash,
+           mean_over_domains(tree))
+
+    ring = [(v, 4 + (v - 4 + step) % 56) for v in range(4, 60) for step in (1, 5, 11)]
+    mesh = [(0, 1), (0, 2), (0, 3)] + [(v, 4 + (9 * v + step) % 56) for v in (1, 2, 3) for step in (0, 20, 40)] + ring
+    write("mesh.edges", "".join(f"{a} {b}\n" for a, b in mesh))
+    from_file = ONE_PUBLICATION + "[overlay] kind = file; path = mesh.edges; "
+    covers("a mesh", from_file + crash, mean_over_domains(mesh))
+
+    for what, failure in (("rare crashes", "kind = crash; probability = 2 %"),
+                          ("a pause", "kind = pause; count = 1; at = 0 s; until = 100 s"),
+                          ("churn", "kind = churn; session = exponential(20 s); downtime = exponential(1 s)")):
+        text = f"{from_file}[workload w] start = 5 s; [scenario] duration = 6 s; [failure f] domains = 15; {failure}"
+        covers(f"{what} in that mesh", text, statistics.fmean(values(text, 10 * SEEDS + 700)))
+
+    sound = ONE_PUBLICATION + "[overlay] kind = complete; nodes = 60; "
+    near(estimate(scenario(sound + crash))[1], 1 - EVENTS * 4 / 55 / 10, "a domain that connects nothing counts alone",
+         absolute=0.002)
+
+
+def relay():
+    calls = ("[scenario]\ndefaults = 3\nduration = 8 s\n[network]\nlatency = 10 ms\nloss = {} %\n"
+             "[overlay]\nkind = kary-tree\narity = 30\nnodes = 900\n[process server]\nnode = 0\n[process client]\n"
+             "node = 899\n[rpc api]\nserver = server\nsemantics = maybe\nroute = overlay\n[rpc-client load]\n"
+             "processes = client\nrpc = api\ncalls = 100\narrivals = 50 ms\nloop = open\ndeadline = 1 s\n"
+             "[failure f]\nkind = crash\ncount = 1\nnodes = 1..898\n")
+    lows = []
+    for loss in 0, 0.1, 1:
+        mean, low, _ = estimate(write("calls.ini", calls.format(loss)), "completed_ratio")
+        check(mean > 0.9 and (mean < 1) == (loss > 0), f"with {loss} % loss, no run loses its relay", mean)
+        lows.append(low)
+
+    near(lows[0], PERFECT_RUNS, "ten perfect runs prove 69 %", relative=1e-6)
+    check(lows == sorted(lows, reverse=True) and lows[-1] > 0.6, "and lost calls do not prove more", lows)
+
+
+sites()
+domains()
+relay()
+end()
