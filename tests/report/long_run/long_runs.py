@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The long run as the oracle of a conclusion.  Its means and their errors are computed here, from the stored runs."""
+import collections
+import math
+import re
+import shutil
+import statistics
+import sys
+
+from lab import banyan, check, query
+
+SEED = 0  # trials have the seeds from 1 on, so they share no run with it
+WRONG_SHARE = 0.1  # of the trials, at most
+
+Mean = collections.namedtuple("Mean", "value error")
+Goal = collections.namedtuple("Goal", "name metric variant is_minimum limit")
+
+
+def output(command, scenario, directory, seed, *words):
+    """Returns what a command prints, whether it meets the goals or not."""
+    done = banyan(command, scenario, "-j", 1, "-o", directory, "--seed", seed, *words)
+    if done.returncode not in (0, 3):
+        sys.exit(f"{command} {scenario}: {done.stderr}")
+    return done.stdout
+
+
+def long_run(scenario, runs, *words):
+    """Fills the directory `long`."""
+    shutil.rmtree("long", ignore_errors=True)
+    output("run", scenario, "long", SEED, "--replications", runs, "--format", "none", *words)
+
+
+def long_mean(metric, variant):
+    """Returns None if hardly any run has the metric."""
+    values = [value for value, in query("long")(
+        "SELECT value FROM outcome WHERE metric = ? AND variant = ? AND value IS NOT NULL", metric, variant)]
+    if len(values) < 30:
+        return None
+    return Mean(statistics.fmean(values), statistics.stdev(values) / math.sqrt(len(values)))
+
+
+def read_goals(scenario, variant="default"):
+    for name, body in re.findall(r"^\[expect (\S+)\]\n([^[]*)", scenario, re.M):
+        keys = dict(re.findall(r"^(\S+) = (.*)", body, re.M))
+        number, _, unit = keys["value"].partition(" ")
+        yield Goal(name, keys["metric"], keys.get("of", variant), keys["op"] == "ge",
+                   float(number) / (100 if unit == "%" else 1))
+
+
+def goal_section(goal):
+    return (f"[expect {goal.name}]\nmetric = {goal.metric}\nof = {goal.variant}\n"
+            f"op = {'ge' if goal.is_minimum else 'le'}\nvalue = {goal.limit:.8f}\n")
+
+
+def truth_of_goal(goal):
+    """A goal is right or wrong if the long run says so significantly."""
+    mean = long_mean(goal.metric, goal.variant)
+    lead = (mean.value - goal.limit) * (1 if goal.is_minimum else -1)
+    if abs(lead) < 1.96 * mean.error:
+        return "open"
+    return "right" if lead >= 0 else "wrong"
+
+
+def most_wrong(trials):
+    """Returns how many trials may be wrong.  With a true share of WRONG_SHARE, chance gives more in 1 % of the cases."""
+    chance = 0
+    for count in range(trials + 1):
+        chance += math.comb(trials, count) * WRONG_SHARE ** count * (1 - WRONG_SHARE) ** (trials - count)
+        if chance >= 0.99:
+            return count
+    return trials
+
+
+def check_wrong(wrong, trials, study):
+    """`wrong` has for each line, goal or winner the number of trials in which it was wrong without a doubt."""
+    found = ", ".join(f"{subject} in {count}" for subject, count in sorted(wrong.items()) if count) or "nothing"
+    check(max(wrong.values(), default=0) <= most_wrong(trials), f"{study}: wrong in {trials} trials: {found}")

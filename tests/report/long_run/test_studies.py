@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What ten runs state without a doubt is true in a thousand: the orders of `compare`, and the proven goals of `run`.
+
+Each study gets two more goals for each variant and metric.  The long run just misses one, and clearly meets the other.
+Without "-m slow", one small study only shows that the judge can still read the answer.  Other arguments name studies."""
+import collections
+import json
+import re
+import shutil
+import sys
+from pathlib import Path
+
+import generated
+from answer_lines import MARGIN, judge_orders, read_answer
+from lab import HERE, SLOW, check, end, write
+from long_runs import Goal, check_wrong, goal_section, long_mean, long_run, most_wrong, output, read_goals, truth_of_goal
+
+LONG, TRIALS, RUNS = (1000, 30, 10) if SLOW else (100, 3, 10)
+GENERATED = 16
+RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.7.0 for studies/
+
+# A clear margin is five standard errors of ten runs, and this much more.  Ten runs of calls cannot prove more than 69 %.
+SHARE_MARGINS = {"delivery_ratio": 0.1, "completed_ratio": 0.35}
+TIME, TIME_MARGIN = "latency_p99_ms", 1.1
+
+totals = collections.Counter()
+
+
+def added_goals(variant):
+    for metric, margin in SHARE_MARGINS.items():
+        mean = long_mean(metric, variant)
+        if mean and mean.value + 2 * mean.error + 0.0005 < 1:
+            yield Goal(f"missed-{metric}-{variant}", metric, variant, True, mean.value + 2 * mean.error + 0.0005)
+        if mean:
+            spread = 5 * mean.error * (LONG / RUNS) ** 0.5
+            yield Goal(f"clear-{metric}-{variant}", metric, variant, True, max(mean.value - margin - spread, 0))
+
+    mean = long_mean(TIME, variant)
+    if mean:
+        spread = 5 * mean.error * (LONG / RUNS) ** 0.5
+        yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, min(mean.value - 2 * mean.error, mean.value / MARGIN))
+        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, mean.value * TIME_MARGIN + spread)
+
+
+def trial(seed, variants):
+    """Returns the lines of the answer, and the names of the proven goals."""
+    shutil.rmtree("trial", ignore_errors=True)
+    summary = json.loads(output("run", "goals.ini", "trial", seed, "--replications", RUNS, "--format", "json"))
+    answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS), variants)
+    return answer, {goal["name"] for goal in summary["expectations"] if goal["proven"]}
+
+
+def judge(name, scenario, is_given):
+    variants = re.findall(r"^\[variant (\S+)\]", scenario, re.M)
+    long_run(write("study.ini", scenario), LONG)
+    long_lines = read_answer(output("compare", "study.ini", "long", 0, "--replications", LONG), variants)
+
+    added = [goal for variant in variants for goal in added_goals(variant)]
+    write("goals.ini", scenario + "".join(map(goal_section, added)))
+    missed = {goal.name for goal in [*read_goals(scenario), *added] if truth_of_goal(goal) == "wrong"}
+    clear = {goal.name for goal in added if goal.name.startswith("clear-")}
+
+    wrong = collections.Counter()
+    unproven = collections.Counter()
+    for seed in range(1, TRIALS + 1):
+        lines, proven = trial(seed, variants)
+        stated = [order for order in judge_orders(lines, long_lines) if order.is_stated]
+        wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed))
+        unproven.update(clear - proven)
+        totals["right orders"] += is_given * sum(order.truth == "right" for order in stated)
+
+    check_wrong(wrong, TRIALS, name)
+    check(max(unproven.values(), default=0) <= most_wrong(TRIALS), f"{name}: clear goals without a proof: {dict(unproven)}")
+    totals.update({"clear goals": TRIALS * len(clear), "unproven": sum(unproven.values())})
+
+
+studies = {path.stem: (path.read_text(), True) for path in sorted(Path(HERE, "studies").glob("*.ini"))}
+studies.update({f"generated-{number}": (generated.study(number), False) for number in range(GENERATED)})
+chosen = [name for name in studies if name in sys.argv] or (list(studies) if SLOW else ["dense-floods"])
+for name in chosen:
+    judge(name, *studies[name])
+
+least = 0.9 * RIGHT_ORDERS_OF_1_7 if len(chosen) == len(studies) else 0
+check(totals["right orders"] > least, f"{totals['right orders']} right orders are stated without a doubt")
+proven = totals["clear goals"] - totals["unproven"]
+check(proven >= 0.9 * totals["clear goals"] > 0, f"{proven} of {totals['clear goals']} clear goals are proven")
+end()
