@@ -2,6 +2,7 @@
 /* Draws a message-sequence chart: lifelines next to each other, time downwards, messages as arrows. */
 #include <math.h>
 
+#include "core/compare.h"
 #include "core/duration.h"
 #include "figure/font.h"
 #include "figure/plot_parts.h"
@@ -127,30 +128,67 @@ static void add_lifelines(Canvas *canvas, const ChartPlan *plan, double top)
         canvas_line(canvas, plan->x[i], top + 28, plan->x[i], plan->depth - 4);
 }
 
-static void add_bars(Canvas *canvas, const ChartPlan *plan)
+typedef struct {
+    double top, bottom;
+} Bar;
+
+/* Returns the bars (Bar) of one kind on a lifeline, from the top.  Bars that overlap or are too small to tell apart
+ * become one: beside a box there can be thousands, whose edges would make a white bar dark. */
+static GArray *merged_bars(const ChartPlan *plan, guint column, guint kind)
 {
+    const double least_height = 3, least_gap = 2;
+    g_autoptr(GArray) bars = g_array_new(FALSE, FALSE, sizeof(Bar));
     for (guint i = 0; i < plan->chart->marks->len; i++) {
-        const ChartMark *bar = chart_mark(plan->chart, i);
-        if (bar->kind >= CHART_OUTAGE) continue;
-        double x = plan->x[bar->column], y0 = chart_plan_y(plan, bar->begin);
-        double y1 = fmax(chart_plan_y(plan, bar->end), y0 + 2);
-        const char *fill = bar->kind == CHART_WORKS ? soft : "#ffffff";
-        canvas_layer(canvas, &(CanvasLook){ .fill = fill, .stroke = soft, .width = 1 });
-        canvas_shape(canvas, (double[]){ x - 3.5, y0, x + 3.5, y0, x + 3.5, y1, x - 3.5, y1 }, 4);
+        const ChartMark *mark = chart_mark(plan->chart, i);
+        if (mark->kind != kind || mark->column != column)
+            continue;
+
+        Bar bar = { chart_plan_y(plan, mark->begin), chart_plan_y(plan, mark->end) };
+        g_array_append_val(bars, bar);
+    }
+    g_array_sort(bars, compare_doubles); /* by `top`, the first member */
+
+    GArray *merged = g_array_new(FALSE, FALSE, sizeof(Bar));
+    for (guint i = 0; i < bars->len; i++) {
+        Bar bar = g_array_index(bars, Bar, i);
+        bool is_small = bar.bottom < bar.top + 2 * least_height;
+        bar.bottom = fmax(bar.bottom, bar.top + least_height);
+
+        Bar *above = merged->len ? &g_array_index(merged, Bar, merged->len - 1) : NULL;
+        if (above && bar.top < above->bottom + (is_small ? least_gap : 0))
+            above->bottom = fmax(above->bottom, bar.bottom);
+        else
+            g_array_append_val(merged, bar);
+    }
+    return merged;
+}
+
+static void add_bars(Canvas *canvas, const ChartPlan *plan, guint kind, const char *fill)
+{
+    canvas_layer(canvas, &(CanvasLook){ .fill = fill, .stroke = soft, .width = 1 });
+    for (guint column = 0; column < plan->chart->columns->len; column++) {
+        double left = plan->x[column] - 3.5, right = plan->x[column] + 3.5;
+        g_autoptr(GArray) bars = merged_bars(plan, column, kind);
+        for (guint i = 0; i < bars->len; i++) {
+            Bar bar = g_array_index(bars, Bar, i);
+            canvas_shape(canvas, (double[]){ left, bar.top, right, bar.top, right, bar.bottom, left, bar.bottom }, 4);
+        }
     }
 }
 
-/* Draws two short lines across each lifeline where idle time was left out. */
-static void add_cuts(Canvas *canvas, const ChartPlan *plan)
+/* Draws two short lines across each lifeline where idle time was left out, or else the white gap between them. */
+static void add_cuts(Canvas *canvas, const ChartPlan *plan, bool as_gap)
 {
+    canvas_layer(canvas, as_gap ? &(CanvasLook){ .fill = "#ffffff" } : &(CanvasLook){ .stroke = faint, .width = 1 });
     for (guint i = 0; i < plan->stops->len; i++)
         for (guint c = 0; plan->cut[i] && c < plan->chart->columns->len; c++) {
             double x = plan->x[c], y = plan->y[i] - 11;
-            canvas_layer(canvas, &(CanvasLook){ .fill = "#ffffff" });
-            canvas_shape(canvas, (double[]){ x - 7, y + 2, x + 7, y - 2, x + 7, y + 2, x - 7, y + 6 }, 4);
-            canvas_layer(canvas, &(CanvasLook){ .stroke = faint, .width = 1 });
-            canvas_line(canvas, x - 7, y + 2, x + 7, y - 2);
-            canvas_line(canvas, x - 7, y + 6, x + 7, y + 2);
+            if (as_gap) {
+                canvas_shape(canvas, (double[]){ x - 7, y + 2, x + 7, y - 2, x + 7, y + 2, x - 7, y + 6 }, 4);
+            } else {
+                canvas_line(canvas, x - 7, y + 2, x + 7, y - 2);
+                canvas_line(canvas, x - 7, y + 6, x + 7, y + 2);
+            }
         }
 }
 
@@ -316,8 +354,10 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     add_outages(canvas, plan);
     add_lifelines(canvas, plan, top);
     add_lines(canvas, plan);
-    add_bars(canvas, plan);
-    add_cuts(canvas, plan);
+    add_bars(canvas, plan, CHART_WAITS, "#ffffff");
+    add_bars(canvas, plan, CHART_WORKS, soft);
+    add_cuts(canvas, plan, true);
+    add_cuts(canvas, plan, false);
     add_times(canvas, plan, &clock);
     add_rows(canvas, plan);
     PlotAsk own = *ask;
