@@ -120,6 +120,8 @@ int socket_accept(Process *self, int fd, Address *peer)
     if (socket->type != SOCKET_STREAM) return -IPC_ENOTSUP;
     if (socket->state != SOCKET_LISTENING) return -IPC_EINVAL;
     SimTime until = socket_until(socket, SOCKET_RCVTIMEO);
+    if (!listener_backlog(socket->listener))
+        socket_tell(socket, "sock.accepting", 0);
     while (!listener_backlog(socket->listener)) {
         /* While this process waits, the listener accepts one connection more than the backlog. */
         listener_allow(socket->listener, 1);
