@@ -253,13 +253,20 @@ static GString *key_of(const ChartPlan *plan, const char *run)
     GString *key = g_string_new("");
     g_string_printf(key, "The messages of %s.  Each vertical line is a node, and each arrow a message.  Time runs "
                     "downwards, not to scale.", run);
-    bool has_loss = false;
+    bool has_loss = false, has_discard = false, has_tcp = false;
     for (guint i = 0; i < plan->chart->rows->len; i++) {
         const ChartRow *row = chart_row(plan->chart, i);
         has_loss |= row->fate == CHART_LOST && !row->tail && row->from != row->to;
+        has_discard |= row->discarded > 0;
+        has_tcp |= row->is_tcp;
     }
     if (has_loss)
-        g_string_append(key, "  A cross marks a lost message.");
+        g_string_append_printf(key, "  A cross marks a lost message%s.",
+                               has_discard ? ", or one whose connection no longer exists" : "");
+    if (has_tcp)
+        g_string_append(key, "  Names such as SYN, ACK and FIN are packets of TCP.");
+    if (plan->chart->calls)
+        g_string_append(key, "  receive() is shown when it returns.");
 
     bool cut = false, has[CHART_LINE + 1] = { false };
     for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
@@ -277,13 +284,26 @@ static GString *key_of(const ChartPlan *plan, const char *run)
     return key;
 }
 
+/* The distance between two lifelines at which the texts of a box need not be shortened, px.  The first line can lose
+ * what stands before or after its comma. */
+static double gap_for_box(const ChartRow *box)
+{
+    const double padding = 24, beside_outage = 13;
+    double widest = font_width(box->tail, CHART_SMALL, false);
+    g_auto(GStrv) parts = g_strsplit(box->text, ", ", 2);
+    for (char **part = parts; *part; part++)
+        widest = fmax(widest, font_width(*part, CHART_SMALL, true));
+
+    return (widest + padding + (box->bad ? beside_outage : 0)) / MAX(box->to - box->from, 1);
+}
+
 /* The width at which no label of an arrow and no name of a process must be shortened, px. */
 static double needed_width(const Chart *chart)
 {
     double gap = 0, first = 0;
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
-        if (!row->tail) gap = fmax(gap, font_width(row->text, CHART_SMALL, true) + 12);
+        gap = fmax(gap, row->tail ? gap_for_box(row) : font_width(row->text, CHART_SMALL, true) + 12);
     }
     for (guint i = 0; i < chart->columns->len; i++) {
         const GPtrArray *names = chart_column_at(chart, i)->names;

@@ -165,7 +165,7 @@ sockets() {
     local order
     order=$(sed -n 's/<text x="[^"]*" y="\([^"]*\)".*>\(.*\)()<.*/\1 \2/p' results/talk/plots/sequence.svg | sort -n | cut -d' ' -f2 | xargs)
     echo "$order"
-    [ "$order" = 'socket bind listen socket connect send accept receive send receive close close' ] &&
+    [ "$order" = 'socket bind listen accept socket connect send receive send receive close close' ] &&
         "$banyan" report talk.ini && grep -q '\[25000000,35000000,0,1,0,"data"' results/talk/report.html
 }
 check "socket calls stand in the order of time, and the request is not an acknowledgement" sockets

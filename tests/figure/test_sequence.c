@@ -124,7 +124,7 @@ static void packets_of_the_transport_are_drawn_on_request(Made *made, gconstpoin
     (void)unused;
     made_calls(made);
     g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ 0, SIM_S / 2, true, NULL });
-    assert_row(chart, 0, "connect", NULL, 1);
+    assert_row(chart, 0, "SYN", NULL, 1);
     g_autoptr(Chart) without = read_chart(made, &(ChartPart){ 0, SIM_S / 2, false, NULL });
     g_assert_null(without);
 }
@@ -192,6 +192,58 @@ static void a_long_run_shows_its_failure(Made *made, gconstpointer unused)
     g_assert_cmpuint(outages, ==, 1);
 }
 
+/* The link between nodes 1 and 2 is cut from 10 s to 20 s, and their next message arrives at 30 s.  Nodes 0 and 1
+ * exchange 400 messages, all different. */
+static void other_traffic_does_not_hide_the_recovery(Made *made, gconstpointer unused)
+{
+    made_scenario(made, "");
+    made_runs(made, one, once);
+    made_exec(made, "INSERT INTO event VALUES(0, 10, 'wire', 'link-down', 1, 2), (0, 20, 'wire', 'link-up', 1, 2)");
+    for (int i = 0; i < 400; i++) {
+        g_autofree char *label = g_strdup_printf("m%c%c", 'a' + i / 20, 'a' + i % 20);
+        packet(made, 0.05 + i / 10.0, 0.06 + i / 10.0, "arrived", 0, 1, "data", label);
+    }
+    packet(made, 10.1, 10.11, "lost", 1, 2, "data", "interrupted");
+    packet(made, 30, 30.01, "arrived", 1, 2, "data", "resumed");
+
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
+    g_assert_cmpuint(chart->rows->len, <, 20);
+    assert_row(chart, chart->rows->len - 1, "resumed", NULL, 1);
+
+    /* From the first row on, each message is drawn or counted. */
+    guint packets = 0;
+    for (guint i = 0; i < chart->rows->len; i++)
+        packets += chart_row(chart, i)->packets;
+    g_assert_cmpuint(packets, ==, 402 - chart_row(chart, 0)->begin / (100 * SIM_MS));
+}
+
+static void only_discarded_messages_are_drawn_as_lost(Made *made, gconstpointer unused)
+{
+    made_scenario(made, "");
+    made_runs(made, one, once);
+    packet(made, 1, 1.5, "arrived", 1, 0, "data", "first");
+    packet(made, 1, 1.5, "arrived", 1, 0, "data", "second");
+    made_exec(made, "INSERT INTO step VALUES(0, 1.5, 'stream.discard', 0, NULL, 'o', 0, 1, NULL)");
+
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
+    g_assert_cmpint(chart_row(chart, 0)->fate, ==, CHART_ARRIVED);
+    g_assert_cmpint(chart_row(chart, 1)->fate, ==, CHART_LOST);
+}
+
+static void failures_of_other_nodes_are_counted(Made *made, gconstpointer unused)
+{
+    made_scenario(made, "");
+    made_runs(made, one, once);
+    packet(made, 9, 9.1, "arrived", 1, 0, "data", "before");
+    packet(made, 10, 10.1, "arrived", 1, 0, "data", "after");
+    made_exec(made, "INSERT INTO event VALUES(0, 9.5, 'f', 'down', 4, NULL), (0, 9.5, 'f', 'down', 5, NULL),"
+                    "(0, 9.5, 'f', 'down', 6, NULL)");
+
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
+    g_assert_cmpuint(chart->marks->len, ==, 1);
+    g_assert_cmpstr(chart_mark(chart, 0)->text, ==, "3 nodes down");
+}
+
 static void no_text_touches_another(Made *made, gconstpointer unused)
 {
     (void)unused;
@@ -256,6 +308,9 @@ int main(int argc, char **argv)
     CASE(messages_lost_with_a_host_are_counted);
     CASE(only_messages_with_a_meaning_are_drawn);
     CASE(a_long_run_shows_its_failure);
+    CASE(other_traffic_does_not_hide_the_recovery);
+    CASE(only_discarded_messages_are_drawn_as_lost);
+    CASE(failures_of_other_nodes_are_counted);
     CASE(no_text_touches_another);
     CASE(it_is_a_default_figure);
     CASE(missing_packets_and_wrong_keys_are_refused);

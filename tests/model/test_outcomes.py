@@ -134,7 +134,7 @@ def charts() -> None:
 
     calls = {f"{call}()" for call in "socket bind listen accept connect send receive close".split()}
     equal([calls - words("two"), calls - words("three")], [set(), set()], "charts of many messages name all operations")
-    check({"connect()", "reset", "connection refused"} <= words("refused"), "a refused connection", words("refused"))
+    check({"connect()", "RST", "connection refused"} <= words("refused"), "a refused connection", words("refused"))
 
 
 def socket_headings() -> None:

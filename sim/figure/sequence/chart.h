@@ -28,10 +28,13 @@ typedef struct {
     char *plain;                /* `text` without the number, for example "deliver" */
     char *tail;                 /* second line of text in a box that replaces rows; NULL for other rows */
     guint packets;
+    guint discarded;            /* packets that arrived, but found no connection; the row then counts as lost */
     guint cycle;                /* if the row is a box for a repeated sequence: length of the sequence, in rows */
     bool setup;                 /* true if the packet is part of the set-up of a connection */
     bool transport;             /* true for a packet without data, such as a SYN */
     bool empty;                 /* like `transport`, but also true if the packet was lost */
+    bool is_final;              /* true for a box that stands for all later messages of its lifelines */
+    bool is_tcp;                /* true if `text` is the name of a packet of TCP */
     GPtrArray *notes;           /* array of char *: notes on what happened at the receiver when the message arrived */
     bool bad;                   /* true if something was lost, dropped or failed */
 } ChartRow;
@@ -61,6 +64,7 @@ typedef struct {
     guint nodes;                /* number of nodes that sent or received them */
     bool has_sender;            /* a column has `sends_first` */
     bool shortened;             /* rows at the start or at the end were left out */
+    bool shows_transport;       /* the rows without data are always drawn, and so can have notes */
     bool calls;                 /* the notes include the socket calls */
     bool calls_omitted;         /* they include only the first calls of each kind */
     char *selection;            /* of a protocol: sentences for the caption, each after two blanks; else NULL */
@@ -119,12 +123,21 @@ void chart_focus(Chart *chart);
 /* Removes the lifelines that have no messages, except the sender and the nodes that fail first. */
 void chart_remove_idle(Chart *chart);
 
+/* Returns the words of a note without the number in front of them. */
+const char *chart_note_words(const char *note);
+
 /* Keeps only the first of very many equal notes at a lifeline. */
 void chart_thin_notes(Chart *chart);
 
 /* Replaces repeated rows by one box. */
 void chart_fold(Chart *chart);
 
-/* Keeps only the rows near the start and the end of the first failure.  If `whole` is true, keeps the first 40 rows
- * instead. */
-void chart_select(Chart *chart, bool whole);
+/* Replaces the rows from `first` to `last` by one box that spans their lifelines.  Takes both texts. */
+void chart_replace(Chart *chart, guint first, guint last, char *head, char *tail);
+
+/* Returns the first time after `time` at which a failure begins or ends; SIM_NEVER if there is none. */
+SimTime chart_next_change(const Chart *chart, SimTime time);
+
+/* Keeps only the rows near the start and the end of the first failure, and those with which the interrupted messages
+ * arrive again.  If the part has a time span, keeps its first 40 rows instead. */
+void chart_select(Chart *chart, const ChartPart *part);

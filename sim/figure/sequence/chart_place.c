@@ -31,8 +31,11 @@ static void separate_arrows(Chart *chart)
     g_autofree SimTime *shift = g_new0(SimTime, chart->rows->len);
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
-        for (guint k = 0; k < chart->marks->len; k++)           /* a label must not lie on the line of a failure */
-            if (chart_mark(chart, k)->kind == CHART_LINE && chart_mark(chart, k)->begin == row->begin) shift[i] = 1;
+        for (guint k = 0; k < chart->marks->len; k++) {         /* an arrow must not lie on the label of a failure */
+            const ChartMark *mark = chart_mark(chart, k);
+            bool is_beside = mark->kind == CHART_LINE || (mark->kind == CHART_OUTAGE && mark->column == row->from);
+            if (is_beside && mark->begin == row->begin) shift[i] = 1;
+        }
         for (guint k = 0; k < i; k++) {
             const ChartRow *other = chart_row(chart, k);
             bool noted = other->notes && MIN(row->from, row->to) <= other->to && right_of(row) > other->to;
@@ -49,8 +52,9 @@ static void separate_arrows(Chart *chart)
         }
     }
     for (guint i = 0; i < chart->rows->len; i++) {
-        chart_row(chart, i)->begin += shift[i];
-        chart_row(chart, i)->end += shift[i];
+        ChartRow *row = chart_row(chart, i);
+        row->begin += shift[i];
+        row->end = row->tail ? MAX(row->end, row->begin) : row->end + shift[i]; /* a box must not cover what follows */
     }
 }
 
@@ -84,14 +88,15 @@ static bool is_overtaken(const Chart *chart, const ChartRow *row)
 static GArray *stops_of(const Chart *chart, const bool *flat)
 {
     GArray *stops = g_array_new(FALSE, FALSE, sizeof(SimTime));
+    SimTime first = chart_row(chart, 0)->begin - SIMULTANEOUS; /* a bar before it is the top of the chart */
     for (guint i = 0; i < chart->rows->len; i++) {
         g_array_append_val(stops, chart_row(chart, i)->begin);
         if (!flat[i]) g_array_append_val(stops, chart_row(chart, i)->end);
     }
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
+        if (mark->kind >= CHART_OUTAGE || mark->begin < first) g_array_append_val(stops, mark->begin);
         if (mark->kind < CHART_OUTAGE) continue;
-        g_array_append_val(stops, mark->begin);
         if (mark->end >= 0) g_array_append_val(stops, mark->end);
     }
     g_array_sort(stops, compare_u64);

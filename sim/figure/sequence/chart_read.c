@@ -100,10 +100,11 @@ void chart_add_listed(Chart *chart, Samples *samples, gint64 run, const char *li
 /* ---- packets ---- */
 
 /* Kinds of packets without data, each with its label in the chart.  These packets open, acknowledge, test or close a
- * connection.  The chart usually shows them only if they get lost. */
+ * connection.  The chart usually shows them only if they get lost.  They have the names of TCP, so that nobody takes
+ * them for the socket calls that cause them. */
 static const char *const of_transport[][2] = {
-    { "syn", "connect" }, { "syn-ack", "accept" }, { "ack", "ack" }, { "fin", "close" }, { "rst", "reset" },
-    { "probe", "keepalive" },
+    { "syn", "SYN" }, { "syn-ack", "SYN-ACK" }, { "ack", "ACK" }, { "fin", "FIN" }, { "rst", "RST" },
+    { "probe", "TCP probe" }, { "keepalive", "keepalive" },
 };
 
 /* First words of the messages that set up a connection of AMQP, ZeroMQ or MQ. */
@@ -189,7 +190,8 @@ static void read_packet(Chart *chart, sqlite3_stmt *packet, const ChartPart *par
     row.to = chart_column(chart, to, !part->nodes);
     if (row.from == G_MAXUINT || row.to == G_MAXUINT) return;
     row.fate = lost ? CHART_LOST : arrived ? CHART_ARRIVED : CHART_IN_FLIGHT;
-    if (!label && is_known) label = g_strdup(of_transport[known][1]);
+    row.is_tcp = !label && is_known;
+    if (row.is_tcp) label = g_strdup(of_transport[known][1]);
     row.text = label ? short_label(label) : g_utf8_make_valid(kind, -1);
     row.plain = plain_text(row.text);
     g_auto(GStrv) words = g_strsplit(row.text, " ", 2);
@@ -203,9 +205,11 @@ static void read_packet(Chart *chart, sqlite3_stmt *packet, const ChartPart *par
 
 static void read_packets(Chart *chart, Samples *samples, gint64 run, const ChartPart *part)
 {
+    /* A probe tests an idle connection, or asks for a missing acknowledgement.  Only the steps tell which. */
     g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT sent_s, ended_s, fate, sender, receiver, model, kind, label FROM packet "
-        "WHERE run = ? AND sent_s >= ? AND sent_s <= ? ORDER BY sent_s, rowid LIMIT ?", "iddi", run,
+        samples, "SELECT sent_s, ended_s, fate, sender, receiver, model, CASE WHEN kind = 'probe' AND (sender, sent_s) "
+        "IN (SELECT node, time_s FROM step WHERE run = ?1 AND event = 'stream.keepalive') THEN 'keepalive' ELSE kind END, "
+        "label FROM packet WHERE run = ?1 AND sent_s >= ? AND sent_s <= ? ORDER BY sent_s, rowid LIMIT ?", "iddi", run,
         (double)MAX(part->from, 0) / 1e9 - 1e-10, part->until < 0 ? INFINITY : (double)part->until / 1e9 + 1e-10,
         (gint64)MOST_PACKETS);
     for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part);
@@ -257,11 +261,12 @@ static SimTime start_of(Samples *samples, gint64 run)
 }
 
 /* Reads all rows of a time span; NULL if there are none. */
-static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
+static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part, bool shows_transport)
 {
     ChartPart read = *part;
     if (part->from < 0 && part->until < 0) read.from = start_of(samples, run);
     g_autoptr(Chart) chart = chart_new(samples, run);
+    chart->shows_transport = shows_transport;
     if (part->nodes) chart_add_listed(chart, samples, run, part->nodes);
     read_packets(chart, samples, run, &read);
     if (!chart->rows->len && part->from < 0 && part->until < 0) read_transport_instead(chart, samples, run, read);
@@ -277,18 +282,18 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
 
 Chart *chart_read_all(Samples *samples, gint64 run)
 {
-    return read_rows(samples, run, &(ChartPart){ -1, -1, true, NULL });
+    return read_rows(samples, run, &(ChartPart){ -1, -1, true, NULL }, false);
 }
 
 Chart *chart_read(Samples *samples, gint64 run, const ChartPart *part)
 {
     if (chart_is_of_protocol(samples, run)) return chart_read_protocol(samples, run, part);
-    g_autoptr(Chart) chart = read_rows(samples, run, part);
+    g_autoptr(Chart) chart = read_rows(samples, run, part, part->transport);
     if (chart && !part->nodes) chart_focus(chart);
     if (!chart || !chart->rows->len) return NULL;
     chart_thin_notes(chart);
     chart_fold(chart);
-    chart_select(chart, part->from >= 0 || part->until >= 0);
+    chart_select(chart, part);
     if (!part->nodes) chart_remove_idle(chart);
     return g_steal_pointer(&chart);
 }

@@ -11,6 +11,8 @@ typedef struct {
     GHashTable *down;           /* names of the processes and brokers that do not run now */
     GHashTable *calls;          /* maps the name of a socket call to the number of its notes */
     GArray *open;               /* array of guint: indices in chart->marks of the bars whose end is not known yet */
+    bool has_manager;           /* a queue manager runs here */
+    SimTime accepting;          /* the time since which a process waits in accept(); -1: none does */
     int held;                   /* number of failures that currently keep the host down */
     int outage;                 /* index of the current outage in chart->marks; -1: none */
 } Host;
@@ -20,6 +22,9 @@ typedef struct {
     SimTime from, until;
     Host *hosts;                /* array with one element for each lifeline (column) of the chart */
     bool all_calls;             /* true if the chart shows all socket calls */
+    bool of_protocol;           /* true if it shows the messages of a protocol */
+    SimTime last_change;        /* the last time at which nodes without a lifeline went down or came up */
+    guint changed[2];           /* how many of them came up then, and how many went down */
 } Reader;
 
 /* ---- outages ---- */
@@ -34,6 +39,7 @@ static void outage_begin(Reader *reader, SimTime time, guint column, const char 
     GArray *open = reader->hosts[column].open;
     for (guint i = 0; i < open->len; i++) chart_mark(reader->chart, g_array_index(open, guint, i))->end = time;
     g_array_set_size(open, 0);
+    reader->hosts[column].accepting = -1;
 }
 
 static void outage_end(Reader *reader, SimTime time, guint column)
@@ -76,12 +82,13 @@ static void actor_turn(Reader *reader, SimTime time, guint column, const char *n
 
 /* ---- bars ---- */
 
-typedef struct { const char *begin, *ends[4]; int kind; } BarRule;
+typedef struct { const char *begin, *ends[5]; int kind; } BarRule;
 
 static const BarRule bar_rules[] = {
     { "rpc.send", { "rpc.status", NULL }, CHART_WAITS },
     { "rpc.exec.begin", { "rpc.exec.end", "rpc.exec.stop", "rpc.exec.killed", NULL }, CHART_WORKS },
     { "zmq.mute", { "zmq.ready", NULL }, CHART_WAITS },
+    { "sock.syn", { "sock.established", "sock.refused", "sock.timeout", "sock.call", NULL }, CHART_WAITS },
     { "sock.blocked", { "sock.writable", NULL }, CHART_WAITS },
 };
 
@@ -137,15 +144,22 @@ static char *note_of(const char *event, const char *reason)
     return NULL;
 }
 
-/* Returns the row whose arrow ends at this lifeline at this time.  If there is none, adds a row without an arrow.  A
- * `call` causes what the lifeline sends at this time, so its row comes first.  Packets without data get no notes,
- * because they may be hidden. */
+/* Returns the row whose arrow ends at this lifeline at this time, preferably one with data.  If there is none, adds a
+ * row without an arrow.  A `call` causes what the lifeline sends at this time, so its row comes first. */
 static ChartRow *row_ending(Chart *chart, SimTime time, guint column, bool call)
 {
-    for (guint i = 0; i < chart->rows->len; i++) {
+    ChartRow *without_data = NULL;
+    for (guint i = 0; i < chart->rows->len && chart_row(chart, i)->begin <= time; i++) {
         ChartRow *row = chart_row(chart, i);
-        if (row->end == time && row->to == column && row->fate != CHART_LOST && !row->transport) return row;
+        if (row->end != time || row->to != column || row->fate == CHART_LOST)
+            continue;
+        if (!row->transport)
+            return row;
+        without_data = row;
     }
+    if (without_data && chart->shows_transport)
+        return without_data;
+
     ChartRow note = { .begin = time, .end = time, .from = column, .to = column, .text = g_strdup(""),
                       .plain = g_strdup("") };
     guint at = chart->rows->len;
@@ -155,9 +169,8 @@ static ChartRow *row_ending(Chart *chart, SimTime time, guint column, bool call)
 }
 
 /* Adds a note to the row that ends at this time.  If the row already has this note, counts it instead: "10 expired". */
-static void add_note(Chart *chart, SimTime time, guint column, const char *text)
+static void add_note(Chart *chart, SimTime time, guint column, const char *text, bool call)
 {
-    bool call = g_str_has_suffix(text, "()");
     ChartRow *row = row_ending(chart, time, column, call);
     chart->calls = chart->calls || call;
     if (!row->notes) row->notes = g_ptr_array_new_with_free_func(g_free);
@@ -173,17 +186,22 @@ static void add_note(Chart *chart, SimTime time, guint column, const char *text)
     g_ptr_array_add(row->notes, g_strdup(text));
 }
 
-/* A host has discarded what has just arrived from `sender`, because the connection no longer exists. */
+/* A host has discarded a packet that has just arrived from `sender`, because the connection no longer exists.  Of
+ * packets that arrive together, the first ones can still have found it. */
 static void mark_discarded(Chart *chart, SimTime time, guint column, guint sender)
 {
-    for (guint i = 0; i < chart->rows->len && chart_row(chart, i)->begin <= time; i++) {
+    for (guint i = chart->rows->len; i-- > 0;) {
         ChartRow *row = chart_row(chart, i);
-        if (row->end != time || row->to != column || row->empty || chart_column_at(chart, row->from)->node != sender)
+        if (row->end != time || row->to != column || row->from == column || row->empty)
             continue;
-        if (row->from == row->to) continue;
+        if (chart_column_at(chart, row->from)->node != sender || row->discarded == row->packets)
+            continue;
+
+        row->discarded++;
         row->fate = CHART_LOST;
         row->bad = true;
         row->setup = false;
+        return;
     }
 }
 
@@ -199,6 +217,19 @@ static void name_by_object(ChartColumn *column, const char *event, const char *o
     add_name(column, name);
 }
 
+/* A lifeline names its queue manager first, and then no queues. */
+static void name_by_manager(Reader *reader, guint column, const char *manager)
+{
+    Host *host = &reader->hosts[column];
+    GPtrArray *names = chart_column_at(reader->chart, column)->names;
+    if (!host->has_manager && !g_hash_table_size(host->actors))
+        g_ptr_array_set_size(names, 0);
+
+    if (!g_ptr_array_find_with_equal_func(names, manager, g_str_equal, NULL))
+        g_ptr_array_insert(names, host->has_manager ? -1 : 0, g_strdup(manager));
+    host->has_manager = true;
+}
+
 /* Of many socket calls, a lifeline shows the first two of each kind. */
 static bool shows_call(Reader *reader, guint column, const char *call)
 {
@@ -212,6 +243,35 @@ static bool shows_call(Reader *reader, guint column, const char *call)
     }
     g_hash_table_insert(calls, name, GUINT_TO_POINTER(shown + 1));
     return true;
+}
+
+/* A server mostly waits in accept().  That wait gets a bar only if a connection ends it. */
+static void add_accept(Reader *reader, SimTime time, guint column, SimTime since)
+{
+    ChartMark wait = { .kind = CHART_WAITS, .column = column, .begin = since, .end = time, .text = "sock.accepting" };
+    g_array_append_val(reader->chart->marks, wait);
+
+    if (since >= reader->from)
+        add_note(reader->chart, since, column, "accept()", true);
+    add_note(reader->chart, time, column, "accept() returns", true);
+}
+
+static void take_call(Reader *reader, SimTime time, guint column, const char *call)
+{
+    Host *host = &reader->hosts[column];
+    SimTime since = -1;
+    if (strcmp(call, "accept") == 0) {
+        since = host->accepting;
+        host->accepting = -1;
+    }
+    if (time < reader->from || !shows_call(reader, column, call) || host->outage >= 0)
+        return;
+
+    g_autofree char *note = g_strdup_printf("%s()", call);
+    if (since >= 0 && since < time)
+        add_accept(reader, time, column, since);
+    else
+        add_note(reader->chart, time, column, note, true);
 }
 
 static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *row)
@@ -230,17 +290,24 @@ static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *
     if (time > reader->until) return;
 
     turn_bars(reader, time, column, event, object ? object : "", sqlite3_column_int64(row, 6));
-    if (!g_hash_table_size(reader->hosts[column].actors))
+    if (process && object && g_str_has_prefix(event, "mq."))
+        name_by_manager(reader, column, process);
+    else if (!g_hash_table_size(reader->hosts[column].actors) && !reader->hosts[column].has_manager)
         name_by_object(chart_column_at(reader->chart, column), event, object ? object : "");
-    bool call = reason && strcmp(event, "sock.call") == 0 && time >= reader->from && shows_call(reader, column, reason);
-    g_autofree char *note = call ? g_strdup_printf("%s()", reason) : note_of(event, reason ? reason : "");
+
+    if (strcmp(event, "sock.accepting") == 0)
+        reader->hosts[column].accepting = time;
+    if (reason && strcmp(event, "sock.call") == 0)
+        take_call(reader, time, column, reason);
+
+    g_autofree char *note = note_of(event, reason ? reason : "");
     int outage = reader->hosts[column].outage;
     if (outage >= 0 && g_str_has_suffix(event, ".drop")) {
         ChartMark *mark = chart_mark(reader->chart, (guint)outage);
         mark->object = !mark->lost || g_strcmp0(mark->object, object) == 0 ? g_intern_string(object) : NULL;
         mark->lost++;
     }
-    if (note && time >= reader->from && outage < 0) add_note(reader->chart, time, column, note);
+    if (note && time >= reader->from && outage < 0) add_note(reader->chart, time, column, note, false);
 }
 
 /* Texts for failures of links and of the whole network. */
@@ -249,17 +316,54 @@ static const struct { const char *kind, *words; } line_words[] = {
     { "loss", "packets get lost" }, { "spike", "latency increases" }, { "normal", "normal again" },
 };
 
-/* Adds a horizontal line across the chart, unless there is already one at this time. */
-static void add_line(Chart *chart, SimTime time, const char *text, bool elsewhere)
+/* Returns the line across the chart at this time.  If there is none, adds one with this text. */
+static ChartMark *line_at(Chart *chart, SimTime time, const char *text, bool elsewhere)
 {
     for (guint i = chart->marks->len; i-- > 0; ) {
         if (chart_mark(chart, i)->kind != CHART_LINE) continue;
-        if (chart_mark(chart, i)->begin == time) return;
+        if (chart_mark(chart, i)->begin == time) return chart_mark(chart, i);
         break;
     }
     ChartMark line = { .kind = CHART_LINE, .column = G_MAXUINT, .begin = time, .end = time,
                        .text = g_intern_string(text), .elsewhere = elsewhere };
     g_array_append_val(chart->marks, line);
+    return chart_mark(chart, chart->marks->len - 1);
+}
+
+/* A node without a lifeline goes down or comes up.  Its line counts all that do so at this time. */
+static void add_change_elsewhere(Reader *reader, SimTime time, guint node, bool is_down)
+{
+    if (time != reader->last_change)
+        reader->changed[0] = reader->changed[1] = 0;
+    reader->last_change = time;
+    reader->changed[is_down]++;
+
+    guint up = reader->changed[0], down = reader->changed[1];
+    g_autofree char *text = NULL;
+    if (up && down)
+        text = g_strdup_printf("%u down, %u up", down, up);
+    else if (up + down > 1)
+        text = g_strdup_printf("%u nodes %s", up + down, is_down ? "down" : "up");
+    else
+        text = g_strdup_printf("node %lu %s", chart_number(reader->chart, node), is_down ? "down" : "up");
+
+    ChartMark *line = line_at(reader->chart, time, text, true);
+    if (line->elsewhere)
+        line->text = g_intern_string(text);
+}
+
+/* A failure that has no words of its own, such as a pause, is called by the name of its section, `failure`.  If that is
+ * NULL, it gets no line. */
+static void add_disturbance(Chart *chart, SimTime time, const char *kind, const char *failure)
+{
+    g_autofree char *by_name = failure ? g_strdup_printf("failure %s begins", failure) : NULL;
+    const char *text = by_name;
+    for (size_t i = 0; i < G_N_ELEMENTS(line_words); i++)
+        if (strcmp(line_words[i].kind, kind) == 0)
+            text = line_words[i].words;
+
+    if (text)
+        line_at(chart, time, text, false);
 }
 
 static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
@@ -277,18 +381,21 @@ static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
         else if (!reader->hosts[column].held) outage_end(reader, time, column);
     }
     if (time < reader->from || time > reader->until) return;
-    g_autofree char *text = !of_node ? NULL : g_strdup_printf("node %lu %s", chart_number(reader->chart, node),
-                                                              begin ? "down" : "up");
-    if ((begin || end) && of_node && column == G_MAXUINT && time > 0) add_line(reader->chart, time, text, true);
-    for (size_t i = 0; i < G_N_ELEMENTS(line_words); i++)
-        if (strcmp(line_words[i].kind, kind) == 0) add_line(reader->chart, time, line_words[i].words, false);
+
+    /* The failures of processes, brokers and channels name no node.  Their steps show them. */
+    g_autofree char *failure = of_node || reader->of_protocol ? query_copy(row, 4) : NULL;
+    bool is_initial = time == 0 && (!reader->of_protocol || end || strcmp(kind, "absent") == 0);
+    if (!begin && !end)
+        add_disturbance(reader->chart, time, kind, failure);
+    else if (of_node && column == G_MAXUINT && !is_initial)
+        add_change_elsewhere(reader, time, node, begin);
 }
 
 /* Selects all failures (table `event`) and steps of a run, sorted by time; at equal times, failures come first.  It has
  * no time limit, because a failure that began before the chart may still last. */
 static const char both[] =
     "SELECT time_s, event, node, number, process, object, message, reason, 1 AS place, rowid FROM step WHERE run = ?1 "
-    "UNION ALL SELECT time_s, kind, node, other, NULL, NULL, NULL, NULL, 0, rowid FROM event WHERE run = ?1 "
+    "UNION ALL SELECT time_s, kind, node, other, failure, NULL, NULL, NULL, 0, rowid FROM event WHERE run = ?1 "
     "ORDER BY 1, place, 10";
 
 /* True if the run has so few socket calls that the chart can show all of them.  The database stores only the first 9
@@ -316,7 +423,7 @@ static void note_slow_readers(Chart *chart, Samples *samples, gint64 run, SimTim
         SimTime time = query_time(rows, 1);
         if (column == G_MAXUINT || time < from || time > until) continue;
         chart_column_at(chart, column)->slow = true;
-        add_note(chart, time, column, "reads too slowly: buffer full");
+        add_note(chart, time, column, "reads too slowly: buffer full", false);
     }
 }
 
@@ -324,10 +431,12 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
     g_autofree Host *hosts = g_new(Host, chart->columns->len);
-    Reader reader = { chart, from, until, hosts, shows_all_calls(samples, run) };
+    Reader reader = { .chart = chart, .from = from, .until = until, .hosts = hosts,
+                      .all_calls = shows_all_calls(samples, run), .of_protocol = chart_is_of_protocol(samples, run) };
     for (guint i = 0; i < chart->columns->len; i++)
-        hosts[i] = (Host){ g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL),
-                           g_hash_table_new(NULL, NULL), g_array_new(FALSE, FALSE, sizeof(guint)), 0, -1 };
+        hosts[i] = (Host){ .actors = g_hash_table_new(NULL, NULL), .down = g_hash_table_new(NULL, NULL),
+                           .calls = g_hash_table_new(NULL, NULL), .open = g_array_new(FALSE, FALSE, sizeof(guint)),
+                           .accepting = -1, .outage = -1 };
     while (query_next(samples, rows)) {
         SimTime time = query_time(rows, 0);
         guint node, column;
