@@ -49,10 +49,13 @@ const Command command_live = {
     .task = TASK_SIMULATE,
     .example = "first.ini",
     .usage = "[SCENARIO] [--listen ADDRESS] [--port PORT] [--no-browser]",
-    .summary = "crash nodes interactively and watch a publication spread in the browser",
+    .summary = "crash nodes in the browser, and watch publications, calls or queues",
     .details = "The page shows the variants of the scenario side by side; without SCENARIO, a tree and a mesh of 121 "
                "nodes. Click a node or a link to make it fail, choose the share of crashed nodes, and publish. 'Save "
                "as scenario' writes a file with which 'banyan run' repeats the last publication.\n\n"
+               "For a scenario with remote procedure calls, sockets or queues, and without a [workload], the page "
+               "shows a sequence chart. Let a process, a host or a link fail, and see how the messages change. Try "
+               "'banyan live scenarios/ipc/rpc-server-crash.ini'; 'banyan examples' copies that file.\n\n"
                "Only browsers on this machine can open the page, unless --listen names an address of this machine. In "
                "that case, anyone who knows the printed address can take part.",
     .options = options, .least = 0, .most = 1, .run = run,
