@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [process NAME]: named processes on nodes.  The sections of all models refer to them. */
+#include "core/environment.h"
 #include "model/model.h"
 #include "model/role.h"
 
@@ -25,6 +26,8 @@ static const Param params[] = {
       "default: the process restarts only when its host restarts", NULL },
     PARAM_END
 };
+
+ENVIRONMENT_KEYS(params, "start restart")
 
 KEY_FACTS(params,
     { "count", KEY_HEADING, "{name} processes" },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [rpc NAME]: processes that serve remote procedure calls.  Also the metrics of [rpc NAME] and [rpc-client NAME]. */
 #include "core/condition.h"
+#include "core/environment.h"
 #include "core/facts.h"
 #include "core/metric_text.h"
 #include "model/role.h"
@@ -74,6 +75,8 @@ KEY_CONTRASTS(server_params,
     { "idempotent", "calls are not safe to repeat", "idempotent = no" },
     { "orphans", "finishes the calls of a crashed client", "orphans = ignore" },
     { "orphans", "ends the calls of a crashed client (method: {orphans})", NULL })
+
+ENVIRONMENT_KEYS(server_params, "service-time")
 
 KEY_FACTS(server_params,
     { "threads", KEY_HEADING, "server threads" },

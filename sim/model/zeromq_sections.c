@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/environment.h"
 #include "core/key_note.h"
 #include "model/role.h"
 #include "model/tcp_keys.h"
@@ -106,6 +107,8 @@ KEY_CONTRASTS(zmq_params,
     { "reconnect-ivl", "reconnects after {reconnect-ivl*1..2} (random)", "reconnect-ivl != 0" },
     { "heartbeat", "no heartbeats", "heartbeat is not set" },
     { "heartbeat", "heartbeat interval/timeout {heartbeat}", NULL })
+
+ENVIRONMENT_KEYS(zmq_params, "reply-size")
 
 KEY_FACTS(zmq_params,
     { "sndhwm", KEY_HEADING, "send queue limit" },

@@ -93,14 +93,15 @@ Vocabulary section_vocabulary(const Section *section)
     if (section_borrows(section->type)) {
         const Section *protocol = g_hash_table_lookup(section->index, &(Section){ .type = section_kind("protocol") });
         const Entry *kind = protocol ? section_entry(protocol, "kind") : NULL;
-        if (kind) words.variant = category_find(category_of("protocol"), kind->value, NULL);
+        if (kind && kind->value) words.variant = category_find(category_of("protocol"), kind->value, NULL);
     }
     if (!section->type->kind) return words;
     const Category *category = category_of(section->type->name);
     const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
     const Param *mesh_key = params_find(section->type->params, "mesh");
-    if (kind) words.variant = category_find(category, kind->value, NULL);
-    if (mesh || mesh_key) words.mesh = category_find(category, mesh ? mesh->value : mesh_key->fallback, NULL);
+    const char *mesh_name = mesh ? mesh->value : mesh_key ? mesh_key->fallback : NULL;
+    if (kind && kind->value) words.variant = category_find(category, kind->value, NULL);
+    if (mesh_name) words.mesh = category_find(category, mesh_name, NULL);
     return words;
 }
 

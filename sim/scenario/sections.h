@@ -13,6 +13,8 @@ typedef struct {
     const Param *kind;          /* describes the key `kind`; NULL: the section does not have this key */
     const Model *model;         /* the communication model that this section belongs to; NULL: none */
     const char *synonyms;       /* other words for the section, as in core/synonym.h; NULL: none */
+    bool is_environment;        /* all its keys belong to the environment (core/environment.h) */
+    bool name_has_meaning;      /* with another name, the same keys say something else */
 } SectionKind;
 
 enum { SECTION_KINDS = 64 };            /* upper limit of the number of section kinds */
