@@ -12,8 +12,7 @@ enum {
 
 typedef struct {
     const char *sentence; /* interned */
-    const char *section;
-    GPtrArray *variants; /* their labels (const char *) */
+    GPtrArray *variants;  /* their labels (const char *) */
 } CaptionFailure;
 
 static void failure_clear(gpointer failure)
@@ -21,15 +20,16 @@ static void failure_clear(gpointer failure)
     g_ptr_array_unref(((CaptionFailure *)failure)->variants);
 }
 
-static CaptionFailure *find_or_add(GArray *distinct, const char *section, const char *sentence)
+/* The name of a failure does not matter, but a variant can have two equal ones. */
+static CaptionFailure *find_or_add(GArray *distinct, const char *label, const char *sentence)
 {
     for (guint i = 0; i < distinct->len; i++) {
         CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
-        if (g_str_equal(failure->section, section) && g_str_equal(failure->sentence, sentence))
+        if (g_str_equal(failure->sentence, sentence) && !g_ptr_array_find(failure->variants, label, NULL))
             return failure;
     }
 
-    CaptionFailure failure = { g_intern_string(sentence), section, g_ptr_array_new() };
+    CaptionFailure failure = { g_intern_string(sentence), g_ptr_array_new() };
     g_array_append_val(distinct, failure);
     return &g_array_index(distinct, CaptionFailure, distinct->len - 1);
 }
@@ -47,7 +47,7 @@ static GArray *failures_of(const Description *setup)
             const Section *section = own.sections->pdata[i];
             g_autofree char *sentence = failure_sentence(&own, section);
             if (sentence)
-                g_ptr_array_add(find_or_add(distinct, section->title, sentence)->variants, (gpointer)label);
+                g_ptr_array_add(find_or_add(distinct, label, sentence)->variants, (gpointer)label);
         }
     }
     return distinct;
