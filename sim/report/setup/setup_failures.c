@@ -455,34 +455,20 @@ static SourceRisk source_risk(const Description *setup)
     return exposing ? SOURCES_EXPOSED : SOURCES_UNKNOWN;
 }
 
-/* True if `other` has all written values of a section. */
-static bool agrees_with(const Section *section, const Ini *other)
+/* Returns the set of the titles of the failures in which the variants differ.  Their lines describe these. */
+static GHashTable *differing_failures(const Description *setup)
 {
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (entry->layer != LAYER_SUPPLIED &&
-            g_strcmp0(entry->value, settings_value(other, section->title, entry->key)) != 0)
-            return false;
-    }
-    return true;
-}
-
-/* True for a failure in which the variants differ.  Their lines then describe it. */
-static bool failure_is_of_variants(const Description *setup, const Section *section)
-{
-    if (setup->variants < 2 || !g_str_equal(section->kind, "failure"))
-        return false;
-
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const Section *own = settings_section(description_settings(setup, i), section->title);
+    GHashTable *titles = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; setup->variants > 1 && i < setup->rows->len; i++) {
         const Ini *first = description_settings(setup, i - i % setup->variants);
-        if (!own != !settings_section(first, section->title))
-            return true;
-        if (own && !(agrees_with(own, first) &&
-                     agrees_with(settings_section(first, section->title), description_settings(setup, i))))
-            return true;
+        g_autoptr(GArray) differences = settings_differences(first, description_settings(setup, i), MATCH_BY_NAME);
+        for (guint d = 0; d < differences->len; d++) {
+            const Section *section = g_array_index(differences, SettingDifference, d).section;
+            if (g_str_equal(section->kind, "failure"))
+                g_hash_table_add(titles, (gpointer)section->title);
+        }
     }
-    return false;
+    return titles;
 }
 
 /* For a failure that takes no node down; source_risk() covers the others. */
@@ -503,7 +489,9 @@ static void add_failure(Description *setup, const Section *section)
 {
     if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
         return;
-    if (failure_is_of_variants(setup, section))
+
+    g_autoptr(GHashTable) differing = differing_failures(setup);
+    if (g_hash_table_contains(differing, section->title))
         return;
 
     phrase_new_line(setup);
@@ -571,13 +559,7 @@ static GPtrArray *failures_of_variant(const Description *setup, guint place, GHa
 
 GPtrArray *failures_of_variants(const Description *setup)
 {
-    g_autoptr(GHashTable) differing = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < setup->sections->len; i++) {
-        const Section *section = setup->sections->pdata[i];
-        if (failure_is_of_variants(setup, section))
-            g_hash_table_add(differing, (gpointer)section->title);
-    }
-
+    g_autoptr(GHashTable) differing = differing_failures(setup);
     bool tells_risk = g_hash_table_size(differing) && source_risk(setup) == SOURCES_UNKNOWN;
     GPtrArray *all = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
     for (guint v = 0; v < setup->variants; v++)

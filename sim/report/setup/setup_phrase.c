@@ -2,7 +2,6 @@
 /* Reads what the described rows have in common, and writes it as phrases. */
 #include <string.h>
 
-#include "core/defaults.h"
 #include "core/phrase.h"
 #include "registry.h"
 #include "report/format/layout.h"
@@ -79,6 +78,17 @@ static const char *base_value(const Description *setup, const char *section, con
     return base;
 }
 
+static bool is_default_in_all_rows(const Description *setup, const char *title, const char *key)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const Ini *settings = description_settings(setup, i);
+        const char *text = settings_value(settings, title, key);
+        if (text && !setting_is_default(settings, settings_section(settings, title), key, text))
+            return false;
+    }
+    return true;
+}
+
 KeyValues description_values(const Description *setup, const char *section, const char *key)
 {
     KeyValues values = { .percent = RANGE_EMPTY };
@@ -104,6 +114,8 @@ KeyValues description_values(const Description *setup, const char *section, cons
             range_add(&values.percent, 100 * number);
     }
 
+    if (values.varies && is_default_in_all_rows(setup, section, key))
+        return (KeyValues){ .percent = RANGE_EMPTY };
     if (values.varies)
         values.base = base_value(setup, section, key);
     return values;
@@ -300,18 +312,6 @@ static const Ini *settings_with(const Description *setup, const char *section, c
     return description_settings(setup, i);
 }
 
-/* A preset or a set of defaults can give the key another value, and a node set inherits its values. */
-bool setting_is_default(const Ini *settings, const Section *section, const Param *param, const char *text)
-{
-    if (!param || section_borrows(section->type) || g_strcmp0(text, param->fallback) != 0)
-        return false;
-    if (section_entry(section, "preset") && !g_str_equal(param->name, "preset"))
-        return false;
-
-    const char *set = settings_value(settings, "scenario", "defaults");
-    return !set || !key_default(param, (unsigned)g_ascii_strtoull(set, NULL, 10));
-}
-
 /* A value also varies if some variants have a kind without this key. */
 static bool is_set_by_variant(const Description *setup, const char *section, const char *key)
 {
@@ -335,7 +335,7 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
 
     const Ini *settings = settings_with(setup, title, key);
     const Section *section = settings_section(settings, title);
-    if (setting_is_default(settings, section, setting_param(settings, section, key, false), text))
+    if (setting_param(settings, section, key, false) && setting_is_default(settings, section, key, text))
         return;
 
     g_autofree char *value = value_words(strlen(text) > MAX_VALUE_LENGTH ? "as in the scenario" : text);

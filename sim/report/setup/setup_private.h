@@ -10,8 +10,8 @@
 #include "report/stored/row_pair.h"
 #include "report/judge/cell.h"
 #include "report/stored/sweep.h"
+#include "scenario/differences.h"
 #include "scenario/effect/phrases.h"
-#include "scenario/ini.h"
 
 enum { MAX_LIST_LENGTH = 24 }; /* a longer list of nodes is not quoted */
 enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
@@ -138,9 +138,6 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
 void description_tell(Description *setup, const char *section, const char *keys);
 bool description_has_told(const Description *setup, const char *section, const char *key);
 
-/* True if the key would have the value `text` without its line.  `param` may be NULL. */
-bool setting_is_default(const Ini *settings, const Section *section, const Param *param, const char *text);
-
 /* Appends a phrase for each other written key of a section, unless it has its default or no effect. */
 void phrase_other_keys(Description *setup, const Section *section);
 
@@ -203,8 +200,8 @@ bool variant_ignores(const Samples *samples, guint variant, const char *section,
 
 /* ---- unchanged.c ---- */
 
-/* Replaces each empty line (char *) of a variant by its values of the keys that other variants change. */
-void unchanged_lines_fill(const Description *setup, GPtrArray *lines);
+/* Replaces each empty line (char *) of a variant by its values of the keys in settings_differing(). */
+void unchanged_lines_fill(const Description *setup, const GArray *differing, GPtrArray *lines);
 
 /* ---- brief.c ---- */
 

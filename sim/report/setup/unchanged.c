@@ -7,7 +7,7 @@ enum { MAX_CONTRASTS = 3 };
 /* Takes `text`. */
 static void add_once(GPtrArray *texts, char *text)
 {
-    if (texts->len < MAX_CONTRASTS && !g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL))
+    if (!g_ptr_array_find_with_equal_func(texts, text, g_str_equal, NULL))
         g_ptr_array_add(texts, text);
     else
         g_free(text);
@@ -32,11 +32,11 @@ static char *unwritten_text(const Description *own, const Ini *settings, const S
     if (section && (g_str_equal(section->kind, "nodes") || g_str_equal(section->kind, "link")))
         return g_strdup_printf("no special \"%s\" for the %s \"%s\"", key, section->kind, section->name);
 
-    const Param *param = section ? setting_param(settings, section, key, false) : NULL;
-    if (!param || !param->fallback || !*param->fallback ||
-        !setting_is_default(settings, section, param, param->fallback))
+    bool is_known = section && setting_param(settings, section, key, false);
+    const char *usual = is_known ? setting_default(settings, section, key) : NULL;
+    if (!usual || !*usual)
         return g_strdup_printf("\"%s\" is not set", key);
-    return description_setting(own, settings, section, key, param->fallback, param->fallback);
+    return description_setting(own, settings, section, key, usual, usual);
 }
 
 static char *written_text(Description *own, const Ini *settings, const Section *section, const Entry *entry)
@@ -53,38 +53,24 @@ static char *written_text(Description *own, const Ini *settings, const Section *
     return description_setting(own, settings, section, entry->key, entry->value, words);
 }
 
-/* `other` is a section of another variant. */
-static void add_contrasts(GPtrArray *texts, Description *own, const Section *other)
-{
-    const Ini *settings = settings_of_variant(own->samples, description_row(own, 0)->variant);
-    const Section *section = settings_section(settings, other->title);
-    if (!section && other->name) {
-        if (!g_str_equal(other->kind, "group")) /* its workload says so */
-            add_once(texts, absence_text(other));
-        return;
-    }
-
-    for (guint i = 0; i < other->entries->len; i++) {
-        const Entry *changed = &g_array_index(other->entries, Entry, i);
-        const Entry *entry = section ? section_entry(section, changed->key) : NULL;
-        if (changed->layer != LAYER_VARIANT)
-            continue;
-
-        if (!entry)
-            add_once(texts, unwritten_text(own, settings, section, changed->key));
-        else if (entry->value && g_strcmp0(entry->value, changed->value) != 0)
-            add_once(texts, written_text(own, settings, section, entry));
-    }
-}
-
-static char *unchanged_text(const Description *setup, guint place)
+static char *unchanged_text(const Description *setup, const GArray *differing, guint place)
 {
     g_auto(Description) own = description_of_variant(setup, place);
+    const Ini *settings = settings_of_variant(setup->samples, description_row(setup, place)->variant);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint v = 0; v < setup->variants && texts->len < MAX_CONTRASTS; v++) {
-        const GPtrArray *sections = settings_of_variant(setup->samples, description_row(setup, v)->variant)->sections;
-        for (guint s = 0; s < sections->len; s++)
-            add_contrasts(texts, &own, sections->pdata[s]);
+
+    for (guint i = 0; i < differing->len && texts->len < MAX_CONTRASTS; i++) {
+        SettingDifference difference = g_array_index(differing, SettingDifference, i);
+        const Section *section = settings_section(settings, difference.section->title);
+        const Entry *entry = section && difference.key ? section_entry(section, difference.key) : NULL;
+        if (!section && difference.section->name) {
+            if (!g_str_equal(difference.section->kind, "group")) /* its workload says so */
+                add_once(texts, absence_text(difference.section));
+        } else if (entry && entry->value) {
+            add_once(texts, written_text(&own, settings, section, entry));
+        } else if (!entry && difference.key) {
+            add_once(texts, unwritten_text(&own, settings, section, difference.key));
+        }
     }
     if (!texts->len)
         return g_strdup("the common settings");
@@ -94,17 +80,13 @@ static char *unchanged_text(const Description *setup, guint place)
     return phrase_unbroken(line);
 }
 
-void unchanged_lines_fill(const Description *setup, GPtrArray *lines)
+void unchanged_lines_fill(const Description *setup, const GArray *differing, GPtrArray *lines)
 {
-    bool some_differ = false;
-    for (guint v = 0; v < lines->len; v++)
-        some_differ |= *(const char *)lines->pdata[v] != '\0';
-
     for (guint v = 0; v < lines->len; v++) {
         if (*(const char *)lines->pdata[v])
             continue;
 
         g_free(lines->pdata[v]);
-        lines->pdata[v] = some_differ ? unchanged_text(setup, v) : g_strdup("no changes");
+        lines->pdata[v] = differing->len ? unchanged_text(setup, differing, v) : g_strdup("no changes");
     }
 }

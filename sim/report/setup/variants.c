@@ -30,6 +30,7 @@ typedef struct {
 typedef struct {
     const Description *setup;
     const PhraseUsage *usage;
+    GHashTable *differing; /* set of the slot_of() each key in which the variants differ */
     guint variant;
     const Ini *settings; /* of all its sweep points */
     GArray *items;       /* Item */
@@ -261,11 +262,11 @@ static void add_setting(GArray *items, const Description *setup, guint variant, 
     g_array_append_val(items, item);
 }
 
-/* True if the variant sets a key that the set-up and the items so far leave open. */
+/* True if the variant sets a key in which the variants differ, and which the items so far leave open. */
 static bool is_own_key(const Line *line, const Section *section, const Entry *entry)
 {
-    const Ini *shared = settings_shared(line->setup->samples, NULL);
-    if (!entry || !entry->value || entry->layer != LAYER_VARIANT || settings_value(shared, section->title, entry->key))
+    if (!entry->value || entry->layer != LAYER_VARIANT ||
+        !g_hash_table_contains(line->differing, slot_of(section->title, entry->key)))
         return false;
 
     g_autofree char *prefix = g_strdelimit(g_strdup(section->title), " ", '.');
@@ -327,11 +328,11 @@ static bool has_only_hosts(const Samples *samples)
     return (!kind || g_strcmp0(kind->value, "complete") == 0) && choice_of_models(samples);
 }
 
-static GArray *items_of(const Description *setup, const PhraseUsage *usage, guint variant)
+static GArray *items_of(const Description *setup, const PhraseUsage *usage, GHashTable *differing, guint variant)
 {
     g_autoptr(GHashTable) told = string_table_new();
     const Ini *settings = settings_of_variant(setup->samples, variant);
-    Line line = { setup, usage, variant, settings, g_array_new(FALSE, FALSE, sizeof(Item)), told };
+    Line line = { setup, usage, differing, variant, settings, g_array_new(FALSE, FALSE, sizeof(Item)), told };
     g_array_set_clear_func(line.items, item_clear);
 
     g_autofree char *transport = transport_text(setup, variant);
@@ -413,101 +414,46 @@ static char *join_own(const Description *setup, const GArray *items, GHashTable 
     return g_string_free(text, FALSE);
 }
 
-/* Returns false unless a variant has made this setting, and another of `variants` has another value. */
-static bool add_if_different(const Description *setup, const GArray *variants, const GPtrArray *items,
-                             const Section *section, const Entry *entry)
+/* Appends to the items of each of these variants (guint) its values of the keys in which they differ. */
+static void add_differences(const Description *setup, const GArray *variants, const GPtrArray *all)
 {
-    if (entry->layer != LAYER_VARIANT)
-        return false;
-
-    g_autoptr(GPtrArray) values = values_of(setup->samples, variants, section, entry->key);
-    bool differs = false;
-    for (guint i = 0; i < values->len; i++)
-        differs |= g_strcmp0(values->pdata[i], entry->value) != 0;
-
-    for (guint i = 0; differs && i < values->len; i++)
-        if (values->pdata[i])
-            add_setting(items->pdata[i], setup, g_array_index(variants, guint, i), section->title, entry->key, values);
-    return differs;
-}
-
-/* Appends the first setting that one of these variants has made, and in which they differ.  `items` has the array of Item
- * of each.  Returns false if their settings are equal. */
-static bool add_first_difference(const Description *setup, const GArray *variants, const GPtrArray *items)
-{
-    for (guint v = 0; v < variants->len; v++) {
-        const GPtrArray *sections = settings_of_variant(setup->samples, g_array_index(variants, guint, v))->sections;
-        for (guint s = 0; s < sections->len; s++) {
-            const Section *section = sections->pdata[s];
-            for (guint k = 0; k < section->entries->len; k++)
-                if (add_if_different(setup, variants, items, section, &g_array_index(section->entries, Entry, k)))
-                    return true;
-        }
-    }
-    return false;
-}
-
-/* Returns the first named section of a variant that another of `variants` lacks, or NULL. */
-static const Section *own_section(const Samples *samples, const GArray *variants, guint variant)
-{
-    const GPtrArray *sections = settings_of_variant(samples, variant)->sections;
-    for (guint s = 0; s < sections->len; s++) {
-        const Section *section = sections->pdata[s];
-        for (guint v = 0; section->name && v < variants->len; v++)
-            if (!settings_section(settings_of_variant(samples, g_array_index(variants, guint, v)), section->title))
-                return section;
-    }
-    return NULL;
-}
-
-/* If each of these variants has a section of its own, appends its name to the items of each.  Else returns false. */
-static bool add_section_names(const Samples *samples, const GArray *variants, const GPtrArray *items)
-{
-    g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint v = 0; v < variants->len; v++) {
-        const Section *section = own_section(samples, variants, g_array_index(variants, guint, v));
-        if (!section)
-            return false;
-        g_hash_table_add(titles, (gpointer)section->title);
-    }
-    if (g_hash_table_size(titles) < 2)
-        return false;
-
-    for (guint v = 0; v < variants->len; v++) {
-        const Section *section = own_section(samples, variants, g_array_index(variants, guint, v));
-        g_autofree char *text = g_strdup_printf("the %s is named \"%s\"", section->kind, section->name);
-        Item item = { phrase_unbroken(text), g_strdup(text), TOPIC_COUNT, false, NULL };
-        if (has_item(items->pdata[v], &item, false))
-            item_clear(&item);
-        else
-            g_array_append_val(items->pdata[v], item);
-    }
-    return true;
-}
-
-/* Phrases are short, so variants with different settings can have the same.  Adds a setting to each group of variants
- * whose `lines` are equal.  Returns false if there is no such group. */
-static bool tell_apart(const Description *setup, const GPtrArray *lines, const GPtrArray *all)
-{
-    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    g_autoptr(GHashTable) repeated = g_hash_table_new(g_str_hash, g_str_equal);
-    bool has_added = false;
-
-    for (guint v = 0; v < lines->len; v++) {
-        if (g_hash_table_add(seen, lines->pdata[v]) || !g_hash_table_add(repeated, lines->pdata[v]))
+    g_autoptr(GArray) differing = settings_differing(setup->samples, variants);
+    for (guint d = 0; d < differing->len; d++) {
+        SettingDifference difference = g_array_index(differing, SettingDifference, d);
+        const Section *section = difference.section;
+        if (!difference.key)
             continue;
 
-        g_autoptr(GArray) group = g_array_new(FALSE, FALSE, sizeof(guint));
-        g_autoptr(GPtrArray) items = g_ptr_array_new();
-        for (guint other = 0; other < lines->len; other++) {
-            if (strcmp(lines->pdata[other], lines->pdata[v]) != 0)
-                continue;
-            g_array_append_val(group, other);
-            g_ptr_array_add(items, all->pdata[other]);
+        g_autoptr(GPtrArray) values = values_of(setup->samples, variants, section, difference.key);
+        g_autofree char *name = g_strconcat("the ", section->kind, " is named \"", section->name, "\"", NULL);
+        for (guint i = 0; i < variants->len; i++) {
+            guint variant = g_array_index(variants, guint, i);
+            GArray *items = all->pdata[variant];
+            if (values->pdata[i] && !difference.is_unmatched) {
+                add_setting(items, setup, variant, section->title, difference.key, values);
+            } else if (values->pdata[i] && !has_item(items, &(Item){ .identity = name }, false)) {
+                Item item = { phrase_unbroken(name), g_strdup(name), TOPIC_COUNT, false, NULL };
+                g_array_append_val(items, item);
+            }
         }
-        has_added |= add_section_names(setup->samples, group, items) || add_first_difference(setup, group, items);
     }
-    return has_added;
+}
+
+/* Phrases are short, so variants with different settings can have the same line. */
+static void tell_apart(const Description *setup, const GPtrArray *all, GHashTable *counts)
+{
+    g_autoptr(GHashTable) groups =
+        g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
+    for (guint v = 0; v < all->len; v++) {
+        g_autofree char *line = join_own(setup, all->pdata[v], counts, NULL);
+        if (!g_hash_table_contains(groups, line))
+            g_hash_table_insert(groups, g_strdup(line), g_array_new(FALSE, FALSE, sizeof(guint)));
+        g_array_append_val(g_hash_table_lookup(groups, line), v);
+    }
+
+    g_autoptr(GList) alike = g_hash_table_get_values(groups);
+    for (const GList *group = alike; group; group = group->next)
+        add_differences(setup, group->data, all);
 }
 
 /* True if `items` differ from `base`, but keep or replace each of its items. */
@@ -545,14 +491,20 @@ static void refer_to_earlier(const Description *setup, const GPtrArray *all, GHa
 
 VariantLines variant_lines_new(const Description *setup)
 {
-    enum { MAX_ADDED = 16 }; /* settings that tell_apart() adds to a line */
+    g_autoptr(GArray) differing = settings_differing(setup->samples, NULL);
+    g_autoptr(GHashTable) slots = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < differing->len; i++) {
+        const SettingDifference *difference = &g_array_index(differing, SettingDifference, i);
+        g_hash_table_add(slots, (gpointer)slot_of(difference->section->title, difference->key));
+    }
+
     g_auto(PhraseUsage) usage = phrase_usage_new(setup->samples);
     g_auto(SectionEntries) sections = section_entries_new(setup);
     g_autoptr(GPtrArray) own_failures = failures_of_variants(setup);
     g_autoptr(GHashTable) counts = string_table_new();
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     for (guint v = 0; v < setup->variants; v++) {
-        GArray *items = items_of(setup, &usage, v);
+        GArray *items = items_of(setup, &usage, slots, v);
         add_entries(items, sections.own->pdata[v]);
         add_entries(items, own_failures->pdata[v]);
         g_ptr_array_add(all, items);
@@ -564,15 +516,11 @@ VariantLines variant_lines_new(const Description *setup)
     for (SetupTopic topic = 0; topic < TOPIC_COUNT; topic++)
         lines.shared[topic] = join_shared(setup, all->len ? all->pdata[0] : NULL, counts, topic);
 
-    for (guint added = 0; all->len > 1; added++) {
-        g_ptr_array_set_size(lines.own, 0);
-        for (guint v = 0; v < all->len; v++)
-            g_ptr_array_add(lines.own, join_own(setup, all->pdata[v], counts, NULL));
-        if (added == MAX_ADDED || !tell_apart(setup, lines.own, all))
-            break;
-    }
+    tell_apart(setup, all, counts);
+    for (guint v = 0; all->len > 1 && v < all->len; v++)
+        g_ptr_array_add(lines.own, join_own(setup, all->pdata[v], counts, NULL));
 
     refer_to_earlier(setup, all, counts, lines.own);
-    unchanged_lines_fill(setup, lines.own);
+    unchanged_lines_fill(setup, differing, lines.own);
     return lines;
 }

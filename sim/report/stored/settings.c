@@ -7,6 +7,7 @@
 #include "core/units.h"
 #include "experiment/database/database.h"
 #include "report/stored/joined.h"
+#include "scenario/differences.h"
 #include "scenario/layers.h"
 #include "scenario/look.h"
 #include "scenario/own/own.h"
@@ -67,6 +68,7 @@ void settings_load(Samples *samples, char *const *overrides)
     g_auto(GStrv) sets = all_overrides(samples->db, overrides);
     Layers *layers = layers_read(file ? file : ini_new(), (const char *const *)sets, ignored);
     g_ptr_array_add(layers->of_variants, ini_new());
+    layers_unify_spellings(layers);
     joined_read_origins(samples->db, layers);
     faults_free(ignored);
 
@@ -268,6 +270,25 @@ const Ini *settings_shared(const Samples *samples, const GArray *variants)
     for (guint i = 0; i < count; i++)
         include(shared, settings_of_variant(samples, variants ? g_array_index(variants, guint, i) : i), i == 0);
     return remember(samples, request->str, shared);
+}
+
+GArray *settings_differing(const Samples *samples, const GArray *variants)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    const Ini *first = NULL;
+    for (guint i = 0; i < (variants ? variants->len : samples->variants->len); i++) {
+        const Ini *settings = settings_of_variant(samples, variants ? g_array_index(variants, guint, i) : i);
+        first = first ? first : settings;
+
+        g_autoptr(GArray) differences = settings_differences(first, settings, MATCH_BY_NAME);
+        for (guint d = 0; d < differences->len; d++) {
+            SettingDifference difference = g_array_index(differences, SettingDifference, d);
+            if (g_hash_table_add(seen, g_strjoin(".", difference.section->title, difference.key, NULL)))
+                g_array_append_val(all, difference);
+        }
+    }
+    return all;
 }
 
 /* ---- looking up ---- */

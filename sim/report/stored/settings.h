@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The effective settings of stored results: the file, the variant, the sweep point and --set, merged as for the runs.
  *
- * Only the stored text is read, so neither plug-ins nor data files are needed.  Values are spelt as the user wrote
- * them, and of the defaults, only those that `defaults` supplied are filled in.
+ * Only the stored text is read, so neither plug-ins nor data files are needed.  Values are spelt as the user first
+ * wrote them, and of the defaults, only those that `defaults` supplied are filled in.
  * Everything that is returned as const belongs to the Samples. */
 #pragma once
 #include "report/stored/samples.h"
@@ -18,6 +18,9 @@ const Ini *settings_shared(const Samples *samples, const GArray *variants);
 
 /* The same for the sweep points of one variant. */
 const Ini *settings_of_variant(const Samples *samples, guint variant);
+
+/* Each key in which some of these variants (guint; NULL: all) differ, as a SettingDifference.  Free the array. */
+GArray *settings_differing(const Samples *samples, const GArray *variants);
 
 /* The file as it is written.  Use it only for sections that are not merged: [plot], [expect], [variant], [sweep]. */
 const Ini *settings_file(const Samples *samples);

@@ -92,14 +92,16 @@ check(not faults, f"{pairs} pairs of different variants have different lines", f
 same = {"overlay.kind": "ring", "protocol.kind": "flood", "network.latency": "1 ms", "failure.f.count": "1"}
 check(lines_of([same, same]) == ["no changes"] * 2, "equal variants have equal lines")
 
-# A second difference must not hide the first.  Some values are defaults, so that both variants have the same phrase.
+# A second difference must not hide the first.  A default that is written out is no difference.
 SECOND = "jitter 1 ms per message"
+DEFAULTS = {"fanout": "4", "mode": "push", "repair": "none", "recover": "no", "heartbeat": "1 s"}
 for protocol in "gossip", "tree":
     base = {**same, "protocol.kind": protocol}
     for key, values in PROTOCOLS[protocol].items():
         for value in values:
             own, other = lines_of([{**base, f"protocol.{key}": value, "network.jitter": "1 ms"}, base])
-            check(SECOND in own and own != SECOND, f"{key} = {value} shows beside another difference", (own, other))
+            check(SECOND in own and (own == SECOND) == (DEFAULTS.get(key) == value),
+                  f"{key} = {value} shows beside another difference, unless it is the default", (own, other))
 
 FILES = [{**same, "overlay.kind": "file", "overlay.path": path} for path in PATHS[:3]]
 lines = lines_of(FILES)
