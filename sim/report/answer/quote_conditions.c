@@ -5,33 +5,45 @@
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/setup/setup.h"
-#include "report/setup/setup_words.h"
 #include "report/stored/absence.h"
 #include "report/stored/account.h"
-#include "report/stored/drawn_values.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
-#include "scenario/ini.h"
+#include "scenario/differences.h"
 
 #define RUN_SHOWS_EACH " \"banyan run\" shows each."
 
 typedef bool RowPredicate(const Samples *samples, RowId row);
 
-/* Returns a sentence that names the rows for which the predicate holds, unless these are all; NULL if there are none. */
+/* Returns a sentence that names some rows of the group, unless these are all; NULL if there are none. */
+static char *sentence_on_names(const GPtrArray *names, const GArray *group, const char *statement)
+{
+    if (!names->len)
+        return NULL;
+
+    g_autofree char *list = answer_list(names);
+    return names->len == group->len ? g_strdup(statement) : g_strdup_printf("for %s, %s", list, statement);
+}
+
 static char *sentence_on_rows(const Overview *overview, const GArray *group, RowPredicate *holds, const char *statement)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < group->len; i++)
         if (holds(overview->samples, group_row(group, i)))
             g_ptr_array_add(names, answer_name(overview, group_row(group, i)));
-    if (!names->len)
-        return NULL;
+    return sentence_on_names(names, group, statement);
+}
 
-    g_autofree char *list = answer_list(names);
-    return names->len == group->len ? g_strdup(statement) : g_strdup_printf("for %s, %s", list, statement);
+static char *sentence_on_marks(const Overview *overview, const GArray *group, guint marks, const char *statement)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < group->len; i++)
+        if (marks_of_row(overview->samples, group_row(group, i).variant, group_row(group, i).point) & marks)
+            g_ptr_array_add(names, answer_name(overview, group_row(group, i)));
+    return sentence_on_names(names, group, statement);
 }
 
 /* ---- conditions of single rows ---- */
@@ -47,20 +59,33 @@ static char *describe_source(const Overview *overview, const GArray *group)
                             "the source is down when publications are due; the delivery ratio leaves these out.");
 }
 
-static bool is_overloaded(const Samples *samples, RowId row)
-{
-    return marks_of_row(samples, row.variant, row.point) & (1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD);
-}
-
 static char *describe_overload(const Overview *overview, const GArray *group)
 {
-    return sentence_on_rows(overview, group, is_overloaded, "a link or processor is overloaded.");
+    return sentence_on_marks(overview, group, 1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD,
+                             "a link or processor is overloaded.");
 }
 
 static char *describe_backlog(const Overview *overview, const GArray *group)
 {
     return sentence_on_rows(overview, group, work_keeps_growing,
                             "calls or messages take ever longer while the stream lasts.");
+}
+
+/* Quotes the notes which say that a design had no time to act. */
+static char *describe_timing(const Overview *overview, const GArray *group)
+{
+    g_autoptr(GString) text = g_string_new("");
+    for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
+        if (!mark_warning(mark))
+            continue;
+
+        g_autofree char *note = g_strdup(mark_warning(mark));
+        *note = g_ascii_tolower(*note);
+        g_autofree char *sentence = sentence_on_marks(overview, group, 1U << mark, note);
+        if (sentence)
+            g_string_append_printf(text, "%s%s", text->len ? " Also, " : "", sentence);
+    }
+    return text->len ? g_strdup(text->str) : NULL;
 }
 
 static bool lacks_failure_period(const Samples *samples, RowId row)
@@ -147,11 +172,13 @@ static char *describe_workloads(const Overview *overview, const GArray *group)
 {
     const OverviewColumn *first = overview->columns->pdata[0];
     if (g_str_equal(first->metric, WORK_COMPLETED))
-        return sentence_on_rows(overview, group, has_several_senders, "several senders are counted together." RUN_SHOWS_EACH);
+        return sentence_on_rows(overview, group, has_several_senders,
+                                "several senders are counted together." RUN_SHOWS_EACH);
 
     g_autofree char *weights = common_weights(overview->samples, group);
-    g_autofree char *statement = g_strconcat("several workloads are counted together", weights ? ", with the weights " : "",
-                                             weights ? weights : "", "." RUN_SHOWS_EACH, NULL);
+    g_autofree char *statement =
+        g_strconcat("several workloads are counted together", weights ? ", with the weights " : "",
+                    weights ? weights : "", "." RUN_SHOWS_EACH, NULL);
     return sentence_on_rows(overview, group, has_several_workloads, statement);
 }
 
@@ -183,81 +210,37 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
 
 /* ---- unequal conditions ---- */
 
-/* Maps each line of a section to its key, and returns all of them as one text.  The values that `defaults` supplies
- * count as lines.  A key's own default, the spelling of a number and the order of the lines do not matter. */
-static GString *add_lines(GHashTable *lines, const Ini *settings, const Section *section)
-{
-    g_autoptr(GPtrArray) own = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < section->entries->len; i++) {
-        const Entry *entry = &g_array_index(section->entries, Entry, i);
-        const Param *param = setting_param(settings, section, entry->key, true);
-        if (param && value_is_default(param, entry->value))
-            continue;
-
-        double number = value_constant(entry->value);
-        g_autofree char *value = isnan(number) ? g_strdup(entry->value) : format_number(number);
-        char *line = g_strconcat(entry->key, "=", value, NULL);
-        g_ptr_array_add(own, line);
-        g_hash_table_insert(lines, g_strdup(line), (gpointer)entry->key);
-    }
-
-    answer_sort(own);
-    GString *whole = g_string_new("");
-    for (guint i = 0; i < own->len; i++)
-        g_string_append_printf(whole, "%s\n", (char *)own->pdata[i]);
-    return whole;
-}
-
-/* Returns the lines of all sections of a kind.  Each whole section counts as a line too, with the key "". */
-static GHashTable *lines_of(const Samples *samples, RowId row, const char *kind)
-{
-    const Ini *settings = settings_of(samples, row.variant, row.point);
-    GHashTable *lines = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const Section *section = settings->sections->pdata[i];
-        if (!g_str_equal(section->kind, kind))
-            continue;
-
-        /* The name of a link says which one it is.  Other names do not matter, but the number of equal sections does. */
-        g_autoptr(GString) whole = add_lines(lines, settings, section);
-        if (g_str_equal(kind, "link"))
-            g_string_append(whole, section->name);
-        while (g_hash_table_contains(lines, whole->str))
-            g_string_append_c(whole, '\n');
-        if (whole->len)
-            g_hash_table_insert(lines, g_strdup(whole->str), "");
-    }
-    return lines;
-}
-
-static void add_unmatched_keys(GPtrArray *keys, GHashTable *lines, GHashTable *others)
-{
-    GHashTableIter iterator;
-    gpointer line, key;
-    g_hash_table_iter_init(&iterator, lines);
-    while (g_hash_table_iter_next(&iterator, &line, &key))
-        if (!g_hash_table_contains(others, line) && !g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
-            g_ptr_array_add(keys, key);
-}
-
-/* Adds a subject such as "the workload (interval and size)". */
-static void add_unequal_keys(GPtrArray *subjects, const Samples *samples, const GArray *group, const char *kind)
+/* Adds a subject such as "the workload (interval and size)".  `differences` are those of all rows from the first. */
+static void add_unequal_keys(GPtrArray *subjects, const GArray *differences, const SectionKind *type)
 {
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
-    g_autoptr(GHashTable) first = lines_of(samples, group_row(group, 0), kind);
-    for (guint i = 1; i < group->len; i++) {
-        g_autoptr(GHashTable) other = lines_of(samples, group_row(group, i), kind);
-        add_unmatched_keys(keys, first, other);
-        add_unmatched_keys(keys, other, first);
+    bool lacks_section = false;
+    for (guint i = 0; i < differences->len; i++) {
+        SettingDifference difference = g_array_index(differences, SettingDifference, i);
+        if (difference.section->type != type || !setting_is_of_environment(difference.section, difference.key))
+            continue;
+
+        /* Variants with different communication models have different sections. */
+        if (difference.is_unmatched && (type->kind || type->model))
+            lacks_section |= !type->model;
+        else if (!g_ptr_array_find_with_equal_func(keys, difference.key, g_str_equal, NULL))
+            g_ptr_array_add(keys, (gpointer)difference.key);
     }
 
-    if (!keys->len)
-        return;
-
     answer_sort(keys);
-    g_ptr_array_remove_index(keys, 0); /* that of the whole sections */
     g_autofree char *list = answer_list(keys);
-    g_ptr_array_add(subjects, g_strdup_printf(keys->len ? "the %s (%s)" : "the %s", kind, list));
+    if (keys->len || lacks_section)
+        g_ptr_array_add(subjects, g_strdup_printf(keys->len ? "the %s (%s)" : "the %s", type->name, list));
+}
+
+static const Ini *settings_in_group(const Samples *samples, const GArray *group, guint i)
+{
+    return settings_of(samples, group_row(group, i).variant, group_row(group, i).point);
+}
+
+static double row_nodes(const Samples *samples, RowId row)
+{
+    return timelines_cached(samples)[row_index(samples, row.variant, row.point)].nodes;
 }
 
 static double planned_work(const Samples *samples, RowId row)
@@ -265,28 +248,36 @@ static double planned_work(const Samples *samples, RowId row)
     return samples_value(samples, row.variant, row.point, ACCOUNT_PLANNED);
 }
 
-static bool counts_differ(const Samples *samples, const GArray *group, double (*count_of)(const Samples *, RowId))
+static bool counts_differ(const Samples *samples, const GArray *group, double (*count_of)(const Samples *, RowId),
+                          double tolerated_factor)
 {
-    const double random_variation = 1.1;
     double fewest = NAN;
     double most = NAN;
     for (guint i = 0; i < group->len; i++) {
         fewest = fmin(fewest, count_of(samples, group_row(group, i)));
         most = fmax(most, count_of(samples, group_row(group, i)));
     }
-    return most > random_variation * fewest;
+    return most > tolerated_factor * fewest;
 }
 
 static void list_unequal_settings(const Samples *samples, const GArray *group, GPtrArray *subjects)
 {
-    if (counts_differ(samples, group, row_members))
+    const double random_variation = 1.1;
+    if (counts_differ(samples, group, row_nodes, 1))
+        g_ptr_array_add(subjects, g_strdup("the number of nodes"));
+    else if (counts_differ(samples, group, row_members, random_variation))
         g_ptr_array_add(subjects, g_strdup("the number of receivers"));
-    if (counts_differ(samples, group, planned_work))
+    if (counts_differ(samples, group, planned_work, random_variation))
         g_ptr_array_add(subjects, g_strdup("the number of calls or messages"));
 
-    static const char *const kinds[] = { "network", "link", "nodes", "workload", "failure", NULL };
-    for (const char *const *kind = kinds; *kind; kind++)
-        add_unequal_keys(subjects, samples, group, *kind);
+    g_autoptr(GArray) differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
+    for (guint i = 1; i < group->len; i++) {
+        g_autoptr(GArray) own = settings_differences(settings_in_group(samples, group, 0),
+                                                     settings_in_group(samples, group, i), MATCH_RENAMED);
+        g_array_append_vals(differences, own->data, own->len);
+    }
+    for (const SectionKind *type = section_kinds(); type->name; type++)
+        add_unequal_keys(subjects, differences, type);
 
     if (samples_has_value(samples, "delivery_ratio") && setup_is_unfair(samples))
         g_ptr_array_add(subjects, g_strdup("a setting that the notes of the table name"));
@@ -298,16 +289,19 @@ static char *describe_inequality(const Overview *overview, const GArray *group)
     g_autoptr(GPtrArray) subjects = g_ptr_array_new_with_free_func(g_free);
     if (!overview->baseline.is_swept)
         list_unequal_settings(samples, group, subjects);
+
+    int over = sweep_find(samples, "protocol.over");
+    if (!(over >= 0 && overview_compares_key(overview, (guint)over)) && setup_transports_differ(samples, group))
+        g_ptr_array_add(subjects, g_strdup("the transport"));
     if (!subjects->len)
         return NULL;
 
     g_autofree char *list = layout_list(subjects);
-    return g_strdup_printf("the variants differ in %s.", list);
+    return g_strdup_printf("the %s differ in %s.", overview->baseline.is_swept ? "rows" : "variants", list);
 }
 
 const AnswerCondition answer_conditions[] = {
-    { "Source", describe_source },     { "Overload", describe_overload },
-    { "Backlog", describe_backlog },   { "Unequal", describe_inequality },
-    { "Period", describe_period },     { "Workloads", describe_workloads },
-    { "Deadline", describe_deadline }, { 0 },
+    { "Source", describe_source },      { "Overload", describe_overload }, { "Backlog", describe_backlog },
+    { "Unequal", describe_inequality }, { "Period", describe_period },     { "Workloads", describe_workloads },
+    { "Deadline", describe_deadline },  { "Timing", describe_timing },     { 0 },
 };

@@ -3,6 +3,7 @@
  * restarted node catches up. */
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
+#include "report/stored/written.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
 
@@ -107,6 +108,26 @@ static bool has_carrier(const Description *setup, guint i)
     const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
     return over && strcmp(over, "datagram") != 0 && strcmp(over, "connection") != 0 &&
            samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0;
+}
+
+/* The key decides only if the transport was not measured. */
+static bool have_same_transport(const Description *setup, guint a, guint b)
+{
+    if (transport_of(setup, a) && transport_of(setup, b))
+        return transport_of(setup, a) == transport_of(setup, b);
+
+    const Section *first = settings_section(description_settings(setup, a), "protocol");
+    const Section *second = settings_section(description_settings(setup, b), "protocol");
+    return !first || !second || g_str_equal(written_or_default(first, "over"), written_or_default(second, "over"));
+}
+
+bool setup_transports_differ(const Samples *samples, const GArray *rows)
+{
+    const Description setup = { .samples = samples, .rows = (GArray *)rows };
+    bool differ = false;
+    for (guint i = 1; i < rows->len; i++)
+        differ |= !have_same_transport(&setup, 0, i);
+    return differ;
 }
 
 static bool sends_datagrams(const Description *setup, guint i)

@@ -5,7 +5,7 @@ import re
 
 from document_reader import NUMBER, markdown_tables, markdown_text, number
 
-CONDITIONS = ("Source", "Overload", "Backlog", "Unequal", "Period", "Workloads", "Deadline")
+CONDITIONS = ("Source", "Overload", "Backlog", "Unequal", "Period", "Workloads", "Deadline", "Timing")
 Answer = collections.namedtuple("Answer", "table points text")
 Point = collections.namedtuple("Point", "title conditions lines")
 

@@ -155,7 +155,7 @@ def work():
 def conditions():
     has(study("partition")["Delivery"], "publications sent during the failure", "the period is that of the sending")
     has(study("deadline-tight")["Deadline"], "120 ms", "the deadline is named")
-    has(study("groups")["Unequal"], "in the number of receivers.$", "so are unequal groups")
+    has(study("groups")["Unequal"], "in the number of receivers and the group .members..$", "so are unequal groups")
     has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
     has(study("workloads")["Workloads"], "together", "two workloads are counted together")
     lines = lines_of(by_hand("[workload big] kind = publish; publications = 30; [variant a] [variant b]"))
@@ -176,6 +176,17 @@ def conditions():
     equal(answer.points[0].conditions, {}, "a default or another spelling is no inequality")
     has(lines_of(by_hand("[variant a] scenario.deadline = 15 ms; [variant b]"))["Deadline"], "15 ms for a.$",
         "the deadline of one variant")
+
+    trees = "[protocol] kind = tree; [variant plain] [variant repaired] protocol.repair = grandparent; "
+    crash = "[failure f] kind = crash; nodes = 1; at = "
+    has(lines_of(by_hand(f"{trees}{crash}0 s"))["Timing"], "^for repaired, .* first publication", "a crash comes too early")
+    has(lines_of(by_hand(f"{trees}{crash}8.5 s"))["Timing"], "^for repaired, .* end before", "or too late")
+    check("Timing" not in lines_of(by_hand(f"{trees}{crash}1.5 s")), "or in time for a repair")
+
+    has(lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4"))["Unequal"], "in the number of nodes.$", "one node more")
+    meshes = "[overlay] nodes = 12; [variant a] overlay.kind = hyparview; [variant b] overlay.kind = ring; "
+    has(lines_of(by_hand(meshes))["Unequal"], "in the transport.$", "an overlay brings its own connections")
+    check("Unequal" not in lines_of(by_hand(meshes + "protocol.over = connection")), "which the other can have too")
 
     answer = by_hand("[failure f] kind = crash; count = 1; [variant one] [variant two] failure.g.kind = crash; "
                      "failure.g.count = 1; [overlay] nodes = 9")
