@@ -2,8 +2,10 @@
 #include "analysis/worst/failure_set.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "report/format/table.h"
 #include "scenario/advice.h"
 #include "scenario/node_names.h"
 
@@ -42,10 +44,56 @@ static char *unused_name(const Scenario *scenario)
     }
 }
 
+GArray *failure_set_victims(const SearchSpace *target, const GraphElement *spots)
+{
+    GArray *victims = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (uint32_t i = 0; !target->links && !target->units && i < target->size; i++)
+        g_array_append_val(victims, spots[i].a);
+
+    for (NodeId v = 0; target->units && v < target->units->nodes; v++) {
+        GraphElement leader = { target->units->leader[v], NODE_NONE };
+        if (bsearch(&leader, spots, target->size, sizeof leader, graph_element_compare))
+            g_array_append_val(victims, v);
+    }
+    return victims;
+}
+
+char **failure_set_domains(const SearchSpace *target, const GraphElement *spots)
+{
+    if (!target->units)
+        return NULL;
+
+    const Domains *domains = target->units->domains;
+    char **labels = g_new0(char *, target->size + 1);
+    for (uint32_t i = 0; i < target->size; i++) {
+        g_autofree char *label = domain_label(domains, domains->of_node[spots[i].a]);
+        labels[i] = table_clean(label);
+    }
+    return labels;
+}
+
+/* Lists the nodes of whole domains, as in "3..9, 12". */
+static void append_ranges(GString *list, const Scenario *scenario, const GArray *victims)
+{
+    const NodeId *nodes = &g_array_index(victims, NodeId, 0);
+    for (guint first = 0, last = 0; first < victims->len; first = ++last) {
+        while (last + 1 < victims->len && nodes[last + 1] == nodes[last] + 1)
+            last++;
+
+        g_string_append_printf(list, "%s%lu", first ? ", " : "", scenario_node_number(scenario, nodes[first]));
+        if (last > first)
+            g_string_append_printf(list, "..%lu", scenario_node_number(scenario, nodes[last]));
+    }
+}
+
 static AddedFailure added_of(const SearchSpace *target, const GraphElement *spots)
 {
     GString *list = g_string_new("");
-    for (uint32_t i = 0; i < target->size; i++) {
+    g_autoptr(GArray) victims = target->units ? failure_set_victims(target, spots) : NULL;
+    if (victims)
+        append_ranges(list, target->scenario, victims);
+
+    for (uint32_t i = 0; !victims && i < target->size; i++) {
         g_string_append_printf(list, "%s%lu", i ? ", " : "", scenario_node_number(target->scenario, spots[i].a));
         if (target->links)
             g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
@@ -66,6 +114,11 @@ char *failure_set_section(const SearchSpace *target, const GraphElement *spots)
     g_string_printf(text, "[failure %s]\n", added.name);
     for (int i = 0; i < ADDED_KEYS; i++)
         g_string_append_printf(text, "%s = %s\n", added.keys[i].key, added.keys[i].value);
+
+    g_auto(GStrv) domains = failure_set_domains(target, spots);
+    g_autofree char *names = domains ? g_strjoinv(", ", domains) : NULL;
+    if (names)
+        g_string_append_printf(text, "# %s\n", names);
     return g_string_free(text, FALSE);
 }
 
@@ -114,8 +167,8 @@ static gint by_load(gconstpointer a, gconstpointer b)
     return (x->key > y->key) - (x->key < y->key);
 }
 
-/* Returns an array of Load *: how many deliveries passed each node or link. */
-static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
+/* Returns an array of Load *: how many deliveries passed each node or link, or entered each domain. */
+static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links, const DomainUnits *units)
 {
     GPtrArray *all = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GHashTable) found = g_hash_table_new(g_int64_hash, g_int64_equal);
@@ -132,7 +185,11 @@ static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
         if (links && (row->sender == NODE_NONE || row->sender == row->node))
             continue;
 
-        GraphElement spot = links ? graph_element_link(row->node, row->sender) : (GraphElement){ row->node, 0 };
+        NodeId node = units ? units->leader[row->node] : row->node;
+        if (units && row->sender != NODE_NONE && units->leader[row->sender] == node)
+            continue;
+
+        GraphElement spot = links ? graph_element_link(node, row->sender) : (GraphElement){ node, 0 };
         gint64 key = (gint64)spot.a * nodes + spot.b;
         Load *carrier = g_hash_table_lookup(found, &key);
         if (!carrier) {
@@ -148,9 +205,9 @@ static GPtrArray *loads_count(GArray *deliveries, uint32_t nodes, bool links)
 }
 
 /* Replaces the deliveries of a result by its findings: the busiest carriers, as an array of GraphElement. */
-static void reduce(RunResult *result, uint32_t nodes, bool links)
+static void reduce(RunResult *result, uint32_t nodes, bool links, const DomainUnits *units)
 {
-    g_autoptr(GPtrArray) loads = loads_count(result->deliveries, nodes, links);
+    g_autoptr(GPtrArray) loads = loads_count(result->deliveries, nodes, links, units);
     g_autofree bool *is_source = g_new0(bool, nodes);
     for (guint i = 0; i < result->publications->len; i++)
         is_source[g_array_index(result->publications, PublicationRow, i).source] = true;
@@ -187,7 +244,7 @@ static RunResult *work(const Trial *trial, GError **error)
 
     RunResult *result = world_run(edited->scenario, trial->seed, &trial->recording, error);
     if (result && !trial->recording.overlay)
-        reduce(result, target->scenario->nodes, target->links);
+        reduce(result, target->scenario->nodes, target->links, target->units);
     return result;
 }
 

@@ -3,6 +3,7 @@
  *
  * A spot is a node or link that can fail.  A carrier is a node or link through which first copies passed. */
 #pragma once
+#include "analysis/worst/domain_units.h"
 #include "experiment/trials.h"
 #include "graph/cut_sets.h"
 #include "scenario/plan.h"
@@ -15,9 +16,11 @@ typedef struct {
     uint32_t variant, point;
     const Scenario *scenario; /* of this variant and point */
     uint64_t seed;
-    SimTime at;    /* time of the failures */
-    bool links;    /* links are cut; otherwise nodes crash */
-    uint32_t size; /* number of failures in a failure set */
+    SimTime at;          /* time of the failures */
+    bool links;          /* links are cut; otherwise nodes crash */
+    uint32_t size;       /* number of failures in a failure set */
+    const char *domains; /* the value of --domains; NULL: single nodes crash */
+    DomainUnits *units;  /* of that value; the spots are then their leaders */
     Trials *trials;
     RunBudget budget;   /* of each failure set */
     uint32_t too_large; /* number of the failure sets that have exceeded it */
@@ -39,6 +42,12 @@ bool failure_sets_run(SearchSpace *target, FailureSet *list, uint32_t count, GEr
 
 /* Does one run, and returns it with its overlay and deliveries.  `spots` is NULL for no added failures. */
 RunResult *failure_set_record(const SearchSpace *target, const GraphElement *spots, GError **error);
+
+/* Returns the nodes (NodeId) that crash, in ascending order; none if links are cut.  Free the array. */
+GArray *failure_set_victims(const SearchSpace *target, const GraphElement *spots);
+
+/* Returns the names of the domains that crash; NULL without domains.  Free them. */
+char **failure_set_domains(const SearchSpace *target, const GraphElement *spots);
 
 /* Returns the section [failure] that a failure set adds to the scenario.  Free it. */
 char *failure_set_section(const SearchSpace *target, const GraphElement *spots);

@@ -145,8 +145,8 @@ static Picture *picture_of(const WorstAnswer *answer, const Scenario *scenario, 
     picture->placed = true;
 
     add_own_failures(picture, result, shown->published);
-    for (uint32_t i = 0; !answer->links && i < answer->size; i++)
-        picture->node[worst->spots[i].a].failures++;
+    for (guint i = 0; i < worst->victims->len; i++)
+        picture->node[g_array_index(worst->victims, NodeId, i)].failures++;
     add_copies(picture, shown, result);
 
     for (NodeId v = 0; v < picture->nodes; v++) {
@@ -181,6 +181,17 @@ static Picture *picture_of(const WorstAnswer *answer, const Scenario *scenario, 
     return picture;
 }
 
+static char *panel_title(const Worst *worst)
+{
+    enum { MAX_NAMED = 2 };
+    const char *what = worst->complete ? "the worst" : "the worst found";
+    if (!worst->domains || g_strv_length(worst->domains) > MAX_NAMED)
+        return g_strdup(what);
+
+    g_autofree char *names = g_strjoinv(", ", worst->domains);
+    return g_strdup_printf("%s (%s)", what, names);
+}
+
 bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *drawn, GError **error)
 {
     g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
@@ -190,7 +201,7 @@ bool worst_draw(const WorstAnswer *answer, const char *directory, GPtrArray *dra
                           0 };
 
     for (guint v = 0; v < order.count; v++) {
-        const char *what = answer->found[v].complete ? "the worst" : "the worst found";
+        g_autofree char *what = panel_title(&answer->found[v]);
         bool named = answer->plan->variant_count > 1;
         g_ptr_array_add(names,
                         named ? g_strdup_printf("%s: %s", plan_variant_label(answer->plan, v), what) : g_strdup(what));

@@ -21,9 +21,20 @@ static void add_node(GString *text, const Worst *worst, NodeId node)
 
 /* ---- the screen ---- */
 
+/* Such as "nodes" or "rack".  It is interned. */
+static const char *spots_noun(const WorstAnswer *answer)
+{
+    const char *single = answer->links ? "link" : "node";
+    g_autofree char *noun = domain_noun_for(answer->domain ? answer->domain : single, answer->size);
+    return g_intern_string(noun);
+}
+
 static char *spots_text(const WorstAnswer *answer, const Worst *worst)
 {
-    GString *text = g_string_new("");
+    if (worst->domains)
+        return g_strjoinv(", ", worst->domains);
+
+    GString *text = g_string_append_c(g_string_new(spots_noun(answer)), ' ');
     for (uint32_t i = 0; i < answer->size; i++) {
         if (i)
             g_string_append(text, ", ");
@@ -40,7 +51,10 @@ static const char *failures_noun(const WorstAnswer *answer)
 {
     if (answer->links)
         return answer->size == 1 ? "cut link" : "cut links";
-    return answer->size == 1 ? "crash" : "crashes";
+
+    const char *crashes = answer->size == 1 ? "crash" : "crashes";
+    g_autofree char *of_domains = answer->domain ? g_strconcat(answer->domain, " ", crashes, NULL) : NULL;
+    return of_domains ? g_intern_string(of_domains) : crashes;
 }
 
 /* Returns ` for "tree" and "mesh"`, or "" if the scenario has one variant; NULL if no variant passes the test. */
@@ -135,11 +149,7 @@ static void add_findings(Document *document, const WorstAnswer *answer)
         add_ratio(table, worst->random);
         add_ratio(table, worst->ratio);
 
-        g_autofree char *spots = spots_text(answer, worst);
-        if (is_harmless(worst))
-            table_add(table, "no harm found");
-        else
-            table_take(table, g_strconcat(answer->links ? "link" : "node", answer->size > 1 ? "s " : " ", spots, NULL));
+        table_take(table, is_harmless(worst) ? g_strdup("no harm found") : spots_text(answer, worst));
     }
     document_table(document, "What the search found", table);
 }
@@ -221,8 +231,8 @@ static void add_section(Document *document, const WorstAnswer *answer, uint32_t 
 
 static void explain_search(Document *document, const WorstAnswer *answer)
 {
-    document_note(document, "", "The column \"random %s\" is the mean over different choices of the %s%s.",
-                  failures_noun(answer), answer->links ? "link" : "node", answer->size > 1 ? "s" : "");
+    document_note(document, "", "The column \"random %s\" is the mean over different choices of the %s.",
+                  failures_noun(answer), spots_noun(answer));
 
     g_autofree char *complete = variants_that(answer, is_complete);
     if (complete)
@@ -262,16 +272,18 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     const Worst *worst = &answer->found[variant];
     json_add(json, answer->links ? "{ name: %s, links: [" : "{ name: %s, nodes: [", answer->plan->variants[variant]);
     const Scenario *scenario = answer->plan->scenarios[variant * answer->plan->point_count + answer->point];
-    for (const GraphElement *spot = worst->spots; spot < worst->spots + answer->size; spot++)
-        json_add(json, answer->links ? "[%t, %t]" : "%t", (gint64)scenario_node_number(scenario, spot->a),
+    for (const GraphElement *spot = worst->spots; answer->links && spot < worst->spots + answer->size; spot++)
+        json_add(json, "[%t, %t]", (gint64)scenario_node_number(scenario, spot->a),
                  (gint64)scenario_node_number(scenario, spot->b));
+    for (guint i = 0; i < worst->victims->len; i++)
+        json_add(json, "%t", (gint64)scenario_node_number(scenario, g_array_index(worst->victims, NodeId, i)));
     json_add(json, "]");
 
     if (!answer->links && g_array_index(worst->result->nodes, NodeRow, 0).name) {
         json_add(json, "names: [");
-        for (uint32_t i = 0; i < answer->size; i++) {
+        for (guint i = 0; i < worst->victims->len; i++) {
             g_autoptr(GString) name = g_string_new("");
-            add_node(name, worst, worst->spots[i].a);
+            add_node(name, worst, g_array_index(worst->victims, NodeId, i));
             json_add(json, "%s", name->str);
         }
         json_add(json, "]");
@@ -291,7 +303,15 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
              worst->random_runs, worst->section);
     json_builder_add_boolean_value(json, worst->complete);
-    json_add(json, "too_large: %d }", worst->too_large);
+    json_add(json, "too_large: %d", worst->too_large);
+
+    if (worst->domains) {
+        json_add(json, "domains: [");
+        for (char **domain = worst->domains; *domain; domain++)
+            json_add(json, "%s", *domain);
+        json_add(json, "]");
+    }
+    json_add(json, "}");
 }
 
 char *worst_json(const WorstAnswer *answer)

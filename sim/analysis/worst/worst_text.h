@@ -9,6 +9,7 @@ typedef struct {
     const Plan *plan;
     uint32_t point, replication;
     bool links;            /* links were cut; otherwise nodes crashed */
+    const char *domain;    /* what a domain is called, if domains crashed; else NULL */
     uint32_t size;         /* number of failures */
     const Worst *found;    /* one for each variant */
     const char *arguments; /* the file and the options that `run` needs, for a shell */

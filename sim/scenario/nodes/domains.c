@@ -77,6 +77,26 @@ Domains *domains_fixed(const Scenario *scenario, const Part *failure)
     return domains_new(scenario, text, layout.nodes, (DomainSites){ layout.site_of, layout.site_names });
 }
 
+Domains *domains_of_recorded(const Scenario *scenario, const char *text, const GPtrArray *sites)
+{
+    g_auto(FixedLayout) layout = fixed_layout(scenario);
+    if (layout.site_of && layout.nodes >= sites->len)
+        return domains_new(scenario, text, sites->len, (DomainSites){ layout.site_of, layout.site_names });
+
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    g_autoptr(GHashTable) numbers = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autofree uint32_t *site_of = g_new(uint32_t, sites->len);
+    for (NodeId v = 0; v < sites->len; v++) {
+        char *name = sites->pdata[v] ? sites->pdata[v] : "";
+        if (!g_hash_table_contains(numbers, name)) {
+            g_hash_table_insert(numbers, name, GUINT_TO_POINTER(names->len));
+            g_ptr_array_add(names, name);
+        }
+        site_of[v] = GPOINTER_TO_UINT(g_hash_table_lookup(numbers, name));
+    }
+    return domains_new(scenario, text, sites->len, (DomainSites){ site_of, names });
+}
+
 void domains_free(Domains *domains)
 {
     if (!domains)

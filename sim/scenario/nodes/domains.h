@@ -29,6 +29,9 @@ Domains *domains_new(const Scenario *scenario, const char *text, uint32_t nodes,
 /* The domains of a section, if they are the same in all runs; NULL if they are not, or if it has none. */
 Domains *domains_fixed(const Scenario *scenario, const Part *failure);
 
+/* The same for a recorded run.  `sites` has an element for each of its nodes: the name of its site, or NULL. */
+Domains *domains_of_recorded(const Scenario *scenario, const char *text, const GPtrArray *sites);
+
 void domains_free(Domains *domains);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Domains, domains_free)
 
