@@ -48,6 +48,12 @@ static void add_site_link(JsonBuilder *json, const SiteLinkName *link)
     json_add(json, "site: %s, direction: %s", site, link->is_downlink ? "downlink" : "uplink");
 }
 
+static void add_domain(JsonBuilder *json, const char *label)
+{
+    g_autofree char *valid = g_utf8_make_valid(label, -1);
+    json_add(json, "domain: %s", valid);
+}
+
 static void add_low_parameter(JsonBuilder *json, const LowParameter *low)
 {
     g_autofree char *name = g_strconcat("protocol.", low->key, NULL);
@@ -219,6 +225,8 @@ char *why_json(const Why *why, const WhyRun *run, const MissTable *table)
         json_add(json, "{");
         if (culprit->site_link.site)
             add_site_link(json, &culprit->site_link);
+        else if (culprit->domain)
+            add_domain(json, culprit->domain);
         else
             add_place(json, why, culprit->node, culprit->other);
         json_add(json, "missed: %t, cause: %s, nodes_hit: %d", (gint64)culprit->missed, cause_name(culprit->cause),

@@ -10,7 +10,8 @@ typedef struct {
     Culprit culprit;
     uint32_t publication;
     NodeId node;
-} CulpritEntry; /* with one of its misses */
+    bool is_own; /* the miss is that of the node to which it is charged */
+} CulpritEntry;  /* with one of its misses */
 
 typedef struct {
     GHashTable *charged;       /* a set of CulpritEntry */
@@ -27,7 +28,8 @@ typedef struct {
 static guint culprit_hash(gconstpointer key)
 {
     const Culprit *c = key;
-    return (guint)random_hash(((uint64_t)c->node << 32 | c->other) + (uint64_t)c->cause + (uintptr_t)c->site_link.site);
+    return (guint)random_hash(((uint64_t)c->node << 32 | c->other) + (uint64_t)c->cause + (uintptr_t)c->site_link.site +
+                              (uintptr_t)c->domain);
 }
 
 static int site_links_compare(const SiteLinkName *x, const SiteLinkName *y)
@@ -39,7 +41,7 @@ static gboolean culprit_equal(gconstpointer a, gconstpointer b)
 {
     const Culprit *x = a, *y = b;
     return x->cause == y->cause && x->node == y->node && x->other == y->other && x->part == y->part &&
-           !site_links_compare(&x->site_link, &y->site_link);
+           x->domain == y->domain && !site_links_compare(&x->site_link, &y->site_link);
 }
 
 static guint pair_hash(gconstpointer key)
@@ -52,9 +54,11 @@ static gboolean pair_equal(gconstpointer a, gconstpointer b)
     return memcmp(a, b, sizeof(Pair)) == 0;
 }
 
-/* Returns the place of a miss.  It has neither a node nor a site link if the place is unknown. */
+/* Returns the place of a miss.  It has neither a node, a domain nor a site link if the place is unknown. */
 static Culprit culprit_of(const Blame *blame)
 {
+    if (blame->domain)
+        return (Culprit){ blame->cause, NODE_NONE, NODE_NONE, .domain = blame->domain };
     if (blame->site_link.site)
         return (Culprit){ blame->cause, NODE_NONE, NODE_NONE, .site_link = blame->site_link };
     if (blame->node != NODE_NONE || blame->from == NODE_NONE)
@@ -73,7 +77,9 @@ static bool pair_add(Tally *tally, const CulpritEntry *charged, NodeId node)
 
 static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, NodeId node)
 {
-    CulpritEntry wanted = { culprit_of(blame), publication, node }, *charged = (CulpritEntry *)tally->last[node];
+    bool is_own = blame->domain ? node == blame->node : node == culprit_of(blame).node;
+    CulpritEntry wanted = { culprit_of(blame), publication, node, is_own },
+                 *charged = (CulpritEntry *)tally->last[node];
     if (!charged || !culprit_equal(charged, &wanted)) {
         charged = g_hash_table_lookup(tally->charged, &wanted);
         if (!charged)
@@ -89,7 +95,8 @@ static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, No
     charged->culprit.missed++;
 
     /* As an example, prefer a miss at a node other than the culprit. */
-    if (charged->node == charged->culprit.node) {
+    if (charged->is_own) {
+        charged->is_own = is_own;
         charged->publication = publication;
         charged->node = node;
     }
@@ -104,6 +111,8 @@ static gint by_misses(gconstpointer a, gconstpointer b)
         return x->node < y->node ? -1 : 1;
     if (x->other != y->other)
         return x->other < y->other ? -1 : 1;
+    if (x->domain != y->domain)
+        return g_strcmp0(x->domain, y->domain);
     if (x->site_link.site || y->site_link.site)
         return site_links_compare(&x->site_link, &y->site_link);
     return x->cause != y->cause ? x->cause - y->cause : (int)x->part - (int)y->part;
@@ -198,7 +207,7 @@ void attribution_count(Attribution *attribution, Why *why, uint32_t *publication
     g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
     for (const GList *item = sorted; item; item = item->next) {
         const CulpritEntry *one = item->data;
-        if (one->culprit.node != NODE_NONE || one->culprit.site_link.site)
+        if (one->culprit.node != NODE_NONE || one->culprit.site_link.site || one->culprit.domain)
             g_array_append_val(why->culprits, one->culprit);
     }
 
