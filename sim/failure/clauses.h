@@ -17,6 +17,11 @@
  *     {#permanent}  "" if no other section can restart nodes
  *     {#s}, {#es}   the ending of a verb, if its subject is a single node
  *     {#is}         "is" or "are"
+ *     {#plural}     ""; the verb is then in the plural
+ *     {#size}       like {#nodes}, but the verb still agrees with what precedes it; not if `domains` varies
+ *     {#domain}, {#domains}, {#counted}   with the key `domains`: "rack", "racks", and with `count` "2 racks"
+ *     {#site}       "site 2", if the key `place` or `nodes` names one site
+ *     {#between}    "between site 0 and site 1", if the key `links` has sets
  *
  * Written keys that the sentence has not printed follow it, in the words of their help.  A figure labels the failure
  * with the sentence up to the first clause that has {at}, or with the name if that is too long. */
@@ -28,8 +33,13 @@
 /* A draw from the candidates that `nodes` names. */
 #define SUBJECT_AMONG "{fraction} of {nodes?}{#among}|{count} of {nodes?}{#among}"
 
+/* A draw of domains. */
+#define SUBJECT_DOMAINS \
+    "{fraction} of the {#domains} among {nodes?}{#among}|{fraction} of the {#domains}{#among}" \
+    "|{#counted} among {nodes?}{#among}|{#counted} ({#size}){#among}|{#counted}{#among}"
+
 /* The keys of FAILURE_SELECTION as the subject of a sentence. */
-#define SUBJECT_SELECTION SUBJECT_AMONG "|{fraction} of the nodes|{nodes}|{#nodes}|{nodes?}|nodes"
+#define SUBJECT_SELECTION SUBJECT_AMONG "|{fraction} of the nodes|{#site} ({#size})|{nodes}|{#nodes}|{nodes?}|nodes"
 
 /* The same after a preposition. */
 #define CLAUSE_SELECTION(word) \

@@ -7,6 +7,7 @@
 
 #define DOMAINS_KEY "domains"
 #define FAILURE_METRIC_DOMAINS "domains" /* the number of domains that a section hits */
+#define DOMAINS_NOUN "failure domain"    /* if the rows of a table differ in them */
 #define DOMAINS_SINCE "1.8.0"
 
 /* clang-format off */
@@ -16,7 +17,8 @@
       effect, NULL }
 
 #define DOMAINS_FACTS(params) \
-    KEY_FACTS(params, { DOMAINS_KEY, KEY_SINCE, DOMAINS_SINCE }, { DOMAINS_KEY, KEY_NEVER_VARIED, NULL })
+    KEY_FACTS(params, { DOMAINS_KEY, KEY_SINCE, DOMAINS_SINCE }, { DOMAINS_KEY, KEY_NEVER_VARIED, NULL }, \
+              { DOMAINS_KEY, KEY_HEADING, DOMAINS_NOUN "s" })
 /* clang-format on */
 
 typedef enum { DOMAINS_OFF, DOMAINS_BLOCKS, DOMAINS_SITES, DOMAINS_COLUMN } DomainsKind;
@@ -56,7 +58,8 @@ uint32_t failure_domain_of(const FailureScope *scope, NodeId node);
 
 /* Like failure_choose(), for the `domains` first nodes that failure_group_domains() has kept.  Call
  * failure_draws_from() before these two if failure_selection_draws(). */
-uint32_t failure_choose_domains(FailureScope *scope, const FailureSelection *selection, NodeId *first, uint32_t domains);
+uint32_t failure_choose_domains(FailureScope *scope, const FailureSelection *selection, NodeId *first,
+                                uint32_t domains);
 bool failure_selection_draws(const FailureSelection *selection);
 
 /* Adds the metric FAILURE_METRIC_DOMAINS, unless the key is off. */

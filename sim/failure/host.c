@@ -4,6 +4,7 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/link_cut.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -65,7 +66,8 @@ static void check_link(void *data, const Keys *keys)
     Config *config = data;
     NodeId a, b;
     if (!failure_link_read(config->target, &a, &b))
-        keys_fault(keys, "target", "'%s' is not a link; write two different nodes, for example 0-5", config->target);
+        keys_fault(keys, "target", "'%s' is not a link; write two different nodes, for example 0-5%s", config->target,
+                   links_have_sets(config->target) ? ", or use kind = link-cut, whose key 'links' takes sets" : "");
     span_resolve(keys, config->at, &config->recover_after, &config->until);
 }
 

@@ -20,4 +20,12 @@ const char *link_next_hyphen(const char *from);
 /* Reads a node, a range, all, nodes(NAME), members(GROUP), or a list in parentheses.  Clear the result. */
 bool link_end_read(const char *text, Nodes *end);
 
-#define LINK_FORMS "write two different nodes, for example 0-5, or two sets, as in place(east)-place(west) or 0..9-10..19"
+/* ---- for the key as it is written, with the names of nodes ---- */
+
+bool links_have_sets(const char *links);
+
+/* Returns the two ends of a link; NULL if only the names of the nodes can tell where the first ends.  Free them. */
+char **link_written_ends(const char *link);
+
+#define LINK_FORMS \
+    "write two different nodes, for example 0-5, or two sets, as in place(east)-place(west) or 0..9-10..19"

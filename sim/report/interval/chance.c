@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "failure/link_cut.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/interval/limits.h"
@@ -217,6 +218,10 @@ static bool selects_set(const char *value, const Section *set)
     bool selects = false;
     g_auto(GStrv) items = parse_list(value);
     for (char **item = items; *item && !selects; item++) {
+        g_auto(GStrv) ends = link_written_ends(*item);
+        if (ends && (selects_set(ends[0], set) || selects_set(ends[1], set)))
+            return true;
+
         Nodes nodes = { 0 };
         if (!nodes_parse(*item, &nodes, NULL))
             continue;

@@ -6,6 +6,7 @@
 #include "core/declared.h"
 #include "core/phrase.h"
 #include "failure/clauses.h"
+#include "failure/domains.h"
 #include "failure/metric_names.h"
 #include "registry.h"
 #include "registry/plugins.h"
@@ -107,6 +108,8 @@ static Range nodes_hit(const Description *setup, const Section *section, const P
         Unit unit;
         if (!stored.count && !(written && look_value(written, &nodes, &unit)))
             return RANGE_EMPTY;
+        if (!stored.count && nodes > 0 && description_values(setup, section->title, DOMAINS_KEY).text)
+            return RANGE_EMPTY;
 
         if (!stored.count)
             nodes = fmin(nodes, nodes_of_row(setup, i) - (spares_sources(settings, section) ? known_sources : 0));
@@ -200,6 +203,8 @@ static bool add_any_value(Description *setup, const Section *section, const Para
         return false;
 
     bool is_time = param->type == PARAM_DURATION || param->type == PARAM_DURATION_LAW;
+    if (param->type == PARAM_NODES && !values.varies && phrase_site_of_selector(setup, values.text))
+        return true;
     if (param->type == PARAM_NODES)
         phrase_nodes(setup, "", values.varies ? NULL : values.text);
     else if (!add_common_value(setup, section, param))
@@ -214,11 +219,46 @@ static bool contrasts_drawn_nodes(const Description *setup, const Section *secti
            !settings_value(settings_shared(setup->samples, NULL), section->title, "kind");
 }
 
+/* {#size} */
+static bool add_size(Description *setup, const Section *section, const Variant *kind)
+{
+    if (description_values(setup, section->title, DOMAINS_KEY).varies)
+        return false;
+
+    bool was_singular = setup->is_singular;
+    bool is_known = add_nodes_hit(setup, section, kind);
+    setup->is_singular = was_singular;
+    return is_known;
+}
+
+/* Returns the keys that a placeholder of domains, sites or sets has described; NULL if it is none, or has no value. */
+static const char *add_sets(Description *setup, const Section *section, const char *name)
+{
+    if (strcmp(name, "#domain") == 0 && phrase_domains(setup, section, DOMAINS_ONE))
+        return DOMAINS_KEY;
+    if (strcmp(name, "#domains") == 0 && phrase_domains(setup, section, DOMAINS_MANY))
+        return DOMAINS_KEY;
+    if (strcmp(name, "#counted") == 0 && phrase_domains(setup, section, DOMAINS_COUNTED))
+        return DOMAINS_KEY " count";
+    if (strcmp(name, "#site") == 0 && phrase_site(setup, description_shared(setup, section->title, "place")))
+        return "place";
+    if (strcmp(name, "#site") == 0 &&
+        phrase_site_of_selector(setup, description_shared(setup, section->title, "nodes")))
+        return "nodes";
+    return strcmp(name, "#between") == 0 && phrase_set_links(setup, section) ? "links" : NULL;
+}
+
 /* Returns false if the placeholder has no value. */
 static bool add_placeholder(Description *setup, const Section *section, const Variant *kind, const char *name)
 {
     if (strcmp(name, "#nodes") == 0)
         return add_nodes_hit(setup, section, kind);
+    if (strcmp(name, "#size") == 0)
+        return add_size(setup, section, kind);
+    if (strcmp(name, "#plural") == 0) {
+        setup->is_singular = false;
+        return true;
+    }
     if (strcmp(name, "#s") == 0 || strcmp(name, "#es") == 0) {
         g_string_append(setup->text, setup->is_singular ? name + 1 : "");
         return true;
@@ -238,6 +278,13 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
         if (contrasts_drawn_nodes(setup, section))
             g_string_append(setup->text, ", chosen at random,");
         return true;
+    }
+
+    if (*name == '#') {
+        const char *told = add_sets(setup, section, name);
+        if (told)
+            description_tell(setup, section->title, told);
+        return told != NULL;
     }
 
     g_autofree char *key = g_strndup(name, strcspn(name, "?="));
@@ -260,12 +307,14 @@ static bool add_placeholder(Description *setup, const Section *section, const Va
 static bool add_alternative(Description *setup, const Section *section, const Variant *kind, const char *text)
 {
     gsize start = setup->text->len;
+    bool was_singular = setup->is_singular;
     g_auto(GStrv) pieces = phrase_split(text);
     for (guint i = 0; pieces[i]; i++) {
         if (i % 2 == 0) {
             g_string_append(setup->text, pieces[i]);
         } else if (!add_placeholder(setup, section, kind, pieces[i])) {
             g_string_truncate(setup->text, start);
+            setup->is_singular = was_singular;
             return false;
         }
     }

@@ -233,3 +233,15 @@ void explain_unfair_settings(const Description *setup, GPtrArray *footnotes);
 /* Returns a value in a form that differs from `others` (const char *; an element may be NULL).  A long one is cut
  * around its first difference from the most similar of them: "…, 118, 120".  Free the text. */
 char *value_excerpt(const char *value, const GPtrArray *others);
+
+/* ---- failure_sets.c: each appends nothing, and returns false, unless it applies ---- */
+
+typedef enum { DOMAINS_ONE, DOMAINS_MANY, DOMAINS_COUNTED } DomainPhrase; /* "rack", "racks" and "2 racks" */
+bool phrase_domains(Description *setup, const Section *section, DomainPhrase form);
+
+/* "site 2", for the name 2 or the selector place(2); both may be NULL. */
+bool phrase_site(Description *setup, const char *name);
+bool phrase_site_of_selector(Description *setup, const char *selector);
+
+/* "between site 0 and site 1" */
+bool phrase_set_links(Description *setup, const Section *section);

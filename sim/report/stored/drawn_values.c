@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/param_text.h"
+#include "failure/link_cut.h"
 #include "scenario/look.h"
 
 double value_constant(const char *text)
@@ -56,6 +57,9 @@ static bool calls_random_function(const char *text)
 
 bool value_is_drawn(const Param *param, const char *text)
 {
+    if (link_cut_is_links(param))
+        return false;
+
     double number = value_constant(text);
     switch (param->type) {
     case PARAM_COUNT:

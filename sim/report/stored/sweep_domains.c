@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/stored/sweep_domains.h"
+
+#include <string.h>
+
+#include "core/declared.h"
+#include "failure/domains.h"
+#include "registry.h"
+#include "registry/plugins.h"
+#include "report/format/layout.h"
+#include "report/format/table.h"
+
+const char *domains_drawn_noun(const Ini *settings, const char *title, const char *key)
+{
+    const char *name = settings_value(settings, title, key) ? settings_value(settings, title, "kind") : NULL;
+    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
+    if (!kind || registry_is_added(kind) || !params_find(kind->params, DOMAINS_KEY))
+        return NULL;
+
+    const Param *param = params_find(kind->params, key);
+    if (!key_is(param, KEY_AMOUNT) && !key_is(param, KEY_ROUGH_AMOUNT))
+        return NULL;
+
+    g_auto(DomainRule) rule;
+    (void)domain_rule_parse(settings_value(settings, title, DOMAINS_KEY), &rule);
+    g_autofree char *noun = table_clean(domain_rule_noun(&rule));
+    return g_intern_string(noun);
+}
+
+/* What a swept key draws.  All nouns are interned. */
+typedef struct {
+    const char *noun;      /* of any row; NULL if no row draws domains */
+    bool differs;          /* another row has another noun */
+    bool value_decides;    /* the rows with one value have one noun */
+    const char **of_value; /* for each value, the noun of a row that has it, or NULL */
+} Nouns;
+
+static void nouns_clear(Nouns *nouns)
+{
+    g_free((gpointer)nouns->of_value);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Nouns, nouns_clear)
+
+static Nouns nouns_of(const Samples *samples, const SweepKey *key)
+{
+    Nouns nouns = { .value_decides = true };
+    const char *dot = strrchr(key->key, '.');
+    if (!g_str_has_prefix(key->key, "failure.") || dot == strchr(key->key, '.'))
+        return nouns;
+
+    g_autofree char *title = g_strndup(key->key, (gsize)(dot - key->key));
+    title[strlen("failure")] = ' ';
+    if (!settings_entry(settings_shared(samples, NULL), title, DOMAINS_KEY))
+        return nouns;
+
+    nouns.of_value = g_new0(const char *, key->count);
+    for (guint row = 0; row < samples->variants->len * samples->points->len; row++) {
+        guint point = row % samples->points->len;
+        const char *noun = domains_drawn_noun(settings_of(samples, row / samples->points->len, point), title, dot + 1);
+        if (!noun)
+            continue;
+
+        const char **of_value = &nouns.of_value[key->places[point]];
+        nouns.differs |= nouns.noun && nouns.noun != noun;
+        nouns.value_decides &= !*of_value || *of_value == noun;
+        nouns.noun = *of_value = noun;
+    }
+
+    if (!nouns.differs && g_strcmp0(nouns.noun, domain_rule_noun(&(DomainRule){ .kind = DOMAINS_OFF })) == 0)
+        nouns.noun = NULL;
+    return nouns;
+}
+
+static bool counts_different_things(const Nouns *nouns, const SweepKey *key)
+{
+    return nouns->differs && nouns->value_decides && g_str_has_suffix(key->key, ".count");
+}
+
+const char *domains_heading(const Samples *samples, const SweepKey *key)
+{
+    g_auto(Nouns) nouns = nouns_of(samples, key);
+    if (!nouns.noun)
+        return NULL;
+    if (counts_different_things(&nouns, key))
+        return "victims";
+
+    g_autofree char *plural = domain_noun_for(nouns.differs ? DOMAINS_NOUN : nouns.noun, 2);
+    g_autofree char *heading = g_strconcat(plural, " hit", NULL);
+    return g_intern_string(heading);
+}
+
+bool domains_name_counts(const Samples *samples, SweepKey *key)
+{
+    g_auto(Nouns) nouns = nouns_of(samples, key);
+    if (!counts_different_things(&nouns, key))
+        return false;
+
+    for (guint i = 0; i < key->count; i++) {
+        SweepValue *value = &key->values[i];
+        g_autofree char *number = value->text;
+        g_autofree char *noun = domain_noun_for(nouns.of_value[i] ? nouns.of_value[i] : "node", value->value);
+        value->text = g_strconcat(number, NO_BREAK, noun, NULL);
+    }
+    return true;
+}
