@@ -11,9 +11,8 @@
 #include "experiment/workers/machine.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
-#include "report/stored/joined.h"
-#include "report/stored/plugins.h"
 #include "report/stored/query.h"
+#include "report/stored/stored_plan.h"
 #include "scenario/defaults/stored.h"
 #include "world/estimate/burden.h"
 #include "world/observe/settle_messages.h"
@@ -47,39 +46,8 @@ static bool choices_read(Samples *samples, Plan *plan, GError **error)
 
 Plan *replay_plan(Samples *samples, GError **error)
 {
-    const char *file = sqlite3_db_filename(samples->db, "main");
-    g_autofree char *text = database_meta(samples->db, "scenario"), *path = database_meta(samples->db, "path");
-    g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
-    if (!text || !path || !set || !inputs) {
-        error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file);
-        return NULL;
-    }
-    if (!plugins_are_named(samples->db, file, error))
-        return NULL;
-
-    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
-    g_autoptr(GError) fault = NULL;
-    Faults *faults = faults_new(path);
-    joined_name_lines(samples->db, faults);
-    g_autoptr(Plan) plan = plan_parse_with(faults, text, strlen(text), path, (const char *const *)overrides, &fault);
-    if (!plan) {
-        error_set(error, SIM_ERROR_RESULT,
-                  "%s: the stored scenario cannot be run here; put its input files "
-                  "back, and name its plug-ins with --plugin:\n%s",
-                  file, fault->message);
-        return NULL;
-    }
-
-    joined_read_origins(samples->db, plan->layers);
-    g_autofree char *changed = meta_changed_files(samples->db, plan);
-    if (!*changed || meta_matches(samples->db, plan))
-        return choices_read(samples, plan, error) ? g_steal_pointer(&plan) : NULL;
-
-    error_set(error, SIM_ERROR_RESULT,
-              "%s: the input files or plug-ins are not those of these results:\n%s"
-              "use the same files, or run the scenario again",
-              file, changed);
-    return NULL;
+    g_autoptr(Plan) plan = stored_plan(samples, error);
+    return plan && choices_read(samples, plan, error) ? g_steal_pointer(&plan) : NULL;
 }
 
 double replay_seconds(const WhyRun *run)

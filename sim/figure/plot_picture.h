@@ -57,6 +57,7 @@ typedef struct {
     bool live;                  /* the overlay maintains itself, so `links` are those of one moment */
     guint members_left;         /* number of the members that unsubscribed before their copy arrived */
     guint paused;               /* number of the nodes that stood still when the publication was made */
+    const char *failed_domains; /* the result of failed_domains() at the publication */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink, sorted */
 } Picture;

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "figure/spread/failed_domains.h"
+
+#include "report/format/layout.h"
+#include "report/format/table.h"
+#include "report/stored/query.h"
+#include "report/stored/settings.h"
+#include "report/stored/stored_plan.h"
+#include "scenario/ini.h"
+#include "scenario/nodes/domains.h"
+
+enum { MAX_NAMED = 4 };
+
+static const char failed_nodes[] =
+    "SELECT node FROM event WHERE run = ?1 AND failure = ?2 AND time_s <= ?3 GROUP BY node "
+    "HAVING total(kind IN ('down', 'leave', 'absent', 'pause')) > total(kind IN ('up', 'join', 'normal'))";
+
+Plan *plan_with_domains(Samples *samples)
+{
+    const Ini *settings = settings_shared(samples, NULL);
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const Section *section = settings->sections->pdata[i];
+        if (g_str_equal(section->kind, "failure") && section_entry(section, DOMAINS_KEY))
+            return stored_plan(samples, NULL);
+    }
+    return NULL;
+}
+
+static const Scenario *scenario_of(const Plan *plan, const char *variant, const char *point)
+{
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (g_str_equal(plan->variants[i / plan->point_count], variant) &&
+            g_str_equal(plan->points[i % plan->point_count].json, point))
+            return plan->scenarios[i];
+    return NULL;
+}
+
+/* Returns the name of each node's site, or NULL for a node without one. */
+static GPtrArray *sites_of_nodes(Samples *samples, gint64 run)
+{
+    GPtrArray *sites = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples, "SELECT site FROM node LEFT JOIN site USING (run, node) WHERE run = ? ORDER BY node", "i", run);
+    while (query_next(samples, row))
+        g_ptr_array_add(sites, query_copy(row, 0));
+    return sites;
+}
+
+static void add_labels(Samples *samples, sqlite3_stmt *nodes, guint count, const Domains *domains, GPtrArray *labels)
+{
+    g_autofree bool *has_failed = g_new0(bool, domains->count);
+    for (guint node; query_next(samples, nodes);)
+        if (query_index(nodes, 0, count, &node))
+            has_failed[domains->of_node[node]] = true;
+
+    for (uint32_t domain = 0; domain < domains->count; domain++) {
+        g_autofree char *label = has_failed[domain] ? domain_label(domains, domain) : NULL;
+        if (label)
+            g_ptr_array_add(labels, table_clean(label));
+    }
+}
+
+static GPtrArray *labels_of(Samples *samples, gint64 run, double seconds, const Scenario *scenario)
+{
+    GPtrArray *labels = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) sites = sites_of_nodes(samples, run);
+    for (guint i = 0; sites->len && sites->len <= scenario->nodes && i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        if (!failure_domains_text(failure))
+            continue;
+
+        g_autoptr(Domains) domains = domains_of_recorded(scenario, failure_domains_text(failure), sites);
+        g_autoptr(sqlite3_stmt) nodes = query_new(samples, failed_nodes, "isd", run, failure->name, seconds);
+        add_labels(samples, nodes, sites->len, domains, labels);
+    }
+    return labels;
+}
+
+const char *failed_domains(Samples *samples, const Plan *plan, gint64 run, double seconds)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT variant, point FROM run WHERE id = ?", "i", run);
+    if (!plan || !query_next(samples, row))
+        return NULL;
+
+    const Scenario *scenario = scenario_of(plan, query_text(row, 0), query_text(row, 1));
+    g_autoptr(GPtrArray) labels = scenario ? labels_of(samples, run, seconds, scenario) : NULL;
+    if (!labels || !labels->len)
+        return NULL;
+
+    if (labels->len > MAX_NAMED) {
+        guint others = labels->len - (MAX_NAMED - 1);
+        g_ptr_array_set_size(labels, MAX_NAMED - 1);
+        g_ptr_array_add(labels, g_strdup_printf("%u others", others));
+    }
+    g_autofree char *list = layout_list(labels);
+    return g_intern_string(list);
+}
