@@ -379,6 +379,19 @@ static bool ignores_key(const RoleAssignment *assignment, const PlotCell *cell, 
            !sweep_concerns_row(assignment->samples, cell->variant, cell->point, key);
 }
 
+/* Returns the key that names a cell in place of `key`: the zipped `kind` of its section, if this kind lacks the key. */
+static guint naming_key(const RoleAssignment *assignment, const PlotCell *cell, guint key)
+{
+    const Samples *samples = assignment->samples;
+    const SweepKey *swept = sweep_key(samples, key);
+    if (!swept->zipped || sweep_concerns_row(samples, cell->variant, cell->point, key))
+        return key;
+
+    g_autofree char *path = g_strdup_printf("%.*skind", (int)(swept->name - swept->key), swept->key);
+    int kind = sweep_find(samples, path);
+    return kind >= 0 && assignment->of_keys[kind] == ROLE_FOLLOWS ? (guint)kind : key;
+}
+
 /* Describes all that has this role in a cell, such as "tree, nodes: 100"; without `with_keys`, "tree, 100".  Free it. */
 static char *words_of(const RoleAssignment *assignment, Role role, const PlotCell *cell, bool with_keys)
 {
@@ -396,10 +409,12 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
         if (assignment->of_keys[k] != role || (is_ignored && has_value && role == ROLE_PANELS))
             continue;
 
-        const char *value =
-            is_ignored ? SWEEP_ANY_VALUE : plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
+        guint named = naming_key(assignment, cell, k);
+        const char *value = is_ignored && named == k
+                                ? SWEEP_ANY_VALUE
+                                : plot_value_name(sweep_key(samples, named), sweep_value(samples, cell->point, named));
         if (with_keys)
-            add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
+            add_part(text, ", ", heading_of(sweep_key(samples, named)), ": ");
         g_string_append_printf(text, "%s%s", !with_keys && text->len ? ", " : "", value);
     }
 

@@ -5,15 +5,22 @@ enum { MAX_LINES = 4 };   /* of panels; more would not fit on a page */
 enum { MAX_NUMBERS = 4 }; /* more curves hide each other's bands */
 
 /* Returns the first swept key that has several values, which are names or else numbers; -1 if there is none.  Passes over
- * the key `taken`, which may be -1, and those that are zipped with it. */
+ * the key `taken`, which may be -1, and those that are zipped with it.  Of zipped keys, that with the most values tells
+ * most points apart. */
 static int first_varying_key(const Samples *samples, int taken, bool of_names)
 {
+    int found = -1;
     for (guint k = 0; k < samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(samples, k);
         bool is_taken = taken >= 0 && sweep_together(samples, (guint)taken, k);
-        if (!is_taken && sweep_key(samples, k)->count > 1 && plot_key_is_names(sweep_key(samples, k)) == of_names)
-            return (int)k;
+        if (is_taken || key->count < 2 || plot_key_is_names(key) != of_names)
+            continue;
+
+        if (found < 0 ||
+            (sweep_together(samples, (guint)found, k) && key->count > sweep_key(samples, (guint)found)->count))
+            found = (int)k;
     }
-    return -1;
+    return found;
 }
 
 SummaryKeys summary_first_keys(const Samples *samples)
