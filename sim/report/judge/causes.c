@@ -196,7 +196,8 @@ static const char remarks_query[] =
     "  FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS ") "
     "SELECT topic, text, run, variant, point, ifnull(version, (SELECT value FROM meta WHERE key = 'version')) "
     "FROM found JOIN setting USING (variant, point) LEFT JOIN origin USING (run) "
-    "WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 ORDER BY run, topic";
+    "WHERE found.runs = setting.runs OR 1 NOT IN (instr(topic, ?4), instr(topic, '" REMARK_NOTE "' || ?4)) "
+    "ORDER BY run, topic";
 
 static bool was_stored_with_label(const char *topic, const char *version)
 {

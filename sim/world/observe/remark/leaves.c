@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A tree survives a failure that hits only its leaves, and readers could take that for resilience. */
+#include "scenario/effect/effects.h"
+#include "world/changes.h"
+#include "world/features/note_topics.h"
+#include "world/features/section_remark.h"
+#include "world/observe/remark/remarks.h"
+#include "world/publications.h"
+#include "world/setup/failure_scope.h"
+#include "world/transport/disturbance.h"
+#include "world/transport/pause.h"
+
+static bool forwards_along_tree(const World *world)
+{
+    const Scenario *scenario = world->scenario;
+    bool is_forest = world->graph && !world->live && graph_links(world->graph) < world->nodes;
+    return is_forest && world->publishing->source_count && !scenario->models->len &&
+           !part_has_trait(scenario, &scenario->protocol, TRAIT_SOURCE_SENDS_ALL);
+}
+
+static bool is_source(const World *world, NodeId node)
+{
+    for (uint32_t i = 0; i < world->publishing->source_count; i++)
+        if (world->publishing->source_nodes[i] == node)
+            return true;
+    return false;
+}
+
+/* True if the change stops a node. */
+static bool mark_victims(const World *world, const Change *change, uint64_t *victims)
+{
+    if (change->type == CHANGE_NODE)
+        bit_set(victims, change->node);
+    if (change->type != CHANGE_DISTURBANCE)
+        return change->type == CHANGE_NODE;
+
+    const ActiveDisturbance *active = &g_array_index(world->disturbances->list, ActiveDisturbance, change->index);
+    bool pauses = active->nodes && g_strcmp0(active->what.kind, PAUSE_KIND) == 0;
+    for (uint32_t word = 0; pauses && word < world->words; word++)
+        victims[word] |= active->nodes[word];
+    return pauses;
+}
+
+/* True if the victims are leaves and no sources, and the tree has an inner node that could have failed instead. */
+static bool spares_inner_nodes(const World *world, const uint64_t *victims)
+{
+    for (uint32_t i = 0; i < world->publishing->source_count; i++)
+        if (bit_get(victims, world->publishing->source_nodes[i]))
+            return false;
+
+    bool has_inner_node = false;
+    for (NodeId v = 0; v < world->nodes; v++) {
+        if (graph_degree(world->graph, v) < 2)
+            continue;
+        if (bit_get(victims, v))
+            return false;
+        has_inner_node = has_inner_node || world->publishing->source_count > 1 || !is_source(world, v);
+    }
+    return has_inner_node;
+}
+
+void remark_only_leaves(const FailureScope *scope)
+{
+    World *world = scope->world;
+    const FailureRecord *record = scope->record;
+    bool is_among_first =
+        record - world->changes->records < SECTION_REMARKS_MOST; /* each needs a pass over all changes */
+    if (!is_among_first || !record->hits || !record->hits_overlay || record->recurs || !forwards_along_tree(world))
+        return;
+
+    g_autofree uint64_t *victims = g_new0(uint64_t, world->words + 1);
+    bool stops_nodes = false;
+    for (guint i = 0; i < world->changes->list->len; i++) {
+        const Change *change = &g_array_index(world->changes->list, Change, i);
+        if (!change->up && record_of_change(world, change) == record)
+            stops_nodes |= mark_victims(world, change, victims);
+    }
+    if (!stops_nodes || !spares_inner_nodes(world, victims))
+        return;
+
+    const Scenario *scenario = world->scenario;
+    bool ignores_sites = world->sites && !scenario->overlay_settings.by_site && !scenario_overlay(scenario)->from_file;
+    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_CHANCE "leaves ", scope->name, NULL);
+    section_remark(world, topic,
+                   "the failure '%s' hit only leaves of the tree, so it does not show what the loss "
+                   "of an inner node costs.%s",
+                   scope->name,
+                   ignores_sites ? "  To give each site its own inner nodes, set by-site = yes in [overlay]." : "");
+}

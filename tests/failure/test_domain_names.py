@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The set-up, the figures and `why` name domains and sites.  A note says if a failure hits only leaves."""
+from pathlib import Path
+
+from by_hand import scenario
+from lab import ask, banyan, check, end, equal, query, text, write
+from racks import RACK, TREE, where
+
+CRASH = "[failure f] kind = crash; "
+RACKS = "domains = column(rack); "
+
+
+def words(output):
+    return " ".join(output.split())
+
+
+def printed(keys, *options):
+    done = banyan("run", scenario(keys), "-o", "out", "--fresh", "-j", 1, *options)
+    return words(done.stdout + done.stderr) if done.returncode == 0 else f"status {done.returncode}"
+
+
+def caption(name):
+    return words(Path(f"out/plots/{name}.caption.md").read_text("utf-8"))
+
+
+# ---- the set-up ----
+
+MIXED = "[sweep] failure.f.domains = off, column(rack); failure.f.count = 2, 1; zip = yes"
+for keys, *parts in ((f"{CRASH}{RACKS}count = 2; spare = none", "2 racks (4 nodes)"),
+                     (f"{CRASH}{RACKS}fraction = 50 %", "50 % of the racks"),
+                     (f"{CRASH}domains = 3; count = 1", "1 of 3 equal blocks"),
+                     (f"{CRASH}nodes = place(west)", "site west (4 nodes) crashes"),
+                     (f"{CRASH}{RACKS}[sweep] failure.f.count = 1, 2", "1 or 2 racks", "racks hit"),
+                     (CRASH + MIXED, "2 nodes or 1 rack"),
+                     ("[failure f] kind = pause; domains = sites; count = 1; until = 2 s", "1 site"),
+                     (f"[failure f] kind = churn; {RACKS}session = 5 s; downtime = 1 s", "racks leave"),
+                     ("[failure f] kind = link-cut; links = place(east)-place(west)", "between site east and site west")):
+    said = printed(TREE + keys)
+    check(all(part in said for part in parts), f"the set-up says: {parts[0]}", said)
+
+# ---- figures ----
+
+OUTAGE = ("[network] sites = 4; [overlay] kind = kary-tree; arity = 4; nodes = 100; [protocol] kind = tree; "
+          "[failure f] kind = region; place = 2; at = 3 s; until = 6 s; ")
+printed(OUTAGE + "[plot outage] x = time; y = delivery_ratio")
+text("plot", "out")
+check("site 2 (25 nodes) crashes" in caption("outage"), "a caption names a site by its number", caption("outage"))
+check("site 2 (25 nodes) crashes" in words(Path("out/plots/outage.svg").read_text("utf-8")), "so does the figure")
+
+printed(f"{TREE}{CRASH}{RACKS}count = 1; [plot map] x = overlay")
+(node,), *_ = query("out")("SELECT node FROM event")
+text("plot", "out")
+check(f"rack {RACK[node]}" in caption("map"), "a map names the rack that is down", caption("map"))
+
+printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); [variant a] [variant b] overlay.arity = 3; "
+        "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
+        "failure.f.count = 2, 1, 0; zip = yes")
+text("plot", "out")
+drawn = words(Path("out/plots/summary.svg").read_text("utf-8"))
+check(all(part in drawn for part in ("victims: 2 nodes", "victims: 1 rack", "failure: link-cut")),
+      "the main figure names each of three zipped failures, and puts nodes and racks on no common axis")
+
+# ---- why ----
+
+# Node 1 has the descendants 3, 4 and 7 to 10.  Its rack also has node 4.
+ONE_RACK = f"{TREE}[protocol] kind = tree; {CRASH}{RACKS}nodes = {', '.join(map(str, where(RACK, 'west-r0')))}; count = 1"
+equal(ask("why", scenario(ONE_RACK), "-j", 1)["culprits"],
+      [{"domain": "rack west-r0", "missed": 10 * 5, "cause": "node_down", "nodes_hit": 5}],
+      "why charges the misses to the rack")
+check("rack west-r0 was down" in words(text("why", scenario(ONE_RACK), "--variant", "default")), "and prints its name")
+
+write("odd.csv", 'name,rack\na,x\nb,"<b>\'$(y)\x1b[2J"\nc,z\n')
+ODD = "[overlay] node-table = odd.csv; "
+for command in (("why", scenario(f"{ODD}{CRASH}{RACKS}nodes = 1; count = 1"), "--variant", "default"),
+                ("worst", "s.ini", "--crash", 1, "--domains", "column(rack)", "--set", "failure.f.count=0")):
+    output = text(*command)
+    check("rack <b>'$(y)" in output and "\x1b" not in output, f"{command[0]} prints a name as text", output)
+
+# ---- only leaves ----
+
+said = printed(OUTAGE, "--strict")
+check("'f' hit only leaves" in said and "by-site = yes" in said, "a site of leaves gets a note with a remedy", said)
+check("only leaves" in printed(TREE + "[failure f] kind = pause; nodes = 11; until = 2 s"), "so does a pause of a leaf")
+for why_not, keys in (("the site has inner nodes", OUTAGE + "[overlay] by-site = yes"),
+                      ("other runs hit inner nodes", f"{TREE}[scenario] replications = 20; {CRASH}{RACKS}count = 1"),
+                      ("a mesh has no leaves", f"[overlay] kind = ring; nodes = 9; {CRASH}nodes = 4"),
+                      ("a star has no inner node", f"[overlay] kind = star; nodes = 9; {CRASH}nodes = 4"),
+                      ("nothing fails", f"{TREE}{CRASH}{RACKS}count = 0")):
+    said = printed(keys)
+    check("Failures" in said and "leaves of" not in said, f"no note on leaves if {why_not}", said)
+end()
