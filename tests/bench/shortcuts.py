@@ -3,7 +3,7 @@
 import os
 
 from by_hand import scenario
-from lab import check, end, text
+from lab import BANYAN, check, end, text
 
 
 def cpu_seconds(keys: str, option: str = "--fresh") -> float:
@@ -11,6 +11,14 @@ def cpu_seconds(keys: str, option: str = "--fresh") -> float:
     text("run", scenario(keys), "-j", 1, "-o", "out", "--format", "none", option)
     after = os.times()
     return after.children_user - before.children_user + after.children_system - before.children_system
+
+
+def seconds_and_memory(keys: str) -> tuple[float, int]:
+    """Returns the CPU time, and the peak memory of the largest process in kB."""
+    words = [BANYAN, "run", scenario(keys), "-j", "1", "-o", "out", "--format", "none", "--fresh"]
+    _, status, usage = os.wait4(os.spawnv(os.P_NOWAIT, BANYAN, words), 0)
+    assert status == 0
+    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss
 
 
 def at_most(seconds: float, limit: float, what: str) -> None:
@@ -34,4 +42,11 @@ SWEEP = ("[scenario] defaults = 1; replications = 10; [network] latency = unifor
 cpu_seconds(SWEEP.format(9))
 updated = cpu_seconds(SWEEP.format(10), "--update")
 at_most(updated, cpu_seconds(SWEEP.format(10)) / 4, "--update simulates only an eleventh sweep value")
+
+for overlay in ("kind = random-regular; degree = 6", "kind = complete; [protocol] kind = gossip"):
+    HALVES = f"[overlay] nodes = 100000; {overlay}; [failure f] at = 2 s; until = 7 s; "
+    cut = seconds_and_memory(HALVES + "kind = link-cut; links = 0..49999-50000..99999")
+    split = seconds_and_memory(HALVES + "kind = partition; nodes = 0..49999")
+    at_most(cut[0], 2 * split[0], f"a cut between two sets takes at most twice the time of a partition ({overlay})")
+    check(cut[1] <= 2 * split[1], f"and at most twice its memory: {cut[1]} kB against {split[1]} kB")
 end()

@@ -388,6 +388,36 @@ static void a_process_that_crashes_is_in_the_chart(void)
     live_world_free(world);
 }
 
+/* Returns the sequence charts of five calls from the first of three sites to the last.  Free it. */
+static char *talk_with(const char *failure)
+{
+    g_autofree char *path = NULL;
+    g_autofree char *text = g_strconcat("[scenario]\nduration = 9 s\n[network]\nlatency = 10 ms\nsites = 3\n[overlay]\n"
+                                        "nodes = 3\n[process c]\n[process s]\nnode = 2\n[rpc r]\nserver = s\n"
+                                        "[rpc-client k]\nprocesses = c\nrpc = r\ncalls = 5\n[failure f]\n", failure, NULL);
+    g_assert_true(g_close(g_file_open_tmp("live-XXXXXX.ini", &path, NULL), NULL));
+    g_assert_true(g_file_set_contents(path, text, -1, NULL));
+    LiveWorld *world = live_world_open(path, NULL);
+    g_assert_cmpint(g_unlink(path), ==, 0);
+
+    g_autoptr(GPtrArray) answers = g_ptr_array_new_with_free_func(g_free);
+    live_world_look(world, answers);
+    live_world_free(world);
+    g_assert_nonnull(said(answers, "talk"));
+    return list_of(said(answers, "talk"), "charts");
+}
+
+static void sites_fail_like_their_nodes(void)
+{
+    g_autofree char *domain = talk_with("kind = crash\nnodes = 2\ndomains = sites\ncount = 1\nat = 2 s");
+    g_autofree char *node = talk_with("kind = crash\nnodes = 2\nat = 2 s");
+    g_autofree char *sets = talk_with("kind = link-cut\nlinks = place(0)-place(2)\nat = 2 s");
+    g_autofree char *pair = talk_with("kind = link-cut\nlinks = 0-2\nat = 2 s");
+    g_assert_cmpstr(domain, ==, node);
+    g_assert_cmpstr(sets, ==, pair);
+    g_assert_cmpstr(node, !=, pair);
+}
+
 /* Any text has an answer and never ends the program. */
 static void bad_messages_are_answered(void)
 {
@@ -422,6 +452,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
     g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);
     g_test_add_func("/live/a_process_that_crashes_is_in_the_chart", a_process_that_crashes_is_in_the_chart);
+    g_test_add_func("/live/sites_fail_like_their_nodes", sites_fail_like_their_nodes);
     g_test_add_func("/live/bad_messages_are_answered", bad_messages_are_answered);
     g_test_add_func("/live/settling-changes-no-time", settling_changes_no_time);
     g_test_add_func("/live/the_size_is_that_of_the_runs_shown", the_size_is_that_of_the_runs_shown);
