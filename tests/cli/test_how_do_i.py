@@ -69,6 +69,10 @@ RECIPES = [
     ("different times", [0, 1, 2], "[workload news] publications = 310", lambda m: m["failure_NAME_nodes"] == 20),
     ("among some", [0, 1, 2], "", lambda m: m["failure_NAME_nodes"] == 3),
     ("among some", [0, 2, 3], "[group NAME] members = 1..30", lambda m: m["failure_NAME_nodes"] == 10),
+    ("a rack", [0, 1, 2], "[overlay] node-table = hosts.csv", lambda m: m["failure_NAME_nodes"] in (9, 10)),
+    ("a rack", [0, 1, 3], "[network] sites = 4", lambda m: m["failure_NAME_nodes"] in (49, 50)),
+    ("a rack", [0, 1, 4], "", lambda m: m["failure_NAME_nodes"] in (9, 10)),
+    ("two sites", [0, 1], "[network] sites = 3", lambda m: m["dropped_link_cut"] > 0),
     ("failed links", [0, 1], "", lambda m: m["dropped_link_cut"] > 0),
     ("failed links", [0, 2, 3, 4], LONGER + TWO_TREES, lambda m: m["dropped_link_cut"] == 2 * 20),
     ("stalls", [0, 1, 2, 3], "", lambda m: m["delivery_ratio"] == 1 and m["latency_max_ms"] > 4000),
@@ -130,7 +134,7 @@ def check_recipe(edits, variant, condition):
 
 
 write("links.csv", "0,1\n1,2\n")
-write("hosts.csv", "name\n" + "".join(f"host{i}\n" for i in range(NODES)))
+write("hosts.csv", "name,rack\n" + "".join(f"host{i},r{i // 10}\n" for i in range(NODES)))
 write("pings.csv", "".join(",".join("0" if i == k else "40" for k in range(NODES)) + "\n" for i in range(NODES)))
 
 rows = read_rows()
