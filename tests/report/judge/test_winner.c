@@ -364,13 +364,14 @@ static void describe_findings(Samples *samples, GString *out)
 }
 
 #define GAP(ms) "delivery_gap_max_ms: " #ms "*4"
+#define ZIPPED "[sweep]; overlay.arity = 2, 3; overlay.nodes = 5, 9; zip = yes"
 
 /* Four equal differences have p = 1/8, which Holm's method multiplies by the number of tests. */
 static void each_distinct_pair_is_one_test(void)
 {
     static const Described rows[] = {
         { GRID(a, 2, 5) "1*4" GRID(a, 2, 9) "3*4", "2 p=0.125|" },
-        { GRID(a, 2, 5) "1*4" GRID(a, 3, 9) "3*4", "2 p=0.125|" },
+        { ZIPPED GRID(a, 2, 5) "1*4" GRID(a, 3, 9) "3*4", "2 p=0.125|" },
         { GRID(a, 2, 5) "1*4" GRID(a, 2, 9) "3*4" GRID(a, 3, 5) "5*4" GRID(a, 3, 9) "9*4", "4 p=0.25|6 p=0.25|" },
         { TWICE(a, GAP(1)) TWICE(b, GAP(2)) AT(c, 5) GAP(3) AT(c, 9) GAP(4),
           "1 p=0.375|1 p=0.375|2 p=0.375|3 p=0.375|" },
