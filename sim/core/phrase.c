@@ -38,12 +38,26 @@ const KeyPhrase *key_contrast(const Param *param, unsigned i)
     return declared_row(DECLARED_CONTRAST, param, i);
 }
 
+static char *form_of(const char *text, bool is_brief, bool is_terse)
+{
+    static GRegex *briefly, *tersely;
+    if (!briefly) {
+        briefly = g_regex_new(BRIEFLY("(.*?)", "(.*?)"), G_REGEX_RAW, 0, NULL);
+        tersely = g_regex_new(TERSELY("(.*?)", "(.*?)"), G_REGEX_RAW, 0, NULL);
+    }
+
+    g_autofree char *chosen = g_regex_replace(briefly, text, -1, 0, is_brief ? "\\2" : "\\1", 0, NULL);
+    return g_regex_replace(tersely, chosen, -1, 0, is_terse ? "\\2" : "\\1", 0, NULL);
+}
+
 char *phrase_form(const char *text, bool is_brief)
 {
-    static GRegex *forms;
-    if (!forms)
-        forms = g_regex_new(BRIEFLY("(.*?)", "(.*?)"), G_REGEX_RAW, 0, NULL);
-    return g_regex_replace(forms, text, -1, 0, is_brief ? "\\2" : "\\1", 0, NULL);
+    return form_of(text, is_brief, false);
+}
+
+char *phrase_terse(const char *text)
+{
+    return strchr(text, *GLOSS("")) ? form_of(text, true, true) : NULL;
 }
 
 char **phrase_split(const char *text)

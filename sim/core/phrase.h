@@ -37,8 +37,17 @@ typedef struct {
 #define BRIEFLY(whole, brief) "\002" whole "\037" brief "\003"
 #define DETAIL(whole) BRIEFLY(whole, "")
 
+/* Within one alternative of an overlay's or a protocol's phrase: words that a caption shortens further, or leaves out.
+ * A caption has the phrase of a key only if the key is written, or if the phrase has one of these marks. */
+#define TERSELY(whole, terse) "\004" whole "\036" terse "\005"
+#define GLOSS(whole) TERSELY(whole, "")
+#define ESSENTIAL(text) text GLOSS("")
+
 /* Returns the whole or the brief form of a text.  Free it. */
 char *phrase_form(const char *text, bool is_brief);
+
+/* Returns the terse form of a text; NULL if it has no marks for one.  Free it. */
+char *phrase_terse(const char *text);
 
 /* Called by the macros. */
 void kind_phrase_add(const Variant *kind, const char *const *texts, size_t count);

@@ -34,7 +34,7 @@ const Overlay overlay_binomial_tree = {
 };
 
 KIND_PHRASE(overlay_binomial_tree,
-    "a binomial tree of depth {order}: nodes near the root have the most children"
+    "a binomial tree of depth {order}" GLOSS(": nodes near the root have the most children")
     "|a binomial tree: nodes near the root have the most children")
 
 KIND_TRAITS(overlay_binomial_tree,

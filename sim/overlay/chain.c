@@ -16,6 +16,6 @@ const Overlay overlay_chain = {
     .depth = depth, .parent = parent,
 };
 
-KIND_PHRASE(overlay_chain, "a chain: each node is linked to the next")
+KIND_PHRASE(overlay_chain, "a chain" GLOSS(": each node is linked to the next"))
 
 KIND_TRAITS(overlay_chain, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -135,5 +135,6 @@ const Overlay overlay_degree_bounded_tree = {
 };
 
 KIND_PHRASE(overlay_degree_bounded_tree,
-    "a tree in which each node attaches to the nearest node with fewer than {degree} links"
+    "a tree " TERSELY("in which each node attaches to the nearest node with fewer than", "of near nodes with up to")
+    " {degree} links"
     "|a tree in which each node attaches to the nearest node with a free link")

@@ -68,5 +68,6 @@ const Overlay overlay_erdos_renyi = {
 };
 
 KIND_PHRASE(overlay_erdos_renyi,
-    "a random graph with {degree} [neighbor/neighbors] per node on average"
+    TERSELY("a random graph with {degree} [neighbor/neighbors] per node", "{degree} random [neighbor/neighbors]")
+    " on average"
     "|a random graph in which all links are equally likely")

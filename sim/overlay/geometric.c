@@ -142,7 +142,7 @@ const Overlay overlay_geometric = {
 };
 
 KIND_PHRASE(overlay_geometric,
-    "nodes at random positions are linked to those nearby, {degree} on average"
+    TERSELY("nodes at random positions are linked to those nearby, {degree}", "{degree} nearby neighbors") " on average"
     "|nodes at random positions are linked to those nearby")
 
 KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })

@@ -38,7 +38,8 @@ const Overlay overlay_hypercube = {
 };
 
 KIND_PHRASE(overlay_hypercube,
-    "a hypercube: each node has {dimension} neighbors, whose numbers differ from its own in one bit"
+    "a hypercube" TERSELY(": each node has", " with") " {dimension} neighbors"
+    GLOSS(", whose numbers differ from its own in one bit")
     "|a hypercube: nodes are neighbors if their numbers differ in one bit")
 
 KIND_TRAITS(overlay_hypercube, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL })

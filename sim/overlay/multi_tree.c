@@ -83,7 +83,8 @@ const Overlay overlay_multi_tree = {
 };
 
 KIND_PHRASE(overlay_multi_tree,
-    "{trees} [tree/trees] with up to {arity} [child/children] per node, and only the root has children in more than one"
+    "{trees} [tree/trees] with up to {arity} [child/children] per node"
+    GLOSS(", and only the root has children in more than one")
     "|trees in which only the root has children in more than one")
 
 KIND_TRAITS(overlay_multi_tree,

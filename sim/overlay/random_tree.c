@@ -19,7 +19,7 @@ const Overlay overlay_random_tree = {
     .depth = depth, .parent = parent,
 };
 
-KIND_PHRASE(overlay_random_tree, "a tree in which each node has a random parent")
+KIND_PHRASE(overlay_random_tree, "a " TERSELY("tree in which each node has a random parent", "random tree"))
 
 KIND_TRAITS(overlay_random_tree,
     { TRAIT_ONE_COMPONENT, NULL },

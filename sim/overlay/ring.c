@@ -36,6 +36,6 @@ const Overlay overlay_ring = {
     .fits = fits, .build = build,
 };
 
-KIND_PHRASE(overlay_ring, "a ring: each node has two neighbors")
+KIND_PHRASE(overlay_ring, "a ring" GLOSS(": each node has two neighbors"))
 
 KIND_TRAITS(overlay_ring, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

@@ -388,7 +388,7 @@ const Overlay overlay_scamp = {
     .live = &live,
 };
 
-KIND_PHRASE(overlay_scamp, "SCAMP: each node knows some random nodes, and more in a larger network")
+KIND_PHRASE(overlay_scamp, "SCAMP" GLOSS(": each node knows some random nodes, and more in a larger network"))
 
 MESSAGE_KINDS(overlay_scamp,
     { SUBSCRIBE, "subscription" },

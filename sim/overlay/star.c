@@ -16,6 +16,6 @@ const Overlay overlay_star = {
     .depth = depth, .parent = parent,
 };
 
-KIND_PHRASE(overlay_star, "a star: all nodes are linked to one central node")
+KIND_PHRASE(overlay_star, "a star" GLOSS(": all nodes are linked to one central node"))
 
 KIND_TRAITS(overlay_star, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -86,7 +86,7 @@ const Overlay overlay_watts_strogatz = {
 };
 
 KIND_PHRASE(overlay_watts_strogatz,
-    "a small-world graph: a ring with {degree} neighbors per node"
+    "a small-world graph" GLOSS(": a ring") " with {degree} neighbors per node"
     "|a small-world graph: a ring with random shortcuts")
 
 KEY_PHRASES(params, { "rewiring", "{rewiring} of the links lead to a random node instead", NULL })

@@ -327,9 +327,11 @@ const ContactRules rumour_contact_rules = { &protocol_rumour, find_piece, NULL, 
 KIND_PHRASE(protocol_rumour, "")
 
 KEY_PHRASES(params,
-    { "mode", "rumour spreading: in each round, a node sends its news to a random neighbor|rumour spreading",
+    { "mode", "rumour spreading" TERSELY(": in each round, a node sends its news to a random neighbor", " by push")
+      "|rumour spreading",
       "mode = push" },
-    { "mode", "rumour spreading: in each round, a node asks a random neighbor for news|rumour spreading",
+    { "mode", "rumour spreading" TERSELY(": in each round, a node asks a random neighbor for news", " by pull")
+      "|rumour spreading",
       "mode = pull" },
     { "interest", "every copy counts as needless", "interest = blind" },
     { "interest", "a copy is needless if its receiver has the publication", "interest = feedback" },

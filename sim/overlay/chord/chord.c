@@ -369,7 +369,7 @@ const Overlay overlay_chord = {
     .live = &live, .degree = degree, .fits = fits,
 };
 
-KIND_PHRASE(overlay_chord, "Chord: the nodes form a ring, with shortcuts across it")
+KIND_PHRASE(overlay_chord, "Chord" GLOSS(": the nodes form a ring, with shortcuts across it"))
 KEY_CONTRASTS(params, { "stabilise", "a node stabilises every {stabilise*0.5..1.5} (random)", NULL },
               { "fix-fingers", "a node looks up a finger every {fix-fingers*0.5..1.5} (random)", NULL })
 

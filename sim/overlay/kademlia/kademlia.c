@@ -311,7 +311,8 @@ const Overlay overlay_kademlia = {
 };
 
 KIND_PHRASE(overlay_kademlia,
-    "Kademlia: each node knows up to {k} [node/nodes] in each range of identifiers (bucket)"
+    "Kademlia" TERSELY(": each node knows", " with") " up to {k} [node/nodes] "
+    TERSELY("in each range of identifiers (bucket)", "per bucket")
     "|Kademlia: each node knows some nodes in each range of identifiers (bucket)")
 
 MESSAGE_KINDS(overlay_kademlia, { FIND, "FIND_NODE" }, { NODES, "NODES" })

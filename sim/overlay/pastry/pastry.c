@@ -354,7 +354,7 @@ const Overlay overlay_pastry = {
     .live = &live, .degree = degree,
 };
 
-KIND_PHRASE(overlay_pastry, "Pastry: each hop leads to a node whose identifier is closer to the destination")
+KIND_PHRASE(overlay_pastry, "Pastry" GLOSS(": each hop leads to a node whose identifier is closer to the destination"))
 
 MESSAGE_KINDS(overlay_pastry,
     { JOIN, "join" },

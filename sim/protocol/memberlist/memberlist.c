@@ -341,10 +341,12 @@ const Protocol protocol_memberlist = {
 
 KIND_PHRASE(protocol_memberlist, "")
 KEY_PHRASES(params,
-            { "gossip-interval", "memberlist: publications are only piggybacked on probes|memberlist",
+            { "gossip-interval", "memberlist"
+              TERSELY(": publications are only piggybacked on probes", " without gossip") "|memberlist",
               "gossip-interval = 0" },
             { "gossip-interval",
-              "memberlist: a node gossips to {gossip-nodes} random [node/nodes] every {gossip-interval}"
+              "memberlist" TERSELY(": a node gossips", " gossip")
+              " to {gossip-nodes} random [node/nodes] every {gossip-interval}"
               "|memberlist: a node regularly gossips to a few random nodes|memberlist",
               NULL })
 

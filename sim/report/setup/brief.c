@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What the terminal prints in place of the whole set-up: short phrases, keys as they are written, and no idle limits. */
+/* What the terminal and captions have in place of the set-up: short phrases, keys as they are written, and no idle limits. */
 #include <string.h>
 
 #include "core/declared.h"
@@ -63,8 +63,28 @@ static bool tells_idle_limit(const Description *setup, guint variant, const Phra
            !store_was_too_small(setup->samples, key);
 }
 
+/* A caption has the kinds, the phrases with a terse form, and what the scenario has written.  A single overlay has
+ * room for its name. */
+static const char *terse_phrase(const Description *setup, guint variant, const Phrase *phrase)
+{
+    g_auto(GStrv) keys = g_strsplit(phrase->keys, " ", -1);
+    bool is_kind = g_strcmp0(*keys, "kind") == 0;
+    bool is_only_overlay = is_kind && setup->variants == 1 && g_str_equal(phrase->section, "overlay");
+    if (phrase->terse && !is_only_overlay)
+        return phrase->terse;
+
+    bool is_wanted = is_kind || *phrase->contrast;
+    for (char **key = keys; *key; key++) {
+        const Entry *entry = settings_entry(settings_of_variant(setup->samples, variant), phrase->section, *key);
+        is_wanted |= entry && entry->layer != LAYER_SUPPLIED;
+    }
+    return is_wanted ? phrase->brief : "";
+}
+
 const char *description_phrase(const Description *setup, guint variant, const Phrase *phrase)
 {
+    if (setup->is_terse)
+        return terse_phrase(setup, variant, phrase);
     if (!setup->is_brief)
         return phrase->text;
     return tells_idle_limit(setup, variant, phrase) ? "" : phrase->brief;

@@ -26,6 +26,7 @@ typedef struct {
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
     bool is_singular; /* the latest nodes in the text are a single one */
     bool is_brief;    /* for the terminal; see brief.c */
+    bool is_terse;    /* even briefer, for a caption */
 } Description;
 
 typedef struct {

@@ -472,7 +472,7 @@ static bool builds_on(const GArray *items, const GArray *base)
 static void refer_to_earlier(const Description *setup, const GPtrArray *all, GHashTable *counts, GPtrArray *lines)
 {
     enum { MIN_VARIANTS = 4, MAX_DISTANCE = 8, MIN_SAVING = 25 };
-    for (guint v = 1; (setup->is_brief || all->len >= MIN_VARIANTS) && v < all->len; v++) {
+    for (guint v = 1; !setup->is_terse && (setup->is_brief || all->len >= MIN_VARIANTS) && v < all->len; v++) {
         for (guint base = v - MIN(v, MAX_DISTANCE); base < v; base++) {
             if (!builds_on(all->pdata[v], all->pdata[base]))
                 continue;

@@ -14,6 +14,7 @@ typedef struct {
     const char *keys;     /* the keys whose values it tells, separated by blanks: "kind arity" */
     const char *contrast; /* the key, if it is from KEY_CONTRASTS; else "" */
     const char *brief;    /* the text for the terminal; only phrases_parse() sets it */
+    const char *terse;    /* the same for captions; NULL if it has no form of its own */
 } Phrase;
 
 /* What is true of all nodes of a variant at all sweep points. */
