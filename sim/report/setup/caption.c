@@ -6,7 +6,7 @@
 
 enum {
     MAX_SHARED = 4,    /* further failures of all variants are only counted */
-    MAX_DIFFERING = 2, /* more failures of only some variants are left to the whole set-up */
+    MAX_DIFFERING = 2, /* more failures of only some variants are given as ranges */
     MAX_NAMED = 3,     /* more variants with such a failure are only counted */
 };
 
@@ -67,6 +67,42 @@ static void add_failure(Description *setup, const CaptionFailure *failure)
         g_string_append_printf(setup->text, " (in %u of the variants)", failure->variants->len);
 }
 
+static void add_further(Description *setup, guint count)
+{
+    phrase_count(setup, "; and ", (Range){ count, count }, "further failure");
+}
+
+static bool is_in_all(const Description *setup, const GArray *distinct, const char *sentence)
+{
+    for (guint i = 0; i < distinct->len; i++) {
+        const CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
+        if (failure->variants->len == setup->variants && g_str_equal(failure->sentence, sentence))
+            return true;
+    }
+    return false;
+}
+
+/* Describes each section of a failure once for all variants that have it, as in "10 % to 30 % of the nodes crash". */
+static void add_differing(Description *setup, const GArray *distinct)
+{
+    g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
+    guint count = 0;
+    for (guint place = 0; place < setup->variants; place++) {
+        g_auto(Description) own = description_of_variant(setup, place);
+        for (guint i = 0; i < own.sections->len; i++) {
+            const Section *section = own.sections->pdata[i];
+            if (!g_hash_table_add(titles, (gpointer)g_intern_string(section->title)))
+                continue;
+
+            g_autofree char *sentence = failure_sentence(setup, section);
+            if (sentence && !is_in_all(setup, distinct, sentence) && count++ < MAX_SHARED)
+                phrase_value(setup, count == 1 ? "; depending on the variant, " : "; ", sentence);
+        }
+    }
+    if (count > MAX_SHARED)
+        add_further(setup, count - MAX_SHARED);
+}
+
 static void add_failures(Description *setup)
 {
     g_autoptr(GArray) distinct = failures_of(setup);
@@ -84,9 +120,9 @@ static void add_failures(Description *setup)
     }
 
     if (shared > MAX_SHARED)
-        phrase_count(setup, "; and ", (Range){ shared - MAX_SHARED, shared - MAX_SHARED }, "further failure");
+        add_further(setup, shared - MAX_SHARED);
     if (differing > MAX_DIFFERING)
-        g_string_append(setup->text, "; the variants have different failures");
+        add_differing(setup, distinct);
     if (!distinct->len)
         g_string_append(setup->text, "; no node fails");
 }

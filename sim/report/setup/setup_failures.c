@@ -377,13 +377,58 @@ char *setup_failure_name(const Samples *samples, const GArray *variants, const G
     return g_utf8_strlen(event, -1) <= MAX_LENGTH ? g_steal_pointer(&event) : phrase_of(&setup, section, FORM_NAME);
 }
 
+static const char *kind_in_row(const Description *setup, guint i, const Section *section)
+{
+    return settings_value(description_settings(setup, i), section->title, "kind");
+}
+
+/* Describes the failure of the rows that have the same kind as the row `first`. */
+static void add_swept_kind(const Description *setup, const Section *section, guint first, bool with_keys)
+{
+    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
+    for (guint i = first; i < setup->rows->len; i++)
+        if (g_strcmp0(kind_in_row(setup, i, section), kind_in_row(setup, first, section)) == 0)
+            g_array_append_vals(rows, description_row(setup, i), 1);
+
+    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    Description own = *setup;
+    own.rows = rows;
+    own.told = told;
+
+    const RowId *row = description_row(setup, first);
+    const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
+    description_tell(&own, keys->title, "kind");
+    add_phrase(&own, keys, FORM_SENTENCE);
+    if (with_keys)
+        phrase_other_keys(&own, keys);
+}
+
+static void add_swept_kinds(Description *setup, const Section *section, bool with_keys)
+{
+    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const char *kind = kind_in_row(setup, i, section);
+        if (!kind || !g_hash_table_add(named, (gpointer)kind))
+            continue;
+
+        if (with_keys && g_hash_table_size(named) > 1)
+            phrase_new_line(setup);
+        g_string_append(setup->text, g_hash_table_size(named) > 1 ? "; or " : "either ");
+        add_swept_kind(setup, section, i, with_keys);
+    }
+}
+
 char *failure_sentence(const Description *setup, const Section *section)
 {
     if (!g_str_equal(section->kind, "failure") || !description_values(setup, section->title, "kind").text)
         return NULL;
-    if (!description_shared(setup, section->title, "kind"))
-        return g_strdup("the kind of failure varies");
-    return phrase_of(setup, section, FORM_SENTENCE);
+    if (description_shared(setup, section->title, "kind"))
+        return phrase_of(setup, section, FORM_SENTENCE);
+
+    Description kinds = *setup;
+    kinds.text = g_string_new("");
+    add_swept_kinds(&kinds, section, false);
+    return g_string_free(kinds.text, FALSE);
 }
 
 /* ---- the set-up ---- */
@@ -411,44 +456,6 @@ static void add_sources_apart(Description *setup, const Section *section)
                                            : "; the source is in the smaller part of the network in ",
                  apart, "of");
     phrase_count(setup, " ", runs, "run");
-}
-
-static const char *kind_in_row(const Description *setup, guint i, const Section *section)
-{
-    return settings_value(description_settings(setup, i), section->title, "kind");
-}
-
-/* Describes the failure of the rows that have the same kind as the row `first`. */
-static void add_swept_kind(const Description *setup, const Section *section, guint first)
-{
-    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint i = first; i < setup->rows->len; i++)
-        if (g_strcmp0(kind_in_row(setup, i, section), kind_in_row(setup, first, section)) == 0)
-            g_array_append_vals(rows, description_row(setup, i), 1);
-
-    g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    Description own = *setup;
-    own.rows = rows;
-    own.told = told;
-
-    const RowId *row = description_row(setup, first);
-    const Section *keys = settings_section(settings_of(setup->samples, row->variant, row->point), section->title);
-    description_tell(&own, keys->title, "kind");
-    add_phrase(&own, keys, FORM_SENTENCE);
-    phrase_other_keys(&own, keys);
-}
-
-static void add_swept_kinds(Description *setup, const Section *section)
-{
-    g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < setup->rows->len; i++) {
-        const char *kind = kind_in_row(setup, i, section);
-        if (!kind || !g_hash_table_add(named, (gpointer)kind))
-            continue;
-
-        g_string_append(setup->text, g_hash_table_size(named) > 1 ? "\n; or " : "either ");
-        add_swept_kind(setup, section, i);
-    }
 }
 
 static bool can_restart_nodes(const Variant *kind)
@@ -546,7 +553,7 @@ static void add_failure(Description *setup, const Section *section)
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
     if (!description_shared(setup, section->title, "kind")) {
-        add_swept_kinds(setup, section);
+        add_swept_kinds(setup, section, true);
         return;
     }
 
