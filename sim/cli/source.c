@@ -15,6 +15,7 @@
 #include "experiment/outputs.h"
 #include "experiment/update/update.h"
 #include "experiment/workers/ranks.h"
+#include "figure/plot_plan.h"
 #include "report/format/layout.h"
 #include "report/stored/plugins.h"
 #include "scenario/join/join.h"
@@ -184,6 +185,7 @@ static bool simulate_missing(Search *search, GError **error)
     }
 
     g_clear_pointer(&search->db, sqlite3_close);
+    plot_plan_note(source->plan);
     note_input(source->plan, order->use);
     g_autofree char *hint = update_hint(search);
     Experiment experiment = search->experiment;

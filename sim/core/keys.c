@@ -76,7 +76,7 @@ int faults_written_line(const Faults *faults, int line)
     return faults->map && line ? line_map_find(faults->map, line, NULL, NULL).line : line;
 }
 
-static Faults *faults_new_like(const Faults *model)
+Faults *faults_new_like(const Faults *model)
 {
     Faults *faults = faults_new(model->file);
     faults_set_line_map(faults, model->map);

@@ -36,6 +36,9 @@ const MetricName *metric_of_model(const char *name);
  * as consumer_taken[reader].  Returns NULL if there is none. */
 const MetricName *metric_of_communication(const char *name);
 
+/* Returns the communication model that declares or counts a metric without brackets; NULL if there is none. */
+const Model *metric_model(const char *name);
+
 /* Like metric_find(), but reports an unknown name as an error in `key`, with a suggestion. */
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name);
 

@@ -43,10 +43,11 @@ const Param plot_params[] = {
     { "formula", PARAM_TEXT, FIELD(formula), "", 0, 0,
       "dashed curves, each with an optional label, as in 'theory: 0.9 ^ (x - 1), 50 ms * log2(x)'; use numbers, x, "
       "+ - * / ^, brackets, exp, ln, log2, log10 and sqrt; shares count as fractions, and times as seconds", NULL },
-    { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "label of the x axis", NULL },
+    { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0,
+      "label of the x axis; in a figure with rows, such as bars(), it stands above their names", NULL },
     { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0,
-      "label of the y axis, printed above it; for metrics with different units, a label or auto for each; put a label "
-      "that contains a comma in quotes", NULL },
+      "label of the y axis, printed above it; in a figure with rows, that of the values, printed below them; for metrics "
+      "with different units, a label or auto for each; put a label that contains a comma in quotes", NULL },
     { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "range of the x axis, such as 0 ms .. 500 ms", NULL },
     { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0,
       "range of the y axis, such as 90 % .. 100 %; for metrics with different units, a range or auto for each", NULL },

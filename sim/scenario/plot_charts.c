@@ -47,6 +47,11 @@ static void check_chart(const Keys *keys, const Scenario *scenario)
     if (keys_given(keys, "nodes"))
         check_lifelines(keys, keys_value(keys, "nodes"), scenario);
 
+    SimTime from = 0;
+    bool has_end = scenario->end >= 0 && !scenario->settings.drain_is_auto;
+    if (keys_given(keys, "from") && parse_duration(keys_value(keys, "from"), &from, NULL) && has_end && from > scenario->end)
+        keys_note(keys, "from", "the run has ended by then; choose an earlier time");
+
     int sequence = scenario->record.sequence;
     if (scenario->settings.run_on == RUN_ON_SOCKETS)
         keys_note(keys, "x", "runs on sockets record no messages; use run-on = simulator for this chart");

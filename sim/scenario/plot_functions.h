@@ -14,5 +14,5 @@ void plot_check_metric(const Keys *keys, const char *key, const char *name, bool
 /* Checks `x = function(inner)` if it concerns a metric.  Returns false if it must be the distribution of a quantity. */
 bool plot_check_runs(const Keys *keys, const char *function, const char *inner);
 
-/* Adds a note for each metric of a [plot] that belongs only to protocols which the plan does not use. */
-void plot_note_unmeasured(const Plan *plan, Faults *faults);
+/* plot_possible.c: adds a note for each [plot] whose data no run of the plan will have. */
+void plot_note_impossible(const Plan *plan, Faults *faults);

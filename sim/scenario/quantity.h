@@ -22,6 +22,7 @@ typedef struct {
     bool whole;
     bool only_unit;    /* `like` measures something else, so its deadline, limit and caveats do not apply */
     bool of_expected;  /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
+    bool counts_down;  /* it measures the work of each node, which is 0 while the node is down */
     bool yields;       /* a user-defined measure with this name overrides it */
     const char *along; /* the label on the axis of a cdf; NULL: `label` */
     const char *median, *p99, *most; /* the metrics that give these values of a run; NULL: there is none */
@@ -64,8 +65,11 @@ const QuantityShare *quantity_share(const Quantity *quantity);
 /* "deliveries", "nodes", "links", "values", "runs" or "calls or messages". */
 const char *quantity_population(const Quantity *quantity);
 
+/* A run with more nodes records its overlay for figures only if [record] asks for its deliveries. */
+enum { QUANTITY_MOST_DRAWN_NODES = 10000 };
+
 /* What a run needs to have the histograms by depth. */
-#define DEPTH_NEEDS "they need a static overlay other than complete, such as kary-tree, and no deadline"
+#define DEPTH_NEEDS "a static overlay other than complete, such as kary-tree, and no deadline"
 
 /* ---- quantities over time ---- */
 
@@ -83,6 +87,7 @@ typedef struct {
     const char *label;         /* NULL: that of the metric */
     const char *about;         /* a sentence for the caption in place of the definition of the metric, or NULL */
     const char *needs;         /* what a run needs to have this series, or NULL */
+    const char *only_if;       /* a part of that, as a condition (core/condition.h); NULL: that of `like` */
     bool ends_with_stream;     /* it counts deliveries, so its fall to 0 after the last one means nothing */
     const char *sampled_since; /* runs before this release have counted only for the publications of a step; or NULL */
     const char *weight;        /* the series that counts the cases of each step; NULL: all steps are equal */
@@ -93,6 +98,9 @@ typedef struct {
 
 /* Describes the series `name`, which has no brackets. */
 TimeSeries quantity_series(const char *name);
+
+/* False for a metric that no run records over time.  `name` has no brackets. */
+bool quantity_has_series(const char *name);
 
 /* True for a series that no metric has, such as `available`. */
 bool quantity_is_only_series(const char *name);

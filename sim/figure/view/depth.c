@@ -56,7 +56,7 @@ static void remark_missing(const PlotCurves *chart, PlotSheet *sheet)
         return;
 
     plot_sheet_remark(sheet, "No depths: %s.", names->str);
-    plot_sheet_advise(sheet, "the runs of %s have no depths; " DEPTH_NEEDS, names->str);
+    plot_sheet_advise(sheet, "the runs of %s have no depths; they need " DEPTH_NEEDS, names->str);
 }
 
 static void describe(PlotCurves *chart, PlotSheet *sheet, double first_shared)
@@ -92,7 +92,7 @@ PlotSheet *plot_depth(Samples *samples, const PlotAsk *ask)
 
     Extent depths = curves_extent(&chart, EXTENT_X, 1);
     if (isnan(depths.most)) {
-        query_fail(samples, SIM_ERROR_RESULT, "no run has depths; " DEPTH_NEEDS);
+        query_fail(samples, SIM_ERROR_RESULT, "no run has depths; they need " DEPTH_NEEDS);
         return NULL;
     }
 

@@ -7,29 +7,6 @@
 #include "registry.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
-#include "scenario/rare_counts.h"
-
-static bool declares(const Model *model, const char *metric)
-{
-    for (const MetricName *own = model->metrics; own && own->name; own++)
-        if (strcmp(own->name, metric) == 0)
-            return true;
-    return false;
-}
-
-static bool has_counter(const Model *model, const char *metric)
-{
-    if (!model->books)
-        return false;
-
-    g_autofree char *total = rare_count_companion(metric);
-    for (const MetricName *counter = accounting_metrics(model); counter->name; counter++) {
-        g_autofree char *name = g_strconcat(model->books, "_", counter->name, NULL);
-        if (strcmp(name, total ? total : metric) == 0)
-            return true;
-    }
-    return false;
-}
 
 /* `name` is NULL for any section of the model. */
 static bool has_section(const Ini *settings, const Model *model, const char *name)
@@ -47,13 +24,7 @@ static bool has_section(const Ini *settings, const Model *model, const char *nam
 static const Model *model_of_metric(const char *metric)
 {
     g_autofree char *base = measure_base(metric);
-    if (!measure_is_built_in(base))
-        return NULL;
-
-    for (guint i = 0; models[i]; i++)
-        if (declares(models[i], base) || has_counter(models[i], base))
-            return models[i];
-    return NULL;
+    return measure_is_built_in(base) ? metric_model(base) : NULL;
 }
 
 bool model_owns_metric(const char *metric)
@@ -68,7 +39,7 @@ bool model_is_unused(const Samples *samples, guint variant, guint point, const c
         return false;
 
     g_autofree char *base = measure_base(metric);
-    const char *bracket = declares(model, base) ? strchr(metric, '[') : NULL;
+    const char *bracket = metric_of_model(base) ? strchr(metric, '[') : NULL;
     g_autofree char *section = bracket ? g_strndup(bracket + 1, strcspn(bracket + 1, "]")) : NULL;
 
     /* The metrics that all senders share are declared by one model, with what they need. */

@@ -48,6 +48,30 @@ static bool has_groups(const Subject *subject)
     return subject->scenario->groups->len > 0;
 }
 
+static bool has_models(const Subject *subject)
+{
+    return subject->scenario->models->len || condition_holds(subject, "protocol.over != datagram|connection");
+}
+
+static bool has_link_rules(const Subject *subject)
+{
+    return subject->scenario->network.link_count > 0;
+}
+
+static bool finds_warmup(const Subject *subject)
+{
+    return subject->scenario->settings.warmup == WARMUP_AUTO;
+}
+
+/* By a detector, by their own messages, or by a connection that breaks, as a plug-in may have one. */
+static bool nodes_detect(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    return is_live(subject) || scenario->overlay_settings.detector.kind || protocol_detects(subject) ||
+           scenario->mixes_versions || registry_is_added(scenario->protocol.variant) ||
+           condition_holds(subject, "protocol.over != datagram");
+}
+
 static bool has_zeromq(const Subject *subject)
 {
     return condition_holds(subject, "zmq.kind = zmq");
@@ -360,6 +384,10 @@ static const struct {
     { "the scenario has publications", NULL, has_publications, { NULL } },
     { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
+    { "the scenario has a communication model", NULL, has_models, { NULL } },
+    { "the scenario has a [link] section", NULL, has_link_rules, { NULL } },
+    { "the warm-up is automatic", NULL, finds_warmup, { NULL } },
+    { "nodes can detect failures", NULL, nodes_detect, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
     { "the scenario has two [zmq] sections", NULL, has_two_sockets, { NULL } },
     { "the scenario has several brokers", NULL, has_several_brokers, { NULL } },

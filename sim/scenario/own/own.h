@@ -54,6 +54,9 @@ void counters_follow_plots(const Plan *plan);
 /* Like metric_find(), but only for the metrics of guarantees.  `name` may be NULL. */
 const MetricName *guarantee_find(const char *name);
 
+/* The same for the metrics of the shape of the overlay. */
+const MetricName *shape_metric_find(const char *name);
+
 /* Reports guarantees in a run on sockets. */
 void fits_guarantees(const Making *making);
 

@@ -219,6 +219,15 @@ static void drawn_add(GHashTable *drawn, const char *name)
     g_hash_table_add(drawn, g_strndup(name, strcspn(name, "[")));
 }
 
+/* What x = time draws without `y`; "" for the delivery ratio, which runs record anyway. */
+static const char *usual_series(const Plan *plan)
+{
+    for (Scenario **scenario = plan->scenarios; *scenario; scenario++)
+        if ((*scenario)->workloads->len)
+            return "";
+    return plan->has_models ? "completed_ratio" : "";
+}
+
 /* Returns the metrics that sections [plot] draw over time, without brackets, as one list; NULL if there are none. */
 static const char *series_metrics_of(const Plan *plan)
 {
@@ -230,7 +239,7 @@ static const char *series_metrics_of(const Plan *plan)
             continue;
 
         bool bars;
-        g_auto(GStrv) names = look_metrics(text_of(section, "y"), &bars);
+        g_auto(GStrv) names = look_metrics(*text_of(section, "y") ? text_of(section, "y") : usual_series(plan), &bars);
         for (char **name = names; *name; name++)
             if (!quantity_is_of_interruption(*name)) /* runs record these anyway */
                 g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);

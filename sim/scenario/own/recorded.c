@@ -24,6 +24,11 @@ const MetricName *guarantee_find(const char *name)
     return find_of(&metric_guarantees, name);
 }
 
+const MetricName *shape_metric_find(const char *name)
+{
+    return find_of(&metric_shape, name);
+}
+
 void fits_guarantees(const Making *making)
 {
     const Scenario *scenario = making->scenario;
@@ -63,7 +68,7 @@ static const char *key_missing(const Measured *measured, const char *name)
         return key_missing(measured, of_runs ? of_runs : inner);
 
     bool of_in_degree = function && strcmp(inner, "in_degree") == 0 && !measures_find("in_degree_mean");
-    return !measured->shape && (of_in_degree || find_of(&metric_shape, name)) ? "shape" : NULL;
+    return !measured->shape && (of_in_degree || shape_metric_find(name)) ? "shape" : NULL;
 }
 
 static void check_entry(const Section *section, const Entry *entry, const Measured *measured, Faults *faults)

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Notes each [plot] for which the scenario alone shows that the runs will have no data.  figure/plot_plan.c checks what
+ * depends on the axes of a figure. */
+#include <string.h>
+
+#include "core/condition.h"
+#include "core/key_note.h"
+#include "core/metric_text.h"
+#include "failure/metric_names.h"
+#include "scenario/effect/effects.h"
+#include "scenario/layers.h"
+#include "scenario/look.h"
+#include "scenario/metrics.h"
+#include "scenario/own/own.h"
+#include "scenario/plot_functions.h"
+#include "scenario/quantity.h"
+
+#define NEEDS_PUBLICATIONS "it needs publications, from a section [workload NAME] with kind = publish"
+#define NEEDS_SERIES "it needs series = yes in [record]"
+
+/* Says why a scenario has no values of `name`, in a text that is never freed; NULL if it may have some. */
+typedef const char *Lack(const Scenario *scenario, const char *name);
+
+typedef struct {
+    const Keys *keys;
+    GPtrArray *scenarios; /* of the variants that the figure shows */
+    guint variants;       /* the number of these */
+} PlannedFigure;
+
+static const char *joined(const char *start, const char *end)
+{
+    g_autofree char *text = g_strconcat(start, end, NULL);
+    return g_intern_string(text);
+}
+
+static bool fails(const Scenario *scenario, const char *condition)
+{
+    return condition && !condition_holds(&(Subject){ .scenario = scenario }, condition);
+}
+
+static const char *only_if(const char *condition)
+{
+    g_autofree char *words = key_condition_text(condition);
+    return joined("it has one only if ", words);
+}
+
+/* ---- what a scenario lacks ---- */
+
+static const char *lack_of_publications(const Scenario *scenario, const char *name)
+{
+    return fails(scenario, "the scenario has publications") ? NEEDS_PUBLICATIONS : NULL;
+}
+
+static const char *lack_of_protocol(const Scenario *scenario, const char *name)
+{
+    g_autofree char *list = metric_protocols(name);
+    if (!list)
+        return NULL;
+
+    g_auto(GStrv) owners = parse_list(list);
+    const Variant *kind = scenario->protocol.variant;
+    if (kind && g_strv_contains((const char *const *)owners, kind->name))
+        return NULL;
+    return joined("it needs another kind in [protocol]: ", list);
+}
+
+static bool uses_model(const Scenario *scenario, const Model *model)
+{
+    for (guint i = 0; i < scenario->models->len; i++)
+        for (const Variant *const *kind = model->sections; *kind; kind++)
+            if (g_str_equal(((const Part *)scenario->models->pdata[i])->variant->name, (*kind)->name))
+                return true;
+    return false;
+}
+
+/* The brackets of a model's metric name one of its sections, or an object of it, as in queue_depth_max[broker.jobs]. */
+static bool names_section(const Scenario *scenario, const char *brackets)
+{
+    for (guint i = 0; i < scenario->models->len; i++)
+        if (strstr(brackets, ((const Part *)scenario->models->pdata[i])->name))
+            return true;
+    return false;
+}
+
+/* A metric that declares its needs is shared by the senders of all models. */
+static const char *lack_of_model(const Scenario *scenario, const char *name, const char *base)
+{
+    const Model *model = metric_model(base);
+    const char *needs = metric_text(metric_find(base), METRIC_NEEDS);
+    if (!model || !fails(scenario, "protocol.over != datagram|connection"))
+        return NULL;
+    if (needs && !scenario->models->len)
+        return joined("it needs ", needs);
+    if (!needs && !uses_model(scenario, model))
+        return joined("it needs a section such as [", joined(model->sections[0]->name, " NAME]"));
+
+    const char *brackets = metric_of_model(base) ? strchr(name, '[') : NULL; /* a counter names its own objects */
+    return brackets && !names_section(scenario, brackets) ? "no section has the name in its brackets" : NULL;
+}
+
+static const char *lack_of_failure(const Scenario *scenario, const char *name)
+{
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        g_autofree char *start = g_strdelimit(g_strconcat(FAILURE_METRIC_PREFIX, failure->name, "_", NULL), "-", '_');
+        if (g_str_has_prefix(name, start))
+            return NULL;
+    }
+    return "no section [failure NAME] has this name";
+}
+
+/* For a metric such as delivery_ratio[group.NAME]. */
+static const char *lack_of_part(const Scenario *scenario, const char *name)
+{
+    g_auto(GStrv) words = g_strsplit_set(name, "[.]", -1);
+    if (g_strv_length(words) != 4)
+        return NULL;
+
+    if (g_str_equal(words[1], "class"))
+        return fails(scenario, "network.classes is set") ? "it needs classes in [network]" : NULL;
+
+    bool of_group = g_str_equal(words[1], "group");
+    if (!of_group && !g_str_equal(words[1], "workload"))
+        return NULL;
+
+    const GPtrArray *parts = of_group ? scenario->groups : scenario->workloads;
+    for (guint i = 0; i < parts->len; i++) {
+        const char *own = of_group ? ((const Group *)parts->pdata[i])->name : ((const Part *)parts->pdata[i])->name;
+        if (g_strcmp0(own, words[2]) == 0)
+            return NULL;
+    }
+
+    g_autofree char *section = g_strdup_printf("it needs a section [%s %s]", words[1], words[2]);
+    return g_intern_string(section);
+}
+
+/* Finds a metric of sim/metric/.  A communication model may have one of the same name. */
+static const MetricName *general_metric(const char *name)
+{
+    for (guint i = 0; metrics[i]; i++)
+        for (const MetricName *metric = metrics[i]->names; metric && metric->name; metric++)
+            if (g_str_equal(metric->name, name))
+                return metric;
+    return NULL;
+}
+
+static const char *lack_of_general(const Scenario *scenario, const MetricName *metric)
+{
+    const char *condition = metric_text(metric, METRIC_ONLY_IF);
+    const char *needs = metric_text(metric, METRIC_NEEDS);
+    if (fails(scenario, condition))
+        return needs ? joined("it needs ", needs) : only_if(condition);
+    return quantity_series(metric->name).kind == SERIES_BY_SENDING ? lack_of_publications(scenario, metric->name) : NULL;
+}
+
+static const char *lack_of_metric(const Scenario *scenario, const char *name)
+{
+    g_autofree char *base = g_strndup(name, strcspn(name, "["));
+    if (!metric_find(base) || own_metric_find(base) || metric_is_added(base))
+        return NULL;
+    if (g_str_has_prefix(base, FAILURE_METRIC_PREFIX))
+        return lack_of_failure(scenario, base);
+
+    const MetricName *general = general_metric(base);
+    const char *lack = general ? lack_of_general(scenario, general) : lack_of_protocol(scenario, base);
+    if (metric_of_communication(base) && (lack || !general))
+        return lack_of_model(scenario, name, base);
+    return lack ? lack : lack_of_part(scenario, name);
+}
+
+/* For x = section. */
+static const char *lack_of_sections(const Scenario *scenario, const char *name)
+{
+    const char *lack = lack_of_metric(scenario, name);
+    if (lack || strchr(name, '[') || !general_metric(name) || metric_of_communication(name) || metric_is_added(name))
+        return lack;
+
+    g_autofree char *of_link = g_strconcat(name, "[link.NAME]", NULL);
+    g_autofree char *of_set = g_strconcat(name, "[nodes.NAME]", NULL);
+    bool has_parts = scenario->sets || !lack_of_publications(scenario, name);
+    return metric_find(of_link) || (has_parts && metric_find(of_set)) ? NULL : "no section has it, so change 'x'";
+}
+
+static const char *lack_of_steps(const Scenario *scenario, const char *name)
+{
+    return scenario->record.series ? NULL : NEEDS_SERIES;
+}
+
+static const char *lack_of_series(const Scenario *scenario, const char *name)
+{
+    g_autofree char *base = g_strndup(name, strcspn(name, "["));
+    TimeSeries series = quantity_series(base);
+    if (lack_of_steps(scenario, name))
+        return NEEDS_SERIES;
+    if (series.is_of_publications)
+        return lack_of_publications(scenario, name);
+    if (series.only_if)
+        return fails(scenario, series.only_if) ? only_if(series.only_if) : NULL;
+    return lack_of_metric(scenario, quantity_is_only_series(base) ? series.like : name);
+}
+
+static const char *lack_of_distribution(const Scenario *scenario, const char *name)
+{
+    const Quantity *quantity = quantity_find(name);
+    if (!quantity || (quantity->yields && metric_is_added(quantity_of_measure(name).like)))
+        return NULL;
+
+    const char *lack = lack_of_metric(scenario, quantity_metric(quantity));
+    return !lack && quantity->table == IN_DISTRIBUTION ? lack_of_steps(scenario, name) : lack;
+}
+
+static const char *lack_of_depths(const Scenario *scenario, const char *name)
+{
+    if (scenario_overlay(scenario)->live || part_has_trait(scenario, &scenario->overlay, TRAIT_ALL_LINKED) ||
+        scenario->settings.deadline >= 0)
+        return "it needs " DEPTH_NEEDS;
+    return lack_of_publications(scenario, name);
+}
+
+static const char *lack_of_overlay(const Scenario *scenario, const char *name)
+{
+    bool is_recorded = scenario->nodes <= QUANTITY_MOST_DRAWN_NODES || scenario->record.deliveries != RECORD_NONE;
+    return is_recorded ? NULL : "it needs deliveries = first in [record], with so many nodes";
+}
+
+static const char *lack_of_sets(const Scenario *scenario, const char *name)
+{
+    return scenario->sets ? NULL : "it needs a section [nodes NAME]";
+}
+
+/* ---- the keys of a figure ---- */
+
+/* Adds a note if all scenarios of the figure lack something, and returns true then. */
+static bool note_lack(const PlannedFigure *figure, const char *key, const char *name, Lack *lack_of)
+{
+    const char *lack = NULL;
+    for (guint i = figure->scenarios->len; i-- > 0;) {
+        lack = lack_of(figure->scenarios->pdata[i], name);
+        if (!lack)
+            return false;
+    }
+
+    const char *runs = keys_given(figure->keys, "variants") ? "no run of these variants" : "no run";
+    keys_note(figure->keys, key, "%s will have a value of '%s'; %s", runs, name, lack);
+    return true;
+}
+
+static void check_series(const PlannedFigure *figure, const char *name, bool is_in_list)
+{
+    g_autofree char *base = g_strndup(name, strcspn(name, "["));
+    bool is_interruption = quantity_is_of_interruption(name) && !quantity_is_only_series(name);
+    if (is_interruption && is_in_list)
+        keys_note(figure->keys, "y", "'%s' over time is not supported in a list; give it a [plot] of its own", name);
+    else if (!is_interruption && !quantity_has_series(base))
+        keys_note(figure->keys, "y", "runs do not record '%s' over time; remove x = time, or use a metric such as %s",
+                  name, metric_of_communication(name) ? "completed_ratio" : "delivery_ratio");
+    else
+        note_lack(figure, "y", name, lack_of_series);
+}
+
+static void check_metrics(const PlannedFigure *figure, const char *x)
+{
+    bool bars;
+    const char *y = keys_value(figure->keys, "y");
+    g_auto(GStrv) names = look_metrics(y ? y : "", &bars);
+    if (!y && g_str_equal(x, "time"))
+        note_lack(figure, "x", x, lack_of_steps);
+
+    for (char **name = names; *name; name++) {
+        if (g_str_equal(x, "time"))
+            check_series(figure, *name, names[1] != NULL);
+        else
+            note_lack(figure, "y", *name, g_str_equal(x, "section") ? lack_of_sections : lack_of_metric);
+    }
+}
+
+static void check_distribution(const PlannedFigure *figure, const char *inner)
+{
+    bool misses;
+    g_autofree char *of_runs = look_metric_of_runs(inner, &misses);
+    note_lack(figure, "x", of_runs ? of_runs : inner, of_runs ? lack_of_metric : lack_of_distribution);
+}
+
+static void check_overlay(const PlannedFigure *figure)
+{
+    if (!note_lack(figure, "x", "overlay", lack_of_overlay) && g_strcmp0(keys_value(figure->keys, "y"), "latency") == 0)
+        note_lack(figure, "y", "latency", lack_of_publications);
+}
+
+/* A distribution or the default metric is left to `plot`. */
+static void check_sets(const PlannedFigure *figure, const char *role, bool has_metrics)
+{
+    const char *y = keys_value(figure->keys, "y");
+    if (g_strcmp0(keys_value(figure->keys, role), "sets") != 0 || note_lack(figure, role, "sets", lack_of_sets))
+        return;
+
+    bool bars;
+    g_auto(GStrv) names = look_metrics(y && has_metrics ? y : "", &bars);
+    for (char **name = names; *name; name++) {
+        g_autofree char *of_set = g_strconcat(*name, "[nodes.NAME]", NULL);
+        if (metric_find(*name) && !own_metric_find(*name) && !strchr(*name, '[') && !metric_find(of_set))
+            keys_note(figure->keys, role, "runs do not have '%s' for each set of nodes; use another metric, or remove it",
+                      *name);
+    }
+}
+
+static void check_figure(const PlannedFigure *figure)
+{
+    const char *x = keys_given(figure->keys, "x") ? keys_value(figure->keys, "x") : "";
+    g_autofree char *inner = NULL;
+    g_autofree char *function = parse_call(x, &inner);
+    if (g_str_equal(x, "sequence"))
+        return;
+
+    if (function)
+        check_distribution(figure, inner);
+    else if (g_str_equal(x, "overlay"))
+        check_overlay(figure);
+    else if (look_is_depth(x))
+        note_lack(figure, "x", x, lack_of_depths);
+    else if (g_str_equal(x, "difference") && figure->variants < 2)
+        keys_note(figure->keys, "x", "a difference needs two variants, and this figure has one; add one, or change 'x'");
+    else if (!note_lack(figure, "x", x, lack_of_metric))
+        check_metrics(figure, x);
+
+    check_sets(figure, "curves", !function);
+    check_sets(figure, "panels", !function);
+}
+
+static void select_scenarios(PlannedFigure *figure, const Plan *plan)
+{
+    const char *list = keys_value(figure->keys, "variants");
+    g_auto(GStrv) chosen = parse_list(list ? list : "");
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        if (*chosen && !g_strv_contains((const char *const *)chosen, plan->variants[v]))
+            continue;
+
+        figure->variants++;
+        for (uint32_t p = 0; p < plan->point_count; p++)
+            g_ptr_array_add(figure->scenarios, plan->scenarios[(size_t)v * plan->point_count + p]);
+    }
+    g_assert(figure->scenarios->len > 0);
+}
+
+void plot_note_impossible(const Plan *plan, Faults *faults)
+{
+    const GPtrArray *sections = plan->layers->file->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (!section->type || section->type->params != plot_params)
+            continue;
+
+        Keys *keys = section_keys(section, faults, ".");
+        g_autoptr(GPtrArray) scenarios = g_ptr_array_new();
+        PlannedFigure figure = { .keys = keys, .scenarios = scenarios };
+        select_scenarios(&figure, plan);
+        check_figure(&figure);
+        keys_free(keys);
+    }
+}

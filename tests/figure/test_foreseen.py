@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`check` and `run` name a [plot] that cannot be drawn, and no other.  The runs and `plot` are the judges."""
+import re
+import shutil
+from pathlib import Path
+
+from lab import HERE, SLOW, banyan, check, end, equal, run, write
+
+STREAM = """[scenario]
+defaults = 3
+replications = 1
+[network]
+latency = 10 ms
+[overlay]
+kind = kary-tree
+arity = 2
+nodes = 7
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+publications = 6
+"""
+CALLS = """[scenario]
+defaults = 3
+replications = 1
+duration = 3 s
+[network]
+latency = 5 ms
+[overlay]
+nodes = 2
+[process client]
+node = 0
+[process server]
+node = 1
+[rpc api]
+server = server
+[rpc-client caller]
+processes = client
+rpc = api
+"""
+CRASH = "[failure f]\nkind = crash\nnodes = 1\nat = 2500 ms\n"
+SWEEP = "[sweep]\nnetwork.loss = 0 %, 10 %\nnetwork.latency = 10 ms, 20 ms\nzip = network.loss, network.latency\n"
+
+
+def sections(figures):
+    return "".join(f"[plot p{i}]\n{keys}\n" for i, keys in enumerate(figures))
+
+
+def named(done):
+    """The numbers of the sections that a command has named."""
+    return {int(number) for number in re.findall(r"\[plot\s+p(\d+)\]", done.stdout + done.stderr)}
+
+
+def check_against_plot(what, scenario, impossible, possible):
+    write("s.ini", scenario + sections(impossible + possible))
+    shutil.rmtree("out", ignore_errors=True)
+    for command in (("check", "--strict"), ("run", "-o", "out", "-j", 1, "--format", "none")):
+        done = banyan(command[0], "s.ini", *command[1:])
+        equal((done.returncode, named(done)), (0, set(range(len(impossible)))), f"{command[0]} names them: {what}")
+
+    if shutil.which("gnuplot"):
+        banyan("plot", "out")
+        drawn = {int(path.stem[1:]) for path in Path("out/plots").glob("p[0-9]*.svg")}
+        equal(drawn, {len(impossible) + i for i in range(len(possible))}, f"and plot draws only the others: {what}")
+
+
+check_against_plot("a stream", STREAM + SWEEP, [
+    "y = rpc_calls", "y = completed_ratio", "y = recovery_ms", "y = stress_max", "y = delivery_ratio[group.none]",
+    "x = upload_use_max", "x = time\ny = load_max", "x = time\ny = events", "x = time\ny = interruption_ms",
+    "x = time\ny = completed_ratio", "x = time\ny = upload_queue_max_ms", "x = cdf(completion)", "x = cdf(upload_use)",
+    "x = box(runs(detection_ms))", "x = difference", "curves = sets", "at = 5 %", "x = depth\nat = 0 %, 20 ms",
+    "x = time\nx-range = 0 % .. 50 %", "y = latency_p99_ms\ny-range = 0 B .. 9 B", "x = network.loss\nx-range = 0 s .. 1 s",
+], ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms", "y = delivery_ratio[workload.news]"])
+
+check_against_plot("calls", CALLS, [
+    "y = delivery_ratio", "y = latency_p99_ms", "x = depth", "x = cdf(latency)", "x = time\ny = completion_p99_ms",
+    "y = queue_depth_max", "x = overlay\ny = latency", "x = section\ny = messages", "y = rpc_calls[none]", "y = zmq_dropped",
+    "y = failure_g_nodes", "x = sequence\nfrom = 9 s", "x = time\ny = publications", "y = messages[class.slow]",
+    "y = bars(completion_mean_ms)\ny-range = 0 B .. 1 B", "x = variant\ny = rpc_calls\nx-range = 0 s .. 1 s",
+], ["x = time", "x = section\ny = rpc_calls", "x = time\ny = rpc_queued"])
+
+check_against_plot("variants without series", STREAM + CRASH + "[record]\nseries = no\n[nodes low]\nmembers = 3..6\n"
+                   "[variant late]\nscenario.deadline = 1 s\n[variant all]\noverlay.kind = complete\nprotocol.kind = flood\n", [
+                       "x = time", "x = time\ny = messages", "x = depth", "x = difference\nvariants = all",
+                       "y = overlay_components\ncurves = sets",
+                   ], ["x = difference", "y = delivery_ratio\ncurves = sets"])
+
+check_against_plot("a crash", STREAM + CRASH, ["x = time\ny = interruption_ms, messages", "y = detection_ms"],
+                   ["x = time\ny = interruption_ms"])
+
+
+def check_no_false_note(what, scenario):
+    """Asks for every metric and series that the runs have."""
+    rows = run(write("s.ini", scenario), "-j", 1, "--replications", 1)
+    stored = [name for name, in rows("SELECT DISTINCT name FROM metric WHERE value NOT NULL")]
+    series = [name for name, in rows("SELECT DISTINCT name FROM series")]
+    figures = [f"y = {name}" for name in stored] + [f"x = time\ny = {name}" for name in series]
+    done = banyan("check", write("all.ini", scenario + sections(figures)))
+    check(stored and done.returncode == 0 and not named(done), f"no note on what the runs have: {what}",
+          str([figures[i] for i in named(done)]) + done.stderr[:300])
+
+
+VARIED = {
+    "limits": "network.upload = 1 Mbit/s\nnetwork.download = 1 Mbit/s\nnetwork.processing = 1 ms\nnetwork.sites = 2\n"
+              "network.site-upload = 9 Mbit/s\nnetwork.site-download = 9 Mbit/s",
+    "rate": "network.rate = 1 Mbit/s\nnetwork.burst = 9 kB\nnetwork.send-processing = 1 ms",
+    "repair": "protocol.repair = grandparent\nrecord.shape = yes\nrecord.guarantees = yes",
+    "connections": "protocol.over = connection",
+    "carried": "protocol.over = zeromq",
+    "routers": "network.latency = waxman(routers = 20, width = 9 ms)\noverlay.detector = heartbeat\nprotocol.kind = flood",
+    "dynamic": "overlay.kind = hyparview\nprotocol.kind = plumtree",
+}
+for name, keys in VARIED.items():
+    check_no_false_note(name, f"{STREAM}{CRASH}[variant v]\n{keys}\n")
+check_no_false_note("no failure", STREAM)
+check_no_false_note("calls", CALLS + CRASH)
+
+QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq")
+for example in sorted((Path(HERE).parents[1] / "scenarios/ipc").glob("*.ini")):
+    if SLOW or example.stem in QUICK:
+        check_no_false_note(example.stem, re.sub(r"(?ms)^\[expect .*?(?=^\[|\Z)", "", example.read_text(encoding="utf-8")))
+end()
