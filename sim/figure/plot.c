@@ -121,7 +121,6 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (ask->remark) plot_sheet_advise(sheet, "%s", ask->remark);
     ask->unlisted |= ask->listed_if_map && !(order->captions ? sheet->is_map : sheet->is_plain_map);
     if (ask->unlisted && order->captions) return true;
-    g_autofree char *caption = plot_caption(samples, ask, sheet);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
         if (order->entries && i == 0) add_entry(order->entries, ask, sheet, drawn->pdata[drawn->len - 1]);
@@ -136,7 +135,9 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
     bool writes_table = has_table(ask) && *formats && !order->for_page;
     if (writes_table && !plot_write_table(directory, samples, error)) return false;
-    return order->animate || !*formats || plot_write_caption(directory, samples->stem, ask->name, caption, error);
+    if (order->animate || !*formats) return true;
+    g_autoptr(PlotCaption) caption = plot_caption(samples, ask, sheet);
+    return plot_write_caption(directory, samples->stem, ask->name, caption, error);
 }
 
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)

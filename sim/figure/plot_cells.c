@@ -215,7 +215,6 @@ void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
     if (!roles->omitted->len)
         return;
 
-    plot_sheet_explain(sheet, "%s", roles->omitted->str);
     plot_sheet_advise(sheet, "%s Choose others with 'variants' or 'at' in [plot].", roles->omitted->str);
     g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", roles->omitted->str);
 }

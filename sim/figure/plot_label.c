@@ -21,14 +21,18 @@ static void add(GString *caption, const char *text)
     g_string_append_printf(caption, "%s%s%s", caption->len ? " " : "", clean, has_stop ? "" : ".");
 }
 
-static GString *own_sentences(const PlotAsk *ask, const PlotSheet *sheet)
+static GString *subject_of(const PlotAsk *ask, const PlotSheet *sheet)
 {
     GString *caption = g_string_new("");
     add(caption, ask->about);
     add(caption, sheet->key->str);
+    return caption;
+}
+
+static void add_statistics(GString *caption, const PlotSheet *sheet)
+{
     add(caption, sheet->statistics->str);
     add(caption, sheet->caveats->str);
-    return caption;
 }
 
 static GArray *shown_variants(Samples *samples, const PlotAsk *ask)
@@ -37,21 +41,68 @@ static GArray *shown_variants(Samples *samples, const PlotAsk *ask)
     return plot_variants_of(samples, &selection);
 }
 
-char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
+/* Appends a text in the notation of the format, between `before` and `after`. */
+static void append_as(GString *out, TableStyle style, const char *before, const char *text, const char *after)
+{
+    if (!*text)
+        return;
+
+    g_autofree char *clean = font_printable(text);
+    g_autofree char *escaped = style == TABLE_LATEX ? table_markup(clean, style) : table_escape(clean, style);
+    g_string_append_printf(out, "%s%s%s%s", out->len ? " " : "", before, style == TABLE_PLAIN ? clean : escaped, after);
+}
+
+static void append_definition(GString *out, TableStyle style, const VariantDefinition *definition)
+{
+    if (definition->label && style == TABLE_LATEX)
+        append_as(out, style, "\\emph{", definition->label, "}:");
+    else if (definition->label && style == TABLE_MARKDOWN)
+        append_as(out, style, "*", definition->label, "*:");
+    else if (definition->label)
+        append_as(out, style, "", definition->label, ":");
+    append_as(out, style, "", definition->text, ".");
+}
+
+PlotCaption *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet)
 {
     g_autoptr(GArray) shown = shown_variants(samples, ask);
     g_autofree char *setup = setup_caption(samples, shown, sheet->points);
 
-    GString *caption = own_sentences(ask, sheet);
-    add(caption, setup);
-    add(caption, sheet->warnings->str);
-    return g_string_free(caption, FALSE);
+    PlotCaption *caption = g_new(PlotCaption, 1);
+    caption->subject = subject_of(ask, sheet);
+    caption->definitions = shown && ask->make != plot_sequence ? setup_definitions(samples, shown) : NULL;
+    caption->conditions = g_string_new("");
+    add_statistics(caption->conditions, sheet);
+    add(caption->conditions, setup);
+    add(caption->conditions, sheet->warnings->str);
+    return caption;
+}
+
+void plot_caption_free(PlotCaption *caption)
+{
+    g_string_free(caption->subject, TRUE);
+    g_clear_pointer(&caption->definitions, g_array_unref);
+    g_string_free(caption->conditions, TRUE);
+    g_free(caption);
+}
+
+char *plot_caption_text(const PlotCaption *caption, TableStyle style)
+{
+    GString *out = g_string_new("");
+    append_as(out, style, "", caption->subject->str, "");
+    for (guint i = 0; caption->definitions && i < caption->definitions->len; i++)
+        append_definition(out, style, &g_array_index(caption->definitions, VariantDefinition, i));
+    append_as(out, style, "", caption->conditions->str, "");
+    return g_string_free(out, FALSE);
 }
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet)
 {
+    GString *text = subject_of(ask, sheet);
+    add_statistics(text, sheet);
+
     ReportCaption *caption = g_new(ReportCaption, 1);
-    caption->text = g_string_free(own_sentences(ask, sheet), FALSE);
+    caption->text = g_string_free(text, FALSE);
     caption->sheet = g_rc_box_acquire(sheet);
     return caption;
 }
@@ -65,8 +116,12 @@ void report_caption_free(ReportCaption *caption)
 
 char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet, double room, double size)
 {
-    g_autofree char *caption = ask->caption ? plot_caption(samples, ask, sheet) : NULL;
-    return caption ? font_wrap(caption, room, size, false) : g_new0(char *, 1);
+    if (!ask->caption)
+        return g_new0(char *, 1);
+
+    g_autoptr(PlotCaption) caption = plot_caption(samples, ask, sheet);
+    g_autofree char *text = plot_caption_text(caption, TABLE_PLAIN);
+    return font_wrap(text, room, size, false);
 }
 
 static void describe_drawing(PlotSheet *sheet, Samples *samples, const PlotAsk *ask, DrawnRows rows, const char *key)

@@ -5,6 +5,7 @@
 #include "figure/plot_figure.h"
 #include "figure/plot_picture.h"
 #include "figure/plot_roles.h"
+#include "report/format/table.h"
 #include "figure/frame/grid.h"
 #include "report/format/measure.h"
 
@@ -78,9 +79,18 @@ enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT
 
 /* ---- the caption (plot_label.c) ---- */
 
-/* Returns the caption of a figure: the author's comment, what the sheet shows, its statistics and
- * caveats, and the nodes and failures.  Free it. */
-char *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
+typedef struct {
+    GString *subject;    /* the author's comment, and what the sheet shows */
+    GArray *definitions; /* of the variants (VariantDefinition); may be NULL */
+    GString *conditions; /* statistics and caveats, the nodes and the failures */
+} PlotCaption;
+
+PlotCaption *plot_caption(Samples *samples, const PlotAsk *ask, const PlotSheet *sheet);
+void plot_caption_free(PlotCaption *caption);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotCaption, plot_caption_free)
+
+/* Returns the caption as plain text, Markdown or LaTeX.  Free it. */
+char *plot_caption_text(const PlotCaption *caption, TableStyle style);
 
 /* A caption without the set-up, which a report states once at its top. */
 typedef struct {

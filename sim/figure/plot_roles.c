@@ -490,6 +490,18 @@ static const char *curves_heading(const RoleAssignment *assignment, guint index)
     return is_axis && !plot_key_lists_targets(key) ? key->title : heading_of(key);
 }
 
+/* True if the figure compares the members of a node set, but its values cover all nodes. */
+static bool seems_of_set(const RoleAssignment *assignment)
+{
+    const PlotAsk *ask = assignment->ask;
+    for (guint k = 0; k < assignment->samples->keys->len && !assignment->roles->has_sets; k++) {
+        const char *set = plot_set_of_key(sweep_key(assignment->samples, k));
+        if (set && assignment->of_keys[k] != ROLE_FIXED && !strstr(ask->x, set) && !strstr(ask->y, set))
+            return !assignment->rules->no_curves;
+    }
+    return false;
+}
+
 static void describe(RoleAssignment *assignment)
 {
     const Samples *samples = assignment->samples;
@@ -521,6 +533,9 @@ static void describe(RoleAssignment *assignment)
     if (followers->len)
         g_string_append_printf(where, "%s%s and %s vary together", where->len ? "; " : "", leading_key(assignment),
                                followers->str);
+
+    if (seems_of_set(assignment))
+        add_part(where, "; ", "values of all nodes", "");
 
     roles->names_variant = assignment->of_variants == ROLE_FIXED;
     roles->where = g_string_free(where, FALSE);

@@ -102,6 +102,9 @@ GPtrArray *plot_sets_of(const Samples *samples);
  * RoleRules. */
 void plot_omit_empty_set(const Samples *samples, const PlotAsk *ask, const char *metric, GPtrArray *sets);
 
+/* Returns the suffix of the set whose members a swept key chooses; NULL for any other key. */
+const char *plot_set_of_key(const SweepKey *key);
+
 /* True if the results have this metric for sets of nodes. */
 bool plot_has_sets(const Samples *samples, const char *metric);
 

@@ -22,6 +22,15 @@ GPtrArray *plot_sets_of(const Samples *samples)
     return sets;
 }
 
+const char *plot_set_of_key(const SweepKey *key)
+{
+    if (!g_str_has_prefix(key->key, "nodes.") || !g_str_equal(key->name, "members"))
+        return NULL;
+
+    g_autofree char *suffix = g_strdup_printf("[%.*s]", (int)(key->name - key->key - 1), key->key);
+    return g_intern_string(suffix);
+}
+
 bool plot_has_sets(const Samples *samples, const char *metric)
 {
     g_autofree char *start = g_strconcat(metric, SET, NULL);

@@ -11,6 +11,8 @@
 #include "figure/plot_roles.h"
 #include "report/format/table.h"
 
+#define HOLLOW_FORMAT "Hollow: %s."
+
 PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
 {
     PlotSheet *sheet = g_rc_box_new0(PlotSheet);
@@ -59,6 +61,7 @@ PlotSheet *plot_sheet_continue(PlotSheet *sheet)
 {
     g_string_truncate(sheet->labels, sheet->size_start);
     g_string_truncate(sheet->omitted, 0);
+    sheet->hollow = NULL;
     sheet->key_start = sheet->key->len;
     plot_sheet_number(sheet, "parts", 1);
     return g_rc_box_acquire(sheet);
@@ -108,19 +111,55 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...)
     sheet->block_empty = false;
 }
 
+static void append_once(GString *text, const char *sentence)
+{
+    if (!strstr(text->str, sentence))
+        g_string_append_printf(text, "%s%s", text->len ? " " : "", sentence);
+}
+
 static void G_GNUC_PRINTF(2, 0) add_once(GString *text, const char *format, va_list values)
 {
     g_autofree char *sentence = g_strdup_vprintf(format, values);
-    if (!strstr(text->str, sentence))
-        g_string_append_printf(text, "%s%s", text->len ? " " : "", sentence);
+    append_once(text, sentence);
+}
+
+static void remove_sentence(GString *text, const char *sentence)
+{
+    const char *found = strstr(text->str, sentence);
+    if (!found)
+        return;
+
+    gsize start = (gsize)(found - text->str);
+    gsize with_blank = MIN(strlen(sentence) + 1, text->len);
+    g_string_erase(text, (gssize)(start ? start - 1 : 0), (gssize)with_blank);
 }
 
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    add_once(sheet->omitted, format, values);
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
     va_end(values);
+
+    append_once(sheet->omitted, sentence);
+    remove_sentence(sheet->caveats, sentence);
+}
+
+void plot_sheet_remark_hollow(PlotSheet *sheet, const char *meaning)
+{
+    if (!sheet->hollow) {
+        sheet->hollow = g_intern_string(meaning);
+        plot_sheet_remark(sheet, HOLLOW_FORMAT, meaning);
+        return;
+    }
+    if (strstr(sheet->hollow, meaning))
+        return;
+
+    g_autofree char *all = g_strconcat(sheet->hollow, ", or ", meaning, NULL);
+    g_autofree char *before = g_strdup_printf(HOLLOW_FORMAT, sheet->hollow);
+    g_autofree char *after = g_strdup_printf(HOLLOW_FORMAT, all);
+    g_string_replace(sheet->omitted, before, after, 1);
+    sheet->hollow = g_intern_string(all);
 }
 
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
@@ -135,8 +174,11 @@ void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    add_once(sheet->caveats, format, values);
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
     va_end(values);
+
+    if (!strstr(sheet->omitted->str, sentence))
+        append_once(sheet->caveats, sentence);
 }
 
 void plot_sheet_warn(PlotSheet *sheet, const char *format, ...)

@@ -35,6 +35,7 @@ typedef struct {
     GString *caveats;           /* follow these: what limits the values in this figure */
     GString *warnings;          /* on whole rows; a report says them once, a caption file at its end */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
+    const char *hollow;         /* interned: what a hollow mark means according to these; NULL: they do not say */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     GArray *points;             /* the sweep points that it shows (guint); empty: not known */
     GArray *cells;              /* the PlotCell of all its parts, for the text of a report; may be empty */
@@ -77,8 +78,12 @@ void plot_sheet_explain(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF
 void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 void plot_sheet_warn(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* Adds a sentence to the lines that are drawn below the figure, unless they have it already. */
+/* Adds a sentence to the lines that are drawn below the figure, unless they have it already.  The caveats of the
+ * caption do not repeat it. */
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/* Adds a meaning of the hollow mark to these lines.  All its meanings share one sentence. */
+void plot_sheet_remark_hollow(PlotSheet *sheet, const char *meaning);
 
 /* Adds a line for the user who draws the figure. */
 void plot_sheet_advise(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);

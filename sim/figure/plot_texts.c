@@ -14,12 +14,14 @@ static bool write_text(const char *directory, const char *name, const char *endi
     return output_write(directory, file, OUTPUT_TEXT, text, -1, error);
 }
 
-bool plot_write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error)
+bool plot_write_caption(const char *directory, const char *stem, const char *name, const PlotCaption *caption,
+                        GError **error)
 {
-    g_autofree char *escaped = table_escape(caption, TABLE_MARKDOWN);
+    g_autofree char *escaped = plot_caption_text(caption, TABLE_MARKDOWN);
     g_autofree char *markdown = g_strconcat(escaped, "\n", NULL);
 
-    g_autofree char *command = latex_figure_caption(caption);
+    g_autofree char *whole = plot_caption_text(caption, TABLE_LATEX);
+    g_autofree char *command = latex_figure_caption(caption->subject->str, whole);
     g_autofree char *labels = latex_figure_labels(stem, name);
     g_autofree char *latex = g_strconcat(command, labels, "\n", NULL);
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The texts that `plot` writes next to its figures, each in Markdown and in LaTeX. */
 #pragma once
+#include "figure/plot_parts.h"
 #include "report/stored/samples.h"
 
 /* Writes NAME.caption.*.  `stem` is the name of the scenario, for the label. */
-bool plot_write_caption(const char *directory, const char *stem, const char *name, const char *caption, GError **error);
+bool plot_write_caption(const char *directory, const char *stem, const char *name, const PlotCaption *caption,
+                        GError **error);
 
 /* Writes the main table of the summary as summary.table.*. */
 bool plot_write_table(const char *directory, const Samples *samples, GError **error);

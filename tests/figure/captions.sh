@@ -26,7 +26,7 @@ has "$plots/o.svg" 'network is partitioned at this time \(only in .*halves.*\)' 
     "the overlay tells which panel has a partition"
 has "$plots/shades.svg" 'up to [0-9]+ ms.*not reached' "shades and rings are explained"
 draw later 'kind = ring' "${overlay[@]}" '[failure f]' 'kind = partition' 'at = 9.5 s'
-lacks "$plots/o.caption.md" partitioned "a partition after the message is not told"
+lacks "$plots/o.svg" partitioned "a partition after the message is not told"
 
 # After node 4 of the chain has crashed, 3 of the other 8 receivers have a path.  One sample of the series straddles the crash.
 draw since 'kind = chain' "${overlay[@]}" '[failure f]' 'kind = crash' 'nodes = 4' 'at = 5.1 s'
@@ -53,7 +53,7 @@ has "$plots/summary.caption.md" 'lower bounds \(at [a-z ]*latency = 2 s and node
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'
-has "$plots/o.caption.md" 'nodes are paused' "paused nodes are told"
+has "$plots/o.svg" 'nodes are paused' "paused nodes are told"
 lacks "$plots/o.caption.md" 'broken link' "a complete overlay has no broken link to explain"
 has "$plots/t.caption.md" 'begins at 2 s ends at 15 s' "a failure does not end with the last publication"
 ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xargs)
@@ -105,9 +105,9 @@ down() {
     "$BANYAN" plot "$1.ini" > list 2>> said
 }
 down commented '#[workload w]' '#kind = publish'
-lacks "$plots/o.caption.md" 'source is down in this run' "a workload in a comment has no source"
+lacks "$plots/o.svg" 'source is down in this run' "a workload in a comment has no source"
 down varied '[variant only]' 'workload.w.kind = publish'
-has "$plots/o.caption.md" 'source is down in this run' "the workload of a variant has one"
+has "$plots/o.svg" 'source is down in this run' "the workload of a variant has one"
 
 printf '%s\n' node,outage_start,outage_end 0,2,6 1,4,8 > outages.csv
 draw traced 'kind = ring' '[failure f]' 'kind = churn' 'trace = outages.csv' 'nodes = 5..6' 'mapping = in-order'

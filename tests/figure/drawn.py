@@ -35,6 +35,12 @@ def caption(figure):
     return plain(Path(f"out/plots/{figure}.caption.md").read_text(encoding="utf-8")).replace("\\", "")
 
 
+def drawn_words(figure: str) -> str:
+    """All texts in the image, of any kind of figure."""
+    svg = Path(f"out/plots/{figure}.svg").read_text(encoding="utf-8")
+    return " ".join(plain(re.sub(r"<[^>]*>", "", words)) for words in re.findall(r"<text[^>]*>(.*?)</text>", svg, re.S))
+
+
 def setup():
     return plain(Path("out/plots/setup.md").read_text(encoding="utf-8")).replace("\\", "")
 

@@ -47,8 +47,8 @@ equals "$? $(grep -c 'needs a limit of the upload' said)" "2 2" "without a limit
 draw swept "${base[@]}" "${star[@]}" '[sweep]' 'network.upload = 100 kbit/s, 160 kbit/s, 1 Mbit/s'
 readable
 has uplinks "the uplinks of a sweep" 'uplink utilization (offered load, %)' 'limit: 100 %'
-says uplinks 'Nodes above the limit: 1 \(upload: 100 kbit/s\), 1 \(upload: 160 kbit/s\)\.' \
-    "have their overloaded nodes in the caption"
+draws uplinks 'Nodes above the limit: 1 \(upload: 100 kbit/s\), 1 \(upload: 160 kbit/s\)\.' \
+    "have their overloaded nodes below the figure"
 says uplinks 'levels off.* need not be an overload' "which tells a load above the limit from an overload"
 equals "$(sqlite3 results/swept/results.db "SELECT count(*) FROM series WHERE name LIKE 'upload%'")" 0 \
     "queues are sampled only for a [plot]"

@@ -45,8 +45,8 @@ equals "$(grep -c 'sweep points' "$plots/summary.svg")" 0 "the figure itself has
 draw noisy '[scenario]' 'replications = 4' '[network]' 'latency = 1 ms' '[overlay]' 'kind = star' 'nodes = 9' '[protocol]' \
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 90' '[variant a]' 'network.loss = 10 %' '[variant b]' \
     'network.loss = 15 %' '[variant c]' 'network.loss = 20 %' '[plot t]' 'x = time'
-says t 'the other panels' "noisy curves whose bands overlap get a panel each"
-says t 'bands.* end at the lowest.*up to [345](\.[0-9]+)? s\.' "the caption explains bands and steps"
+draws t 'grey: other curves' "noisy curves whose bands overlap get a panel each"
+says t 'bands.* cut at the lowest' "the caption explains the bands"
 
 draw own "${chain[@]}" '[plot summary]' 'y = hops_mean'
 equals "$(listed) $(test -s "$plots/summary-2.svg"; echo $?)" "summary 0" "a figure of the user replaces the summary"

@@ -32,7 +32,7 @@ equals "$(ends summary y)" "0 100 0 2000 0 1" "a range applies to the panel with
 cmp "$plots/same.svg" "$plots/summary-2.svg"; outcome $? "a list of the three metrics equals the unedited summary"
 equals "$(count same '^near$') $(count same '^hollow: delivery ratio below 99 %$')" "1 1" "one legend explains the marks"
 equals "$(count same covers) $(count single covers)" "0 1" "a caveat is drawn only without the delivery ratio beside it"
-says single 'Latency covers successful deliveries only' "but the caption has it"
+says same 'Latency covers successful deliveries only' "but the caption has it"
 equals "$(cat "$plots"/*.svg | sed -n 's/.*<title>\(.*\)<.title>/\1/p' | sed 's/_plot_.*//' | sort -u | xargs)" Figure "no tooltip has code"
 
 has own "each panel has its label" 'Reached (%)' 'Delay (s)' 'goal: 300 ms' 'limit: 150 ms'

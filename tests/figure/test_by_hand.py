@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from document_reader import terminal_rows
-from drawn import caption, data, failures, page, page_rows, points, setup, table, texts
+from drawn import caption, data, drawn_words, failures, page, page_rows, points, setup, table, texts
 from lab import banyan, check, end, equal, run, text, write
 
 if not shutil.which("gnuplot"):
@@ -84,7 +84,7 @@ def failure_bands():
     check("nodes 1, 2 crash (at40)" in " ".join(texts("one")), "in one panel, a failure names its curve", texts("one"))
 
     draw("failure f.kind=crash; failure f.fraction=100 %; failure f.at=5.5 s", report=True)
-    check("before the failure" in caption("overlay"), "an intact overlay says that the failure came later")
+    check("before the failure" in drawn_words("overlay"), "an intact overlay says that the failure came later")
     check("no receiver" in texts("summary") and page()[1]["metric"]["missing"] == ["no receiver"],
           "a missing value has its reason", texts("summary"))
 

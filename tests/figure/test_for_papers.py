@@ -24,7 +24,7 @@ def captions_and_setup():
     report = Path("out/report.md").read_text(encoding="utf-8").replace("\xa0", " ")
     prose, scenario = report.split("[scenario]")
     for value, part in ("777 B", prose), ("10 ms", prose), ("flooding", prose), ("Costs", scenario):
-        equal([value in words for words in (caption("both"), setup(), part)], [False, True, True],
+        equal([value in words for words in (caption("both"), setup(), part)], [value == "flooding", True, True],
               f"'{value}' is in the set-up and the report")
 
     write("paper.tex", r"\documentclass{article}\begin{document}\input{out/plots/setup}\end{document}")

@@ -279,7 +279,8 @@ class Results:
             else:
                 self.check_means(figure)
                 for cell in self.cells:
-                    self.check_marks(caption(figure), cell, metric_of(caption(figure).partition(" versus")[0]))
+                    self.check_marks(caption(figure) + " ".join(texts(figure)), cell,
+                                     metric_of(caption(figure).partition(" versus")[0]))
 
 
 for index in map(int, os.environ.get("SCENARIOS", "").split() or range(60 if SLOW else 3)):

@@ -191,8 +191,8 @@ SIZES = "[sweep]\noverlay.nodes = 3, 4, 5\n"
 study(SIZES)
 text("plot", "out")
 equal(panels(), ["latency_p99_ms"], "a curve that is flat gets no panel")
-for words in (" ".join(texts("summary")), caption("summary")):
-    check(re.search(r"ratio \(100\.0 %\).*delivered \(1\.00\)", words), "but its value is stated", words)
+words = " ".join(texts("summary"))
+check(re.search(r"ratio \(100\.0 %\).*delivered \(1\.00\)", words), "but its value is stated", words)
 
 study(SIZES + "[plot summary]\n")
 text("plot", "out")

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from drawn import caption, page
+from drawn import caption, drawn_words, page
 from lab import check, end, equal, near, query, run, text, write
 from own_plots import CHAIN, draw
 
@@ -34,7 +34,7 @@ def small_overlays():
     check(">0 % reached" in image() and "<circle" in image(), "a map needs no delivery")
 
     draw(CHAIN + "[variant up]\n[variant down]\nfailure.f.kind = crash\nfailure.f.nodes = 0\n", map="x = overlay")
-    check("not reached" in image() and 'only in "down"' in caption("map"), "a source that is down reaches no node")
+    check("not reached" in image() and 'only in "down"' in drawn_words("map"), "a source that is down reaches no node")
     check(">hops<" in image(), "ten hops still get a row each")
 
     draw(scenario("complete", 2), map="x = overlay")

@@ -109,8 +109,8 @@ STREAM = RING.replace("publications = 1", "publications = 40\ninterval = 100 ms\
     "[protocol]\nkind = flood\n" + ONLY_SUMMARY + "[group g]\nmembers = 1..39\n"
 for cause, leaves in ("session = 1 s\ndowntime = 1 s\n", True), ("[failure f]\nkind = crash\nnodes = 5, 20\n", False):
     study(STREAM + cause)
-    equal(["member that leaves" in said for said in (" ".join(texts("summary")), caption("summary"))], 2 * [leaves],
-          f"figure and caption name leaving members only if these cause the misses: {leaves}")
+    equal(["member that leaves" in said for said in (" ".join(texts("summary")), caption("summary"))], [leaves, False],
+          f"the figure names leaving members only if these cause the misses: {leaves}")
 
 readme = Path(HERE, "../../README.md").read_text(encoding="utf-8")
 example = re.search(r"```ini first.ini\n(.*?)```", readme, re.DOTALL)[1]

@@ -57,7 +57,7 @@ def values() -> None:
     check(re.search(r"near \| >8\.50 s \| 75 %[^|]* \| late[^|]* 12\d ms .* far \| 4\.00 s \| late", words),
           "a strip has its cell, its final loss and its limit", words)
     equal([sorted(spans) for spans in failures(FIGURE)], [[(9.5, 9.5), (9.5, 13.5)]] * 2, "and its failures")
-    check("450 ms" in caption(FIGURE), "the caption names the longest step", caption(FIGURE))
+    check("shorter than a step" in caption(FIGURE), "the caption says what a step does to a peak", caption(FIGURE))
     check(FIGURE not in done.stdout, "a pipe keeps its paths", done.stdout)
 
     draw(CHAIN + "[scenario] deadline = 1 s; [workload w] publications = 15; [variant alone]; "

@@ -62,12 +62,33 @@ static void take_label(PlotAxis *axis, const char *label)
     }
 }
 
+/* Returns the user's label without the unit at its end. */
+static const char *noun_of_label(const char *label, const char *unit)
+{
+    static const char *const forms[][2] = { { " (", ")" }, { " [", "]" }, { " in ", "" }, { ", ", "" } };
+    for (size_t i = 0; i < G_N_ELEMENTS(forms) && *unit; i++) {
+        g_autofree char *ending = g_strconcat(forms[i][0], unit, forms[i][1], NULL);
+        if (!g_str_has_suffix(label, ending))
+            continue;
+
+        g_autofree char *noun = g_strndup(label, strlen(label) - strlen(ending));
+        return g_intern_string(noun);
+    }
+    return label;
+}
+
 void axis_rename(PlotAxis *axis, const char *noun)
 {
     g_autofree char *title = *axis->scale.unit ? g_strdup_printf("%s (%s)", noun, axis->scale.unit) : g_strdup(noun);
-    axis->noun = g_intern_string(noun);
+    axis->noun = axis_noun_or(axis, g_intern_string(noun));
     if (!axis->wish.label)
         axis->title = g_intern_string(title);
+}
+
+const char *axis_noun_or(const PlotAxis *axis, const char *words)
+{
+    const char *label = axis->wish.label;
+    return label && *label ? noun_of_label(label, axis->scale.unit) : words;
 }
 
 void axis_name_scale(PlotAxis *axis)
@@ -82,9 +103,9 @@ PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
 {
     PlotAxis axis = { .scale = scale, .is_share = strcmp(scale.unit, "%") == 0, .wish = *wish };
     axis.missed = wish->is_complement;
-    axis_rename(&axis, noun);
     if (wish->label)
         take_label(&axis, wish->label);
+    axis_rename(&axis, noun);
     return axis;
 }
 

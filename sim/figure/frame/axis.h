@@ -42,8 +42,11 @@ PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish);
 PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish);
 PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish);
 
-/* Gives the axis another noun, and the title that follows from it unless the scenario has a label. */
+/* Gives the axis another noun, and the title that follows from it, unless the scenario has a label. */
 void axis_rename(PlotAxis *axis, const char *noun);
+
+/* Returns the scenario's label without its unit, for a caption; `words` if it has no label. */
+const char *axis_noun_or(const PlotAxis *axis, const char *words);
 
 /* Adds "log scale" to the title of a logarithmic axis, unless the scenario has chosen both its label and its scale. */
 void axis_name_scale(PlotAxis *axis);

@@ -34,6 +34,7 @@ typedef struct {
     SummaryPanel *panels;
     guint panel_count;
     const char *headline; /* the metric of the first panel, before `answer` and flat curves change the panels */
+    const char *set;      /* the suffix of the node set whose metrics replace those of all nodes; NULL: none */
     bool adds_recovery;   /* there is an additional panel, with the delivery ratio after the failure */
 } SummaryChart;
 

@@ -56,7 +56,5 @@ void summary_omit_flat(const SummaryChart *chart, GPtrArray *metrics, guint kept
         return;
 
     g_autofree char *list = layout_list(names);
-    g_autofree char *sentence = g_strdup_printf("The same in all runs shown: %s.", list);
-    plot_sheet_remark(chart->sheet, "%s", sentence);
-    plot_sheet_explain(chart->sheet, "%s", sentence);
+    plot_sheet_remark(chart->sheet, "The same in all runs shown: %s.", list);
 }

@@ -114,13 +114,15 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     rows.frame.heads[1] = all ? "largest" : "p99";
 
     g_autofree char *what =
-        g_strconcat("quartiles of the ", quantity.label, quantity.per == PER_RUN ? " over the runs" : "", NULL);
+        g_strconcat("quartiles of the ", axis_noun_or(&rows.frame.axis, quantity.label),
+                    quantity.per == PER_RUN ? " over the runs" : "", NULL);
     view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     plot_sheet_explain(
         rows.sheet,
         "A box holds the middle half of the %s, and its black line is the median. Whiskers reach from the %s.",
         quantity_population(&quantity), all ? "minimum to the maximum" : "1st to the 99th percentile");
     empirical_explain(rows.sheet, samples, &quantity);
+    empirical_remark_down(rows.sheet, rows.roles, &quantity);
     if (quantity.per == PER_DELIVERY || quantity.per == PER_ITEM) {
         view_caveat(rows.sheet, rows.roles, quantity_metric(&quantity));
         view_remark_departures(rows.sheet, PARTIAL_STAR, rows.roles, quantity_metric(&quantity));

@@ -252,16 +252,10 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
     return marks & MARKS_SOME_RUNS && measure_is_time(metric) ? "some runs have no value" : NULL;
 }
 
-void view_explain_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)
-{
-    plot_sheet_caveat(sheet, "%s means: %s.", symbol == PARTIAL_HOLLOW ? "A hollow mark" : "A star", reason);
-}
-
 void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason)
 {
-    view_explain_partial(sheet, symbol, reason);
     if (symbol == PARTIAL_HOLLOW)
-        plot_sheet_remark(sheet, "Hollow: %s.", reason);
+        plot_sheet_remark_hollow(sheet, reason);
     else
         plot_sheet_remark(sheet, "*\u00a0%c%s.", g_ascii_toupper(*reason), reason + 1);
 }
@@ -314,6 +308,6 @@ void view_name_partial(PlotSheet *sheet, const PlotRoles *roles, const char *met
 
     const MarkedRow *first = all->pdata[0];
     const char *reason = caveat_condition(roles->samples, first->variant, first->point, metric);
-    plot_sheet_remark(sheet, "%c%s%s%s. %s", g_ascii_toupper(*reason), reason + 1, *rows ? ": " : "", rows,
-                      caveat_sentence(metric));
+    plot_sheet_remark(sheet, "%c%s%s%s.", g_ascii_toupper(*reason), reason + 1, *rows ? ": " : "", rows);
+    plot_sheet_remark(sheet, "%s", caveat_sentence(metric));
 }

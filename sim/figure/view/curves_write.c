@@ -244,10 +244,8 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     if (writer.gaps && !cell_is_median(chart->samples, chart->ask->y))
         plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     g_autofree char *with_key = g_strconcat(heading, *heading ? "; " : "", "grey: other curves", NULL);
-    if (chart->split && chart->kind != CURVES_HISTOGRAM) {
-        plot_sheet_explain(sheet, "The grey curves are those of the other panels.");
+    if (chart->split && chart->kind != CURVES_HISTOGRAM)
         writer.grid.where = with_key;
-    }
 
     marks_finish(chart->guides, chart->ask, &chart->x, &chart->y, sheet);
     axis_name_scale(&chart->x);

@@ -132,13 +132,10 @@ static void explain_obstacle(Rows *rows, const Finding *finding, bool is_drawn)
     }
 
     const char *reason = obstacle_reason(obstacle);
-    if (is_drawn) {
-        plot_sheet_remark(sheet, "*\u00a0%c%s.", g_ascii_toupper(*reason), reason + 1);
-        plot_sheet_caveat(sheet, "A star means that %s.", reason);
-    } else {
+    if (is_drawn)
+        view_remark_partial(sheet, PARTIAL_STAR, reason);
+    else
         plot_sheet_remark(sheet, "No mark: %s.", reason);
-        plot_sheet_caveat(sheet, "A row has no mark where %s.", reason);
-    }
 }
 
 static void set_verdict(Rows *rows, FrameRow *row, RowPair pair, Decision decision)
@@ -175,7 +172,6 @@ static void add_row(Rows *rows, guint i, const Verdicts *verdicts, RunCount *pai
         decision = verdicts->in_time->rows[index].decision;
         const char *legend = is_drawn ? "Beside *, " IN_TIME_LEGEND : "Without a mark, " IN_TIME_LEGEND;
         plot_sheet_remark(rows->sheet, "%s", legend);
-        plot_sheet_caveat(rows->sheet, "%s", legend);
     }
     set_verdict(rows, &row, finding->rows, decision);
 

@@ -42,3 +42,6 @@ PlotAxis empirical_axis(const Quantity *quantity, const char *noun, double most,
 
 /* Adds the sentences on the quantity to the caption. */
 void empirical_explain(PlotSheet *sheet, const Samples *samples, const Quantity *quantity);
+
+/* Says so if nodes that are down look idle in this quantity. */
+void empirical_remark_down(PlotSheet *sheet, const PlotRoles *roles, const Quantity *quantity);

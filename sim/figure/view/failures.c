@@ -209,9 +209,8 @@ static void add_band(PlotCurves *chart, PlotSheet *sheet, const Band *band)
     }
 
     bool has_areas = chart->ask->make == plot_interruption; /* red would look like one of them */
-    plot_sheet_explain(sheet, "Failures are marked %s.", has_areas ? "by dotted lines" : "in red");
     if (span->is_scattered)
-        plot_sheet_explain(sheet, "Their times differ between the runs; a %s band covers all of them.",
+        plot_sheet_explain(sheet, "The times of a failure differ between the runs; its %s band covers all of them.",
                            has_areas ? "grey" : "red");
     if (goes_on && isfinite(span->until)) {
         g_autofree char *end = duration_text(span->until);

@@ -260,7 +260,10 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     frame_axis(sheet, 'x', &(PlotAxis){ .low = 0.5, .high = heat.x->count + 0.5 }, NULL);
     frame_axis(sheet, 'y', &(PlotAxis){ .low = 0.5, .high = heat.y->count + 0.5 }, NULL);
 
-    g_autofree char *both = g_strdup_printf("%s and %s", heat.x->title, heat.y->title);
+    PlotAxis across = axis_of_key(heat.x, &ask->x_axis);
+    PlotAxis upwards = axis_of_key(heat.y, &ask->y_axis);
+    g_autofree char *both =
+        g_strdup_printf("%s and %s", axis_noun_or(&across, heat.x->title), axis_noun_or(&upwards, heat.y->title));
     view_describe(sheet, heat.value.noun, both, roles, heat.value.missed ? NULL : ask->y);
     view_caveat(sheet, roles, ask->y);
     view_remark_departures(sheet, PARTIAL_STAR, roles, ask->y);

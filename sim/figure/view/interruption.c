@@ -21,7 +21,6 @@ enum { MISSED_RGB = 0x8a2b2b, LATE_RGB = 0xf0b85a }; /* dark and light, for prin
 typedef struct {
     PlotCurves *chart;
     PlotSheet *sheet;
-    Extent steps;        /* their lengths, s */
     bool uneven;         /* some lack a value of some runs */
     bool areas_differ;   /* the area of some strip is not the value beside it */
     guint with_deadline; /* strips */
@@ -173,7 +172,6 @@ static void read_curves(Figure *figure)
         figure->with_deadline += has_deadline(chart->samples, curve->cell);
 
         AffectedSteps steps = affected_read(chart->samples, curve);
-        extent_add(&figure->steps, steps.step);
         run_count_include(&chart->runs, steps.runs);
         figure->uneven |= steps.uneven;
 
@@ -239,7 +237,8 @@ static void describe(const Figure *figure)
 {
     const PlotCurves *chart = figure->chart;
     PlotSheet *sheet = figure->sheet;
-    view_describe(sheet, "share of the receivers that miss a publication or get it late", NULL, chart->roles, NULL);
+    view_describe(sheet, axis_noun_or(&chart->y, "share of the receivers that miss a publication or get it late"), NULL,
+                  chart->roles, NULL);
     if (figure->areas_differ)
         plot_sheet_explain(sheet, "The areas differ from the interruptions beside them, so compare the numbers.");
     else if (shows_true_areas(chart))
@@ -248,12 +247,8 @@ static void describe(const Figure *figure)
     view_caveat(sheet, chart->roles, HEADLINE_INTERRUPTION);
     view_remark_overload(sheet, chart->roles);
 
-    g_autofree char *shortest = duration_text(figure->steps.least);
-    g_autofree char *longest = duration_text(figure->steps.most);
     view_statistics(sheet, chart->runs, NULL);
-    g_string_append_printf(sheet->statistics,
-                           " Each step is a mean over %s%s, so a shorter peak looks lower and wider.",
-                           g_str_equal(shortest, longest) ? "" : "up to ", longest);
+    g_string_append(sheet->statistics, " A peak that is shorter than a step looks lower and wider.");
     if (figure->uneven)
         g_string_append(sheet->statistics, " A step averages the runs that have a value in it.");
 }
@@ -336,7 +331,7 @@ PlotSheet *plot_interruption(Samples *samples, const PlotAsk *ask)
     if (ask->curves)
         plot_sheet_advise(sheet, "curves has no effect, because each row has its own strip; remove it");
 
-    Figure figure = { &chart, sheet, .steps = EXTENT_EMPTY };
+    Figure figure = { .chart = &chart, .sheet = sheet };
     read_curves(&figure);
     set_axes(&chart, sheet);
     describe(&figure);

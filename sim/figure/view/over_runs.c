@@ -83,9 +83,7 @@ void over_runs_explain(PlotSheet *sheet, const PlotRoles *roles, const Quantity 
     g_autofree char *lacking = runs_without_value(roles, quantity);
     if (*lacking) {
         const char *effect = form == LOOK_CDF ? "keep a curve below 100\u00a0%" : "are left out";
-        g_autofree char *sentence = g_strdup_printf("Runs without a value %s: %s.", effect, lacking);
-        plot_sheet_remark(sheet, "%s", sentence);
-        plot_sheet_caveat(sheet, "%s", sentence);
+        plot_sheet_remark(sheet, "Runs without a value %s: %s.", effect, lacking);
     }
     remark_bounds(sheet, roles, quantity);
     view_caveat(sheet, roles, quantity->like);

@@ -81,11 +81,12 @@ static char *explain_above_limit(const PlotCurves *chart, PlotSheet *sheet, cons
     if (!told)
         return NULL;
 
-    plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
     if (spreads->len == 1 && !*chart->roles->where)
         return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)
         plot_sheet_remark(sheet, "Nodes above the limit: %s.", text->str);
+    else
+        plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
     return NULL;
 }
 
@@ -127,12 +128,13 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
     axis_round_ends(&chart.x);
 
-    g_autofree char *what = g_strdup_printf("%s, with the %s sorted from the highest to the lowest", quantity.label,
+    g_autofree char *what = g_strdup_printf("%s, with the %s sorted from the highest to the lowest", chart.y.noun,
                                             quantity_population(&quantity));
     view_describe(sheet, what, NULL, chart.roles, NULL);
     view_name_partial(sheet, chart.roles, quantity_metric(&quantity));
     if (!(quantity.limit > 0) || values.most > quantity.limit * chart.y.scale.factor)
         empirical_explain(sheet, samples, &quantity);
+    empirical_remark_down(sheet, chart.roles, &quantity);
     if (quantity.per == PER_ITEM)
         view_caveat(sheet, chart.roles, quantity.p99);
     plot_sheet_explain(sheet, "A mark shows the highest value.");

@@ -51,6 +51,7 @@ AxisWish rows_axis_options(Rows *rows, bool by_x)
     if (!wish.scale)
         wish.scale = other->scale;
 
+    view_label_rows(rows->roles, other->label);
     rows->frame.heading = other->label ? other->label : rows->roles->by;
     rows->frame.where = rows->roles->where;
     return wish;

@@ -126,109 +126,93 @@ static int best_border(const RateStep *steps, int first, int even, int reach, do
     return best;
 }
 
-/* Divides the steps from `first` until before `end` about evenly, and returns the length of the longest part. */
-static int divide_evenly(RateStep *steps, int first, int end, int joined)
+/* Divides the steps from `first` until before `end` about evenly. */
+static void divide_evenly(RateStep *steps, int first, int end, int joined)
 {
     int length = end - first;
     if (length <= 0)
-        return 0;
+        return;
 
     int parts = MAX(length / joined, 1);
     double rate = sum_of(steps, first, end) / length;
     int reach = (int)fmin(0.5 / rate, length / (3.0 * parts)); /* half the distance between two completions */
 
-    int longest = 0;
     for (int part = 1, start = first; part <= parts; part++) {
         int next = part < parts ? best_border(steps, first, first + part * length / parts, reach, rate) : end;
         steps[start].begins = true;
-        longest = MAX(longest, next - start);
         start = next;
     }
-    return longest;
 }
 
 /* Like divide_evenly(), but a part ends where a failure starts or ends, unless this leaves too short a part. */
-static int divide(RateStep *steps, int first, int end, int joined)
+static void divide(RateStep *steps, int first, int end, int joined)
 {
     int shortest = (joined + 1) / 2;
-    int longest = 0;
     for (int i = first; i + shortest <= end; i++) {
         if (steps[i].has_change && i - first >= shortest) {
-            int length = divide_evenly(steps, first, i, joined);
-            longest = MAX(longest, length);
+            divide_evenly(steps, first, i, joined);
             first = i;
         }
     }
 
-    int length = divide_evenly(steps, first, end, joined);
-    return MAX(longest, length);
+    divide_evenly(steps, first, end, joined);
 }
 
-int sparse_rate_join(RateStep *steps, int count)
+bool sparse_rate_join(RateStep *steps, int count)
 {
     double usual = usual_count(steps, count);
     if (isnan(usual) || usual >= ENOUGH)
-        return 0;
+        return false;
 
     int joined = (int)fmin(ceil(ENOUGH / usual), MOST_JOINED);
-    int longest = 1;
     int first = 0; /* of the steps that are not yet divided */
     for (int i = 0; i < count; i = MAX(i + 1, first)) {
         int end = end_of_exception(steps, count, i, usual);
         if (end == i)
             continue;
 
-        int length = divide(steps, first, i, joined);
-        longest = MAX(longest, length);
+        divide(steps, first, i, joined);
         steps[i].begins = true;
         first = end;
     }
 
-    int length = divide(steps, first, count, joined);
-    return MAX(longest, length);
+    divide(steps, first, count, joined);
+    return true;
 }
 
 /* ---- a slow stream ---- */
 
-/* Divides the steps from `first` until before `end` at publications, and returns the length of the longest part. */
-static int divide_at_publications(RateStep *steps, int first, int end, int per_part)
+/* Divides the steps from `first` until before `end` at publications. */
+static void divide_at_publications(RateStep *steps, int first, int end, int per_part)
 {
     int left = 0;
     for (int i = first; i < end; i++)
         left += steps[i].is_due;
 
-    int start = first;
-    int longest = 0;
     steps[first].begins = true;
     for (int i = first, in_part = 0; i < end; i++) {
         if (steps[i].is_due && in_part >= per_part && left >= per_part) {
             steps[i].begins = true;
-            start = i;
             in_part = 0;
         }
         in_part += steps[i].is_due;
         left -= steps[i].is_due;
-        longest = MAX(longest, i + 1 - start);
     }
-    return steps[first].in_gap ? 1 : longest;
 }
 
-int sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined)
+void sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined)
 {
     int per_part = MAX((int)ceil(MAX(joined, LEAST_STEPS) / interval), LEAST_PUBLICATIONS);
-    int longest = 1;
     int first = 0;          /* of the steps that are not yet divided */
     bool has_change = true; /* since the previous publication; the start of the stream is one */
     for (int i = 0; i < count; i++) {
         has_change |= steps[i].has_change;
         if (i > first && ((steps[i].is_due && has_change) || steps[i].in_gap != steps[first].in_gap)) {
-            int length = divide_at_publications(steps, first, i, per_part);
-            longest = MAX(longest, length);
+            divide_at_publications(steps, first, i, per_part);
             first = i;
         }
         has_change &= !steps[i].is_due;
     }
 
-    int length = divide_at_publications(steps, first, count, per_part);
-    return MAX(longest, length);
+    divide_at_publications(steps, first, count, per_part);
 }

@@ -15,10 +15,9 @@ typedef struct {
 /* Sets `in_gap` where no run has a completion for over three times the usual gap before the first failure. */
 void sparse_rate_mark_gaps(RateStep *steps, int count);
 
-/* Sets `begins`, and returns the most steps with completions that are averaged.  Returns 0 if the steps need no joining.
- * A gap, an outage and a burst keep their own steps. */
-int sparse_rate_join(RateStep *steps, int count);
+/* Sets `begins`, or returns false if the steps need no joining.  A gap, an outage and a burst keep their own steps. */
+bool sparse_rate_join(RateStep *steps, int count);
 
 /* Sets `begins` for the deliveries of a slow stream, so that each part covers whole intervals, and at least `joined`
- * steps where it can.  Needs `is_due`; `interval` is in steps.  Returns the most steps with deliveries that are averaged. */
-int sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined);
+ * steps where it can.  Needs `is_due`; `interval` is in steps. */
+void sparse_rate_join_stream(RateStep *steps, int count, double interval, int joined);

@@ -26,10 +26,10 @@ typedef struct {
     bool stairs;    /* a value holds from the start of its step to the next value */
     bool uneven;    /* some steps have no value of some runs */
     bool trimmed;   /* some curves end before their longest run */
+    bool is_cut;    /* some intervals would reach beyond the lowest or the highest run */
     bool of_work;   /* the readings of a run end with its work */
     bool has_idle;  /* some readings are left out, because the work or the stream has ended */
     int joined;     /* so many steps are averaged */
-    double sparse;  /* the longest average of steps with few completions, s; 0: none */
     double length;  /* of the steps of the current curve, s */
     Extent lengths; /* the same for all curves */
     double last;    /* the end of the last step with a value, s */
@@ -213,17 +213,22 @@ static GArray *final_means(const GArray *readings)
     return readings->len ? means_of_runs(&g_array_index(readings, Reading, first), readings->len - first) : NULL;
 }
 
-/* Returns the mean over the runs, of which each counts once.  Few runs give intervals far wider than a curve moves, so
- * the interval ends at the lowest and the highest run. */
+/* Returns the mean over the runs, of which each counts once. */
 static Estimate mean_of(const Reading *readings, guint count, bool share)
 {
     g_autoptr(GArray) runs = means_of_runs(readings, count);
     Estimate mean = statistics_mean(&g_array_index(runs, double, 0), runs->len, SAMPLES_CONFIDENCE);
-    if (share)
-        mean = estimate_of_share(mean, SAMPLES_CONFIDENCE);
-    mean.low = fmax(mean.low, mean.least);
-    mean.high = fmin(mean.high, mean.most);
-    return mean;
+    return share ? estimate_of_share(mean, SAMPLES_CONFIDENCE) : mean;
+}
+
+/* Few runs give intervals far wider than a curve moves.  Returns true if the interval was wider than the runs. */
+static bool cut_at_extreme_runs(Estimate *mean)
+{
+    double slack = TOLERANCE * fabs(mean->value);
+    bool is_wider = mean->low < mean->least - slack || mean->high > mean->most + slack;
+    mean->low = fmax(mean->low, mean->least);
+    mean->high = fmin(mean->high, mean->most);
+    return is_wider;
 }
 
 static bool is_rate(const Binning *binning)
@@ -381,11 +386,9 @@ static int count_steps(const PlotCurve *curve, const Binning *binning, const GAr
 }
 
 /* Returns false unless the steps hold so few completions that they are joined. */
-static bool join_sparse(Binning *binning, RateStep *steps, int count)
+static bool join_sparse(const Binning *binning, RateStep *steps, int count)
 {
-    int longest = binning->series.kind == SERIES_RATE ? sparse_rate_join(steps, count) : 0;
-    binning->sparse = fmax(binning->sparse, longest * binning->length);
-    return longest > 0;
+    return binning->series.kind == SERIES_RATE && sparse_rate_join(steps, count);
 }
 
 static int step_at(const Binning *binning, double time)
@@ -408,7 +411,7 @@ static double slow_interval(Samples *samples, const PlotCell *cell, const Binnin
 
 /* Joins the steps of a slow stream at its publications; returns false for other curves.  Parts of equal length would
  * hold now one publication, now two. */
-static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning, RateStep *steps, int count)
+static bool join_stream(Samples *samples, const PlotCell *cell, const Binning *binning, RateStep *steps, int count)
 {
     double interval = slow_interval(samples, cell, binning);
     if (interval == 0 || count < 1)
@@ -418,8 +421,7 @@ static bool join_stream(Samples *samples, const PlotCell *cell, Binning *binning
     for (int i = 0; i < count && stream.first + i * interval < count * binning->length; i++)
         steps[step_at(binning, stream.first + i * interval) - 1].is_due = true;
 
-    int longest = sparse_rate_join_stream(steps, count, interval / binning->length, binning->joined);
-    binning->sparse = fmax(binning->sparse, longest * binning->length);
+    sparse_rate_join_stream(steps, count, interval / binning->length, binning->joined);
     return true;
 }
 
@@ -517,6 +519,7 @@ static void add_curve(PlotCurves *chart, Binning *binning, PlotCurve *curve)
         }
 
         Estimate mean = mean_of(reading + first, end - first, measure_is_share(binning->series.like));
+        binning->is_cut |= cut_at_extreme_runs(&mean);
         add_steps(curve, binning, reading[first].step, reading[end - 1].step, &mean);
         extent_add(&runs, (double)mean.count);
         for (; gap < (end < all->len ? reading[end].step : last + 1); gap++)
@@ -573,6 +576,7 @@ static void add_curves(PlotCurves *chart, Binning *binning)
 
     binning->joined = MAX(steps_to_join(chart, binning), 1);
     chart->noisy = binning->joined > 1;
+    binning->is_cut &= !chart->noisy; /* the averaged curves decide */
     for (guint c = 0; chart->noisy && c < chart->curves->len; c++)
         add_curve(chart, binning, chart->curves->pdata[c]);
     if (binning->series.kind == SERIES_BY_SENDING)
@@ -674,6 +678,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     const char *by = series->kind == SERIES_BY_SENDING ? "the time at which a publication was sent" : NULL;
     if (series->kind == SERIES_BY_DUE)
         by = "the time at which they were due";
+    by = axis_noun_or(&chart->x, by);
     g_autofree char *what = g_strconcat(chart->y.noun, by ? NULL : " over time", NULL);
     view_describe(sheet, what, by, chart->roles, series->kind == SERIES_BY_SENDING ? metric : NULL);
     if (series->kind == SERIES_BY_DUE && has_unfinished_work(chart))
@@ -691,14 +696,9 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
             plot_sheet_note(sheet, "The runs are older than %s. " SERIES_WITHOUT_HEARTBEATS, own.sampled_since);
     }
 
-    g_autofree char *shortest = duration_text(binning->lengths.least);
-    g_autofree char *longest = duration_text(fmax(binning->joined * binning->lengths.most, binning->sparse));
-    bool same = strcmp(shortest, longest) == 0;
     g_autoptr(GString) steps = g_string_new("");
-    if (binning->joined > 1 || binning->sparse > 0)
-        g_string_printf(steps, " Each step is a mean over up to %s.", longest);
-    else
-        g_string_printf(steps, " Each step covers %s%s%s.", shortest, same ? "" : " to ", same ? "" : longest);
+    if (binning->is_cut && curves_show_intervals(chart))
+        g_string_append(steps, " They are cut at the lowest and the highest run.");
     if (binning->uneven)
         g_string_append(steps, " A step averages the runs that have a value in it.");
     if (binning->has_idle && series->ends_with_stream)
@@ -709,8 +709,6 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
     else if (binning->trimmed)
         g_string_append(steps, " A curve ends when most of its runs have stopped publishing.");
 
-    if (curves_show_intervals(chart))
-        g_string_prepend(steps, " They end at the lowest and the highest run.");
     if (!strstr(sheet->statistics->str, steps->str))
         g_string_append(sheet->statistics, steps->str);
 }

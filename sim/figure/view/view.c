@@ -5,6 +5,7 @@
 
 #include "core/metric_text.h"
 #include "figure/view/formulas.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
@@ -222,6 +223,22 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
     axis_rename(axis, noun);
 }
 
+/* The label of a final state, such as "not received", does not say what is counted. */
+static void name_items(PlotAxis *axis, const Samples *samples, const char *metric)
+{
+    const MetricName *known = measure_find(metric);
+    if (!metric_text(known, METRIC_PART_OF))
+        return;
+
+    const char *item = account_common_item(samples);
+    const char *qualifier = metric_text(known, METRIC_QUALIFIER);
+    g_autofree char *object = measure_object(metric);
+    g_autofree char *counted =
+        g_strdup_printf("%ss %s", item ? item : "calls or message", qualifier ? qualifier : known->label);
+    g_autofree char *noun = g_strjoin(", ", counted, object, NULL);
+    axis_rename(axis, noun);
+}
+
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish)
 {
     PlotAxis axis = axis_of_metric(metric, most, wish);
@@ -229,6 +246,7 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
         axis.scale.whole = cell_scale(samples, metric).whole;
     if (work_heading(samples, metric) && !strchr(metric, '[') && !axis.missed)
         axis_rename(&axis, work_heading(samples, metric));
+    name_items(&axis, samples, metric);
 
     g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);
     if (cell_is_median(samples, metric))
@@ -332,16 +350,13 @@ static void define_metric(GString *sentence, const char *metric, bool follows_na
         g_string_append_printf(sentence, ". The metric means \"%s\"", definition);
 }
 
-/* Labels such as "latency p99" abbreviate the percentiles. */
-static void explain_percentiles(PlotSheet *sheet, const PlotRoles *roles)
+void view_label_rows(PlotRoles *roles, const char *label)
 {
-    for (char **metric = roles->metrics; *metric; metric++) {
-        const Quantity *quantity = quantity_of_metric(*metric);
-        if (quantity && g_strcmp0(quantity->median, *metric) == 0)
-            plot_sheet_explain(sheet, "The p50 is the median.");
-        if (g_strcmp0(metric_text(measure_find(*metric), METRIC_TAIL), TAIL_P99) == 0)
-            plot_sheet_explain(sheet, "The p99 is the 99th percentile.");
-    }
+    if (!label || !*label || !*roles->by)
+        return;
+
+    g_free(roles->by);
+    roles->by = g_strdup(label);
 }
 
 /* The label of a variant keeps its case. */
@@ -379,8 +394,6 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     if (sheet->key_start)
         g_string_prepend_c(text, ' ');
     g_string_insert(sheet->key, (gssize)sheet->key_start, text->str);
-    if (!metric || metric_is_delivery_latency(measure_find(metric)))
-        explain_percentiles(sheet, roles);
     plot_roles_tell(roles, sheet);
     view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
 }

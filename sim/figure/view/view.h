@@ -50,6 +50,9 @@ char *view_number_on(const PlotAxis *axis, const Estimate *shown);
 /* The same with its unit, and with the interval if it has one: "98.5 % (95.4 to 99.1)".  The text is interned. */
 const char *view_quantity(const char *metric, const Estimate *estimate);
 
+/* Lets the caption call the key of the rows by the scenario's `label`, which may be NULL. */
+void view_label_rows(PlotRoles *roles, const char *label);
+
 /* Begins the caption, as in "Delivery ratio versus nodes crashed, with nodes: 100".  `by` may be NULL.  `metric` is
  * defined after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
@@ -84,10 +87,7 @@ const char *view_why_partial(const Samples *samples, const PlotCell *cell, const
 /* The symbols of such a value.  A star follows the number where there is no mark, or hollow has another meaning. */
 typedef enum { PARTIAL_HOLLOW, PARTIAL_STAR } PartialSymbol;
 
-/* Explains the symbol in the caption, once for each reason. */
-void view_explain_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason);
-
-/* Does so also below the figure. */
+/* Explains the symbol below the figure. */
 void view_remark_partial(PlotSheet *sheet, PartialSymbol symbol, const char *reason);
 
 /* True if the value leaves out cases.  Then explains the symbol, which the caller draws. */

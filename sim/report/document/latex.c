@@ -256,7 +256,8 @@ static void write_code(Writer *writer, const Block *block)
 static void write_image_and_caption(Writer *writer, const Block *block)
 {
     g_string_append_printf(writer->out, "\\banyanfit{\\includegraphics{\\banyandir plots/%s.pdf}}\n", block->name);
-    g_autofree char *caption = latex_figure_caption(block->text);
+    g_autofree char *whole = table_markup(block->text, TABLE_LATEX);
+    g_autofree char *caption = latex_figure_caption(block->text, whole);
     g_string_append(writer->out, caption);
     write_named_label(writer, FLOAT_FIGURE, block->name);
     write_waiting_labels(writer, FLOAT_FIGURE);

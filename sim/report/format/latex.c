@@ -274,10 +274,9 @@ static size_t first_sentence_length(const char *text)
     return strlen(text);
 }
 
-char *latex_figure_caption(const char *text)
+char *latex_figure_caption(const char *text, const char *whole)
 {
     g_autofree char *sentence = g_strndup(text, first_sentence_length(text));
     g_autofree char *brief = table_markup(sentence, TABLE_LATEX);
-    g_autofree char *whole = table_markup(text, TABLE_LATEX);
     return g_strdup_printf("\\caption[{%s}]{%s}", brief, whole);
 }

@@ -22,8 +22,9 @@ char *latex_pair_quotes(const char *text);
 #define LATEX_DEFINE_DIRECTORY \
     "\\edef\\banyandir{\\ifdefined\\CurrentFilePath\\ifx\\CurrentFilePath\\empty\\else\\CurrentFilePath/\\fi\\fi}%\n"
 
-/* Returns the command \caption for a figure.  Its short form, for the list of figures, is the first sentence.  Free it. */
-char *latex_figure_caption(const char *text);
+/* Returns the command \caption for a figure.  `whole` is in LaTeX.  The short form, for the list of figures, is the first
+ * sentence of the plain `text`.  Free it. */
+char *latex_figure_caption(const char *text, const char *whole);
 
 /* Returns the commands for the labels fig:STEM-NAME and fig:NAME, or for tab:STEM-NUMBER (0: tab:STEM).  Of several
  * studies in one document, the first gets a label that they share.  `name` must be safe in LaTeX.  Free the text. */

@@ -11,7 +11,7 @@
 #define EIGHT THREE(55) FLAT(d, 10) FLAT(e, 20) FLAT(f, 30) FLAT(g, 40) FLAT(h, 70)
 
 static const FigureCase panels[] = {
-    { "curves within 1 % of the axis are split", THREE(50.9), "has 3 panels; draws grey: other; says grey curves" },
+    { "curves within 1 % of the axis are split", THREE(50.9), "has 3 panels; draws grey: other" },
     { "others are not", THREE(51.1), "has 1 panel; omits grey" },
     { "nor are two", SWEEP(messages) FLAT(a, 5) FLAT(b, 5), "has 1 panel" },
     { "nor those in one column", THREE(50) "size = 85 mm", "has 1 panel" },
@@ -58,11 +58,11 @@ static const FigureCase names[] = {
     { "a ratio names its deadline", ONE(delivery_ratio, "1", "0.5") DEADLINE, "draws ratio within 2 s" },
     { "so does a latency with misses", ONE(latency_p99_ms, "1", "2") "delivery_ratio: 1/2;" DEADLINE,
       "draws of deliveries within 2 s; says Latency p99 of deliveries within 2 s" },
-    { "but not without them", ONE(latency_p50_ms, "1", "2") DEADLINE, "omits within; says is the median" },
+    { "but not without them", ONE(latency_p50_ms, "1", "2") DEADLINE, "omits within" },
     { "nor a count", ONE(messages, "1", "2") "delivery_ratio: 1/2;" DEADLINE, "omits within" },
     { "two latencies name it too",
       "x = variant; y = latency_p50_ms, latency_p99_ms; latency_p50_ms: 1; latency_p99_ms: 2; delivery_ratio: 1/2;" DEADLINE,
-      "draws within 2 s; says p50 is the median; says p99 is the 99th percentile" },
+      "draws within 2 s; omits percentile" },
     { "equal labels stand once", "x = variant; y = zmq_queued, queue_queued; zmq_queued: 1; queue_queued: 2",
       "draws zmq_queued; draws queue_queued; omits end and messages" },
     { "a median", ONE(delivery_drop_ms, "-", "1 2 9") "delivery_recovered: 1*3",
@@ -125,7 +125,7 @@ static const FigureCase two_keys[] = {
     { "the colours span the values", GRID(50000),
       "value: 20 30 50; x: 1 1 2; cmin: 20; cmax: 50; has 1 panel; draws \t25\t25; draws \t3\t3; draws degree; draws nodes; says versus" },
     { "missed deliveries give a star", GRID(50000) "delivery_ratio: 1/2",
-      "draws 50.0*; says A star; warns successful" },
+      "draws 50.0*; says * Delivery ratio below; says successful" },
     { "only shares get a question mark", GRID(10000 90000), "omits ?" },
 };
 

@@ -53,7 +53,7 @@ static const FigureCase cdf[] = {
       "says >10.0; says 25.0; omits >25" },
     { "the complement leaves out misses",
       "x = ccdf(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7",
-      "draws below 99; warns successful; draws took longer" },
+      "draws below 99; says successful; draws took longer" },
 };
 
 #define BINS "x = histogram(latency); x-range = 0 ms .. 40 ms; deliveries: 1; histogram(name, low, high, count) VALUES "
@@ -83,7 +83,7 @@ static const FigureCase box[] = {
     { "the maximum is that of the table", BOX "1 2 9; load_max: 8", "high: 8" },
     { "missed deliveries give a star",
       "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7",
-      "says *; warns successful" },
+      "says *; says successful" },
     { "five times the median is linear", BOX "2" AND "10", "xlog:; omits logarithmic" },
     { "more is logarithmic", BOX "2" AND "11*4 50", "xlog: 1; xmin: 2/1.2; xmax: 60; says logarithmic; omits arrow" },
     { "not with a 0", BOX "0 2 2" AND "11*4 50", "xlog:; says arrow" },
@@ -96,7 +96,7 @@ static const FigureCase box[] = {
     { "a whisker of three times the rest", BOX "10" AND "5*4 30", "omits arrow" },
     { "a longer one is cut", BOX "10" AND "5*4 31", "says arrow" },
     { "not if the rest is 0", BOX "0" AND "0*4 31", "omits arrow" },
-    { "unfinished calls give a star", "x = box(completion);" CALLS, "draws 10.0*; warns only what was" },
+    { "unfinished calls give a star", "x = box(completion);" CALLS, "draws 10.0*; says only what was" },
 };
 
 #define RANK "x = rank(load);" LOAD
@@ -111,7 +111,7 @@ static const FigureCase rank[] = {
     { "more is logarithmic", RANK "2 201", "ylog: 1" },
     { "0 stays off the axis", RANK "0 100", "ymin: -2; ymax: 100" },
     { "nodes above the limit", USE "('[0.01, 1, 2, 2]')",
-      "mean: 200*2 100 1; ylog:; says the limit: 2.; says offered" },
+      "mean: 200*2 100 1; ylog:; draws the limit: 2; says offered" },
     { "none above it", USE "('[0.5, 1]')", "omits above the limit; omits offered load, %" },
     { "the heading counts them", USE "('[0.5, 2]')", "draws \tnodes above the limit: 1" },
     { "unless it names a setting",

@@ -53,7 +53,7 @@ static const FigureCase differences[] = {
     { "latencies of different receivers",
       "x = difference; y = latency_p99_ms; latency_p99_ms: 5 6; delivery_ratio: 1/2*2; "
       "row b; latency_p99_ms: 8 9; delivery_ratio: 2/2*2",
-      "value: 3; draws +3.00*; draws not comparable; says star means that one of the two; says successful deliveries" },
+      "value: 3; draws +3.00*; draws not comparable; says One of the two; says successful deliveries" },
     { "a value that can only look too good still loses",
       "x = difference; y = latency_p99_ms; latency_p99_ms: 19 30 41; delivery_ratio: 1/2*3; "
       "row b; latency_p99_ms: 10 20 30; delivery_ratio: 2/2*3",
@@ -197,7 +197,7 @@ static const FigureCase rows[] = {
 static const FigureCase caveats[] = {
     { "none", ROWS(latency_p99_ms) "5; delivery_ratio: 1/1",
       "omits ollow; omits (null); omits early; omits Overloaded" },
-    { "missed deliveries", SECOND, "says Hollow: delivery ratio below 99; says hollow mark means; omits go down" },
+    { "missed deliveries", SECOND, "says Hollow: delivery ratio below 99; omits hollow mark means; omits go down" },
     { "departures", SECOND "missed_by_departure: 1", "says cause no hollow mark" },
     { "a time that some runs lack", ROWS(latency_p99_ms) "5 -", "says some runs have no value" },
     { "a count that they lack", ROWS(messages) "5 -", "omits ollow; says excludes the runs" },

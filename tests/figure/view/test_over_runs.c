@@ -10,7 +10,7 @@ static const FigureCase values[] = {
       "x: 0 1 2 4 5; mean: 0 25 75 100*2; median:; says over the runs; says covers 4 runs; omits without a value; "
       "omits bounds; omits no distribution" },
     { "it ends at the runs with a value", RUNS(cdf, messages) "1 - 2 0/0",
-      "mean: 0 25 50*2; draws keep a curve below; warns : 2 of 4 (a).; says excludes the runs" },
+      "mean: 0 25 50*2; draws keep a curve below; says : 2 of 4 (a).; says excludes the runs" },
     { "the complement leaves them out", RUNS(ccdf, messages) "1 - 2",
       "mean: 100 50*2; draws left out; omits left end" },
     { "an outlier stays", RUNS(cdf, messages) "10*499 30", "xmax: 35" },

@@ -17,7 +17,7 @@
 #define LONGER "; UPDATE series SET time_s = 2 * time_s"
 
 static const FigureCase steps[] = {
-    { "each has a stair", RATIO "1 0.5 1", "x: 0 1 1 2 2 3; mean: 100*2 50*2 100*2; says covers 1 s.; omits averages" },
+    { "each has a stair", RATIO "1 0.5 1", "x: 0 1 1 2 2 3; mean: 100*2 50*2 100*2; omits averages" },
     { "the last one counts", RATIO "-*99 1", "x: 99 100" },
     { "a stair begins with its failure", RATIO "1 0.5 1" CRASH(1.25), "x: 0 1.25 1.25 2 2 3" },
     { "but not the first", RATIO "1 0.5" CRASH(0.25), "x: 0 1 1 2" },
@@ -81,23 +81,23 @@ static const FigureCase gaps[] = {
 };
 
 static const FigureCase noise[] = {
-    { "it is averaged", ZIGZAG("delivery_ratio", "n % 2", 48), "mean: 50*48; says up to 2 s" },
-    { "also near 100 %", ZIGZAG("delivery_ratio", "1 - n % 2 * 0.1", 48) LONGER, "mean: 95*48; says up to 4 s" },
+    { "it is averaged", ZIGZAG("delivery_ratio", "n % 2", 48), "mean: 50*48" },
+    { "also near 100 %", ZIGZAG("delivery_ratio", "1 - n % 2 * 0.1", 48) LONGER, "mean: 95*48" },
     { "not across a failure", ZIGZAG("delivery_ratio", "n % 2", 47) CRASH(1), "mean: 100*2 50*46" },
     { "a rate isolates that step", ZIGZAG("messages", "n % 2", 48) CRASH(1.5), "mean: 1*2 0*2 0.5*46" },
     { "not across a gap", ZIGZAG("deliveries", "(n NOT BETWEEN 31 AND 33) * (10 + n % 2 * 20)", 48),
       "mean: 20*30 0*4 20*14 10*2" },
     { "nor across one of a ratio", ZIGZAG("delivery_ratio", "(n NOT BETWEEN 31 AND 33) * (0.5 + n % 2 * 0.5)", 48),
       "mean: 75*30 0*4 75*14 50*2" },
-    { "not in few steps", ZIGZAG("delivery_ratio", "n % 2", 24), "omits up to" },
-    { "not in samples", ZIGZAG("available", "n % 2", 48), "omits up to" },
-    { "not if it is small", ZIGZAG("messages", "100 + n % 2", 48), "omits up to" },
-    { "five swings are no noise", RATIO "1 0 1 0 1 0*40", "omits up to" },
-    { "six are", RATIO "1 0 1 0 1 0 1*40", "says up to 2 s" },
+    { "not in few steps", ZIGZAG("delivery_ratio", "n % 2", 24), "mean: 100*2 0*2 ?*44" },
+    { "not in samples", ZIGZAG("available", "n % 2", 48), "mean: 100 0 ?*46" },
+    { "not if it is small", ZIGZAG("messages", "100 + n % 2", 48), "mean: 101*2 100*2 ?*92" },
+    { "five swings are no noise", RATIO "1 0 1 0 1 0*40", "mean: 100*2 0*2 ?*86" },
+    { "six are", RATIO "1 0 1 0 1 0 1*40", "mean: 50*6 100*40" },
     { "one call in five steps is flat", ZIGZAG("completed_per_s", "n % 5 = 1 AND n > 1", 51),
       "x: 0 26 26 51; mean: 0.19231*2 0.2*2" },
     { "few completions are joined", "x = time; y = completed_per_s; series completed_per_s: 2 1 2 2" LONGER,
-      "x: 0 4 4 8; mean: 1.5*2 2*2; says up to 4 s" },
+      "x: 0 4 4 8; mean: 1.5*2 2*2" },
 };
 
 #define TEN RATIO "1*10"
@@ -107,10 +107,10 @@ static const FigureCase noise[] = {
 
 static const FigureCase failures[] = {
     { "an outage", TEN OUTAGE(2, 4),
-      "from: 2; until: 4; ends: 1; block: 1; says in red; omits differ; omits time shown" },
+      "from: 2; until: 4; ends: 1; block: 1; omits differ; omits time shown" },
     { "at the start", TEN CRASH(0), "from: 0; until: 0; says a node crashes; omits precedes" },
     { "at the end", TEN CRASH(10), "from: 10; ends: 1" },
-    { "after the end", TEN CRASH(11), "from:; omits in red" },
+    { "after the end", TEN CRASH(11), "from:" },
     { "beyond the end", TEN OUTAGE(0, 14), "from: 0; until: 10; ends: 0; says ends at 14 s" },
     { "before the range", TEN OUTAGE(1, 2) "; x-range = 5 s .. 9 s", "from:; says precedes" },
     { "into the range", TEN OUTAGE(1, 6) "; x-range = 5 s .. 9 s", "from: 5; until: 6" },
@@ -202,31 +202,30 @@ static void sparse_steps_are_joined_around_outages_and_bursts(void)
         const char *counts;
         int change; /* the step in which a failure starts, from 1 */
         const char *begins;
-        int longest;
     } rows[] = {
-        { "8*4", 0, "....", 0 },
-        { "1 0 1", 0, "...", 0 },
-        { "4*3", 0, "|..", 3 },
-        { "2*9", 0, "|...|....", 5 },
-        { "4 0 4 0 4 0 4 0", 0, "|...|...", 4 },
-        { "4*2 10 4*3", 0, "|.|.|.", 2 },
-        { "4*3 11 4*2", 0, "|..||.", 3 },
-        { "2*3 0*2 2*3", 0, "|...|...", 4 },
-        { "2*3 0*3 2*2", 0, "|..|..|.", 3 },
-        { "2*5 0 2*2", 6, "|....||.", 5 },
-        { "2*5 0 2*2", 5, "|....||.", 5 },
-        { "2*4 0*5", 0, "|...|....", 4 },
-        { "2*8", 2, "|...|...", 4 },
-        { "2*8", 3, "|.|.....", 6 },
-        { "2*8", 7, "|.....|.", 6 },
-        { "2*8", 8, "|...|...", 4 },
+        { "8*4", 0, "...." },
+        { "1 0 1", 0, "..." },
+        { "4*3", 0, "|.." },
+        { "2*9", 0, "|...|...." },
+        { "4 0 4 0 4 0 4 0", 0, "|...|..." },
+        { "4*2 10 4*3", 0, "|.|.|." },
+        { "4*3 11 4*2", 0, "|..||." },
+        { "2*3 0*2 2*3", 0, "|...|..." },
+        { "2*3 0*3 2*2", 0, "|..|..|." },
+        { "2*5 0 2*2", 6, "|....||." },
+        { "2*5 0 2*2", 5, "|....||." },
+        { "2*4 0*5", 0, "|...|...." },
+        { "2*8", 2, "|...|..." },
+        { "2*8", 3, "|.|....." },
+        { "2*8", 7, "|.....|." },
+        { "2*8", 8, "|...|..." },
     };
     EACH_ROW (row, rows) {
         g_autoptr(GArray) counts = invent_values(row->counts);
         RateStep rate[10] = { 0 };
         for (int i = 0; i < (int)counts->len; i++)
             rate[i] = (RateStep){ .count = g_array_index(counts, Sample, i).value, .has_change = i + 1 == row->change };
-        g_assert_cmpint(sparse_rate_join(rate, (int)counts->len), ==, row->longest);
+        g_assert_true(sparse_rate_join(rate, (int)counts->len) == (*row->begins == '|'));
 
         char begins[10] = "";
         for (guint i = 0; i < counts->len; i++)

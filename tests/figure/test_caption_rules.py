@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A caption defines the variants, uses the user's labels, gives the size of the failure, and repeats nothing."""
+import shutil
+import sys
+from pathlib import Path
+
+from drawn import caption, data, layout, texts
+from lab import check, end, equal, run, text, write
+
+if not shutil.which("gnuplot"):
+    print("1..0 # SKIP gnuplot is not installed")
+    sys.exit()
+
+BASE = """[scenario]
+defaults = 3
+replications = 2
+[network]
+latency = 10 ms
+[overlay]
+kind = kary-tree
+arity = 2
+nodes = 15
+[protocol]
+kind = tree
+[workload news]
+kind = publish
+"""
+CRASH = "[failure f]\nkind = crash\nfraction = 20 %\n"
+MESH = "overlay.kind = random-regular\noverlay.degree = 4\nprotocol.kind = flood\n"
+VARIANTS = f"[variant tree]\n[variant mesh]\nlabel = 4 * mesh\n{MESH}"
+BARS = "[plot p]\ny = bars(delivery_ratio)\n"
+
+
+def draw(scenario):
+    rows = run(write("s.ini", scenario), "-j", 1)
+    text("plot", "out")
+    return rows
+
+
+def has(figure, parts, what):
+    check(all(part in caption(figure) for part in parts), what, caption(figure))
+
+
+def lacks(figure, parts, what):
+    check(not any(part in caption(figure) for part in parts), what, caption(figure))
+
+
+draw(BASE + CRASH + "at = 4500 ms\n" + VARIANTS + BARS + "[plot one]\nvariants = mesh\n"
+     "[plot time]\nx = time\ny = latency_p99_ms\n[plot load]\nx = histogram(load)\n[plot hops]\nx = histogram(hops)\n"
+     "[plot own]\nx = hops_mean\ny = delivery_ratio\nx-label = distance\ny-label = reach (%)\n")
+has("p", ["*tree*: up to 2 children per node, no repair.", "mesh*: 4 random neighbors, flooding."], "variants are defined")
+check(r"\emph{tree}: up to 2" in Path("out/plots/p.caption.tex").read_text(encoding="utf-8"), "also in LaTeX")
+check(r"*4 \* mesh*" in Path("out/plots/p.caption.md").read_text(encoding="utf-8"), "a label stays text")
+lacks("one", ["tree"], "a variant that is not drawn is not defined")
+lacks("time", [" red", "Each step", "99th percentile", "ollow"], "what the figure shows by itself is left out")
+check(caption("own").startswith("Reach versus distance"), "the axes have the user's labels", caption("own"))
+has("load", ["down", "idle", "Bars"], "the load counts nodes that are down, and says so")
+check("idle" in " ".join(texts("load")) and "idle" not in " ".join(texts("hops")), "as does its figure, and no other")
+
+many = "".join(f"[variant v{arity}]\noverlay.arity = {arity}\n" for arity in range(2, 6))
+draw(BASE + many + BARS + "[plot few]\nvariants = v2, v3, v4\n[plot load]\nx = histogram(load)\n")
+has("few", [f"*v{arity}*: up to {arity} children per node" for arity in range(2, 5)], "21 words may define variants")
+lacks("p", ["children"], "28 may not")
+lacks("load", ["idle"], "without a failure, no node is called idle")
+
+draw(BASE + "[failure f]\nfraction = 20 %\n[sweep]\nfailure.f.kind = crash, attack\n" + BARS)
+has("p", ["20 % of the nodes, chosen at random", "most neighbors", "a tree"], "a swept kind of failure keeps its size")
+
+draw(BASE + CRASH + "".join(f"[variant v{share}]\nfailure.f.fraction = {share} %\n" for share in (10, 30, 40, 50)) + BARS)
+has("p", ["10-50 % of the nodes crash"], "so does a failure that differs in many variants")
+
+draw(BASE + "".join(f"[variant v{count}]\nfailure.f{count}.kind = crash\nfailure.f{count}.count = {count}\n"
+                    for count in (2, 3, 4)) + BARS)
+has("p", [f"{count} nodes, chosen at random, crash" for count in (2, 3, 4)], "and each of their own failures")
+
+# A crash of node 1 cuts off its children 3 and 4, and their children 7 to 10.
+draw(BASE + "[failure f]\nkind = crash\nnodes = 1\n[nodes level]\nmembers = 1..2\n"
+     "[sweep]\nnodes.level.members = 2..2, 3..5, 7..14\n")
+means = [float(row["mean"]) for row in data("summary")][:3]
+equal([round(mean) for mean in means], [100, 33, 50], "the summary of a swept set shows that set")
+
+QUEUE = """[scenario]
+defaults = 3
+duration = 2 s
+replications = {runs}
+[network]
+latency = 1 ms
+[overlay]
+nodes = 2
+[process shop]
+node = 0
+[queue jobs]
+node = 1
+[producer orders]
+processes = shop
+to = jobs
+arrivals = {arrivals}
+count = 1e9
+[process worker]
+node = 1
+[consumer work]
+processes = worker
+from = jobs
+service-time = 1 s
+[plot backlog]
+x = time
+y = queue_queued
+[plot lost]
+y = bars(work_not_received)
+"""
+draw(QUEUE.format(runs=2, arrivals="100 /s"))
+has("backlog", ["cut at the lowest and the highest run"], "two runs have intervals wider than their range")
+check("messages not received" in texts("lost"), "an axis says what it counts", str(texts("lost")))
+lacks("lost", ["items"], "and so does its caption")
+draw(QUEUE.format(runs=2, arrivals="10 ms"))
+lacks("backlog", ["lowest"], "equal runs have no band to cut")
+
+GRID = BASE + "[sweep]\noverlay.arity = 2, 3\nnetwork.loss = 0 %, 5 %, 9 %\n"
+draw(GRID + "[plot a]\nx = overlay.arity, network.loss\n[plot b]\nx = overlay.arity, network.loss\nx-label = arity\n")
+equal([layout(name, "xaxis")[0][1] for name in "ab"], [3.5, 2.5], "a heat map has the longer key across, or the labelled one")
+end()
