@@ -71,8 +71,8 @@ def in_order(wanted, shown, what):
 
 def accept_waits_for_the_handshake():
     lesson("socket-steps")
-    in_order(["listen()", "accept()", "connect()", "SYN", "SYN-ACK", "ACK", "accept() returns", "close()", "FIN"], texts(),
-             "accept() is called before the handshake of RFC 9293, and returns after it")
+    in_order(["listen()", "accept()", "connect()", "SYN", "SYN-ACK", "ACK", "accept() returns", "close()", "FIN"],
+             texts(), "accept() is called before the handshake of RFC 9293, and returns after it")
     equal({"connect", "accept", "close"} & set(texts()), set(), "no packet has the name of a call")
     check("TCP" in content("sequence.caption.md"), "the caption says whose packets these are")
 

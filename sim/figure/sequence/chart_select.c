@@ -22,19 +22,28 @@ static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
     *end = outage ? outage->end : -1;
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
-        if (mark->kind != CHART_LINE) continue;
-        if (*begin < 0 || mark->begin < *begin) *begin = mark->begin, *end = -1;
-        else if (*end < 0) *end = mark->begin;
+        if (mark->kind != CHART_LINE)
+            continue;
+        if (*begin < 0 || mark->begin < *begin) {
+            *begin = mark->begin;
+            *end = -1;
+        } else if (*end < 0) {
+            *end = mark->begin;
+        }
     }
-    if (*begin >= 0) return;
+    if (*begin >= 0)
+        return;
     for (guint i = 0; i < chart->rows->len && *begin < 0; i++)
-        if (chart_row(chart, i)->bad) *begin = chart_row(chart, i)->begin;
+        if (chart_row(chart, i)->bad)
+            *begin = chart_row(chart, i)->begin;
     /* A node that joins later is shown like a recovery. */
     for (guint i = 0; i < chart->rows->len && *begin >= 0; i++) {
         const ChartRow *row = chart_row(chart, i);
         bool late = chart_column_at(chart, row->from)->late || chart_column_at(chart, row->to)->late;
-        if (!late || row->from == row->to || (row->tail && !row->setup)) continue;
-        if (row->begin > *begin) *end = row->begin;
+        if (!late || row->from == row->to || (row->tail && !row->setup))
+            continue;
+        if (row->begin > *begin)
+            *end = row->begin;
         break;
     }
 }
@@ -42,7 +51,8 @@ static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
 static guint row_at(const Chart *chart, SimTime time)
 {
     guint i = 0;
-    while (i < chart->rows->len && chart_row(chart, i)->end < time) i++;
+    while (i < chart->rows->len && chart_row(chart, i)->end < time)
+        i++;
     return i;
 }
 
@@ -119,15 +129,27 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
 
         guint *count = &packets[pair_of(chart, &row)];
         if (*count) {
-            ChartRow box = { .begin = row.begin, .end = row.begin, .from = MIN(row.from, row.to),
-                             .to = MAX(row.from, row.to), .text = count_words(*count), .plain = count_words(*count),
-                             .tail = g_strdup("from here on not shown"), .packets = *count, .is_final = true };
+            ChartRow box = { .begin = row.begin,
+                             .end = row.begin,
+                             .from = MIN(row.from, row.to),
+                             .to = MAX(row.from, row.to),
+                             .text = count_words(*count),
+                             .plain = count_words(*count),
+                             .tail = g_strdup("from here on not shown"),
+                             .packets = *count,
+                             .is_final = true };
             g_array_append_val(later, box);
             *count = 0;
         }
         if (row.notes) {
-            ChartRow note = { .begin = row.end, .end = row.end, .from = row.to, .to = row.to, .text = g_strdup(""),
-                              .plain = g_strdup(""), .notes = g_ptr_array_ref(row.notes), .bad = row.bad };
+            ChartRow note = { .begin = row.end,
+                              .end = row.end,
+                              .from = row.to,
+                              .to = row.to,
+                              .text = g_strdup(""),
+                              .plain = g_strdup(""),
+                              .notes = g_ptr_array_ref(row.notes),
+                              .bad = row.bad };
             g_array_append_val(later, note);
         }
     }
@@ -247,7 +269,8 @@ static void remove_others(Chart *chart, const bool *kept)
 static void trim(Chart *chart, SimTime from, SimTime failure, SimTime recovery)
 {
     SimTime first = chart_row(chart, 0)->begin, last = MAX(failure, recovery);
-    for (guint i = 0; i < chart->rows->len; i++) last = MAX(last, chart_row(chart, i)->end);
+    for (guint i = 0; i < chart->rows->len; i++)
+        last = MAX(last, chart_row(chart, i)->end);
     for (guint i = chart->marks->len; i-- > 0;) {
         ChartMark *mark = chart_mark(chart, i);
         if (mark->begin > last || (mark->end >= 0 && mark->end < first))
