@@ -89,6 +89,10 @@ def domains():
     near(estimate(scenario(sound + crash))[1], 1 - EVENTS * 4 / 55 / 10, "a domain that connects nothing counts alone",
          absolute=0.002)
 
+    lazy = "[overlay] kind = random-regular; degree = 6; nodes = 60; [protocol] kind = plumtree; [workload w] start = 1 s; "
+    mean, low, _ = estimate(scenario(lazy + crash))
+    check(mean == 1 and low > 0.95, "also in Plumtree, whose other links replace a branch", low)
+
 
 def relay():
     calls = ("[scenario]\ndefaults = 3\nduration = 8 s\n[network]\nlatency = 10 ms\nloss = {} %\n"
