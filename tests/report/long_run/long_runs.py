@@ -16,12 +16,16 @@ Mean = collections.namedtuple("Mean", "value error")
 Goal = collections.namedtuple("Goal", "name metric variant is_minimum limit")
 
 
-def output(command, scenario, directory, seed, *words):
-    """Returns what a command prints, whether it meets the goals or not."""
+def finished(command, scenario, directory, seed, *words):
+    """Returns the process of a command, whether it meets the goals or not."""
     done = banyan(command, scenario, "-j", 1, "-o", directory, "--seed", seed, *words)
     if done.returncode not in (0, 3):
         sys.exit(f"{command} {scenario}: {done.stderr}")
-    return done.stdout
+    return done
+
+
+def output(*arguments):
+    return finished(*arguments).stdout
 
 
 def long_run(scenario, runs, *words):

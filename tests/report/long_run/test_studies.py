@@ -13,21 +13,25 @@ from pathlib import Path
 import generated
 from answer_lines import MARGIN, judge_orders, read_answer
 from lab import HERE, SLOW, check, end, write
-from long_runs import Goal, check_wrong, goal_section, long_mean, long_run, most_wrong, output, read_goals, truth_of_goal
+from long_runs import (Goal, check_wrong, finished, goal_section, long_mean, long_run, most_wrong, output, read_goals,
+                       truth_of_goal)
 
 LONG, TRIALS, RUNS = (1000, 30, 10) if SLOW else (100, 3, 10)
 GENERATED = 16
 RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.7.0 for studies/
 
-# A clear margin is five standard errors of ten runs, and this much more.  Ten runs of calls cannot prove more than 69 %.
-SHARE_MARGINS = {"delivery_ratio": 0.1, "completed_ratio": 0.35}
+# A clear margin is five standard errors of ten runs, and this much more.  Where a relay of calls, a site or a domain can
+# fail, ten runs prove as little as 69 %, and the margin is wide.
+MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.35
 TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 
 totals = collections.Counter()
 
 
-def added_goals(variant):
-    for metric, margin in SHARE_MARGINS.items():
+def added_goals(scenario, variant):
+    has_large_events = "domains" in scenario or "by-site" in scenario.partition(f"[variant {variant}]")[2].split("[")[0]
+    margins = {"delivery_ratio": WIDE_MARGIN if has_large_events else MARGIN_OF_SHARE, "completed_ratio": WIDE_MARGIN}
+    for metric, margin in margins.items():
         mean = long_mean(metric, variant)
         if mean and mean.value + 2 * mean.error + 0.0005 < 1:
             yield Goal(f"missed-{metric}-{variant}", metric, variant, True, mean.value + 2 * mean.error + 0.0005)
@@ -43,11 +47,12 @@ def added_goals(variant):
 
 
 def trial(seed, variants):
-    """Returns the lines of the answer, and the names of the proven goals."""
+    """Returns the lines of the answer, the names of the proven goals, and whether a note calls the runs too few."""
     shutil.rmtree("trial", ignore_errors=True)
-    summary = json.loads(output("run", "goals.ini", "trial", seed, "--replications", RUNS, "--format", "json"))
+    done = finished("run", "goals.ini", "trial", seed, "--replications", RUNS, "--format", "json")
     answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS), variants)
-    return answer, {goal["name"] for goal in summary["expectations"] if goal["proven"]}
+    proven = {goal["name"] for goal in json.loads(done.stdout)["expectations"] if goal["proven"]}
+    return answer, proven, "too few runs" in done.stderr
 
 
 def judge(name, scenario, is_given):
@@ -55,21 +60,29 @@ def judge(name, scenario, is_given):
     long_run(write("study.ini", scenario), LONG)
     long_lines = read_answer(output("compare", "study.ini", "long", 0, "--replications", LONG), variants)
 
-    added = [goal for variant in variants for goal in added_goals(variant)]
+    added = [goal for variant in variants for goal in added_goals(scenario, variant)]
     write("goals.ini", scenario + "".join(map(goal_section, added)))
     missed = {goal.name for goal in [*read_goals(scenario), *added] if truth_of_goal(goal) == "wrong"}
     clear = {goal.name for goal in added if goal.name.startswith("clear-")}
 
+    # No interval of a time allows for an outage that the runs lack.  The note on too few runs says so.
+    times = {goal.name for goal in [*read_goals(scenario), *added] if goal.metric == TIME}
+
     wrong = collections.Counter()
+    noted = collections.Counter()
     unproven = collections.Counter()
     for seed in range(1, TRIALS + 1):
-        lines, proven = trial(seed, variants)
+        lines, proven, has_note = trial(seed, variants)
         stated = [order for order in judge_orders(lines, long_lines) if order.is_stated]
-        wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed))
+        doubted = times if has_note else set()
+        wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed - doubted))
+        noted.update(proven & missed & doubted)
         unproven.update(clear - proven)
         totals["right orders"] += is_given * sum(order.truth == "right" for order in stated)
 
     check_wrong(wrong, TRIALS, name)
+    if noted:
+        print(f"# wrong, but with the note on too few runs: {dict(noted)}")
     check(max(unproven.values(), default=0) <= most_wrong(TRIALS), f"{name}: clear goals without a proof: {dict(unproven)}")
     totals.update({"clear goals": TRIALS * len(clear), "unproven": sum(unproven.values())})
 
