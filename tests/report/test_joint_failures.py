@@ -94,7 +94,15 @@ def domains():
     check(mean == 1 and low > 0.95, "also in Plumtree, whose other links replace a branch", low)
 
 
-def relay():
+def relay_of_a_tree():
+    """One crash in nine hits a relay.  Some loss in the other runs must not pass for the cost of a crash."""
+    text = ("[network] loss = 0.2 %; [overlay] kind = kary-tree; arity = 8; nodes = 60; [protocol] kind = tree; "
+            "repair = grandparent; [workload w] publications = 6; interval = 500 ms; [record] series = no; "
+            "[failure f] kind = crash; count = 1; at = 200 ms")
+    covers("a repaired tree", text, statistics.fmean(values(text, 10 * SEEDS + 700)))
+
+
+def relay_of_calls():
     calls = ("[scenario]\ndefaults = 3\nduration = 8 s\n[network]\nlatency = 10 ms\nloss = {} %\n"
              "[overlay]\nkind = kary-tree\narity = 30\nnodes = 900\n[process server]\nnode = 0\n[process client]\n"
              "node = 899\n[rpc api]\nserver = server\nsemantics = maybe\nroute = overlay\n[rpc-client load]\n"
@@ -112,5 +120,6 @@ def relay():
 
 sites()
 domains()
-relay()
+relay_of_a_tree()
+relay_of_calls()
 end()

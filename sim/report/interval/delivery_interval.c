@@ -66,6 +66,13 @@ static bool knows_cost_of_failures(const Exposure *exposure, double missed)
     return exposure->has_fixed_failures && (!exposure->repairs || missed > 0);
 }
 
+/* True if the crashes may have hit only minor nodes of a tree.  The misses of the runs then have other causes. */
+static bool may_lack_relay(const Exposure *exposure, double runs)
+{
+    const Risks *risks = &exposure->risks;
+    return exposure->may_hit_relay && risks_see_tree(risks) && unsampled_loss(risks_rare_failure(risks), runs) > 0;
+}
+
 /* Returns the share of a run's deliveries that the unseen event costs. */
 static double unseen_event(const Exposure *exposure, double per_run, const Estimate *ratio)
 {
@@ -82,7 +89,7 @@ static double unseen_event(const Exposure *exposure, double per_run, const Estim
         event = fmin(event, publication);
 
     /* If the runs show what the damage costs, assume one more run, twice as far below the mean as the worst. */
-    if (exposure->is_sampled && !estimate_is_constant(ratio))
+    if (exposure->is_sampled && !estimate_is_constant(ratio) && !may_lack_relay(exposure, (double)ratio->count))
         event = fmin(event, fmax(2 * (ratio->value - ratio->least), receivers_hit(&exposure->risks) / per_run));
     return stops_publications(exposure, missed) ? fmax(event, publication * (1 - missed)) : event;
 }
