@@ -50,7 +50,8 @@ def sizes():
     equal(len(numbers(lines["Cost"])), 2, "similar costs get no factor")
 
     lines = study("call-or-queue")
-    equal(list(lines), ["Completed", "Speed", "Tail", "Duplicates"], "the throughput does not repeat the completed share")
+    equal(list(lines), ["Completed", "Speed", "Tail", "Duplicates"],
+          "the throughput does not repeat the completed share")
     has(lines["Tail"], r"^queue .* 9,\d\d\d ms; rpc ends the run at 8\d", "10 s of 60 are delayed, or fail")
 
     lines = study("crossing-curves")
@@ -109,7 +110,8 @@ def swept_values():
 
     goal = "[expect fast] metric = latency_max_ms; op = le; value = 75 ms; [sweep] "
     for key, values, kept in (("overlay.nodes", range(2, 13), [2, 3, 4, 5, 6, 8, 9, 12]),
-                              ("network.latency", [f"{5 * i} ms" for i in range(1, 12)], [5, 10, 15, 20, 25, 35, 40, 55])):
+                              ("network.latency", [f"{5 * i} ms" for i in range(1, 12)],
+                               [5, 10, 15, 20, 25, 35, 40, 55])):
         path = scenario(f"{goal}{key} = {', '.join(map(str, values))}")
         line = lines_of(read(banyan("compare", path, "-j", 1, "-o", key, "--format", "md").stdout))["Tail"]
         equal(list(map(int, re.findall(r"= (\d+)", line))), kept, f"a short list of {key} keeps the turn of a goal")
@@ -159,7 +161,8 @@ def conditions():
     has(study("sizes")["Unequal"], "in the workload .size..$", "and unequal sizes")
     has(study("workloads")["Workloads"], "together", "two workloads are counted together")
     lines = lines_of(by_hand("[workload big] kind = publish; publications = 30; [variant a] [variant b]"))
-    has(lines["Workloads"], '"w" 25 % and "big" 75 %.*banyan run', "by their deliveries; another command separates them")
+    has(lines["Workloads"], '"w" 25 % and "big" 75 %.*banyan run',
+        "by their deliveries; another command separates them")
 
     lines = study("source-crash")
     check(list(lines)[0] == "Source" and not numbers(lines["Delivery"]), "a source that is down comes first", lines)
@@ -179,11 +182,13 @@ def conditions():
 
     trees = "[protocol] kind = tree; [variant plain] [variant repaired] protocol.repair = grandparent; "
     crash = "[failure f] kind = crash; nodes = 1; at = "
-    has(lines_of(by_hand(f"{trees}{crash}0 s"))["Timing"], "^for repaired, .* first publication", "a crash comes too early")
+    has(lines_of(by_hand(f"{trees}{crash}0 s"))["Timing"], "^for repaired, .* first publication",
+        "a crash comes too early")
     has(lines_of(by_hand(f"{trees}{crash}8.5 s"))["Timing"], "^for repaired, .* end before", "or too late")
     check("Timing" not in lines_of(by_hand(f"{trees}{crash}1.5 s")), "or in time for a repair")
 
-    has(lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4"))["Unequal"], "in the number of nodes.$", "one node more")
+    has(lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4"))["Unequal"], "in the number of nodes.$",
+        "one node more")
     meshes = "[overlay] nodes = 12; [variant a] overlay.kind = hyparview; [variant b] overlay.kind = ring; "
     has(lines_of(by_hand(meshes))["Unequal"], "in the transport.$", "an overlay brings its own connections")
     check("Unequal" not in lines_of(by_hand(meshes + "protocol.over = connection")), "which the other can have too")
@@ -231,7 +236,8 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
-    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays", "a lower bound precedes a share that is not reached")
+    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays",
+        "a lower bound precedes a share that is not reached")
 
     answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
     has(lines_of(answer)["Tail"], "^neither .* before the run ends.$", "3 of 20 deliveries are still on their way")
