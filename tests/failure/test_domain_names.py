@@ -50,7 +50,8 @@ check("site 2 (25 nodes) crashes" in words(Path("out/plots/outage.svg").read_tex
 printed(f"{TREE}{CRASH}{RACKS}count = 1; [plot map] x = overlay")
 (node,), *_ = query("out")("SELECT node FROM event")
 text("plot", "out")
-check(f"rack {RACK[node]}" in caption("map"), "a map names the rack that is down", caption("map"))
+check(f"rack {RACK[node]}" in Path("out/plots/map.svg").read_text(encoding="utf-8").replace("\xa0", " "),
+      "a map names the rack that is down")
 
 printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); [variant a] [variant b] overlay.arity = 3; "
         "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
