@@ -20,3 +20,10 @@ void model_series_add(ModelSeries *series, const SeriesSource *source);
 
 /* Adds a point to each series.  Needs World.models. */
 void models_sample(World *world);
+
+/* ---- for the series that a model computes at the end of a run (models.c) ---- */
+
+World *models_world_of(const ModelScope *scope);
+
+/* Returns the name of a series in the result, which owns the text; NULL if a user's metric has taken it. */
+const char *models_series_name(ModelScope *scope, ModelLevel level, const char *metric);
