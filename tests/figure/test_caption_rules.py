@@ -73,6 +73,9 @@ draw(BASE + "".join(f"[variant v{count}]\nfailure.f{count}.kind = crash\nfailure
                     for count in (2, 3, 4)) + BARS)
 has("p", [f"{count} nodes, chosen at random, crash" for count in (2, 3, 4)], "and each of their own failures")
 
+draw(BASE + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
+has("p", ["loss up to 12.5 %"], "and the loss of one variant")
+
 # A crash of node 1 cuts off its children 3 and 4, and their children 7 to 10.
 draw(BASE + "[failure f]\nkind = crash\nnodes = 1\n[nodes level]\nmembers = 1..2\n"
      "[sweep]\nnodes.level.members = 2..2, 3..5, 7..14\n")

@@ -3,6 +3,7 @@
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/setup/setup_private.h"
+#include "scenario/look.h"
 
 enum {
     MAX_SHARED = 4,    /* further failures of all variants are only counted */
@@ -127,6 +128,36 @@ static void add_failures(Description *setup)
         g_string_append(setup->text, "; no node fails");
 }
 
+/* False if a row has a model of loss, such as gilbert-elliott. */
+static bool losses_are_shares(const Description *setup)
+{
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const char *text = settings_value(description_settings(setup, i), "network", "loss");
+        if (text && !look_value(text, &(double){ 0 }, &(Unit){ UNIT_NONE }))
+            return false;
+    }
+    return true;
+}
+
+static void add_loss(Description *setup)
+{
+    KeyValues loss = description_values(setup, "network", "loss");
+    if (!loss.text || loss.percent.max == 0)
+        return;
+
+    gsize start = setup->text->len;
+    phrase_amount(setup, "; loss ", "network", "loss");
+    if (setup->text->len > start)
+        return;
+
+    char most[G_ASCII_DTOSTR_BUF_SIZE];
+    if (losses_are_shares(setup))
+        g_string_append_printf(setup->text, "; loss up to %s" NO_BREAK "%%",
+                               g_ascii_formatd(most, sizeof most, "%.6g", loss.percent.max));
+    else
+        phrase_key(setup, "; loss ", "network", "loss");
+}
+
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
@@ -139,10 +170,7 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     if (!setup.text->len)
         g_string_append(setup.text, "The number of nodes is not recorded");
 
-    KeyValues loss = description_values(&setup, "network", "loss");
-    if (loss.text && loss.percent.max != 0)
-        phrase_key(&setup, "; loss ", "network", "loss");
-
+    add_loss(&setup);
     add_failures(&setup);
     phrase_key(&setup, "; deadline ", "scenario", "deadline");
     return g_strconcat(setup.text->str, ".", NULL);
