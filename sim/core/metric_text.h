@@ -21,13 +21,13 @@ typedef enum {
     METRIC_POOLED,          /* it is a cost per this thing, which tables and figures pool over the runs */
     METRIC_OPEN_SHARE,      /* it is the length of a period; this metric is 1 if the period did not end */
     METRIC_PART_OF,         /* it is one of the counts that add up to this metric, the planned calls or messages */
-    METRIC_QUALIFIER,       /* of such a count: the words after "calls" or "messages", if its label does not fit there */
-    METRIC_TAIL,            /* it is TAIL_P99 or TAIL_MAXIMUM of its cases, so omitted cases make it look too good */
-    METRIC_GROWING_SHARE,   /* it is a time per call or message; this metric is 1 if that time kept growing */
-    METRIC_FOOTNOTE,        /* of a communication model: this sentence defines its column in the summary */
-    METRIC_NEEDS,           /* a run has a value only with this, such as "shape = yes in [record]" */
-    METRIC_ONLY_IF,         /* no run has a value unless the scenario meets this condition (core/condition.h) */
-    METRIC_OF_WHOLE_RUN,    /* unlike its table, it has no value for a part or a step of the run.  The text is empty */
+    METRIC_QUALIFIER,     /* of such a count: the words after "calls" or "messages", if its label does not fit there */
+    METRIC_TAIL,          /* it is TAIL_P99 or TAIL_MAXIMUM of its cases, so omitted cases make it look too good */
+    METRIC_GROWING_SHARE, /* it is a time per call or message; this metric is 1 if that time kept growing */
+    METRIC_FOOTNOTE,      /* of a communication model: this sentence defines its column in the summary */
+    METRIC_NEEDS,         /* a run has a value only with this, such as "shape = yes in [record]" */
+    METRIC_ONLY_IF,       /* no run has a value unless the scenario meets this condition (core/condition.h) */
+    METRIC_OF_WHOLE_RUN,  /* unlike its table, it has no value for a part or a step of the run.  The text is empty */
 
     /* For a mean over some cases whose share is no metric (otherwise see METRIC_CASES).  Goals ignore these. */
     METRIC_COVERED_CASES, /* the counts that add up to its cases, separated by blanks; "-NAME" is subtracted */

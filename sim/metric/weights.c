@@ -22,7 +22,7 @@ METRIC_TEXTS(names, { "weight_ratio weight_two_thirds_ms weight_two_thirds_share
                       "weights = FILE in [overlay]" })
 
 METRIC_TEXTS(names,
-    { "weight_ratio weight_two_thirds_ms weight_two_thirds_share", METRIC_ONLY_IF, "overlay.weights is set" })
+             { "weight_ratio weight_two_thirds_ms weight_two_thirds_share", METRIC_ONLY_IF, "overlay.weights is set" })
 
 METRIC_TEXTS(names, { "weight_ratio", METRIC_FILE_NAME, "weight-reached" })
 

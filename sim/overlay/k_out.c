@@ -160,8 +160,10 @@ const Overlay overlay_k_out = {
     .fits = fits, .degree = degree, .build = build, .build_by_latency = build_by_latency,
 };
 
-KIND_PHRASE(overlay_k_out, "each node picks {degree} [neighbor/neighbors]" GLOSS(", and links work in both directions")
-                           "|each node picks some neighbors, and links work in both directions")
+KIND_PHRASE(
+    overlay_k_out,
+    "each node picks {degree} [neighbor/neighbors]" GLOSS(
+        ", and links work in both directions") "|each node picks some neighbors, and links work in both directions")
 KEY_PHRASES(params, { "degree", "the overlay does not replace a failed neighbor", "the scenario has failures" },
             { "nearest", "it picks the nearest {nearest} by latency, and any others at random", "nearest is set" },
             { "nearest", "the choice is random", NULL })

@@ -29,7 +29,8 @@ typedef struct {
 } Operation;
 
 static const Function functions[] = {
-    { "exp", exp, false }, { "ln", log, true }, { "log2", log2, true }, { "log10", log10, true }, { "sqrt", sqrt, false },
+    { "exp", exp, false },    { "ln", log, true },     { "log2", log2, true },
+    { "log10", log10, true }, { "sqrt", sqrt, false },
 };
 
 /* ---- one expression ---- */

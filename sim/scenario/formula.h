@@ -11,8 +11,8 @@ enum { FORMULA_LENGTH_MAX = 200 }; /* characters of one entry, with its label */
 enum { FORMULA_NESTING_MAX = 20 }; /* brackets within each other */
 
 typedef struct {
-    char *label;    /* NULL: none */
-    char *text;     /* the expression as it is written */
+    char *label;     /* NULL: none */
+    char *text;      /* the expression as it is written */
     GArray *postfix; /* its operations, in the order of evaluation */
 } Formula;
 

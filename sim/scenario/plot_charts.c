@@ -49,7 +49,8 @@ static void check_chart(const Keys *keys, const Scenario *scenario)
 
     SimTime from = 0;
     bool has_end = scenario->end >= 0 && !scenario->settings.drain_is_auto;
-    if (keys_given(keys, "from") && parse_duration(keys_value(keys, "from"), &from, NULL) && has_end && from > scenario->end)
+    if (keys_given(keys, "from") && parse_duration(keys_value(keys, "from"), &from, NULL) && has_end &&
+        from > scenario->end)
         keys_note(keys, "from", "the run has ended by then; choose an earlier time");
 
     int sequence = scenario->record.sequence;

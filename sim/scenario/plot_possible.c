@@ -150,7 +150,8 @@ static const char *lack_of_general(const Scenario *scenario, const MetricName *m
     const char *needs = metric_text(metric, METRIC_NEEDS);
     if (fails(scenario, condition))
         return needs ? joined("it needs ", needs) : only_if(condition);
-    return quantity_series(metric->name).kind == SERIES_BY_SENDING ? lack_of_publications(scenario, metric->name) : NULL;
+    return quantity_series(metric->name).kind == SERIES_BY_SENDING ? lack_of_publications(scenario, metric->name)
+                                                                   : NULL;
 }
 
 static const char *lack_of_metric(const Scenario *scenario, const char *name)
@@ -299,8 +300,8 @@ static void check_sets(const PlannedFigure *figure, const char *role, bool has_m
     for (char **name = names; *name; name++) {
         g_autofree char *of_set = g_strconcat(*name, "[nodes.NAME]", NULL);
         if (metric_find(*name) && !own_metric_find(*name) && !strchr(*name, '[') && !metric_find(of_set))
-            keys_note(figure->keys, role, "runs do not have '%s' for each set of nodes; use another metric, or remove it",
-                      *name);
+            keys_note(figure->keys, role,
+                      "runs do not have '%s' for each set of nodes; use another metric, or remove it", *name);
     }
 }
 
@@ -319,7 +320,8 @@ static void check_figure(const PlannedFigure *figure)
     else if (look_is_depth(x))
         note_lack(figure, "x", x, lack_of_depths);
     else if (g_str_equal(x, "difference") && figure->variants < 2)
-        keys_note(figure->keys, "x", "a difference needs two variants, and this figure has one; add one, or change 'x'");
+        keys_note(figure->keys, "x",
+                  "a difference needs two variants, and this figure has one; add one, or change 'x'");
     else if (!note_lack(figure, "x", x, lack_of_metric))
         check_metrics(figure, x);
 

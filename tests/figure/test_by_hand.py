@@ -151,7 +151,7 @@ def identities():
     check("versus nodes crashed in a, by nodes crashed in b" in caption("summary"), "equal keys name their sections")
 
     draw("scenario.replications=2; variant a.label=a; variant b.overlay.arity=3; sweep.zip=yes",
-         "sweep.overlay.nodes=20, 20, 40, 40; sweep.network.loss=0 %, 10 %, 0 %, 20 %")
+         "sweep.overlay.nodes=20, 20, 40, 60; sweep.network.loss=0 %, 10 %, 0 %, 20 %")
     check("Only 1 of the 4 " in caption("summary"), "the caption counts the points that are drawn")
     check(any(row[0] == "line" and row[1] == row[3] for row in table("summary.layout")), "a lone point has a bar")
 

@@ -547,7 +547,8 @@ static bool multiple_ticks(GArray *ticks, const PlotAxis *axis, const double *fa
             for (int k = 0; k <= MOST_TICKS + 1; k++)
                 add_tick(ticks, axis, (first + k) * step);
 
-            bool is_scale = ticks->len > 2 && encloses_data(axis, tick_at(ticks, 0)->at, tick_at(ticks, ticks->len - 1)->at);
+            bool is_scale =
+                ticks->len > 2 && encloses_data(axis, tick_at(ticks, 0)->at, tick_at(ticks, ticks->len - 1)->at);
             if (is_scale && ticks_accept(ticks, axis, length, horizontal))
                 return true;
             g_array_set_size(ticks, 0);

@@ -140,7 +140,8 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
     FrameBox line = { box->left, top, box->width, step };
     if (!row->words) {
         if (FRAME_EDGE + frame_width(row->name) + PANEL_GAP > box->left + TEXT_PADDING) /* the grid gives way */
-            frame_fill(sheet, &(FrameBox){ box->left - TEXT_PADDING, top, box->width + 2 * TEXT_PADDING, step }, 0xffffff);
+            frame_fill(sheet, &(FrameBox){ box->left - TEXT_PADDING, top, box->width + 2 * TEXT_PADDING, step },
+                       0xffffff);
         frame_text(sheet, FRAME_EDGE, top + step - frame_height(row->name, paper), paper, FRAME_LEFT, FRAME_INK,
                    row->name);
         return;

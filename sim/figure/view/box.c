@@ -113,9 +113,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     rows.frame.heads[0] = "median";
     rows.frame.heads[1] = all ? "largest" : "p99";
 
-    g_autofree char *what =
-        g_strconcat("quartiles of the ", axis_noun_or(&rows.frame.axis, quantity.label),
-                    quantity.per == PER_RUN ? " over the runs" : "", NULL);
+    g_autofree char *what = g_strconcat("quartiles of the ", axis_noun_or(&rows.frame.axis, quantity.label),
+                                        quantity.per == PER_RUN ? " over the runs" : "", NULL);
     view_describe(rows.sheet, what, NULL, rows.roles, NULL);
     plot_sheet_explain(
         rows.sheet,

@@ -13,13 +13,13 @@ enum { MOST_SETTINGS = 8 };
  * shares its bin with others; infinite if there is none. */
 static double add_points(PlotCurves *chart, PlotCurve *curve)
 {
-    g_autoptr(sqlite3_stmt) rows = plot_cell_query(
-        chart->samples, curve->cell->variant, curve->cell->point,
-        "SELECT low, high, total(count * (name = ?3)) / total(count * (name <> ?3)) AS share "
-        "FROM run r CROSS JOIN histogram h ON h.run = r.id "
-        "WHERE r.variant = ?1 AND r.point = ?2 AND name IN (?3, 'expected_by_depth') "
-        "GROUP BY low, r.id HAVING share NOT NULL ORDER BY low, r.id",
-        "delivered_by_depth");
+    g_autoptr(sqlite3_stmt) rows =
+        plot_cell_query(chart->samples, curve->cell->variant, curve->cell->point,
+                        "SELECT low, high, total(count * (name = ?3)) / total(count * (name <> ?3)) AS share "
+                        "FROM run r CROSS JOIN histogram h ON h.run = r.id "
+                        "WHERE r.variant = ?1 AND r.point = ?2 AND name IN (?3, 'expected_by_depth') "
+                        "GROUP BY low, r.id HAVING share NOT NULL ORDER BY low, r.id",
+                        "delivered_by_depth");
 
     double first_shared = INFINITY;
     for (bool has_row = query_next(chart->samples, rows); has_row;) {
@@ -62,7 +62,8 @@ static void remark_missing(const PlotCurves *chart, PlotSheet *sheet)
 static void describe(PlotCurves *chart, PlotSheet *sheet, double first_shared)
 {
     view_describe(sheet, chart->y.noun, "depth", chart->roles, NULL);
-    plot_sheet_explain(sheet, "The depth is the fewest hops from the source in the overlay, before any failure or repair.");
+    plot_sheet_explain(sheet,
+                       "The depth is the fewest hops from the source in the overlay, before any failure or repair.");
     if (isfinite(first_shared))
         plot_sheet_explain(sheet, "From %.0f on, a point pools the depths between two powers of 2.", first_shared);
     if (headline_is_of_failure(chart->samples)) {

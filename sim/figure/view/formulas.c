@@ -285,10 +285,11 @@ static void explain_absence(PlotSheet *sheet, const Trace *trace, const char *na
     }
 
     plot_sheet_explain(sheet, "The formula '%s' lies outside the y axis.", name);
-    plot_sheet_advise(sheet,
-                      "formula: '%s' lies outside the y axis; write shares as 0.9 or 90 %%, and times as 0.05 or 50 ms, "
-                      "or set y-range",
-                      name);
+    plot_sheet_advise(
+        sheet,
+        "formula: '%s' lies outside the y axis; write shares as 0.9 or 90 %%, and times as 0.05 or 50 ms, "
+        "or set y-range",
+        name);
 }
 
 void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, guint panels,

@@ -140,8 +140,7 @@ static double ceiling_of(const Front *front)
         }
     }
 
-    bool cut =
-        front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !greatest->is_on_front;
+    bool cut = front->points->len >= LEAST_POINTS && next > 0 && most > OUTLIER_RATIO * next && !greatest->is_on_front;
     return cut && !front->ask->y_axis.range_key ? next : INFINITY;
 }
 

@@ -341,13 +341,13 @@ const Protocol protocol_memberlist = {
 
 KIND_PHRASE(protocol_memberlist, "")
 KEY_PHRASES(params,
-            { "gossip-interval", "memberlist"
-              TERSELY(": publications are only piggybacked on probes", " without gossip") "|memberlist",
+            { "gossip-interval",
+              "memberlist" TERSELY(": publications are only piggybacked on probes", " without gossip") "|memberlist",
               "gossip-interval = 0" },
             { "gossip-interval",
-              "memberlist" TERSELY(": a node gossips", " gossip")
-              " to {gossip-nodes} random [node/nodes] every {gossip-interval}"
-              "|memberlist: a node regularly gossips to a few random nodes|memberlist",
+              "memberlist" TERSELY(": a node gossips",
+                                   " gossip") " to {gossip-nodes} random [node/nodes] every {gossip-interval}"
+                                              "|memberlist: a node regularly gossips to a few random nodes|memberlist",
               NULL })
 
 MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "ping" },

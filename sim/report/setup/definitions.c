@@ -88,8 +88,8 @@ GArray *setup_definitions(const Samples *samples, const GArray *variants)
         return definitions;
 
     g_autofree char *shared = g_strconcat(overlay, protocol, NULL);
-    g_autofree char *sentence = g_strconcat(setup.variants > 1 ? "All variants: " : "Overlay and protocol: ",
-                                            shared + strlen("; "), NULL);
+    g_autofree char *sentence =
+        g_strconcat(setup.variants > 1 ? "All variants: " : "Overlay and protocol: ", shared + strlen("; "), NULL);
     if (words + count_words(sentence) <= MAX_WORDS)
         add_definition(definitions, NULL, sentence);
     return definitions;

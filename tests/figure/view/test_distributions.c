@@ -59,7 +59,8 @@ static const FigureCase cdf[] = {
 #define BINS "x = histogram(latency); x-range = 0 ms .. 40 ms; deliveries: 1; histogram(name, low, high, count) VALUES "
 
 static const FigureCase histogram[] = {
-    { "whole numbers", "x = histogram(hops);" HOPS "1 3*3", "x: -0.5 0.5 1.5 2.5 3.5 4; mean: 0 25 0 75 0*2; xmax: 4; xmin: -0.5" },
+    { "whole numbers", "x = histogram(hops);" HOPS "1 3*3",
+      "x: -0.5 0.5 1.5 2.5 3.5 4; mean: 0 25 0 75 0*2; xmax: 4; xmin: -0.5" },
     { "wider bins", "x = histogram(hops);" HOPS "2 3 4 40", "mean: 0 50 25 0*17 25 0*6; xmax: 50; xlog:" },
     { "the axis ends at a number", "x = histogram(latency); deliveries: 1; histogram latency: 1e7 1e8",
       "xmax: 120; draws \t120\n" },
@@ -82,8 +83,7 @@ static const FigureCase box[] = {
     { "extreme deliveries do not", "x = box(hops);" HOPS "1 5*200 9", "low: 5; high: 5; says p99" },
     { "the maximum is that of the table", BOX "1 2 9; load_max: 8", "high: 8" },
     { "missed deliveries give a star",
-      "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7",
-      "says *; says successful" },
+      "x = box(latency); latency_mean_ms: 10; delivery_ratio: 1/2; histogram latency: 1e7", "says *; says successful" },
     { "five times the median is linear", BOX "2" AND "10", "xlog:; omits logarithmic" },
     { "more is logarithmic", BOX "2" AND "11*4 50", "xlog: 1; xmin: 2/1.2; xmax: 60; says logarithmic; omits arrow" },
     { "not with a 0", BOX "0 2 2" AND "11*4 50", "xlog:; says arrow" },

@@ -106,8 +106,7 @@ static const FigureCase noise[] = {
 #define LATER "; UPDATE event SET time_s = time_s + 1 WHERE run > 100"
 
 static const FigureCase failures[] = {
-    { "an outage", TEN OUTAGE(2, 4),
-      "from: 2; until: 4; ends: 1; block: 1; omits differ; omits time shown" },
+    { "an outage", TEN OUTAGE(2, 4), "from: 2; until: 4; ends: 1; block: 1; omits differ; omits time shown" },
     { "at the start", TEN CRASH(0), "from: 0; until: 0; says a node crashes; omits precedes" },
     { "at the end", TEN CRASH(10), "from: 10; ends: 1" },
     { "after the end", TEN CRASH(11), "from:" },
