@@ -26,8 +26,8 @@ typedef struct {
     GArray *ranking;
     bool is_ordered;
     AccountRest rest; /* the worst of its rows */
-    bool *is_quoted; /* for each place of the ranking */
-    GArray *ties;    /* only those with a quoted row */
+    bool *is_quoted;  /* for each place of the ranking */
+    GArray *ties;     /* only those with a quoted row */
     GString *text;
 } Line;
 

@@ -89,7 +89,8 @@ static GPtrArray *leaders_of(const Overview *overview, const OverviewColumn *col
 }
 
 /* Removes the names of the rows that are notably behind a ranked one, even if that may be chance. */
-static void remove_trailing(GPtrArray *names, const Overview *overview, const OverviewColumn *column, const GArray *group)
+static void remove_trailing(GPtrArray *names, const Overview *overview, const OverviewColumn *column,
+                            const GArray *group)
 {
     g_autoptr(GArray) ranking = ranking_new(overview, column, group);
     const Placing *best = ranking_at(ranking, 0);

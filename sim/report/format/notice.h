@@ -13,8 +13,8 @@ typedef struct {
     NoticeKind kind;
     const char *mark; /* the symbol that a footnote explains, or "" */
     char *text;
-    char *advice; /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
-    char *prose;  /* what a report prints instead of the text, or NULL */
+    char *advice;       /* what the author of the scenario can do about it, or NULL; exported tables leave it out */
+    char *prose;        /* what a report prints instead of the text, or NULL */
     GPtrArray *columns; /* the headings (interned) of the columns in which its mark has this meaning, or NULL */
 } ResultNotice;
 

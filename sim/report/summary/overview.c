@@ -184,7 +184,8 @@ static void add_times(Overview *overview, const char *share, const char *substit
 
     Scale scale = measure_scale(MEDIAN, measure_typical(MEDIAN, shortest > 0 ? shortest : 1, longest));
     for (size_t k = 0; k < reached; k++)
-        add_column(overview, (OverviewColumn){ OVERVIEW_TIME, share, levels[k], find_column(overview, share), .scale = scale });
+        add_column(overview,
+                   (OverviewColumn){ OVERVIEW_TIME, share, levels[k], find_column(overview, share), .scale = scale });
 }
 
 static void add_multicast_columns(Overview *overview, bool has_answer)

@@ -138,13 +138,14 @@ static void explain_times(Table *table, const Overview *overview)
     if (!share)
         return;
 
-    table_note(table, "", "%s%s",
-               g_str_equal(share, WORK_COMPLETED)
-                   ? "Unlike those of \"run\", the times pool all runs, and count failed or unfinished work as never "
-                     "completed."
-                   : "The times pool all runs, and count a miss as never arriving. The latencies of \"run\" are means of "
-                     "the runs' percentiles.",
-               has_dash ? " A dash: the share is not reached." : "");
+    table_note(
+        table, "", "%s%s",
+        g_str_equal(share, WORK_COMPLETED)
+            ? "Unlike those of \"run\", the times pool all runs, and count failed or unfinished work as never "
+              "completed."
+            : "The times pool all runs, and count a miss as never arriving. The latencies of \"run\" are means of "
+              "the runs' percentiles.",
+        has_dash ? " A dash: the share is not reached." : "");
 }
 
 static void add_notes(Table *table, const Overview *overview, const DifferenceTable *content)
