@@ -75,13 +75,15 @@ def pooled_nines():
     def supported(value, use):
         """The lower end that the note names, or None."""
         goal = f"[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = {value}\nuse = {use}\n"
-        found = re.search(r"not proven: 5 runs support ([\d.]+)", banyan("run", write("s.ini", star + goal), "--fresh").stderr)
+        said = banyan("run", write("s.ini", star + goal), "--fresh").stderr
+        found = re.search(r"not proven: 5 runs support ([\d.]+)", said)
         return found and float(found[1]) / 100
 
     end = supported((mean + pooled) / 2, "pooled")
     check(end and not supported((mean + pooled) / 2, "mean"), "a goal that only the pooled ratio reaches is not proven")
     check(end <= low, "its interval is at least as wide as Wilson's", (end, low))
-    equal([supported(value, "pooled") for value in (end + 0.001, end)], [end, None], "the note ends where this interval does")
+    equal([supported(value, "pooled") for value in (end + 0.001, end)], [end, None],
+          "the note ends where this interval does")
 
 
 publications_of_a_protocol()

@@ -238,7 +238,7 @@ static char *predicate_of(const Sentence *sentence, guint variant, bool is_plura
             continue;
 
         g_string_append(text, " (not proven");
-        if (cohort->unproven < cohort->count)
+        if (key && cohort->unproven < cohort->count)
             append_places(text, sentence, cohort, true);
         g_string_append_c(text, ')');
     }

@@ -35,13 +35,17 @@ def stated_leaders(sentence, sizes):
     return sorted(pairs, key=lambda pair: pair[0])
 
 
+def answer_text():
+    return read(text("compare", "out", "--format", "md")).text
+
+
 def check_study(links, sizes, option):
     lines = (option + "[overlay] nodes = 2; [workload w] publications = 2; "
              + "".join(f"[variant {name}] network.latency = {latency} ms; network.upload = {upload} Mbit/s; "
                        for name, (latency, upload) in links.items())
              + "[sweep] workload.w.size = " + ", ".join(f"{size} kB" for size in sizes))
     run(scenario(lines), "-j", 1)
-    found = re.search(r"The lead in (.*?) changes .*?\): (.*?)\. With", read(text("compare", "out", "--format", "md")).text)
+    found = re.search(r"The lead in (.*?) changes .*?\): (.*?)\. With", answer_text())
 
     wanted = [(size, leaders(links, size)) for size in sorted(sizes)]
     named = [names for _, names in wanted if names]
@@ -53,9 +57,10 @@ def check_study(links, sizes, option):
 
 def many_points():
     """With two keys there are no ranges, so the list of points is long."""
-    run(scenario("[overlay] nodes = 2; [variant near] network.upload = 2 Mbit/s; [variant wide] network.latency = 50 ms; "
-                 "[sweep] workload.w.size = 1 kB, 10 kB, 50 kB; workload.w.publications = 1, 2, 3, 4, 5, 6, 7"), "-j", 1)
-    sentence = re.search(r"The lead .*?\): (.*?)\. With", read(text("compare", "out", "--format", "md")).text)[1]
+    run(scenario("[overlay] nodes = 2; [variant near] network.upload = 2 Mbit/s; "
+                 "[variant wide] network.latency = 50 ms; [sweep] workload.w.size = 1 kB, 10 kB, 50 kB; "
+                 "workload.w.publications = 1, 2, 3, 4, 5, 6, 7"), "-j", 1)
+    sentence = re.search(r"The lead .*?\): (.*?)\. With", answer_text())[1]
     got = [(clause.split()[0], re.findall(r"(\d+) kB / (\d)", clause)) for clause in sentence.split("; ")]
     equal(got, [(name, [(size, count) for count in "1234567"])
                 for name, size in (("near", "1"), ("wide", "50"), ("no", "10"))], "no list of points is cut short")

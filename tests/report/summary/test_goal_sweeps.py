@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The sentence on goals in generated sweeps, against verdicts that are computed from the means and intervals in JSON."""
+"""The sentence on goals in generated sweeps, against verdicts computed from the means and intervals in JSON."""
 import collections
 import json
 import operator
@@ -32,14 +32,20 @@ GOALS = {"delivery_ratio": ("delivery ratio", ("ge", "gt"), (0.4, 0.6, 0.8, 0.95
          "latency_p99_ms": ("latency p99", ("le", "lt"), (130, 160, 300)),
          "messages": ("messages", ("le", "lt"), (70, 200))}
 SENTENCE = r"The goals? (?:is|are) .*?\. (?:By |The scenario |\d+ of ).*?\.(?= |$)"
+PREDICATE = r"\w+ (?:it|them|the goal on (.*?)) ((?:at|from) .*?)( only .*| for .*)?"
 Goal = collections.namedtuple("Goal", "metric op limit")
 seen = collections.Counter()
 
 
 def scenario(seed, runs, variants, sweep, goals):
     sections = [f"[variant {name}]\n{VARIANTS[name]}" for name in variants]
-    sections += [f"[expect {goal.metric}]\nmetric = {goal.metric}\nop = {goal.op}\nvalue = {goal.limit}\n" for goal in goals]
+    sections += [f"[expect {goal.metric}]\nmetric = {goal.metric}\nop = {goal.op}\nvalue = {goal.limit}\n"
+                 for goal in goals]
     return write("s.ini", STUDY.format(seed=seed, runs=runs) + "".join(sections) + f"[sweep]\n{sweep}\n")
+
+
+def edit(file, old, new):
+    write(file, Path(file).read_text(encoding="utf-8").replace(old, new))
 
 
 def sentence_in(words):
@@ -86,7 +92,7 @@ def verdicts_in(sentence, values):
         subject, *parts = re.split(r"(?:,| )(?: and)? ?(?=meets? |miss(?:es)? )", clause)
         for part in parts:
             main, has_doubt, doubt = part.partition(" (not proven")
-            goal, places, rest = re.fullmatch(r"\w+ (?:it|them|the goal on (.*?)) ((?:at|from) .*?)( only .*| for .*)?", main).groups()
+            goal, places, rest = re.fullmatch(PREDICATE, main).groups()
             kind = "miss" if part.startswith("miss") else "part" if rest else "meet"
             name = next((words for words, _, _ in GOALS.values() if words in (goal or "")), "")
             unproven = values_in(doubt, values) or values if has_doubt else []
@@ -125,12 +131,14 @@ def generated_sweep(seed):
     equal((done.returncode, all(goal["holds"] for goal in results["expectations"])), (0 if is_met else 3, is_met),
           "and with that of run")
     if is_met:
-        equal(all(goal["proven"] for goal in results["expectations"]), "not proven" not in sentence, "also on the proof")
+        equal(all(goal["proven"] for goal in results["expectations"]), "not proven" not in sentence,
+              "also on the proof")
 
 
 def two_keys():
     goal = Goal("delivery_ratio", "ge", 0.8)
-    done, results = results_of(scenario(1, 6, ["tree", "mesh"], "failure.f.count = 0, 3, 9\nnetwork.loss = 0, 5 %", [goal]))
+    sweep = "failure.f.count = 0, 3, 9\nnetwork.loss = 0, 5 %"
+    done, results = results_of(scenario(1, 6, ["tree", "mesh"], sweep, [goal]))
     counts = collections.Counter(judge(goal, row["metrics"]) for row in results["variants"])
     equal(list(map(int, re.findall(r"\d+", sentence_in(done.stdout))[1:])),
           [counts[True, True] + counts[True, False], 12, counts[True, False],
@@ -140,7 +148,7 @@ def two_keys():
 def one_sentence_everywhere():
     label = r"<b>a&b</b> *c* $d_e$ %s"
     file = scenario(1, 4, ["tree", "mesh"], "failure.f.count = 0, 2, 4, 9", [Goal("delivery_ratio", "ge", 0.8)])
-    write(file, Path(file).read_text(encoding="utf-8").replace("[variant mesh]\n", f"[variant mesh]\nlabel = {label}\n"))
+    edit(file, "[variant mesh]\n", f"[variant mesh]\nlabel = {label}\n")
     sentence = sentence_in(results_of(file)[0].stdout)
     check(f" {label} meets it " in sentence, "a label stays text", sentence)
 
@@ -151,7 +159,8 @@ def one_sentence_everywhere():
         for command in ("run", file, "-o", "out"), ("compare", file, "-o", "out"), ("compare", "out"):
             equal(sentence_in(read(banyan(*command, "--format", form).stdout)), sentence, f"{command[:2]} as {form}")
 
-    for form, name, read in ("html", "html", html_text), ("markdown", "md", markdown_text), ("latex", "tex", latex_words):
+    reports = ("html", "html", html_text), ("markdown", "md", markdown_text), ("latex", "tex", latex_words)
+    for form, name, read in reports:
         text("report", "out", "--format", form)
         report = read(Path(f"out/report.{name}").read_text(encoding="utf-8"))
         equal(sentence_in(report), sentence, f"the report as {form}")
@@ -161,9 +170,10 @@ def one_sentence_everywhere():
     for form in "csv", "json":
         check("The goal" not in text("compare", "out", "--format", form), f"{form} has no sentence")
 
-    write(file, Path(file).read_text(encoding="utf-8").replace("value = 0.8", "value = 0.1"))
-    check("at least 10 %" in sentence_in(text("compare", file, "-o", "out")), "an edited goal applies to the stored runs")
-    write(file, Path(file).read_text(encoding="utf-8").replace("op = ge", "op = ge\nof = mesh"))
+    edit(file, "value = 0.8", "value = 0.1")
+    check("at least 10 %" in sentence_in(text("compare", file, "-o", "out")),
+          "an edited goal applies to the stored runs")
+    edit(file, "op = ge", "op = ge\nof = mesh")
     shown = text("run", file, "-o", "out")
     check("The goal" not in shown and " 1 of 1" in shown, "a claim about one variant is only counted", shown)
 
