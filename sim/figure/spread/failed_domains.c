@@ -39,10 +39,14 @@ static const Scenario *scenario_of(const Plan *plan, const char *variant, const 
 static GPtrArray *sites_of_nodes(Samples *samples, gint64 run)
 {
     GPtrArray *sites = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(sqlite3_stmt) row = query_new(
-        samples, "SELECT site FROM node LEFT JOIN site USING (run, node) WHERE run = ? ORDER BY node", "i", run);
-    while (query_next(samples, row))
-        g_ptr_array_add(sites, query_copy(row, 0));
+    g_autoptr(sqlite3_stmt) nodes = query_new(samples, "SELECT count(*) FROM node WHERE run = ?", "i", run);
+    if (query_next(samples, nodes))
+        g_ptr_array_set_size(sites, sqlite3_column_int(nodes, 0));
+
+    g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT node, site FROM site WHERE run = ?", "i", run);
+    for (guint node; query_next(samples, row);)
+        if (query_index(row, 0, sites->len, &node) && !sites->pdata[node])
+            sites->pdata[node] = query_copy(row, 1);
     return sites;
 }
 
