@@ -4,9 +4,16 @@
 enum { MAX_LINES = 4 };   /* of panels; more would not fit on a page */
 enum { MAX_NUMBERS = 4 }; /* more curves hide each other's bands */
 
+/* True if a key has more values than a key that is zipped with it, and determines its values. */
+static bool tells_more_points_apart(const Samples *samples, guint key, guint other)
+{
+    g_autofree bool *leads = g_new0(bool, samples->keys->len);
+    leads[key] = true;
+    return sweep_key(samples, key)->count > sweep_key(samples, other)->count && sweep_follows(samples, other, leads);
+}
+
 /* Returns the first swept key that has several values, which are names or else numbers; -1 if there is none.  Passes over
- * the key `taken`, which may be -1, and those that are zipped with it.  Of zipped keys, that with the most values tells
- * most points apart. */
+ * the key `taken`, which may be -1, and those that are zipped with it. */
 static int first_varying_key(const Samples *samples, int taken, bool of_names)
 {
     int found = -1;
@@ -16,8 +23,7 @@ static int first_varying_key(const Samples *samples, int taken, bool of_names)
         if (is_taken || key->count < 2 || plot_key_is_names(key) != of_names)
             continue;
 
-        if (found < 0 ||
-            (sweep_together(samples, (guint)found, k) && key->count > sweep_key(samples, (guint)found)->count))
+        if (found < 0 || tells_more_points_apart(samples, k, (guint)found))
             found = (int)k;
     }
     return found;
