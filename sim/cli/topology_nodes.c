@@ -99,6 +99,7 @@ static void show_use(NodeTable *table, guint column, ColumnUse use, const char *
     } else if (use == USE_SITES) {
         topology_row("  in [network]", "sites = column(%s)", title);
         topology_row("  if it has places", "placement = column(%s)", title);
+        topology_row("  in [failure NAME]", "domains = column(%s)", title);
     } else if (use == USE_WEIGHTS) {
         topology_row("  in [overlay]", "weights = column(%s)", title);
     } else {
