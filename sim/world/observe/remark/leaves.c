@@ -6,7 +6,6 @@
 #include "world/features/section_remark.h"
 #include "world/observe/remark/remarks.h"
 #include "world/publications.h"
-#include "world/setup/failure_scope.h"
 #include "world/transport/disturbance.h"
 #include "world/transport/pause.h"
 
@@ -59,13 +58,10 @@ static bool spares_inner_nodes(const World *world, const uint64_t *victims)
     return has_inner_node;
 }
 
-void remark_only_leaves(const FailureScope *scope)
+void remark_only_leaves(World *world, guint section)
 {
-    World *world = scope->world;
-    const FailureRecord *record = scope->record;
-    bool is_among_first =
-        record - world->changes->records < SECTION_REMARKS_MOST; /* each needs a pass over all changes */
-    if (!is_among_first || !record->hits || !record->hits_overlay || record->recurs || !forwards_along_tree(world))
+    const FailureRecord *record = failure_record(world, section);
+    if (!record->hits || !record->hits_overlay || record->recurs || !forwards_along_tree(world))
         return;
 
     g_autofree uint64_t *victims = g_new0(uint64_t, world->words + 1);
@@ -80,10 +76,10 @@ void remark_only_leaves(const FailureScope *scope)
 
     const Scenario *scenario = world->scenario;
     bool ignores_sites = world->sites && !scenario->overlay_settings.by_site && !scenario_overlay(scenario)->from_file;
-    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_CHANCE "leaves ", scope->name, NULL);
+    g_autofree char *topic = g_strconcat(REMARK_NOTE REMARK_CHANCE "leaves ", record->section->name, NULL);
     section_remark(world, topic,
                    "the failure '%s' hit only leaves of the tree, so it does not show what the loss "
                    "of an inner node costs.%s",
-                   scope->name,
+                   record->section->name,
                    ignores_sites ? "  To give each site its own inner nodes, set by-site = yes in [overlay]." : "");
 }
