@@ -76,6 +76,14 @@ int faults_written_line(const Faults *faults, int line)
     return faults->map && line ? line_map_find(faults->map, line, NULL, NULL).line : line;
 }
 
+char *faults_place(const Faults *faults, int line)
+{
+    if (!faults->map) return g_strdup_printf("%s:%d", faults->file, line);
+
+    LineOrigin origin = line_map_find(faults->map, line, NULL, NULL);
+    return g_strdup_printf("%s:%d", line_map_path(faults->map, origin.variant), origin.line);
+}
+
 Faults *faults_new_like(const Faults *model)
 {
     Faults *faults = faults_new(model->file);

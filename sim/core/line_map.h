@@ -49,3 +49,6 @@ LineMap *faults_line_map(const Faults *faults);
 
 /* Returns the number that a line has in the user's file. */
 int faults_written_line(const Faults *faults, int line);
+
+/* Returns "FILE:LINE" in the user's file, for a message that refers to another line.  Free it. */
+char *faults_place(const Faults *faults, int line);

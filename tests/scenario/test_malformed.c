@@ -318,7 +318,7 @@ static void errors_of_set_have_no_line(void)
         { WHOLE, "sweep.overlay.arity=x", "--set: sweep.overlay.arity: cannot be set here" },
         { WHOLE, "scenario.title=\xff", "--set: not UTF-8 text" },
         { WHOLE "[sweep]\noverlay.arity = 2, 3\n", "overlay.arity=4",
-          "--set: overlay.arity: conflicts with [sweep] in line 12" },
+          "--set: overlay.arity: conflicts with [sweep] in 12" }, /* given_plan() removes the path */
         { WHOLE "[sweep]\nscenario.first_replication = 2, 3\n", NULL,
           "12: [sweep] scenario.first-replication: must have the same value" },
     };
