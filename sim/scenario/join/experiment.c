@@ -107,8 +107,10 @@ static bool has_precision(const Join *join)
     return lines->len || is_overridden(join, "precision");
 }
 
-/* Gives a note to each other file that would have another value alone than it gets from `source`. */
-static void note_other_runs(const Join *join, const Param *param, const JoinFile *source, const char *value)
+/* Gives a note to each file that would have another value alone than it gets from `source`, which has the key, or from
+ * `raiser` (may be NULL), whose replications raise it. */
+static void note_other_runs(const Join *join, const Param *param, const JoinFile *source, const JoinFile *raiser,
+                            const char *value)
 {
     bool needs_precision = g_str_equal(param->name, "precision-metric") || g_str_equal(param->name, "replications-max");
     if (is_overridden(join, param->name) || (needs_precision && !has_precision(join)))
@@ -118,11 +120,12 @@ static void note_other_runs(const Join *join, const Param *param, const JoinFile
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
         const Entry *entry = line_in(file, param->name).entry;
         g_autofree char *own = point_value(param, value_in(file, param->name));
-        if (file != source && !g_str_equal(own, shared))
+        const JoinFile *cause = raiser && file != raiser ? raiser : source;
+        if (file != cause && !g_str_equal(own, shared))
             faults_add(file->notes, entry ? entry->line : 1, NULL, param->name,
                        "is %s instead of %s, because of %s; all files share this key, so the runs differ from those of "
                        "this file alone",
-                       value, value_in(file, param->name), source->path);
+                       value, value_in(file, param->name), cause->path);
     }
 }
 
@@ -140,7 +143,7 @@ static void write_replications(Join *join, const Param *param)
     Written largest = line_in(file_with_most_replications(join), param->name);
     if (largest.entry)
         write_as_typed(join, &largest);
-    note_other_runs(join, param, largest.file, value_in(largest.file, param->name));
+    note_other_runs(join, param, largest.file, NULL, value_in(largest.file, param->name));
 }
 
 /* Raises a `replications-max` that suits its own file, but not the replications of another.  Returns whether it has. */
@@ -153,7 +156,7 @@ static bool write_raised_maximum(Join *join, const Param *param, const JoinFile 
         return false;
 
     join_write_key(join, param->name, value_in(most, "replications"));
-    note_other_runs(join, param, file, value_in(most, "replications"));
+    note_other_runs(join, param, file, most, value_in(most, "replications"));
     return true;
 }
 
@@ -163,7 +166,7 @@ static void write_equal(Join *join, const Param *param, const GArray *lines)
     g_autofree char *value = point_value(param, first->entry->value);
     if (!g_str_equal(param->name, "replications-max") || !write_raised_maximum(join, param, first->file)) {
         write_as_typed(join, first);
-        note_other_runs(join, param, first->file, first->entry->value);
+        note_other_runs(join, param, first->file, NULL, first->entry->value);
     }
 
     for (guint i = 1; i < lines->len && !is_overridden(join, param->name); i++) {
