@@ -28,6 +28,9 @@ char **overrides_new(const char *first, char *const *sets, const char *seed, con
     for (char *const *set = sets; set && *set; set++) g_ptr_array_add(list, g_strdup(*set));
     if (seed) g_ptr_array_add(list, g_strconcat("scenario.seed=", seed, NULL));
     if (replications) g_ptr_array_add(list, g_strconcat("scenario.replications=", replications, NULL));
+
+    /* The results store one value in each line. */
+    for (guint i = 0; i < list->len; i++) g_strdelimit(list->pdata[i], "\n", ' ');
     g_ptr_array_add(list, NULL);
     return (char **)g_ptr_array_free(list, FALSE);
 }
