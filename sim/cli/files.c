@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/files.h"
 
+#include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cli/print.h"
 #include "core/error.h"
@@ -42,6 +44,21 @@ bool files_are_regular(char *const *paths)
     while (*paths && g_file_test(*paths, G_FILE_TEST_IS_REGULAR))
         paths++;
     return !*paths;
+}
+
+bool files_check_output(const char *directory, GError **error)
+{
+    g_autofree char *inside = g_build_filename(directory, ".", NULL);
+    if (access(inside, W_OK) == 0)
+        return true;
+
+    int cause = errno;
+    g_autofree char *absolute = path_absolute(directory, NULL);
+    g_autofree char *parent = g_path_get_dirname(absolute);
+    if (cause == ENOENT && strcmp(parent, absolute) != 0)
+        return files_check_output(parent, error);
+    return error_set(error, SIM_ERROR_FILE, "-o: cannot write into %s: %s; name another directory", directory,
+                     g_strerror(cause));
 }
 
 /* ---- results among several arguments ---- */

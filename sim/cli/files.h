@@ -21,6 +21,9 @@ char *files_default_results(char *const *paths, bool also_beside);
 /* Fails if results are among several arguments, and names the command for their scenario files. */
 bool files_check(char *const *arguments, const char *command, GError **error);
 
+/* Fails if this value of -o is a directory that can be neither written nor created. */
+bool files_check_output(const char *directory, GError **error);
+
 /* Prints the notes of join_plan(), and keeps outputs from replacing a file. */
 void files_announce(char *const *paths, const GPtrArray *notes);
 
