@@ -16,7 +16,7 @@ bool database_in_use(const char *path, GError **error)
 {
     bool once_per_rank = ranks_launched() && ranks_count() == 1;
     return error_set(error, SIM_ERROR_RESULT,
-                     "%s: in use by another program; wait until it ends, or choose another directory with -o%s", path,
+                     "%s: in use by another program; wait until it ends, or %s%s", path, resume_elsewhere(),
                      once_per_rank ? ".  Only 'banyan run' uses MPI; start other commands without the launcher" : "");
 }
 
@@ -39,18 +39,17 @@ bool database_report(DatabaseFault fault, const char *path, GError **error)
     case SQLITE_BUSY: case SQLITE_LOCKED:
         return database_in_use(path, error);
     case SQLITE_NOTADB: case SQLITE_CORRUPT:
-        return error_set(error, SIM_ERROR_RESULT, "%s: %s; move it away, or choose another directory with -o", path,
-                         reason);
+        return error_set(error, SIM_ERROR_RESULT, "%s: %s; move it away, or %s", path, reason, resume_elsewhere());
     case SQLITE_IOERR:
         if (cause && cause != ENOSPC && cause != EDQUOT && cause != EFBIG)
-            return error_set(error, SIM_ERROR_MACHINE, "%s: %s (%s); check the disk or the network file system, or "
-                             "choose another directory with -o", path, reason, g_strerror(cause));
+            return error_set(error, SIM_ERROR_MACHINE, "%s: %s (%s); check the disk or the network file system, or %s",
+                             path, reason, g_strerror(cause), resume_elsewhere());
         G_GNUC_FALLTHROUGH;
     case SQLITE_FULL:
         return error_set(error, SIM_ERROR_MACHINE, "%s: %s; finished runs are stored; free some space and %s", path,
                          reason, resume_advice());
     case SQLITE_READONLY: case SQLITE_CANTOPEN: case SQLITE_PERM: case SQLITE_AUTH:
-        return error_set(error, file_error_code(cause), "%s: %s; choose another directory with -o", path, reason);
+        return error_set(error, file_error_code(cause), "%s: %s; %s", path, reason, resume_elsewhere());
     case SQLITE_NOMEM: return error_set(error, SIM_ERROR_MACHINE, "%s: %s", path, reason);
     default: return error_set(error, SIM_ERROR_RESULT, "%s: %s", path, reason);
     }

@@ -11,6 +11,7 @@
 #include "core/file_write.h"
 #include "core/path.h"
 #include "core/permissions.h"
+#include "experiment/workers/resume.h"
 
 enum {
     QUERY_MS = 3000,  /* time to wait for the query of a reader before the first write */
@@ -81,7 +82,7 @@ static bool connect_to_file(Writer *writer, GError **error)
     if (database_open(path, "mode=rwc", &writer->db) != SQLITE_OK)
         return database_fail(writer->db, path, error);
     if (sqlite3_db_readonly(writer->db, "main") == 1)
-        return error_set(error, SIM_ERROR_FILE, "%s: is read-only; choose another directory with -o", path);
+        return error_set(error, SIM_ERROR_FILE, "%s: is read-only; %s", path, resume_elsewhere());
     if (!database_has_locks(writer->db))
         return error_set(error, SIM_ERROR_MACHINE,
                          "%s: the file system does not support file locks, like some network "
