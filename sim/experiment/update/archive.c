@@ -9,6 +9,7 @@
 
 #include "core/error.h"
 #include "experiment/database/additions.h"
+#include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/outputs.h"
 #include "experiment/update/reusable.h"
@@ -122,21 +123,99 @@ static uint64_t last_number(const char *parent)
     return numbers->len ? g_array_index(numbers, uint64_t, 0) : 0;
 }
 
-static bool has_same_content(const char *directory, const char *copy)
+/* Compares two regular files from an offset on. */
+static bool are_equal_files(const char *path, const char *other_path, gsize offset)
 {
-    enum { HEADER = 100 }; /* bytes; it counts how often the file was written */
-    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
-    if (g_file_test(directory, G_FILE_TEST_IS_SYMLINK) || g_file_test(path, G_FILE_TEST_IS_SYMLINK) ||
-        !g_file_test(path, G_FILE_TEST_IS_REGULAR))
+    if (!g_file_test(path, G_FILE_TEST_IS_REGULAR) || !g_file_test(other_path, G_FILE_TEST_IS_REGULAR))
         return false;
 
     g_autoptr(GMappedFile) one = g_mapped_file_new(path, FALSE, NULL);
-    g_autoptr(GMappedFile) other = g_mapped_file_new(copy, FALSE, NULL);
+    g_autoptr(GMappedFile) other = g_mapped_file_new(other_path, FALSE, NULL);
     gsize size = one ? g_mapped_file_get_length(one) : 0;
-    return other && size > HEADER && size == g_mapped_file_get_length(other) &&
-           memcmp(g_mapped_file_get_contents(one) + HEADER, g_mapped_file_get_contents(other) + HEADER,
-                  size - HEADER) == 0;
+    return other && size > offset && size == g_mapped_file_get_length(other) &&
+           memcmp(g_mapped_file_get_contents(one) + offset, g_mapped_file_get_contents(other) + offset,
+                  size - offset) == 0;
 }
+
+/* ---- a copy that earlier/ has already ---- */
+
+/* Blocks get new ids and layout numbers whenever they are copied. */
+static bool twin_has_rows(sqlite3 *db, const char *name)
+{
+    bool is_packed = schema_packed_table(name) != NULL;
+    g_autofree char *table = g_strconcat(name, is_packed ? "_block" : "", NULL);
+    g_autoptr(sqlite3_stmt) columns = sql_prepare(
+        db, "SELECT group_concat(name) FROM pragma_table_info(?, 'main') WHERE NOT (? AND name IN ('id', 'layout'))");
+    sqlite3_bind_text(columns, 1, table, -1, SQLITE_STATIC);
+    sqlite3_bind_int(columns, 2, is_packed);
+    if (!sql_next(columns))
+        return false;
+
+    const char *list = (const char *)sqlite3_column_text(columns, 0);
+    g_autofree char *sql = g_strdup_printf("SELECT NOT EXISTS (SELECT %s FROM main.%s EXCEPT SELECT %s FROM twin.%s)",
+                                           list, table, list, table);
+    int64_t has_all = 0;
+    return database_number(db, "", sql, &has_all, NULL) && has_all;
+}
+
+/* True if the copy in `directory` has all rows of the new one, which has nothing but Banyan's tables. */
+static bool has_all_rows(const Archive *archive, const char *directory)
+{
+    sqlite3 *twin = archive_open(directory);
+    sqlite3 *db = twin ? archive_open(archive->unfinished) : NULL;
+    g_autofree char *file = database_path(directory);
+    g_autofree char *uri = database_uri(file, "mode=ro&immutable=1");
+    char *attach = sqlite3_mprintf("ATTACH %Q AS twin", uri);
+
+    bool has_all = db && upgrade_is_done(db) && !additions_exist(db) && database_exec(db, file, attach, NULL);
+    for (const char *const *table = schema_tables; has_all && *table; table++)
+        has_all = twin_has_rows(db, *table);
+
+    sqlite3_free(attach);
+    sqlite3_close(db);
+    sqlite3_close(twin);
+    sql_forget();
+    return has_all;
+}
+
+/* True if no figure, report or trace of the results would meet another file of its name in `directory`. */
+static bool has_room_for_outputs(const Archive *archive, const char *directory)
+{
+    g_autofree char *results = g_path_get_dirname(archive->parent);
+    g_autoptr(GArray) outputs = outputs_find(results, NULL);
+    for (guint i = 0; i < outputs->len; i++) {
+        const StoredOutput *output = &g_array_index(outputs, StoredOutput, i);
+        g_autofree char *from = g_build_filename(results, output->name, NULL);
+        g_autofree char *to = g_build_filename(directory, output->name, NULL);
+        if (output->kind != OUTPUT_EXPORT && g_file_test(to, G_FILE_TEST_EXISTS) && !are_equal_files(from, to, 0))
+            return false;
+    }
+    return true;
+}
+
+/* Returns the number of a directory that makes the new copy needless; 0 if there is none.  The last one may be from an
+ * interrupted command, and then lacks its tags. */
+static uint64_t find_twin(const Archive *archive)
+{
+    enum { HEADER = 100 }; /* bytes; it counts how often the file was written */
+    g_autoptr(GArray) numbers = numbers_in(archive->parent);
+    for (guint i = 0; i < numbers->len; i++) {
+        uint64_t number = g_array_index(numbers, uint64_t, i);
+        g_autofree char *directory = numbered(archive->parent, number);
+        g_autofree char *file = database_path(directory);
+        if (g_file_test(directory, G_FILE_TEST_IS_SYMLINK) || g_file_test(file, G_FILE_TEST_IS_SYMLINK))
+            continue;
+
+        if (i == 0 && are_equal_files(file, archive->copy, HEADER))
+            return number;
+        if (output_results_have_tag(directory, archive->tags[0]) && has_all_rows(archive, directory) &&
+            has_room_for_outputs(archive, directory) && output_results_are_intact(directory))
+            return number;
+    }
+    return 0;
+}
+
+/* ---- finishing a copy ---- */
 
 /* Makes a renaming survive a power failure. */
 static void synchronize(const char *directory)
@@ -150,16 +229,15 @@ static void synchronize(const char *directory)
 
 bool archive_finish(Archive *archive, GError **error)
 {
-    uint64_t last = last_number(archive->parent);
-    g_autofree char *previous = numbered(archive->parent, last);
-    bool is_new = !has_same_content(previous, archive->copy);
-    archive->number = is_new ? last + 1 : last;
+    uint64_t twin = find_twin(archive);
+    archive->number = twin ? twin : last_number(archive->parent) + 1;
     archive->directory = numbered(archive->parent, archive->number);
 
-    if (is_new && g_rename(archive->unfinished, archive->directory) != 0)
+    if (!twin && g_rename(archive->unfinished, archive->directory) != 0)
         return error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", archive->directory, g_strerror(errno));
     synchronize(archive->parent);
-    output_record_results(archive->directory, archive->tags);
+    if (!twin || !output_results_are_intact(archive->directory))
+        output_record_results(archive->directory, archive->tags);
     return true;
 }
 

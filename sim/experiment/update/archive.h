@@ -20,7 +20,7 @@ typedef struct {
 /* Copies the whole database of the writer, with the tables that users have added. */
 bool archive_begin(Archive *archive, const Writer *writer, GError **error);
 
-/* Gives the copy its number.  If an interrupted command has already archived the same content, uses that directory. */
+/* Gives the copy its number.  If a directory has all its content, and room for the outputs, uses that one. */
 bool archive_finish(Archive *archive, GError **error);
 
 /* Does both steps, and returns the directory; NULL after a failure.  Free it. */
