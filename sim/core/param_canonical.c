@@ -4,20 +4,26 @@
 
 #include "core/param_text.h"
 
+typedef struct {
+    GString *text;
+    bool is_exact;
+} Spelling;
+
 /* The rounding lets 7 % equal 0.07. */
-static void append_number(GString *out, double value, Unit unit)
+static void append_number(Spelling *out, double value, Unit unit)
 {
     char digits[G_ASCII_DTOSTR_BUF_SIZE];
-    g_string_append(out, g_ascii_formatd(digits, sizeof digits, "%.15g", value));
-    if (unit != UNIT_NONE && unit != UNIT_SHARE && value != 0)
-        g_string_append_printf(out, " unit %d", unit);
+    g_string_append(out->text, g_ascii_formatd(digits, sizeof digits, out->is_exact ? "%.17g" : "%.15g", value));
+    if (out->is_exact || (unit != UNIT_NONE && unit != UNIT_SHARE && value != 0))
+        g_string_append_printf(out->text, " unit %d", unit);
 }
 
 /* Returns false if the text is no number.  Without `takes_bare`, a number that has no unit is a name. */
-static bool append_quantity(GString *out, const char *text, bool takes_bare)
+static bool append_quantity(Spelling *out, const char *text, bool takes_bare)
 {
     double value;
     if (parse_number(text, &value, NULL)) {
+        takes_bare &= !out->is_exact;
         if (takes_bare)
             append_number(out, value, UNIT_NONE);
         return takes_bare;
@@ -32,64 +38,65 @@ static bool append_quantity(GString *out, const char *text, bool takes_bare)
     return false;
 }
 
-static void append_list(GString *out, const char *text, bool takes_bare, guint depth);
+static void append_list(Spelling *out, const char *text, bool takes_bare, guint depth);
 
-static void append_item(GString *out, const char *text, bool takes_bare, guint depth)
+static void append_item(Spelling *out, const char *text, bool takes_bare, guint depth)
 {
     const char *value;
     g_autofree char *name = depth ? params_argument_name(text, &value) : NULL;
     if (name) {
-        g_string_append_printf(out, "%s=", name);
+        g_string_append_printf(out->text, "%s=", name);
         text = value;
     }
 
     g_autofree char *inner = NULL;
     g_autofree char *function = parse_call(text, &inner);
-    if (g_strcmp0(function, "constant") == 0) {
+    if (!out->is_exact && g_strcmp0(function, "constant") == 0) {
         append_list(out, inner, true, depth + 1);
     } else if (function) {
-        g_string_append_printf(out, "%s(", function);
+        g_string_append_printf(out->text, "%s(", function);
         append_list(out, inner, true, depth + 1);
-        g_string_append_c(out, ')');
+        g_string_append_c(out->text, ')');
     } else if (!append_quantity(out, text, takes_bare)) {
-        g_string_append(out, text);
+        g_string_append(out->text, text);
     }
 }
 
-static void append_list(GString *out, const char *text, bool takes_bare, guint depth)
+static void append_list(Spelling *out, const char *text, bool takes_bare, guint depth)
 {
     enum { MAX_DEPTH = 8 };
     if (depth > MAX_DEPTH) {
-        g_string_append(out, text);
+        g_string_append(out->text, text);
         return;
     }
 
     g_auto(GStrv) items = parse_list(text);
     for (guint i = 0; items[i]; i++) {
-        g_string_append(out, i ? "," : "");
+        g_string_append(out->text, i ? "," : "");
         append_item(out, items[i], takes_bare, depth);
     }
 }
 
-static void append_ranges(GString *out, const Nodes *nodes)
+static void append_ranges(Spelling *out, const Nodes *nodes)
 {
     for (uint32_t i = 0; i < nodes->count;) {
         NodeRange joined = nodes->ranges[i++];
         while (i < nodes->count && nodes->ranges[i].first == joined.last + 1)
             joined.last = nodes->ranges[i++].last;
-        g_string_append_printf(out, "%u..%u ", joined.first, joined.last);
+        g_string_append_printf(out->text, "%u..%u ", joined.first, joined.last);
     }
 }
 
 /* Among members, 1 is one node, and 1.0 is all of them. */
-static void append_nodes(GString *out, ParamType type, const char *text)
+static void append_nodes(Spelling *out, ParamType type, const char *text)
 {
     Nodes nodes = { 0 };
     bool is_read = (type == PARAM_MEMBERS ? nodes_parse_members : nodes_parse)(text, &nodes, NULL);
     if (is_read && nodes.kind == NODES_LISTED) {
         append_ranges(out, &nodes);
     } else if (is_read && nodes.kind == NODES_SHARE) {
-        append_number(g_string_append(out, "share "), nodes.share, UNIT_SHARE);
+        g_string_append(out->text, "share ");
+        append_number(out, nodes.share, UNIT_SHARE);
     } else {
         append_list(out, text, false, 0);
     }
@@ -98,7 +105,7 @@ static void append_nodes(GString *out, ParamType type, const char *text)
         nodes_clear(&nodes);
 }
 
-char *param_canonical(const Param *param, const char *text)
+static char *spell(const Param *param, const char *text, bool is_exact)
 {
     ParamType type = param ? param->type : PARAM_TEXT;
     uint64_t count;
@@ -107,12 +114,23 @@ char *param_canonical(const Param *param, const char *text)
     if ((type == PARAM_COUNT || type == PARAM_WHOLE) && parse_count(text, &count, NULL))
         return g_strdup_printf("%" G_GUINT64_FORMAT, count);
 
-    GString *out = g_string_new("");
+    Spelling out = { g_string_new(""), is_exact };
     if (type == PARAM_NODES || type == PARAM_MEMBERS)
-        append_nodes(out, type, text);
+        append_nodes(&out, type, text);
     else
-        append_list(out, text, type != PARAM_TEXT, 0);
-    return g_string_free(out, FALSE);
+        append_list(&out, text, type != PARAM_TEXT, 0);
+    return g_string_free(out.text, FALSE);
+}
+
+char *param_canonical(const Param *param, const char *text)
+{
+    return spell(param, text, false);
+}
+
+char *param_exact(const Param *param, const char *text)
+{
+    bool has_names = !param || param->type == PARAM_TEXT || param->type == PARAM_NODES || param->type == PARAM_MEMBERS;
+    return has_names ? g_strdup(text) : spell(param, text, true);
 }
 
 bool param_values_equal(const Param *param, const char *a, const char *b)

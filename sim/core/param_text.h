@@ -15,5 +15,8 @@ char *params_argument_name(const char *arg, const char **value);
 char *param_canonical(const Param *param, const char *text);
 bool param_values_equal(const Param *param, const char *a, const char *b);
 
+/* The same only for spellings that no run can tell apart: blanks, and multiples of a unit.  What can be a name stays. */
+char *param_exact(const Param *param, const char *text);
+
 /* True if keys_directory() has been called for these keys.  keys.c defines this function. */
 bool keys_directory_was_asked(const Keys *keys);
