@@ -144,6 +144,7 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
 {
     SampleRange range = SAMPLES_ALL;
     range.finished = true;
+    range.without = order->without;
     g_autoptr(Samples) samples = samples_read_as(order->results, order->scenario, range, error);
     return samples && plot_samples(order, samples, drawn, error);
 }

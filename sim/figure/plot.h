@@ -30,6 +30,7 @@ typedef struct {
 
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
+    const char *without;        /* the runs to leave out; see SampleRange */
     const char *directory;      /* directory for the figures; NULL: plots/ next to the database */
     const char *format;         /* list of formats, such as "svg, pdf"; NULL: the formats in [plot], or else svg */
     const char *style;          /* a file that replaces plots/style.gp; NULL: the built-in style */

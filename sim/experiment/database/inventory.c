@@ -67,15 +67,16 @@ bool inventory_is_of_search(sqlite3 *db)
     return read_plan(&(Inventory){ 0 }, db);
 }
 
-Inventory inventory_read(sqlite3 *db)
+static Inventory read_table(sqlite3 *db, const char *table)
 {
     Inventory inventory = { 0 };
     Gaps gaps = { .text = g_string_new("") };
     bool is_search = read_plan(&inventory, db);
     uint64_t next = inventory.planned_end ? inventory.planned_first : UINT64_MAX;
 
-    g_autoptr(sqlite3_stmt) row =
-        sql_prepare(db, "SELECT replication, count(*), total(status = 'done') FROM main.run GROUP BY 1 ORDER BY 1");
+    g_autofree char *sql =
+        g_strdup_printf("SELECT replication, count(*), total(status = 'done') FROM %s GROUP BY 1 ORDER BY 1", table);
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
     while (sql_next(row)) {
         uint64_t replication = (uint32_t)sqlite3_column_int64(row, 0);
         uint64_t runs = (uint64_t)sqlite3_column_int64(row, 1);
@@ -84,6 +85,8 @@ Inventory inventory_read(sqlite3 *db)
         if (!inventory.end)
             inventory.first = replication;
         inventory.end = replication + 1;
+        if (runs == inventory.rows)
+            inventory.even_end = inventory.end;
         inventory.finished += finished;
         inventory.failed += runs - finished;
         if (is_search)
@@ -99,6 +102,16 @@ Inventory inventory_read(sqlite3 *db)
     gaps_flush(&gaps);
     inventory.gaps = g_string_free(gaps.text, FALSE);
     return inventory;
+}
+
+Inventory inventory_read(sqlite3 *db)
+{
+    return read_table(db, "main.run");
+}
+
+Inventory inventory_read_shown(sqlite3 *db)
+{
+    return read_table(db, "run");
 }
 
 void inventory_clear(Inventory *inventory)

@@ -13,6 +13,7 @@ typedef struct {
     uint64_t rows;
     uint64_t planned_first, planned_end; /* each row should have the replications from first to end - 1 */
     uint64_t first, end;                 /* all stored runs are in this range of replications */
+    uint64_t even_end;                   /* the replication after the last one that each row has */
     uint64_t finished, failed, missing;  /* numbers of runs */
     char *gaps;                          /* the replications with missing runs, as in "6 to 8, 12" */
 } Inventory;
@@ -25,6 +26,9 @@ bool inventory_is_of_search(sqlite3 *db);
 
 /* Unreadable results count as empty. */
 Inventory inventory_read(sqlite3 *db);
+
+/* The same without the runs that SampleRange.without has hidden. */
+Inventory inventory_read_shown(sqlite3 *db);
 void inventory_clear(Inventory *inventory);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inventory, inventory_clear)
 

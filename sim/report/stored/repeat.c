@@ -76,7 +76,7 @@ static void add_option(GString *command, const char *option, char *quoted)
 
 char *repeat_command(const Samples *samples)
 {
-    g_auto(Inventory) inventory = inventory_read(samples->db);
+    g_auto(Inventory) inventory = inventory_read_shown(samples->db);
     bool precise = follows_precision(samples, &inventory); /* the number of replications is then a result */
     uint64_t replications = inventory.end - inventory.first;
 
@@ -111,7 +111,7 @@ char *repeat_command(const Samples *samples)
 
 char *repeat_caveat(const Samples *samples)
 {
-    g_auto(Inventory) inventory = inventory_read(samples->db);
+    g_auto(Inventory) inventory = inventory_read_shown(samples->db);
     if (!inventory_is_even(&inventory) && inventory.missing)
         return g_strdup_printf("This command gives other numbers, because these replications are missing or "
                                "incomplete in the report: %s.",

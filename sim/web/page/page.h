@@ -16,6 +16,7 @@ typedef struct {
     const char *directory;      /* where the report will stand; NULL: next to the results */
     TableStyle format;
     bool progress;              /* show the progress of the runs that are repeated */
+    const char *without;        /* the runs to leave out; see SampleRange */
 } PageOrder;
 
 /* Returns a report.  Markdown and LaTeX refer to figures, which are written into plots/ next to the report; without

@@ -47,6 +47,7 @@ static bool draw_for_document(const Page *page, const PageOrder *report, PageFig
 {
     PlotOrder order = { .results = report->results,
                         .scenario = report->scenario,
+                        .without = report->without,
                         .beside = report->directory,
                         .format = report->format == TABLE_LATEX ? "pdf" : "svg",
                         .entries = figures->entries,
