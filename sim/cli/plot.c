@@ -135,18 +135,19 @@ static bool run(char **arguments, GError **error)
         return error_set(error, SIM_ERROR_SYNTAX, "--animate draws no metric; use either --animate or --metric");
 
     PlotOrder given = { .directory = directory, .format = format, .style = style, .animate = animate };
-    SourceOrder wanted = { "plot", SOURCE_DRAW, arguments, results, .output = directory, .metrics = metric_lists };
+    SourceOrder wanted = { "plot", PURPOSE_DRAW, arguments, results, .output = directory, .metrics = metric_lists };
     g_auto(ResultsSource) source = { 0 };
-    if (!plot_check_order(&given, error) || !source_find(&source, &wanted, error))
+    if (!plot_check_order(&given, error) || (directory && !files_check_output(directory, error)) ||
+        !source_find(&source, &wanted, error))
         return false;
 
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(PlotEntry));
-    PlotOrder order = { .results = source.results, .scenario = source.text, .directory = directory,
-                        .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
-                        .advice = advice, .entries = entries, .only_metrics = metric_lists,
-                        .add_figures = plot_choice_sensitivity };
+    PlotOrder order = { .results = source.results, .scenario = source.text, .without = source.without,
+                        .directory = directory, .format = format, .style = style, .animate = animate,
+                        .columns = (unsigned)columns, .advice = advice, .entries = entries,
+                        .only_metrics = metric_lists, .add_figures = plot_choice_sensitivity };
     order.all_defaults = !outputs_are_temporary();      /* Python programs unpack the list of the figures */
     order.flags_by_name = outputs_are_temporary();
     bool done = plot_results(&order, drawn, error);

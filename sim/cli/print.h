@@ -10,7 +10,7 @@
 
 typedef struct {
     const char *results;        /* their directory */
-    const char *files;          /* their scenario files, for a shell; NULL if these alone do not lead to the results */
+    const char *files;          /* their scenario files and options, for a shell; NULL: name the directory */
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     gboolean all;               /* print every metric for every variant and sweep point */

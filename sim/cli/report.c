@@ -62,8 +62,9 @@ static bool check_file(const ResultsSource *source, GError **error)
     g_autofree char *directory = g_path_get_dirname(file);
     g_autofree char *needed = path_absolute(directory, NULL), *created = path_absolute(source->results, NULL);
     bool is_created = g_str_has_prefix(created, needed) && strcspn(created + strlen(needed), "/") == 0;
-    return is_created || g_file_test(directory, G_FILE_TEST_IS_DIR) ||
-           error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, directory);
+    if (!is_created && !g_file_test(directory, G_FILE_TEST_IS_DIR))
+        return error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, directory);
+    return file_is_stream(file) || files_check_output(directory, error);
 }
 
 static bool run(char **arguments, GError **error)
@@ -78,7 +79,7 @@ static bool run(char **arguments, GError **error)
                          "next to it; name a regular file or a named pipe, or use --format html", file, endings[chosen]);
 
     g_autofree char *output = file ? g_path_get_dirname(file) : NULL;
-    SourceOrder wanted = { "report", SOURCE_DRAW, arguments, results, .output = output, .check = check_file };
+    SourceOrder wanted = { "report", PURPOSE_DRAW, arguments, results, .output = output, .check = check_file };
     g_auto(ResultsSource) source = { 0 };
     if (!source_find(&source, &wanted, error) || (!source.plan && !check_file(&source, error)))
         return false;
@@ -87,7 +88,8 @@ static bool run(char **arguments, GError **error)
     g_autofree char *beside = file ? g_path_get_dirname(file)
                               : g_file_test(source.results, G_FILE_TEST_IS_DIR) ? g_strdup(source.results)
                                                                                 : g_path_get_dirname(source.results);
-    PageOrder order = { source.results, source.text, beside, chosen, .progress = isatty(STDERR_FILENO) };
+    PageOrder order = { source.results, source.text, beside, chosen, .progress = isatty(STDERR_FILENO),
+                        .without = source.without };
     g_autofree char *text = page_report(&order, error);
     if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);

@@ -96,12 +96,23 @@ static bool conclude(ResultsSource *source, GError **error)
     return simulated_conclude(&source->simulated, source->plan, error) && done;
 }
 
+/* Returns the arguments that lead other commands to the same runs; NULL if the directory does, and is shorter. */
+static char *next_arguments(char *const *arguments, const ResultsSource *source)
+{
+    bool leaves_out = source->simulated.outcome.unused > 0;
+    if (*source->overrides && !leaves_out) return NULL;
+
+    g_autofree char *typed = source_arguments(arguments);
+    if (!leaves_out || source_options.replications) return g_steal_pointer(&typed);
+    return g_strdup_printf("%s --replications %u", typed, source->plan->replications);
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (!ranks_begin(error)) return false;
 
     SourceOrder wanted = {
-        "run", SOURCE_RUN, arguments, directory, .metrics = order.all ? NULL : order.metrics, .check = has_trace_for_drops,
+        "run", PURPOSE_RUN, arguments, directory, .metrics = order.all ? NULL : order.metrics, .check = has_trace_for_drops,
         .experiment = { .fresh = fresh, .only = only, .trace = trace, .trace_drops = trace_drops },
     };
     g_auto(ResultsSource) source = { 0 };
@@ -116,7 +127,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *usual = files_default_results(arguments, true);
     bool is_default = files_are_regular(arguments) && files_is_scenario(arguments[0]) &&
                       path_is_same_file(usual, source.results);
-    g_autofree char *files = is_default ? files_arguments(arguments, NULL) : NULL;
+    g_autofree char *files = is_default ? next_arguments(arguments, &source) : NULL;
     order.lock = &source.lock;
     order.files = files;
     order.results = is_default ? usual : source.results;
@@ -140,9 +151,8 @@ const Command command_run = {
                "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
                "and you can add replications later.  After an edit, or with other values of --set or --seed, the runs of "
                "all unchanged variants and sweep points are reused, and the previous results move to earlier/1, earlier/2 "
-               "and so on.  Figures and reports move there too, also when runs are only added.  This needs --update with "
-               "-o, if another scenario file or version made the results, or if an input file has "
-               "changed.  Only --fresh deletes runs.  If you go back to earlier settings, their runs are taken from "
+               "and so on.  Figures and reports move there too, also when runs are only added.  If that needs --update, "
+               "a message says why; the manual's page Results has the rules.  Only --fresh deletes runs.  If you go back to earlier settings, their runs are taken from "
                "earlier/.  After an "
                "upgrade, --update repeats all runs, and says which metrics have changed.\n\n"
                "Each worker process (-j) executes one run at a time.  --threads N divides each run among N threads, "

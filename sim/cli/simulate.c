@@ -31,13 +31,19 @@ static double printed_imprecision(sqlite3 *db, const Plan *plan)
     return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
 }
 
+void simulate_note_unused(uint64_t runs)
+{
+    if (runs)
+        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
+                   "replications; banyan.load() uses them, and so do plot and report without --replications\n",
+                   runs);
+}
+
 static bool read_samples(Simulated *simulated, const Experiment *experiment, GError **error)
 {
     const Outcome *outcome = &simulated->outcome;
-    if (outcome->unused)
-        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
-                   "replications; plot, report and banyan.load() use all stored runs\n",
-                   outcome->unused);
+    if (experiment->wish.purpose != PURPOSE_DRAW)
+        simulate_note_unused(outcome->unused);
 
     SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };
     simulated->samples = samples_read(experiment->directory, range, error);
@@ -53,13 +59,14 @@ static bool read_samples(Simulated *simulated, const Experiment *experiment, GEr
     return true;
 }
 
-bool simulate(Simulated *simulated, const Experiment *experiment, bool always_exports, DrawingLock *lock,
-              GError **error)
+bool simulate(Simulated *simulated, const Experiment *experiment, DrawingLock *lock, GError **error)
 {
     const char *directory = experiment->directory;
     Outcome *outcome = &simulated->outcome;
     Experiment judged = *experiment;
     judged.imprecision = printed_imprecision;
+    if (judged.wish.purpose == PURPOSE_DRAW)
+        judged.wish.purpose = PURPOSE_COMPARE;
 
     /* The runs move outdated figures away, for which they need the lock themselves. */
     drawing_unlock(lock);
@@ -72,7 +79,7 @@ bool simulate(Simulated *simulated, const Experiment *experiment, bool always_ex
     if (!drawing_lock_share(lock, directory, error) || !read_samples(simulated, experiment, error))
         return false;
 
-    bool is_partial_look = outcome->unused && !outcome->changed && !always_exports;
+    bool is_partial_look = outcome->unused && !outcome->changed && experiment->wish.purpose != PURPOSE_RUN;
     if (is_partial_look && !outputs_lack_export(directory, plan_joined_files(experiment->plan) != NULL))
         return true;
 
@@ -106,8 +113,7 @@ Samples *simulate_to_samples(const Experiment *experiment, GError **error)
 {
     g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
     g_auto(Simulated) simulated = { 0 };
-    if (!simulate(&simulated, experiment, false, &lock, error) ||
-        !simulated_conclude(&simulated, experiment->plan, error))
+    if (!simulate(&simulated, experiment, &lock, error) || !simulated_conclude(&simulated, experiment->plan, error))
         return NULL;
     return g_steal_pointer(&simulated.samples);
 }

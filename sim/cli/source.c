@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/source.h"
 
+#include <math.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -13,8 +14,10 @@
 #include "experiment/merge.h"
 #include "experiment/meta.h"
 #include "experiment/outputs.h"
+#include "experiment/settings.h"
 #include "experiment/update/update.h"
 #include "experiment/workers/ranks.h"
+#include "experiment/workers/resume.h"
 #include "figure/plot_plan.h"
 #include "report/format/layout.h"
 #include "report/stored/plugins.h"
@@ -28,14 +31,14 @@ typedef struct {
     const SourceOrder *order;
     ResultsSource *source;
     Experiment experiment;
-    sqlite3 *db;        /* the stored results, until the runs begin; NULL if there are none, and for SOURCE_RUN */
-    char *kept_options; /* those that the plan has from the stored results, for a note; may be NULL */
+    sqlite3 *db; /* the stored results, until the runs begin; NULL if there are none, and for PURPOSE_RUN */
+    char **kept; /* the options that the plan has from the stored results; NULL: none */
 } Search;
 
 static void search_clear(Search *search)
 {
     sqlite3_close(search->db);
-    g_free(search->kept_options);
+    g_strfreev(search->kept);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Search, search_clear)
 
@@ -45,6 +48,7 @@ void source_clear(ResultsSource *source)
     if (source->results)
         drawing_unlock(&source->lock);
     g_clear_pointer(&source->results, g_free);
+    g_clear_pointer(&source->without, g_free);
     g_clear_pointer(&source->plan, plan_free);
     g_clear_pointer(&source->overrides, g_strfreev);
 }
@@ -56,27 +60,31 @@ static char **typed_overrides(void)
     return overrides_new(NULL, source_options.sets, source_options.seed, source_options.replications);
 }
 
+/* As a value of --set, the number of replications would drop the stored options. */
 char *source_arguments(char *const *arguments)
 {
-    g_auto(GStrv) overrides = typed_overrides();
-    return files_arguments(arguments, (const char *const *)overrides);
+    g_auto(GStrv) overrides = overrides_new(NULL, source_options.sets, source_options.seed, NULL);
+    g_autofree char *words = files_arguments(arguments, (const char *const *)overrides);
+    g_autofree char *number = source_options.replications ? layout_shell(source_options.replications) : NULL;
+    return g_strconcat(words, number ? " --replications " : NULL, number, NULL);
 }
 
-static bool has_own_settings(const SourceOrder *order)
+static bool has_typed_replications(void)
 {
-    return order->use == SOURCE_RUN || source_options.sets || source_options.seed;
+    return source_options.replications ||
+           settings_override_key((const char *const *)source_options.sets, "replications");
 }
 
 static bool names_results(const SourceOrder *order)
 {
-    if (order->use == SOURCE_RUN || order->arguments[1])
+    if (order->purpose == PURPOSE_RUN || order->arguments[1])
         return false;
-    return order->use == SOURCE_DRAW ? !files_is_scenario(order->arguments[0]) : is_results(order->arguments[0]);
+    return order->purpose == PURPOSE_DRAW ? !files_is_scenario(order->arguments[0]) : is_results(order->arguments[0]);
 }
 
 static bool may_simulate(const SourceOrder *order)
 {
-    return !names_results(order) && !(order->use == SOURCE_DRAW && order->directory);
+    return !names_results(order) && !(order->purpose == PURPOSE_DRAW && order->directory);
 }
 
 static bool read_options(Search *search, GError **error)
@@ -89,8 +97,9 @@ static bool read_options(Search *search, GError **error)
                          names_results(search->order) ? "name the scenario file" : "remove them, or --results");
 
     Experiment *experiment = &search->experiment;
-    experiment->update = given->update;
-    experiment->follows_edits = !search->order->directory && !experiment->only;
+    experiment->wish = (ResultsWish){ .purpose = search->order->purpose,
+                                      .update = given->update,
+                                      .follows_edits = !search->order->directory && !experiment->only };
     experiment->plugins = (const char *const *)plugin_paths;
 
     /* A debugger may need the terminal. */
@@ -101,33 +110,34 @@ static bool read_options(Search *search, GError **error)
 
 /* ---- the plan ---- */
 
-/* True if the files have an edit that changes runs.  Results that may not follow it can still be drawn. */
-static bool edit_drops_options(const Search *search, const Plan *plan)
+/* An edit that changes runs drops the stored options, and so does another file with other settings.  With --results,
+ * which takes no options, those of the same file stay. */
+static bool drops_options(const Search *search, const Plan *plan)
 {
-    g_autofree char *edits = meta_edits(search->db, plan);
-    bool is_implied = search->experiment.follows_edits && update_is_of_same_study(search->db, plan);
-    return *edits && (search->order->use != SOURCE_DRAW || source_options.update || is_implied);
+    bool stay = !may_simulate(search->order) && meta_has_value(search->db, "path", plan->path);
+    return !stay && meta_is_edited(search->db, plan);
 }
 
 /* Reads the files with the stored options.  Returns false if there are none, or if they no longer apply. */
 static bool read_with_stored_options(Search *search)
 {
     const SourceOrder *order = search->order;
-    if (!search->db || has_own_settings(order) || !files_are_regular(order->arguments))
+    if (!search->db || source_options.sets || source_options.seed || !files_are_regular(order->arguments))
         return false;
 
-    g_auto(GStrv) kept = stored_overrides(search->db, order->use == SOURCE_DRAW && !source_options.replications);
+    g_auto(GStrv) kept = stored_overrides(search->db, order->purpose == PURPOSE_DRAW && !source_options.replications);
     if (!*kept || (may_simulate(order) && stored_runs_all_failed(search->db)))
         return false;
 
     g_auto(GStrv) overrides = overrides_new(NULL, kept, NULL, source_options.replications);
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(Plan) plan = join_plan(order->arguments, (const char *const *)overrides, notes, NULL);
-    if (!plan || edit_drops_options(search, plan))
+    if (!plan || drops_options(search, plan))
         return false;
 
     files_announce(order->arguments, notes);
-    search->kept_options = files_arguments(NULL, (const char *const *)kept);
+    search->kept =
+        stored_has_further_runs(search->db, plan) ? stored_overrides(search->db, false) : g_steal_pointer(&kept);
     search->source->plan = g_steal_pointer(&plan);
     search->source->overrides = g_steal_pointer(&overrides);
     return true;
@@ -150,11 +160,11 @@ static bool read_with_typed_options(ResultsSource *source, char *const *paths, G
 
 /* ---- simulating ---- */
 
-static void note_input(const Plan *plan, SourceUse use)
+static void note_input(const Plan *plan, ResultsPurpose purpose)
 {
     /* `compare` prints Plan.unlike below its tables. */
     for (guint i = 0; i < plan->notes->len; i++)
-        if (use != SOURCE_COMPARE || plan->notes->pdata[i] != plan->unlike)
+        if (purpose != PURPOSE_COMPARE || plan->notes->pdata[i] != plan->unlike)
             g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
 
     g_autoptr(GPtrArray) sites = plan_selector_lines(plan, SELECTORS_SITES_OF_NAMED_NODES);
@@ -165,7 +175,7 @@ static void note_input(const Plan *plan, SourceUse use)
 /* Returns what a refusal tells the user to type.  It goes on to name --fresh and -o, which are options of `run`. */
 static char *update_hint(const Search *search)
 {
-    if (search->order->use == SOURCE_RUN)
+    if (search->order->purpose == PURPOSE_RUN)
         return g_strdup(search->experiment.only ? "without --only, --update" : "--update");
 
     g_autofree char *arguments = files_command_line(search->order->arguments, search->experiment.overrides);
@@ -186,15 +196,15 @@ static bool simulate_missing(Search *search, GError **error)
 
     g_clear_pointer(&search->db, sqlite3_close);
     plot_plan_note(source->plan);
-    note_input(source->plan, order->use);
+    note_input(source->plan, order->purpose);
     g_autofree char *hint = update_hint(search);
     Experiment experiment = search->experiment;
     experiment.update_hint = hint;
     if (!experiment.fresh)
         merge_keep_replications(source->plan, &experiment);
-    if (!simulate(&source->simulated, &experiment, order->use == SOURCE_RUN, &source->lock, error))
+    if (!simulate(&source->simulated, &experiment, &source->lock, error))
         return false;
-    if (order->use == SOURCE_RUN)
+    if (order->purpose == PURPOSE_RUN)
         return true;
     return simulated_conclude(&source->simulated, source->plan, error);
 }
@@ -204,6 +214,7 @@ static bool simulate_missing(Search *search, GError **error)
 static bool open_stored(Search *search, GError **error)
 {
     ResultsSource *source = search->source;
+    g_clear_pointer(&search->db, sqlite3_close);
     drawing_unlock(&source->lock);
     if (!drawing_lock_share(&source->lock, source->results, error))
         return false;
@@ -212,74 +223,116 @@ static bool open_stored(Search *search, GError **error)
     return search->db != NULL;
 }
 
-static bool check_unchanged(const Search *search, GError **error)
+static ResultsFacts facts_of(const Search *search)
 {
     const ResultsSource *source = search->source;
-    g_autofree char *changes = stored_changes(search->db, source->plan, source->overrides);
-    if (!*changes)
-        return true;
+    ResultsFacts facts = update_facts(search->db, source->plan, search->experiment.overrides, search->experiment.wish);
 
-    g_autofree char *files = files_arguments(search->order->arguments, NULL);
-    g_autofree char *place = layout_shell(source->results);
-    g_autofree char *hint = update_hint(search);
-    return error_set(
-        error, SIM_ERROR_RESULT,
-        "%s has results of other settings (- earlier, + now):\n%sstart %s, or use %s in place of %s to see "
-        "the earlier results",
-        source->results, changes, hint, place, files);
+    /* Only the runs show how many of them `precision` needs. */
+    bool selects_by_precision = has_typed_replications() && !isnan(source->plan->precision);
+    facts.is_complete = search->db && !selects_by_precision &&
+                        !stored_is_incomplete(search->db, source->results, source->plan, source->overrides);
+    return facts;
 }
 
-/* Completes results of the same settings.  If that fails, for example because `run` is still writing them, the stored
- * runs remain worth a look. */
-static bool complete(Search *search, GError **error)
+/* Says how the results differ from the plan, why they stay as they are, and what to do.  Free the text. */
+static char *explain_difference(const Search *search, ResultsReason reason)
+{
+    const ResultsSource *source = search->source;
+    g_autofree char *difference = meta_difference(search->db, source->plan, search->experiment.overrides);
+    g_autofree char *obstacle = update_obstacle(search->db, source->plan, reason);
+    g_autofree char *hint = update_hint(search);
+    g_autofree char *place = layout_shell(source->results);
+    g_autofree char *files = files_arguments(search->order->arguments, NULL);
+    return g_strdup_printf("%s %s" UPDATE_OBSTACLE "\nstart %s, or use %s in place of %s to see the earlier results",
+                           source->results, difference, obstacle, hint, place, files);
+}
+
+/* If the simulation fails, for example because `run` is still writing, stored runs of these settings remain worth a
+ * look. */
+static bool simulate_or_keep(Search *search, GError **error)
 {
     g_autoptr(GError) problem = NULL;
     if (simulate_missing(search, &problem))
         return true;
-    if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED)) {
-        g_propagate_error(error, g_steal_pointer(&problem));
-        return false;
+
+    search->experiment.wish.follows_edits = false;
+    if (!g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED) && open_stored(search, NULL)) {
+        ResultsFacts facts = facts_of(search);
+        if (decide_on_results(&facts).action == ACTION_USE) {
+            g_printerr("note: only the stored runs are shown: %s\n", problem->message);
+            return true;
+        }
     }
-
-    g_printerr("note: only the stored runs are shown: %s\n", problem->message);
-    return open_stored(search, error) && check_unchanged(search, error);
+    g_propagate_error(error, g_steal_pointer(&problem));
+    return false;
 }
 
-/* True if the command line or an edit asks for other runs than the stored ones. */
-static bool asks_for_other_runs(const Search *search)
-{
-    const Plan *plan = search->source->plan;
-    if (!search->db || source_options.update)
-        return true;
-    if (meta_matches(search->db, plan))
-        return false;
-    if (has_own_settings(search->order) || stored_runs_all_failed(search->db))
-        return true;
-    return !check_unchanged(search, NULL) && update_follows_edit(search->db, plan);
-}
-
+/* The store decides again when it has locked the results, as it does for `run` and `compare`. */
 static bool provide_for_drawing(Search *search, GError **error)
 {
-    const ResultsSource *source = search->source;
-    if (!may_simulate(search->order))
-        return check_unchanged(search, error);
-    if (asks_for_other_runs(search))
-        return simulate_missing(search, error);
-    if (!check_unchanged(search, error))
-        return false;
+    ResultsFacts facts = facts_of(search);
+    ResultsDecision decision = decide_on_results(&facts);
+    if (decision.action == ACTION_COMPLETE || decision.action == ACTION_UPDATE) {
+        bool is_optional = search->db && !facts.wish.update && facts.mismatch != MISMATCH_SETTINGS;
+        return is_optional ? simulate_or_keep(search, error) : simulate_missing(search, error);
+    }
+    if (facts.mismatch < MISMATCH_ORDER)
+        return true;
 
-    bool has_work =
-        search->experiment.update || stored_is_incomplete(search->db, source->results, source->plan, source->overrides);
-    return !has_work || complete(search, error);
+    g_autofree char *explanation = explain_difference(search, decision.reason);
+    if (decision.action == ACTION_REFUSE)
+        return error_set(error, SIM_ERROR_RESULT, "%s", explanation);
+    g_printerr("note: the stored runs are drawn, but %s\n", explanation);
+    return true;
+}
+
+/* Sets ResultsSource.without.  A typed number selects the runs of `compare`. */
+static void select_drawn_runs(ResultsSource *source)
+{
+    const Plan *plan = source->plan;
+    bool is_typed = has_typed_replications();
+    SampleRange range = { .first = plan->first_replication, .last = plan->first_replication + plan->replications - 1 };
+    if (!isnan(plan->precision)) {
+        if (!is_typed || !source->simulated.samples)
+            return;
+        range = source->simulated.samples->range;
+    }
+
+    uint64_t finished = 0;
+    if (is_typed)
+        source->without = stored_runs_outside(source->results, range, &finished);
+    else
+        source->without = stored_uneven_runs(source->results, range.last);
+    simulate_note_unused(finished);
 }
 
 /* ---- all together ---- */
 
+static void note_kept_options(const Search *search)
+{
+    const SourceOrder *order = search->order;
+    ResultsFacts facts = update_facts(search->db, search->source->plan, NULL, search->experiment.wish);
+    bool needs_update = order->directory || facts.of_other_version || facts.of_other_file;
+
+    g_autofree char *options = files_arguments(NULL, (const char *const *)search->kept);
+    g_autofree char *files = files_command_line(order->arguments, NULL);
+    g_autofree char *place = layout_shell_path(search->source->results);
+    g_printerr("note: the options of the stored results still apply: %s; 'banyan run %s%s%s%s' drops them\n", options,
+               files, needs_update ? " -o " : "", needs_update ? place : "", needs_update ? " --update" : "");
+}
+
 static void note_choice(const Search *search)
 {
     const SourceOrder *order = search->order;
-    if (search->kept_options)
-        g_printerr("note: the options of the stored results still apply: %s\n", search->kept_options);
+    if (search->kept && *search->kept)
+        note_kept_options(search);
+
+    g_autofree char *usual = files_default_results(order->arguments, true);
+    if (!order->directory && strcmp(usual, search->source->results) != 0 && ranks_number() == 0) {
+        g_autofree char *shown = layout_shell(usual);
+        g_printerr("note: %s has results too, but commands in this directory now use new ones\n", shown);
+    }
     if (!order->output)
         return;
 
@@ -301,7 +354,7 @@ static bool find_stored(Search *search, GError **error)
     const SourceOrder *order = search->order;
     const char *results = search->source->results;
     if (may_simulate(order)) {
-        if (order->use != SOURCE_RUN && !open_stored(search, NULL))
+        if (order->purpose != PURPOSE_RUN && !open_stored(search, NULL))
             sql_forget();
     } else if (!g_file_test(results, G_FILE_TEST_EXISTS)) {
         g_autofree char *files = files_arguments(order->arguments, NULL);
@@ -313,16 +366,37 @@ static bool find_stored(Search *search, GError **error)
         return false;
     }
 
-    bool needs_plugins = search->db && order->use == SOURCE_DRAW && !source_options.update;
+    bool needs_plugins = search->db && order->purpose == PURPOSE_DRAW && !source_options.update;
     return !needs_plugins || plugins_are_named(search->db, results, error);
+}
+
+/* `run` starts in the current directory.  So does `compare`, if it could not go on with the results beside the file. */
+static char *find_directory(const SourceOrder *order)
+{
+    if (order->directory)
+        return g_strdup(order->directory);
+
+    g_autofree char *usual = files_default_results(order->arguments, order->purpose != PURPOSE_RUN);
+    g_autofree char *here = files_default_results(order->arguments, false);
+    bool stays_here =
+        order->purpose == PURPOSE_COMPARE && strcmp(usual, here) != 0 && !stored_can_go_on(usual, order->arguments);
+    return stays_here ? g_steal_pointer(&here) : g_steal_pointer(&usual);
+}
+
+/* The option -o of `plot` and `report` does not choose the results. */
+static void advise_run(const Search *search)
+{
+    g_autofree char *arguments = files_command_line(search->order->arguments, search->experiment.overrides);
+    g_autofree char *advice =
+        g_strdup_printf("use 'banyan run %s -o DIR', and then 'banyan %s DIR'", arguments, search->order->command);
+    resume_set_elsewhere(advice);
 }
 
 static bool find_for_files(Search *search, GError **error)
 {
     const SourceOrder *order = search->order;
     ResultsSource *source = search->source;
-    source->results = order->directory ? g_strdup(order->directory)
-                                       : files_default_results(order->arguments, order->use == SOURCE_DRAW);
+    source->results = find_directory(order);
     if (!plugins_load(error) || !files_check(order->arguments, order->command, error) || !find_stored(search, error))
         return false;
     if (!read_with_stored_options(search) && !read_with_typed_options(source, order->arguments, error))
@@ -336,20 +410,25 @@ static bool find_for_files(Search *search, GError **error)
     search->experiment.plan = source->plan;
     search->experiment.overrides = (const char *const *)source->overrides;
     search->experiment.directory = source->results;
-    if (search->db && search->experiment.follows_edits)
-        search->experiment.update |= update_adds_series(search->db, source->plan);
-    return order->use == SOURCE_DRAW ? provide_for_drawing(search, error) : simulate_missing(search, error);
+    if (order->purpose != PURPOSE_DRAW)
+        return simulate_missing(search, error);
+
+    advise_run(search);
+    if (!provide_for_drawing(search, error))
+        return false;
+    select_drawn_runs(source);
+    return true;
 }
 
 static bool take_named_results(ResultsSource *source, const SourceOrder *order, GError **error)
 {
     source->results = g_strdup(order->arguments[0]);
-    if (order->use == SOURCE_DRAW && order->directory)
+    if (order->purpose == PURPOSE_DRAW && order->directory)
         return error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",
                          source->results);
     if (!drawing_lock_share(&source->lock, source->results, error))
         return false;
-    if (order->use == SOURCE_DRAW)
+    if (order->purpose == PURPOSE_DRAW)
         return plugins_load(error);
 
     /* A plug-in only describes its metrics here, so the results can be read without it. */
@@ -369,7 +448,7 @@ bool source_find(ResultsSource *source, const SourceOrder *order, GError **error
     if (names_results(order) ? !take_named_results(source, order, error) : !find_for_files(&search, error))
         return false;
 
-    if (order->use == SOURCE_DRAW) {
+    if (order->purpose == PURPOSE_DRAW) {
         /* An option can undo an edit.  Older or read-only results do not record it. */
         if (source->plan && (!search.db || stored_fits_text(search.db, source->plan, source->overrides)))
             source->text = source->plan->text;

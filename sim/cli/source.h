@@ -31,26 +31,21 @@ extern SourceOptions source_options;
     PLUGIN_OPTION
 /* clang-format on */
 
-typedef enum {
-    SOURCE_RUN,     /* has exactly the options of the command line; failed runs are left to the caller */
-    SOURCE_COMPARE, /* keeps the stored options that change runs, and uses the replications of the file */
-    SOURCE_DRAW,    /* keeps all stored options, and leaves complete results untouched; the caller reads them */
-} SourceUse;
-
 typedef struct {
     char *results;    /* a directory of results, or its results.db */
     Plan *plan;       /* of the scenario files; NULL if the command has named results */
     char **overrides; /* of the plan */
-    const char *text; /* for SOURCE_DRAW: that of the plan, to be read with the stored options; NULL: the stored one */
-    Simulated simulated; /* empty for SOURCE_DRAW; without a plan, it has only the samples */
+    const char *text; /* for PURPOSE_DRAW: that of the plan, to be read with the stored options; NULL: the stored one */
+    char *without;    /* for PURPOSE_DRAW: see SampleRange */
+    Simulated simulated; /* empty for PURPOSE_DRAW; only the samples without a plan; `run` reports failed runs */
     DrawingLock lock;    /* keeps the results from being replaced while they are read; valid if `results` is set */
 } ResultsSource;
 
 typedef struct {
     const char *command;
-    SourceUse use;
+    ResultsPurpose purpose;
     char *const *arguments; /* scenario files or results, ended by NULL */
-    const char *directory;  /* of the results; NULL: the default.  With one, SOURCE_DRAW simulates nothing */
+    const char *directory;  /* of the results; NULL: the default.  With one, PURPOSE_DRAW simulates nothing */
     const char *output;     /* the directory that the user has named for the figures or the report; may be NULL */
     char *const *metrics;   /* the values of --metric; may be NULL */
     Experiment experiment;  /* the options that only `run` has */

@@ -1,44 +1,33 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/stored.h"
 
+#include <math.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/files.h"
 #include "cli/plugin.h"
 #include "core/error.h"
+#include "core/path.h"
 #include "experiment/database/inventory.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 #include "experiment/settings.h"
+#include "experiment/update/update.h"
 #include "scenario/hint/metrics.h"
+#include "scenario/join/join.h"
 #include "scenario/metrics.h"
 #include "scenario/place.h"
 
-char **stored_overrides(sqlite3 *db, bool all)
+char **stored_overrides(sqlite3 *db, bool with_selection)
 {
     g_auto(GStrv) lines = meta_overrides(db);
     g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
     for (char **line = lines; *line; line++)
-        if (all || settings_override_changes_runs(*line))
+        if (with_selection || !settings_override_selects_runs(*line))
             g_strv_builder_add(kept, *line);
     return g_strv_builder_end(kept);
-}
-
-char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides)
-{
-    if (meta_matches(db, plan))
-        return g_strdup("");
-
-    g_auto(GStrv) stored = meta_overrides(db);
-    g_autofree char *then = g_strjoinv("\n", stored);
-    g_autofree char *now = g_strjoinv("\n", (char **)overrides);
-
-    g_autofree char *edits = meta_edits(db, plan);
-    g_autofree char *options = settings_difference("", then, "", now);
-    g_autofree char *files = meta_changed_files(db, plan);
-    return g_strconcat(edits, options, files, NULL);
 }
 
 static bool has_options(sqlite3 *db, char *const *overrides)
@@ -49,17 +38,31 @@ static bool has_options(sqlite3 *db, char *const *overrides)
 
 bool stored_fits_text(sqlite3 *db, const Plan *plan, char *const *overrides)
 {
-    if (has_options(db, overrides))
-        return true;
-
-    g_autofree char *edits = meta_edits(db, plan);
-    return !*edits;
+    return has_options(db, overrides) || !meta_is_edited(db, plan);
 }
 
 bool stored_runs_all_failed(sqlite3 *db)
 {
     g_auto(Inventory) inventory = inventory_read(db);
     return inventory.failed && !inventory.finished;
+}
+
+static bool is_writable(const char *results)
+{
+    g_autofree char *file = database_path(results);
+    return access(results, W_OK) == 0 && access(file, W_OK) == 0;
+}
+
+bool stored_can_go_on(const char *results, char *const *paths)
+{
+    g_autofree char *scenario = join_path(paths);
+    g_autofree char *path = path_absolute(scenario, NULL);
+    sqlite3 *db = database_read(results, NULL);
+    bool is_own = db && meta_has_value(db, "version", BANYAN_VERSION) && meta_has_value(db, "path", path);
+
+    sqlite3_close(db);
+    sql_forget();
+    return is_own && is_writable(results);
 }
 
 static bool lacks_runs(sqlite3 *db, const Plan *plan)
@@ -76,19 +79,58 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
     if (inventory_is_of_search(db))
         return false;
 
-    g_autofree char *version = database_version(db);
     bool has_other_options = !has_options(db, overrides);
-    if (g_strcmp0(version, BANYAN_VERSION) != 0)
+    if (!meta_has_value(db, "version", BANYAN_VERSION))
         return has_other_options && lacks_runs(db, plan);
     if (lacks_runs(db, plan))
         return true;
 
-    g_autofree char *file = database_path(results);
-    if (access(results, W_OK) != 0 || access(file, W_OK) != 0 || !meta_matches(db, plan))
+    if (!is_writable(results))
         return false;
 
     /* The exports are written last, so they are also missing if a command has ended before `precision` was reached. */
     return has_other_options || outputs_lack_export(results, plan_joined_files(plan) != NULL);
+}
+
+/* ---- the runs to draw ---- */
+
+bool stored_has_further_runs(sqlite3 *db, const Plan *plan)
+{
+    g_auto(Inventory) inventory = inventory_read(db);
+    uint64_t end = (uint64_t)plan->first_replication + plan->replications;
+    return isnan(plan->precision) && (inventory.first < plan->first_replication || inventory.end > end);
+}
+
+char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished)
+{
+    sqlite3 *db = database_read(results, NULL);
+    if (!db)
+        return NULL;
+
+    g_autofree char *sql = g_strdup_printf("SELECT group_concat(0 + id), total(status = 'done') FROM run "
+                                           "WHERE replication NOT BETWEEN %u AND %u OR id IN (%s)",
+                                           range.first, range.last, range.without ? range.without : "");
+    sqlite3_stmt *row = sql_prepare(db, sql);
+    char *ids = sql_next(row) ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
+    *finished = ids ? (uint64_t)sqlite3_column_int64(row, 1) : 0;
+
+    sqlite3_finalize(row);
+    sqlite3_close(db);
+    return ids;
+}
+
+char *stored_uneven_runs(const char *results, uint32_t last)
+{
+    sqlite3 *db = database_read(results, NULL);
+    if (!db)
+        return NULL;
+
+    g_auto(Inventory) inventory = inventory_read(db);
+    bool is_uneven = !inventory_is_even(&inventory) && !inventory.missing && !inventory_is_of_search(db);
+    sqlite3_close(db);
+
+    SampleRange range = { .last = (uint32_t)MAX(inventory.even_end, (uint64_t)last + 1) - 1 };
+    return is_uneven ? stored_runs_outside(results, range, &(uint64_t){ 0 }) : NULL;
 }
 
 /* ---- metrics ---- */
@@ -137,12 +179,11 @@ void stored_note_difference(char *const *paths, const Plan *plan, char *const *o
 {
     g_autofree char *results = files_default_results(paths, true);
     sqlite3 *db = database_read(results, NULL);
-    g_autofree char *path = db ? database_meta(db, "path") : NULL;
-    g_autofree char *changes = g_strcmp0(path, plan->path) == 0 ? stored_changes(db, plan, overrides) : NULL;
+    ResultsFacts facts = update_facts(db, plan, (const char *const *)overrides, (ResultsWish){ 0 });
     g_auto(GStrv) stored = db ? stored_overrides(db, false) : NULL;
     sqlite3_close(db);
     sql_forget(); /* the answer does not depend on these results */
-    if (!changes || !*changes)
+    if (facts.of_other_file || facts.mismatch != MISMATCH_SETTINGS)
         return;
 
     g_autofree char *options = files_arguments(NULL, (const char *const *)stored);

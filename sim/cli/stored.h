@@ -3,13 +3,14 @@
 #pragma once
 #include <sqlite3.h>
 
+#include "report/stored/samples.h"
 #include "scenario/plan.h"
 
-/* Returns the stored values of --set: all, or only those that change runs.  Free them with g_strfreev(). */
-char **stored_overrides(sqlite3 *db, bool all);
+/* Returns the stored values of --set, with or without those that select replications.  Free them with g_strfreev(). */
+char **stored_overrides(sqlite3 *db, bool with_selection);
 
-/* Lists what the plan changes in the stored runs; "" if nothing.  Free the text. */
-char *stored_changes(sqlite3 *db, const Plan *plan, char *const *overrides);
+/* True if this version has made the results from these files, and may write to them. */
+bool stored_can_go_on(const char *results, char *const *paths);
 
 /* True if the plan's text, read with the stored options, has the settings of the stored runs, which match the plan. */
 bool stored_fits_text(sqlite3 *db, const Plan *plan, char *const *overrides);
@@ -17,9 +18,18 @@ bool stored_fits_text(sqlite3 *db, const Plan *plan, char *const *overrides);
 /* False if there is no run at all. */
 bool stored_runs_all_failed(sqlite3 *db);
 
-/* True if results without such changes lack runs, exports or the present options.  Failed runs are not missing.  The
+/* True if results of the plan lack runs, exports or the present options.  Failed runs are not missing.  The
  * results of a search count as complete.  So do those of another version, unless an option asks for more runs. */
 bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides);
+
+/* True if there are runs of other replications than those of a plan without `precision`. */
+bool stored_has_further_runs(sqlite3 *db, const Plan *plan);
+
+/* Returns the ids of the runs that are not in the range, for SampleRange.without, and counts the finished ones. */
+char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished);
+
+/* The same for the replications after `last` that only some variants and sweep points have, as after an edit. */
+char *stored_uneven_runs(const char *results, uint32_t last);
 
 /* Fails if a value of --metric names a metric that neither a run can report nor the results have.  These need not
  * exist, and `lists` may be NULL. */

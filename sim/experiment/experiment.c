@@ -377,7 +377,7 @@ static GHashTable *current_traces(const Course *course)
  * a comment. */
 static bool archive_outputs(const Course *course, GError **error)
 {
-    bool edited = course->experiment->update && store_is_edited(course->store);
+    bool edited = course->experiment->wish.update && store_is_edited(course->store);
     if (!edited && !store_has_other_goals(course->store) && (!course->found || !adds_runs(course))) return true;
 
     course->outcome->changed = true;
@@ -407,8 +407,7 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
     if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
     StoreOptions options = { .overrides = experiment->overrides, .fresh = experiment->fresh,
-                             .update = experiment->update, .follows_edits = experiment->follows_edits,
-                             .update_hint = experiment->update_hint, .pauses = true };
+                             .wish = experiment->wish, .update_hint = experiment->update_hint, .pauses = true };
     course->store = store_open_with(experiment->directory, plan, &options, error);
     if (course->store && experiment->fresh) resume_without_fresh();
     if (!course->store || !store_finished(course->store, plan->precision_metric, add_finished, course, error))

@@ -6,6 +6,7 @@
  * end, the replication that is closest to the mean is repeated, to store the data for figures and replays.
  */
 #pragma once
+#include "experiment/decision.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -19,9 +20,8 @@ typedef struct {
     unsigned workers;                   /* largest number of worker processes; 0: as many as the cores allow */
     unsigned threads;                   /* threads per run; 0: one */
     bool fresh;                         /* delete earlier results */
-    bool update;                        /* archive earlier results of other settings, and reuse their unchanged runs */
-    bool follows_edits;                 /* an edit or other options can imply `update` (update/update.h) */
-    const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
+    ResultsWish wish;                   /* decides about earlier results of other settings */
+    const char *update_hint;            /* what a refusal tells the user to type for --update; NULL: nothing */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */

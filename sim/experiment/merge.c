@@ -108,8 +108,11 @@ static bool join_meta(sqlite3 *db, sqlite3 *source, const char *target, Inventor
     g_autofree char *system_error = database_meta(source, META_SYSTEM_ERROR);
     if (system_error && !meta_set(db, target, META_SYSTEM_ERROR, system_error, error)) return false;
 
-    g_autofree char *joined = database_meta(db, META_FINGERPRINTS), *added = database_meta(source, META_FINGERPRINTS);
-    return g_strcmp0(joined, added) == 0 || meta_set(db, target, META_FINGERPRINTS, NULL, error);
+    for (const char *const *key = (const char *const[]){ META_FINGERPRINTS, META_SERIES, NULL }; *key; key++) {
+        g_autofree char *joined = database_meta(db, *key), *added = database_meta(source, *key);
+        if (g_strcmp0(joined, added) != 0 && !meta_set(db, target, *key, NULL, error)) return false;
+    }
+    return true;
 }
 
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
@@ -216,6 +219,12 @@ bool merge_results(const char *const *sources, const char *directory, GError **e
     return done;
 }
 
+static bool is_refused(sqlite3 *db, const Experiment *experiment)
+{
+    ResultsFacts facts = update_facts(db, experiment->plan, experiment->overrides, experiment->wish);
+    return decide_on_results(&facts).action == ACTION_REFUSE;
+}
+
 /* Returns how many replications the plan needs to cover all merged ones; 0 if the results are not merged. */
 static uint32_t merged_replications(const Experiment *experiment, const Plan *plan)
 {
@@ -226,9 +235,8 @@ static uint32_t merged_replications(const Experiment *experiment, const Plan *pl
     g_autofree char *merged = database_meta(db, META_MERGED);
     int64_t stored = 0;
     uint64_t end = 0;
-    bool updates = experiment->update || (merged && experiment->follows_edits && update_follows_edit(db, plan));
     bool continues = merged && parse_count(merged, &end, NULL) && meta_is_complete(db) &&
-                     (updates || meta_matches(db, plan)) &&
+                     !is_refused(db, experiment) &&
                      database_number(db, directory, "SELECT count(DISTINCT replication) FROM run", &stored, NULL);
     sqlite3_close(db);
 
@@ -237,20 +245,11 @@ static uint32_t merged_replications(const Experiment *experiment, const Plan *pl
     return count <= 2 * (uint64_t)stored ? (uint32_t)count : 0;
 }
 
-static bool sets_replications(const Plan *plan)
-{
-    const GPtrArray *given = plan->layers->sets->sections;
-    for (guint i = 0; i < given->len; i++) {
-        const Section *section = given->pdata[i];
-        if (section->type == section_kind("scenario") &&
-            (section_entry(section, "replications") || section_entry(section, "first-replication"))) return true;
-    }
-    return false;
-}
-
 void merge_keep_replications(Plan *plan, const Experiment *experiment)
 {
-    uint32_t merged = sets_replications(plan) ? 0 : merged_replications(experiment, plan);
+    bool is_selected = settings_override_key(experiment->overrides, "replications") ||
+                       settings_override_key(experiment->overrides, "first-replication");
+    uint32_t merged = is_selected ? 0 : merged_replications(experiment, plan);
     if (merged <= plan->replications) return;
 
     g_printerr("note: all %u merged replications are used; for another number, run with --replications N\n", merged);

@@ -6,6 +6,7 @@
  * - origins: the file of each of their variants (scenario/place.h).
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
+ * - series: the optional time series that all runs have recorded.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
  * - precise_runs: the number of runs at which `precision` stopped.
  * - system_error: present if a run failed because of the machine, not the scenario.
@@ -90,10 +91,12 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
 bool meta_write_fingerprints(sqlite3 *db, const char *path, const Plan *plan, GError **error)
 {
     g_autofree char *fingerprints = reusable_fingerprints(plan);
-    return meta_set(db, path, META_FINGERPRINTS, *fingerprints ? fingerprints : NULL, error);
+    g_autofree char *series = reusable_series(plan, NULL);
+    return meta_set(db, path, META_FINGERPRINTS, *fingerprints ? fingerprints : NULL, error) &&
+           meta_set(db, path, META_SERIES, series, error);
 }
 
-static bool has_value(sqlite3 *db, const char *key, const char *value)
+bool meta_has_value(sqlite3 *db, const char *key, const char *value)
 {
     g_autofree char *stored = database_meta(db, key);
     return g_strcmp0(stored, value) == 0;
@@ -102,21 +105,21 @@ static bool has_value(sqlite3 *db, const char *key, const char *value)
 bool meta_has_fingerprints(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *fingerprints = reusable_fingerprints(plan);
-    return has_value(db, META_FINGERPRINTS, fingerprints);
+    return meta_has_value(db, META_FINGERPRINTS, fingerprints);
 }
 
 static bool records_inputs(sqlite3 *db)
 {
-    return !has_value(db, "version", "0.1.0");
+    return !meta_has_value(db, "version", "0.1.0");
 }
 
 bool meta_is_complete(sqlite3 *db)
 {
     static const char *const keys[] = { "hash", "scenario", "overrides", "version" };
     for (size_t i = 0; i < G_N_ELEMENTS(keys); i++)
-        if (has_value(db, keys[i], NULL))
+        if (meta_has_value(db, keys[i], NULL))
             return false;
-    return !records_inputs(db) || !has_value(db, "inputs", NULL);
+    return !records_inputs(db) || !meta_has_value(db, "inputs", NULL);
 }
 
 static char *with_text_inputs(const char *files, sqlite3 *db, const Plan *plan)
@@ -142,12 +145,12 @@ char *meta_changed_files(sqlite3 *db, const Plan *plan)
 
 bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides)
 {
-    return has_value(db, "scenario", plan->text) && has_value(db, "overrides", overrides);
+    return meta_has_value(db, "scenario", plan->text) && meta_has_value(db, "overrides", overrides);
 }
 
 bool meta_has_hash(sqlite3 *db, const Plan *plan)
 {
-    return has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
+    return meta_has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
 }
 
 bool meta_matches(sqlite3 *db, const Plan *plan)
@@ -156,34 +159,49 @@ bool meta_matches(sqlite3 *db, const Plan *plan)
     return !*replaced && meta_has_hash(db, plan);
 }
 
-char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides)
+static char *valid_value(sqlite3 *db, const char *key)
 {
-    g_autofree char *text = database_meta(db, "scenario");
-    g_autofree char *stored_overrides = database_meta(db, "overrides");
+    g_autofree char *stored = database_meta(db, key);
+    return g_utf8_make_valid(stored ? stored : "", -1);
+}
 
-    g_autofree char *settings = settings_difference(text, stored_overrides, plan->text, overrides);
+char *meta_changed_settings(sqlite3 *db, const Plan *plan, const char *const *overrides)
+{
+    g_autofree char *text = valid_value(db, "scenario");
+    g_autofree char *then = valid_value(db, "overrides");
+    g_autofree char *now = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
+
+    g_autofree char *settings = settings_difference(text, then, plan->text, now);
+    if (!*settings && settings_sections_differ(text, plan->text))
+        return g_strdup("  sections were added, removed or reordered\n");
+    return g_steal_pointer(&settings);
+}
+
+char *meta_difference(sqlite3 *db, const Plan *plan, const char *const *overrides)
+{
+    g_autofree char *settings = meta_changed_settings(db, plan, overrides);
     g_autofree char *files = meta_changed_files(db, plan);
     if (!*settings && !*files)
-        return g_strdup("has results of other sections, plug-ins or another order of variants\n");
-    return g_strdup_printf("has results of other %s:\n%s%s", *settings ? "settings (- earlier, + now)" : "input files",
-                           settings, files);
+        return g_strdup(
+            "has results of other plug-ins, other time series or another order of variants or sweep keys\n");
+
+    g_autofree char *inputs = database_meta(db, "inputs");
+    g_autofree char *directory = g_path_get_dirname(plan->path);
+    g_autofree char *lost = settings_lost_files(inputs, plan->inputs, directory);
+    return g_strdup_printf("has results of other %s:\n%s%s%s",
+                           *settings ? "settings (- earlier, + now)" : "input files", settings, files, lost);
 }
 
 char **meta_overrides(sqlite3 *db)
 {
-    g_autofree char *lines = database_meta(db, "overrides");
-    g_autofree char *valid = g_utf8_make_valid(lines ? lines : "", -1);
-    return g_strsplit(valid, "\n", -1);
+    g_autofree char *lines = valid_value(db, "overrides");
+    return g_strsplit(lines, "\n", -1);
 }
 
-char *meta_edits(sqlite3 *db, const Plan *plan)
+bool meta_is_edited(sqlite3 *db, const Plan *plan)
 {
-    g_autofree char *stored = database_meta(db, "scenario");
-    g_autofree char *text = g_utf8_make_valid(stored ? stored : "", -1);
-    g_autofree char *settings = settings_difference(text, "", plan->text, "");
-    if (!*settings && settings_sections_differ(text, plan->text))
-        return g_strdup("  sections were added, removed or reordered\n");
-    return g_steal_pointer(&settings);
+    g_autofree char *text = valid_value(db, "scenario");
+    return settings_values_differ(text, plan->text) || settings_sections_differ(text, plan->text);
 }
 
 Plan *meta_stored_plan(sqlite3 *db, const Plan *plan)

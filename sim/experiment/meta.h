@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The description of a plan in the table `meta`.  `path` is for messages; `overrides` has the values of --set, one per
- * line. */
+/* The description of a plan in the table `meta`.  `path` is for messages.  `overrides` has the values of --set: a text
+ * with one per line, or a list, which may be NULL. */
 #pragma once
 #include "experiment/database/database.h"
 #include "scenario/plan.h"
@@ -8,10 +8,13 @@
 /* Sets one key; removes it if `value` is NULL. */
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error);
 
+/* `value` is NULL for a key that is missing. */
+bool meta_has_value(sqlite3 *db, const char *key, const char *value);
+
 /* Records the scenario, its input files and the versions. */
 bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error);
 
-/* Records and compares the fingerprints of the plan (update/reusable.h). */
+/* Records the fingerprints and optional series of the plan, and compares the former (update/reusable.h). */
 bool meta_write_fingerprints(sqlite3 *db, const char *path, const Plan *plan, GError **error);
 bool meta_has_fingerprints(sqlite3 *db, const Plan *plan);
 
@@ -33,15 +36,17 @@ bool meta_matches(sqlite3 *db, const Plan *plan);
 /* The same, without looking at the files that plug-ins read during a run. */
 bool meta_has_hash(sqlite3 *db, const Plan *plan);
 
-/* Says how complete results that do not match differ from the plan.  The text ends with a line break; free it. */
-char *meta_difference(sqlite3 *db, const Plan *plan, const char *overrides);
+/* Lists the edits and the other values of --set that can change runs; "" if there are none.  Free the text. */
+char *meta_changed_settings(sqlite3 *db, const Plan *plan, const char *const *overrides);
+
+/* Says how results that do not match differ from the plan.  The text ends with a line break; free it. */
+char *meta_difference(sqlite3 *db, const Plan *plan, const char *const *overrides);
 
 /* Returns the stored values of --set.  Free them with g_strfreev(). */
 char **meta_overrides(sqlite3 *db);
 
-/* Lists the edits of the scenario's text that can change runs, also those that --set overrides; "" if there are none.
- * Free the text. */
-char *meta_edits(sqlite3 *db, const Plan *plan);
+/* True if the scenario's text has an edit that can change runs, also one that --set overrides. */
+bool meta_is_edited(sqlite3 *db, const Plan *plan);
 
 /* Returns the stored scenario with its options, read in the place of `plan`; NULL if its input files or plug-ins have
  * changed. */

@@ -3,13 +3,16 @@
 
 #include <string.h>
 
+#include "core/error.h"
+#include "core/param_text.h"
+#include "core/path.h"
 #include "scenario/inputs.h"
 #include "scenario/layers.h"
 
 enum { MOST_LINES = 40 };
 
 /* Returns the settings that affect the results of runs, each as "[section] key = value" or "--set key=value". */
-static GPtrArray *settings_of(const char *scenario, const char *set)
+static GPtrArray *settings_of(const char *scenario, const char *set, bool as_written)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     Faults *ignored = faults_new("");
@@ -20,8 +23,9 @@ static GPtrArray *settings_of(const char *scenario, const char *set)
         if (strcmp(section->kind, "plot") == 0 || strcmp(section->kind, "expect") == 0) continue;
         for (guint e = 0; e < section->entries->len; e++) {
             const Entry *entry = &g_array_index(section->entries, Entry, e);
+            g_autofree char *value = as_written ? g_strdup(entry->value) : param_canonical(NULL, entry->value);
             if (settings_change_runs(section->kind, entry->key))
-                g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, entry->value));
+                g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, value));
         }
     }
     g_auto(GStrv) lines = g_strsplit(set, "\n", -1);
@@ -43,14 +47,26 @@ static void add_missing(GString *out, unsigned *count, char mark, GPtrArray *the
     }
 }
 
-char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now)
+/* Frees both arrays. */
+static char *list_difference(GPtrArray *then, GPtrArray *now)
 {
-    g_autoptr(GPtrArray) old = settings_of(then, set_then), new = settings_of(now, set_now);
+    g_autoptr(GPtrArray) old = then, new = now;
     GString *out = g_string_new("");
     unsigned count = 0;
     add_missing(out, &count, '-', old, new);
     add_missing(out, &count, '+', new, old);
     return g_string_free(out, FALSE);
+}
+
+char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now)
+{
+    return list_difference(settings_of(then, set_then, true), settings_of(now, set_now, true));
+}
+
+bool settings_values_differ(const char *then, const char *now)
+{
+    g_autofree char *lines = list_difference(settings_of(then, "", false), settings_of(now, "", false));
+    return *lines != '\0';
 }
 
 static int by_text(gconstpointer a, gconstpointer b)
@@ -97,16 +113,38 @@ bool settings_sections_differ(const char *then, const char *now)
     return strcmp(old, new) != 0;
 }
 
-bool settings_override_changes_runs(const char *override)
+/* Returns the key that a value of --set names, and sets *section to the kind of its section; NULL if it is invalid. */
+static const char *key_of(const char *override, const char **section)
 {
     Faults *ignored = faults_new("");
     Layers *layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
     const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
-    bool changes = !set || settings_change_runs(set->kind, g_array_index(set->entries, Entry, 0).key);
+    const char *key = set ? g_intern_string(g_array_index(set->entries, Entry, 0).key) : NULL;
+    *section = set ? g_intern_string(set->kind) : NULL;
 
     layers_free(layers);
     faults_free(ignored);
-    return changes;
+    return key;
+}
+
+bool settings_override_changes_runs(const char *override)
+{
+    const char *section, *key = key_of(override, &section);
+    return !key || settings_change_runs(section, key);
+}
+
+bool settings_override_selects_runs(const char *override)
+{
+    const char *section, *key = key_of(override, &section);
+    return key && settings_select_runs(section, key);
+}
+
+bool settings_override_key(const char *const *overrides, const char *key)
+{
+    const char *section;
+    for (; overrides && *overrides; overrides++)
+        if (g_strcmp0(key_of(*overrides, &section), key) == 0 && strcmp(section, "scenario") == 0) return true;
+    return false;
 }
 
 static char *goals_of(const char *scenario)
@@ -131,18 +169,6 @@ bool settings_goals_differ(const char *then, const char *now)
     if (strcmp(then, now) == 0) return false;
     g_autofree char *old = goals_of(then), *new = goals_of(now);
     return strcmp(old, new) != 0;
-}
-
-char *settings_changed_files(const char *then, const char *now)
-{
-    g_auto(GStrv) old = g_strsplit(then, "\n", -1), new = g_strsplit(now, "\n", -1);
-    GString *out = g_string_new("");
-    for (char **line = new; *line; line++) {
-        const char *name = strchr(*line, ' ');
-        if (name && !g_str_has_prefix(*line, INPUT_ABSENT) && !g_strv_contains((const char *const *)old, *line))
-            g_string_append_printf(out, "  changed: %s\n", name + 1);
-    }
-    return g_string_free(out, FALSE);
 }
 
 /* Returns a table from the path of each file in a value of Plan.inputs to its checksum. */
@@ -185,16 +211,37 @@ static bool is_replaced(GHashTable *old, GHashTable *new, const char *path)
     return best_different > best_equal;
 }
 
-char *settings_replaced_files(const char *then, const char *now)
+static char *list_files(const char *then, const char *now, bool with_new)
 {
     g_autoptr(GHashTable) old = checksums_of(then), new = checksums_of(now);
     g_auto(GStrv) lines = g_strsplit(now ? now : "", "\n", -1);
     GString *out = g_string_new("");
     for (char **line = lines; *line; line++) {
         const char *space = strchr(*line, ' ');
+        bool is_absent = g_str_has_prefix(*line, INPUT_ABSENT);
         if (space && is_replaced(old, new, space + 1))
-            g_string_append_printf(out, "  %s: %s\n", g_str_has_prefix(*line, INPUT_ABSENT) ? "deleted" : "changed",
-                                   space + 1);
+            g_string_append_printf(out, "  %s: %s\n", is_absent ? "deleted" : "changed", space + 1);
+        else if (space && with_new && !is_absent && !g_hash_table_contains(old, space + 1))
+            g_string_append_printf(out, "  new: %s\n", space + 1);
+    }
+    return g_string_free(out, FALSE);
+}
+
+char *settings_changed_files(const char *then, const char *now) { return list_files(then, now, true); }
+
+char *settings_replaced_files(const char *then, const char *now) { return list_files(then, now, false); }
+
+char *settings_lost_files(const char *then, const char *now, const char *directory)
+{
+    g_autoptr(GHashTable) new = checksums_of(now);
+    g_auto(GStrv) lines = g_strsplit(then ? then : "", "\n", -1);
+    GString *out = g_string_new("");
+    for (char **line = lines; *line; line++) {
+        const char *space = strchr(*line, ' ');
+        if (!space || g_str_has_prefix(*line, INPUT_ABSENT) || g_hash_table_contains(new, space + 1)) continue;
+
+        g_autofree char *path = path_absolute(space + 1, directory), *shown = error_text(space + 1);
+        if (!g_file_test(path, G_FILE_TEST_EXISTS)) g_string_append_printf(out, "  deleted: %s\n", shown);
     }
     return g_string_free(out, FALSE);
 }

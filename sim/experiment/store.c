@@ -23,6 +23,7 @@
 #include "experiment/update/verdict.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/database/writer.h"
+#include "experiment/workers/resume.h"
 
 enum { COMMIT_US = 200000 };            /* shortest time between two commits */
 
@@ -38,7 +39,7 @@ struct Store {
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
     TextInputs *text_inputs;
     bool paused;                /* store_resume() has yet to take the results over */
-    bool other_fingerprints;    /* new runs record other series than the stored ones */
+    bool other_fingerprints;    /* new runs have their sections in another order than the stored ones */
     bool other_goals;           /* the [expect] sections differ from those of the last command */
     OwnValues *own_values;      /* NULL: the results are new */
     char *copy;                 /* the directory in earlier/ that has the user's additions; NULL: none yet */
@@ -142,20 +143,16 @@ char *store_remedies(const Store *store)
                            hint, count);
 }
 
-static bool refuse_other_results(const Store *store, GError **error)
+static bool refuse_other_results(const Store *store, ResultsReason reason, GError **error)
 {
-    g_autofree char *difference = meta_difference(store->writer.db, store->plan, store->set);
-    g_autofree char *remedies = store_remedies(store), *why = g_strconcat(difference, remedies, NULL);
-    return refuse(store, SIM_ERROR_RESULT, why, error);
-}
+    g_autoptr(GString) why = g_string_new("");
+    g_autofree char *difference = meta_difference(store->writer.db, store->plan, store->options.overrides);
+    g_autofree char *obstacle = update_obstacle(store->writer.db, store->plan, reason);
+    g_autofree char *remedies = store_remedies(store);
 
-/* True if a fresh experiment would compute the stored runs again. */
-static bool is_up_to_date(const Store *store)
-{
-    sqlite3 *db = store->writer.db;
-    g_autofree char *version = database_version(db);
-    return strcmp(version, BANYAN_VERSION) == 0 && !store_is_mixed(store) && meta_matches(db, store->plan) &&
-           meta_has_fingerprints(db, store->plan);
+    g_string_append(why, difference);
+    if (store->options.update_hint) g_string_append_printf(why, UPDATE_OBSTACLE "\n", obstacle);
+    return refuse(store, SIM_ERROR_RESULT, g_string_append(why, remedies)->str, error);
 }
 
 /* Records the scenario, commits, and prepares the statements that store runs.  `resumes`: this version has already
@@ -164,7 +161,7 @@ static bool end_preparing(Store *store, bool resumes, GError **error)
 {
     sqlite3 *db = store->writer.db;
     store->other_fingerprints = resumes && !meta_has_fingerprints(db, store->plan);
-    if (store->other_fingerprints) update_note_missing_series(db, store->plan);
+    if (resumes) update_note_kept_runs(db, store->plan);
     if (!resumes && !meta_write_fingerprints(db, store->writer.path, store->plan, error)) return false;
     if (!meta_write(db, store->writer.path, store->plan, store->set, error) || !exec(store, error, "COMMIT"))
         return false;
@@ -197,25 +194,25 @@ static bool prepare(Store *store, GError **error)
     if (!number(store, "PRAGMA application_id", &application, error) ||
         !number(store, "SELECT count(*) FROM sqlite_master", &tables, error)) return false;
     if (tables && application != DATABASE_APPLICATION)
-        return refuse(store, SIM_ERROR_RESULT,
-                      "is a database of another program; move it away, or choose another directory with -o", error);
+        return error_set(error, SIM_ERROR_RESULT, "%s: is a database of another program; move it away, or %s",
+                         store->writer.path, resume_elsewhere());
     if (tables) update_adopt_outputs(store->writer.db, store->writer.path);
     if (!tables || store->options.fresh) return create(store, tables, error);
     if (!upgrade_check(store->writer.db, store->writer.path, error) ||
         !number(store, "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')", &finished, error)) return false;
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
     if (!finished && !update_continues(&store->writer, plan)) return create(store, true, error);
-    store->options.update |= !finished;
     if (!meta_is_complete(store->writer.db))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
-    if (!store->options.update && store->options.follows_edits)
-        store->options.update = update_follows_edit(store->writer.db, plan);
-    if (store->options.update && store->options.follows_edits && !is_up_to_date(store))
-        update_note_dropped_options(store->writer.db, store->options.overrides);
-    if (store->options.update && !writer_unshare(&store->writer, error)) return false;
-    if (store->options.update && !is_up_to_date(store) && !update_results(&store->writer, plan, store->set, error))
-        return false;
-    if (!meta_matches(store->writer.db, plan)) return refuse_other_results(store, error);
+
+    ResultsFacts facts = update_facts(store->writer.db, plan, store->options.overrides, store->options.wish);
+    ResultsDecision decision = decide_on_results(&facts);
+    bool updates = decision.action == ACTION_UPDATE;
+    if (decision.action == ACTION_REFUSE) return refuse_other_results(store, decision.reason, error);
+    if (updates && facts.wish.follows_edits) update_note_dropped_options(store->writer.db, store->options.overrides);
+    if ((updates || facts.wish.update) && !writer_unshare(&store->writer, error)) return false;
+    if (updates && !update_results(&store->writer, plan, store->set, error)) return false;
+
     g_autofree char *text = database_meta(store->writer.db, "scenario");
     store->other_goals = settings_goals_differ(text, plan->text);
     store->earlier = database_version(store->writer.db);
@@ -420,11 +417,12 @@ static bool begin_deleting(Store *store, const char *table, uint64_t id, GError 
 
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)
 {
-    if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
-    store->other_fingerprints = false;
-
-    if (!store->puts)
+    if (!store->puts) {
+        g_autofree char *series = reusable_series(store->plan, store->writer.db);
+        if (!store_set(store, META_SERIES, series, error)) return false;
+        if (store->other_fingerprints && !store_set(store, META_FINGERPRINTS, NULL, error)) return false;
         store->commit_due = 0;
+    }
     if (++store->puts == numbering_groups(store->plan))
         text_inputs_confirm(store->text_inputs);
     bool stored = begin_deleting(store, NULL, key->id, error) && rows_put(store->rows, key, result, error);

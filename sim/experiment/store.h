@@ -7,6 +7,7 @@
 #pragma once
 #include <stdbool.h>
 
+#include "experiment/decision.h"
 #include "scenario/plan.h"
 #include "world/result.h"
 
@@ -24,9 +25,8 @@ typedef struct {
 typedef struct {
     const char *const *overrides;       /* the values of --set, or NULL */
     bool fresh;                         /* delete earlier results */
-    bool update;                        /* archive them if they differ from the plan, and keep the runs that it has */
-    bool follows_edits;                 /* an edit or other options can imply `update` (update/update.h) */
-    const char *update_hint;            /* what a refusal tells the user to type for `update`; NULL: nothing */
+    ResultsWish wish;                   /* decides about those that differ from the plan; not PURPOSE_DRAW */
+    const char *update_hint;            /* what a refusal tells the user to type for --update; NULL: nothing */
     bool keeps_outputs;                 /* leave the figures and reports of deleted results to the caller */
     bool pauses;                        /* change no matching results before store_resume() */
 } StoreOptions;

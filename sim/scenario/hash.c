@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "core/param_text.h"
 #include "scenario/layers.h"
 
 /* Adds a text with its length in front, so that "ab", "c" and "a", "bc" give different checksums. */
@@ -16,7 +17,18 @@ static gint by_key(gconstpointer a, gconstpointer b)
     return strcmp(((const Entry *)a)->key, ((const Entry *)b)->key);
 }
 
-static void add_section(GChecksum *sum, const Section *section)
+/* [network] takes its latency as a text, which the kind of network then reads. */
+static const Param *param_of(const Section *section, const char *key, const Scenario *scenario)
+{
+    const Variant *network = section->type->params == network_params ? scenario->latency.variant : NULL;
+    const Param *of_network = network ? params_find(network->params, key) : NULL;
+    Vocabulary words = section_vocabulary(section);
+    const Param *param = vocabulary_find(&words, key);
+    return of_network && param && param->type == PARAM_TEXT ? of_network : param;
+}
+
+/* Without `scenario`, the values count as they are written.  All releases have stored such a hash of the plan. */
+static void add_section(GChecksum *sum, const Section *section, const Scenario *scenario)
 {
     g_autoptr(GArray) entries = g_array_new(FALSE, FALSE, sizeof(Entry));
     for (guint i = 0; i < section->entries->len; i++) {
@@ -28,8 +40,10 @@ static void add_section(GChecksum *sum, const Section *section)
     g_array_sort(entries, by_key);
     add(sum, section->title);
     for (guint i = 0; i < entries->len; i++) {
-        add(sum, g_array_index(entries, Entry, i).key);
-        add(sum, g_array_index(entries, Entry, i).value);
+        const Entry *entry = &g_array_index(entries, Entry, i);
+        g_autofree char *value = param_exact(scenario ? param_of(section, entry->key, scenario) : NULL, entry->value);
+        add(sum, entry->key);
+        add(sum, value);
     }
 }
 
@@ -39,9 +53,7 @@ static void add_setting(GChecksum *sum, const Ini *setting, const Scenario *scen
     /* Sort the sections by their kind; sections of the same kind keep the order of the file. */
     for (const SectionKind *type = section_kinds(); type->name; type++)
         for (guint s = 0; s < sections->len; s++)
-            if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);
-    if (scenario->record.counters) add(sum, "series of counters");
-    add(sum, "");
+            if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s], scenario);
 }
 
 char **settings_row_hashes(const Plan *plan, const GPtrArray *settings)
@@ -51,6 +63,7 @@ char **settings_row_hashes(const Plan *plan, const GPtrArray *settings)
         const Ini *setting = settings->pdata[i];
         g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
         add_setting(sum, setting, plan->scenarios[i]);
+        add(sum, "");
 
         /* The order of communication models, and a named section without keys, can affect the results too. */
         for (guint s = 0; s < setting->sections->len; s++) {
@@ -68,7 +81,9 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inp
     for (guint i = 0; i < settings->len; i++) {
         if (i % plan->point_count == 0) add(sum, plan->variants[i / plan->point_count]);
         add(sum, plan->points[i % plan->point_count].json);
-        add_setting(sum, settings->pdata[i], plan->scenarios[i]);
+        add_setting(sum, settings->pdata[i], NULL);
+        if (plan->scenarios[i]->record.counters) add(sum, "series of counters");
+        add(sum, "");
     }
     /* Add the SHA-256 of each input file, but not its path, because paths differ between machines. */
     g_auto(GStrv) lines = g_strsplit(inputs, "\n", -1);

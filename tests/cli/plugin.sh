@@ -161,6 +161,7 @@ END
 build reader
 two_variants 'replications = 1' > two.ini
 with_table() { echo "$1" > table.txt; "$BANYAN" run two.ini --plugin reader.so --set protocol.kind=reader --set protocol.table=table.txt; }
+rm -r results/two
 with_table 1 > /dev/null 2>&1
 shows 2 'changed: table.txt' "a change is noticed in a file that only the plug-in reads" with_table 2
 echo 'int x;' > empty.c; build empty

@@ -50,10 +50,11 @@ figures=results/two/plots data=results/two/plots/data
 
 advice() {
     two "$tree" "$mesh"
-    refused "has no results" plot two.ini --results results/two && run two && cp results/two/results.db stored.db &&
+    refused "has no results" plot two.ini --results results/two && run two &&
         two "$tree" "$mesh" 'network.loss = 5 %' && refused '+ .*network.loss = 5 %' plot two.ini --results results/two &&
         two "$mesh" "$tree" && refused 'order' run two.ini -o results/two && ! grep 'input files' said && plot two &&
-        [ "$(cut -f1 $data/nodes-reached.tsv | grep -m1 'tree\|mesh')" = mesh ]
+        [ "$(cut -f1 $data/nodes-reached.tsv | grep -m1 'tree\|mesh')" = mesh ] &&
+        two "$tree" "$mesh" && plot two && cp results/two/results.db stored.db
 }
 check "a scenario without results, with other settings, or with its variants in another order" advice
 

@@ -2,8 +2,8 @@
 /* Finds the stored runs that an edited scenario can reuse, and copies them.
  *
  * A row is a variant at a sweep point.  Its fingerprint covers all that its runs depend on, except for the version of
- * Banyan and the content of input files, and does not include its name or position.  Input files count for all rows,
- * because rows share what is read from them. */
+ * Banyan, the content of input files and the optional series, and does not include its name or position.  Input files
+ * count for all rows, because rows share what is read from them. */
 #pragma once
 #include "experiment/database/database.h"
 #include "scenario/plan.h"
@@ -27,12 +27,19 @@ bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const 
 void reusable_clear(ReusableRuns *reusable);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ReusableRuns, reusable_clear)
 
-/* True if, after an update to `plan`, a return to the stored scenario and options would reuse all these runs. */
-bool reusable_later(sqlite3 *db, const Plan *plan);
+/* Returns why, after an update to `plan`, a return to the stored scenario and options would not reuse all these runs, as
+ * a clause; NULL if it would. */
+const char *reusable_later_obstacle(sqlite3 *db, const Plan *plan);
 
-/* Returns the name of a series that a [plot] section of the plan draws, and that stored runs have not recorded; NULL if
- * there is none.  Free it. */
-char *reusable_missing_series(sqlite3 *db, const Plan *plan);
+/* The key in `meta` that lists the optional series which all stored runs were asked to record. */
+#define META_SERIES "series"
+
+/* Returns its value after runs of the plan are added to `db`, or to new results if that is NULL.  Free it. */
+char *reusable_series(const Plan *plan, sqlite3 *db);
+
+/* Returns the name of a series that a [plot] section of the plan draws, and that stored runs may not have recorded; NULL
+ * if there is none.  With `for_certain`, only one that repeating them would add.  Free it. */
+char *reusable_missing_series(sqlite3 *db, const Plan *plan, bool for_certain);
 
 /* Adds runs (ReusedRun) from the database `file` to `db`, which has no open transaction; `path` names it in errors. */
 bool reusable_copy(const GArray *runs, const Plan *plan, const char *file, sqlite3 *db, const char *path,

@@ -27,45 +27,73 @@ bool update_has_earlier_runs(sqlite3 *db)
     return database_number(db, "results.db", "SELECT EXISTS (SELECT 1 FROM origin)", &found, NULL) && found;
 }
 
-bool update_is_of_same_study(sqlite3 *db, const Plan *plan)
+/* Each version has its own fingerprints, and runs of different orders have none. */
+static bool has_other_models(sqlite3 *db, const Plan *plan)
 {
-    g_autofree char *version = database_version(db);
-    g_autofree char *path = database_meta(db, "path");
-    return g_strcmp0(version, BANYAN_VERSION) == 0 && g_strcmp0(path, plan->path) == 0 && !update_has_earlier_runs(db);
+    return meta_has_value(db, "version", BANYAN_VERSION) && !meta_has_value(db, META_FINGERPRINTS, NULL) &&
+           !meta_has_fingerprints(db, plan);
 }
 
-static bool has_other_text(sqlite3 *db, const Plan *plan)
+/* --update makes the results equal to fresh ones.  Without it, runs are repeated only if they are known to differ. */
+static Mismatch mismatch_of_records(sqlite3 *db, const Plan *plan, bool asks_update)
 {
-    g_autofree char *text = database_meta(db, "scenario");
-    return g_strcmp0(text, plan->text) != 0;
+    if (asks_update ? !meta_has_fingerprints(db, plan) : has_other_models(db, plan))
+        return MISMATCH_MODELS;
+
+    g_autofree char *series = asks_update ? reusable_series(plan, NULL) : reusable_missing_series(db, plan, true);
+    bool differs = asks_update ? !meta_has_value(db, META_SERIES, series) : series != NULL;
+    return differs ? MISMATCH_SERIES : MISMATCH_NONE;
 }
 
-bool update_adds_series(sqlite3 *db, const Plan *plan)
+static Mismatch mismatch_of(sqlite3 *db, const Plan *plan, const char *const *overrides, bool asks_update)
 {
-    if (!update_is_of_same_study(db, plan) || !has_other_text(db, plan) || !meta_matches(db, plan))
-        return false;
-
-    g_autofree char *missing = reusable_missing_series(db, plan);
-    return missing != NULL;
-}
-
-bool update_follows_edit(sqlite3 *db, const Plan *plan)
-{
-    if (!update_is_of_same_study(db, plan))
-        return false;
-
-    bool has_options = plan->layers->sets->sections->len > 0;
     if (meta_matches(db, plan))
-        return !has_options && update_adds_series(db, plan);
+        return mismatch_of_records(db, plan, asks_update);
 
-    /* An option is quickly tried, so it may only move runs that can come back. */
-    return (!has_options && has_other_text(db, plan)) || reusable_later(db, plan);
+    g_autofree char *settings = meta_changed_settings(db, plan, overrides);
+    g_autofree char *files = meta_changed_files(db, plan);
+    return *settings || *files ? MISMATCH_SETTINGS : MISMATCH_ORDER;
+}
+
+ResultsFacts update_facts(sqlite3 *db, const Plan *plan, const char *const *overrides, ResultsWish wish)
+{
+    ResultsFacts facts = { .wish = wish, .has_options = overrides && *overrides };
+    if (!db)
+        return facts;
+
+    g_autoptr(sqlite3_stmt) finished = sql_prepare(db, "SELECT 1 FROM run WHERE status = 'done'");
+    facts.has_runs = sql_next(finished);
+    facts.mismatch = mismatch_of(db, plan, overrides, wish.update);
+    facts.of_other_version = !meta_has_value(db, "version", BANYAN_VERSION) || update_has_earlier_runs(db);
+    facts.of_other_file = !meta_has_value(db, "path", plan->path);
+    facts.is_edited = !meta_has_value(db, "scenario", plan->text);
+
+    /* This reads the stored scenario with all its input files, so it is asked only if it decides. */
+    if (decide_on_results(&facts).reason == REASON_NO_RETURN)
+        facts.can_return = !reusable_later_obstacle(db, plan);
+    return facts;
+}
+
+char *update_obstacle(sqlite3 *db, const Plan *plan, ResultsReason reason)
+{
+    g_autofree char *stored = database_meta(db, reason == REASON_OTHER_FILE ? "path" : "version");
+    g_autofree char *shown = error_text(stored ? stored : "unknown");
+    switch (reason) {
+    case REASON_OTHER_FILE:
+        return g_strdup_printf("they were made from %s", shown);
+    case REASON_OTHER_VERSION:
+        return update_has_earlier_runs(db) ? g_strdup("an earlier version computed some of their runs")
+                                           : g_strdup_printf("version %s computed them", shown);
+    case REASON_NO_RETURN:
+        return g_strconcat("their runs could not be reused later: ", reusable_later_obstacle(db, plan), NULL);
+    default:
+        return g_strdup("the command names their directory, or a single run");
+    }
 }
 
 bool update_continues(const Writer *writer, const Plan *plan)
 {
-    g_autofree char *version = database_version(writer->db);
-    if (g_strcmp0(version, BANYAN_VERSION) != 0 || !meta_is_complete(writer->db))
+    if (!meta_has_value(writer->db, "version", BANYAN_VERSION) || !meta_is_complete(writer->db))
         return false;
 
     g_autofree char *upgraded = database_meta(writer->db, META_UPGRADED);
@@ -73,9 +101,13 @@ bool update_continues(const Writer *writer, const Plan *plan)
     return upgraded || (run_sources_find(&sources, writer, plan, NULL) && sources.from_copies);
 }
 
-void update_note_missing_series(sqlite3 *db, const Plan *plan)
+void update_note_kept_runs(sqlite3 *db, const Plan *plan)
 {
-    g_autofree char *missing = reusable_missing_series(db, plan);
+    if (has_other_models(db, plan))
+        g_printerr("note: stored runs have their sections in another order, which can change results; add --update to "
+                   "repeat them\n");
+
+    g_autofree char *missing = reusable_missing_series(db, plan, true);
     if (missing)
         g_printerr("note: stored runs lack the time series of %s, which a [plot] section draws; add --update to repeat "
                    "them\n",

@@ -5,26 +5,26 @@
  * programs that have results.db open see either the old or the new content. */
 #pragma once
 #include "experiment/database/writer.h"
+#include "experiment/decision.h"
 #include "scenario/plan.h"
 
 /* True if the results were taken over, and still have runs of an earlier version. */
 bool update_has_earlier_runs(sqlite3 *db);
 
-/* True if all stored runs are those of this version and of the plan's file. */
-bool update_is_of_same_study(sqlite3 *db, const Plan *plan);
+/* Compares the results in `db` (NULL: there are none) with the plan, which was read with `overrides` (may be NULL).
+ * Leaves ResultsFacts.is_complete false. */
+ResultsFacts update_facts(sqlite3 *db, const Plan *plan, const char *const *overrides, ResultsWish wish);
 
-/* True if such runs still match the plan, but an edit asks for a series that they lack. */
-bool update_adds_series(sqlite3 *db, const Plan *plan);
-
-/* True if an edit or other options update such runs in the default directory without --update. */
-bool update_follows_edit(sqlite3 *db, const Plan *plan);
+/* Returns why the results are not updated without --update, as a clause.  Free it. */
+#define UPDATE_OBSTACLE "replacing these results needs --update, because %s"
+char *update_obstacle(sqlite3 *db, const Plan *plan, ResultsReason reason);
 
 /* For results without a finished run: true if they must be updated, not deleted, because a copy has runs of the plan, or
  * because the verdict on an upgrade is due. */
 bool update_continues(const Writer *writer, const Plan *plan);
 
-/* For results that are not updated: prints a note if they lack a series that the plan asks for. */
-void update_note_missing_series(sqlite3 *db, const Plan *plan);
+/* For results that are not updated: prints a note if they lack a series, or have another order of models. */
+void update_note_kept_runs(sqlite3 *db, const Plan *plan);
 
 /* Names the options of the stored results whose keys `overrides` (may be NULL) does not set again. */
 void update_note_dropped_options(sqlite3 *db, const char *const *overrides);

@@ -153,11 +153,7 @@ static void add_next_commands(Document *document, const Samples *samples, const 
 {
     g_autofree char *stored = layout_shell_path(directory);
     g_autofree char *plugins = plugin_options_here(samples->db);
-
-    /* Given a scenario file, `run` would simulate it without the stored values of --set. */
-    g_autofree char *overrides = database_meta(samples->db, "overrides");
-    bool names_files = files && !(overrides && *overrides);
-    const char *source = names_files ? files : stored;
+    const char *source = files ? files : stored;
 
     document_closing(document, "The results are in %s.", directory);
     document_command(document, "draw the figures", "banyan plot %s%s", source, plugins);
@@ -169,7 +165,7 @@ static void add_next_commands(Document *document, const Samples *samples, const 
                          "banyan why %s%s", stored, plugins);
     if (has_incomplete_work(samples))
         document_command(document, "explain what was not completed", "banyan why %s%s", stored, plugins);
-    if (names_files)
+    if (files)
         document_command(document, "show all metrics", "banyan run %s%s --all", source, plugins);
     document_command(document, "define the columns", "banyan explain summary");
 }
