@@ -150,8 +150,9 @@ static const char *lack_of_general(const Scenario *scenario, const MetricName *m
     const char *needs = metric_text(metric, METRIC_NEEDS);
     if (fails(scenario, condition))
         return needs ? joined("it needs ", needs) : only_if(condition);
-    return quantity_series(metric->name).kind == SERIES_BY_SENDING ? lack_of_publications(scenario, metric->name)
-                                                                   : NULL;
+
+    bool is_of_deliveries = !condition && quantity_series(metric->name).kind == SERIES_BY_SENDING;
+    return is_of_deliveries ? lack_of_publications(scenario, metric->name) : NULL;
 }
 
 static const char *lack_of_metric(const Scenario *scenario, const char *name)

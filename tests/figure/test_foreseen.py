@@ -116,7 +116,7 @@ for name, keys in VARIED.items():
 check_no_false_note("no failure", STREAM)
 check_no_false_note("calls", CALLS + CRASH)
 
-QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq")
+QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq", "routed-calls")
 for example in sorted((Path(HERE).parents[1] / "scenarios/ipc").glob("*.ini")):
     if SLOW or example.stem in QUICK:
         check_no_false_note(example.stem, re.sub(r"(?ms)^\[expect .*?(?=^\[|\Z)", "", example.read_text(encoding="utf-8")))
