@@ -48,7 +48,8 @@ def lacks(figure, parts, what):
 draw(BASE + CRASH + "at = 4500 ms\n" + VARIANTS + BARS + "[plot one]\nvariants = mesh\n"
      "[plot time]\nx = time\ny = latency_p99_ms\n[plot load]\nx = histogram(load)\n[plot hops]\nx = histogram(hops)\n"
      "[plot own]\nx = hops_mean\ny = delivery_ratio\nx-label = distance\ny-label = reach (%)\n")
-has("p", ["*tree*: up to 2 children per node, no repair.", "mesh*: 4 random neighbors, flooding."], "variants are defined")
+has("p", ["*tree*: up to 2 children per node, no repair.", "mesh*: 4 random neighbors, flooding."],
+    "variants are defined")
 check(r"\emph{tree}: up to 2" in Path("out/plots/p.caption.tex").read_text(encoding="utf-8"), "also in LaTeX")
 check(r"*4 \* mesh*" in Path("out/plots/p.caption.md").read_text(encoding="utf-8"), "a label stays text")
 lacks("one", ["tree"], "a variant that is not drawn is not defined")
@@ -66,7 +67,8 @@ lacks("load", ["idle"], "without a failure, no node is called idle")
 draw(BASE + "[failure f]\nfraction = 20 %\n[sweep]\nfailure.f.kind = crash, attack\n" + BARS)
 has("p", ["20 % of the nodes, chosen at random", "most neighbors", "a tree"], "a swept kind of failure keeps its size")
 
-draw(BASE + CRASH + "".join(f"[variant v{share}]\nfailure.f.fraction = {share} %\n" for share in (10, 30, 40, 50)) + BARS)
+draw(BASE + CRASH +
+     "".join(f"[variant v{share}]\nfailure.f.fraction = {share} %\n" for share in (10, 30, 40, 50)) + BARS)
 has("p", ["10-50 % of the nodes crash"], "so does a failure that differs in many variants")
 
 draw(BASE + "".join(f"[variant v{count}]\nfailure.f{count}.kind = crash\nfailure.f{count}.count = {count}\n"
@@ -120,5 +122,6 @@ lacks("backlog", ["lowest"], "equal runs have no band to cut")
 
 GRID = BASE + "[sweep]\noverlay.arity = 2, 3\nnetwork.loss = 0 %, 5 %, 9 %\n"
 draw(GRID + "[plot a]\nx = overlay.arity, network.loss\n[plot b]\nx = overlay.arity, network.loss\nx-label = arity\n")
-equal([layout(name, "xaxis")[0][1] for name in "ab"], [3.5, 2.5], "a heat map has the longer key across, or the labelled one")
+equal([layout(name, "xaxis")[0][1] for name in "ab"], [3.5, 2.5],
+      "a heat map has the longer key across, or the labelled one")
 end()

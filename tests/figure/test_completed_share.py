@@ -3,7 +3,6 @@
 import math
 import re
 import shutil
-import sys
 from pathlib import Path
 
 from drawn import caption, points
@@ -53,7 +52,8 @@ def check_sums(rows, what):
         if not (math.isclose(sums[0], completed) and math.isclose(sums[1], planned) and
                 all(0 <= share <= 1 for share in shares.values())):
             wrong.append((number, name, sums, completed, planned))
-    check(metrics and not wrong, f"the shares, weighted by their calls or messages, give the metric: {what}", str(wrong))
+    check(metrics and not wrong, f"the shares, weighted by their calls or messages, give the metric: {what}",
+          str(wrong))
 
 
 def calls(what, client, failure, seconds=30):
@@ -88,7 +88,8 @@ equal([between(rows, 0, 15), between(rows, 15, 30)], [{1}, {0}], "calls that are
 equal(set(list(steps(rows, "work_planned").values())[1:]), {3}, "three in each step")
 
 rows = calls("too many calls to draw", OPEN.replace("100 ms", "100 us"), "at = 1 ms\nnodes = 0")
-check(all(abs(count - 3000) <= 1 for count in list(steps(rows, "work_planned").values())[1:]), "these are spread evenly")
+check(all(abs(count - 3000) <= 1 for count in list(steps(rows, "work_planned").values())[1:]),
+      "these are spread evenly")
 
 rows = calls("a closed loop waits", "deadline = 9 s\narrivals = 80 ms", OUTAGE + "1..3")
 equal([between(rows, 0, 8.7), between(rows, 9.3, 18), between(rows, 18.6, 29.7)], [{1}, {0}, {1}],
@@ -96,7 +97,8 @@ equal([between(rows, 0, 8.7), between(rows, 9.3, 18), between(rows, 18.6, 29.7)]
 rows = calls("a closed loop fails fast", "deadline = 1 ms\narrivals = 10 ms", OUTAGE + "1")
 
 EXAMPLES = sorted((Path(HERE).parents[1] / "scenarios/ipc").glob("*.ini"))
-QUICK = ("socket-crash", "socket-cut", "socket-connect", "amqp-topics", "zeromq-pub-sub", "queue-restart", "rpc-semantics")
+QUICK = ("socket-crash", "socket-cut", "socket-connect", "amqp-topics", "zeromq-pub-sub", "queue-restart",
+         "rpc-semantics")
 for example in (path for path in EXAMPLES if SLOW or path.stem in QUICK):
     scenario = re.sub(r"(?ms)^\[expect .*?(?=^\[|\Z)", "", example.read_text(encoding="utf-8"))
     rows = run(write("s.ini", scenario + PLOT.replace("success", "added")), "-j", 1,

@@ -27,7 +27,8 @@ for name, formula, hazards in (("10 % loss", "0.9 ^ x", 0), ("10 % crashed", "0.
           f"the example agrees with the closed form: {name}", str(drawn))
     theory = dict(points("depth", formula))
     check(all(math.isclose(theory[depth], 100 * p) for depth, p in exact.items()), f"and draws {formula}")
-check(all(float(row["low"]) < float(row["mean"]) < float(row["high"]) for row in data("depth") if row["curve"] == "10 % loss"),
+check(all(float(row["low"]) < float(row["mean"]) < float(row["high"])
+          for row in data("depth") if row["curve"] == "10 % loss"),
       "each point has an interval")
 check("hops from the source in the overlay" in caption("depth"), "the caption says which depth is meant")
 
@@ -66,7 +67,8 @@ for keys, words in (("x = depth\ny = latency_p99_ms", "use delivery_ratio"), ("x
 
 RELEASED = Path(HERE).parent / "released"
 GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-subprocess.run([*shlex.split(os.environ.get("CC", "cc")), "-shared", "-fPIC", f"-I{RELEASED}/contract-13/include", *GLIB,
+subprocess.run([*shlex.split(os.environ.get("CC", "cc")), "-shared", "-fPIC", f"-I{RELEASED}/contract-13/include",
+                *GLIB,
                 RELEASED / "cases/own_depth.c", "-o", "own.so"], check=True)
 run(write("s.ini", BASE.replace("flood", "own") + "[plot d]\nx = depth\ny = latency_mean_ms\n"), "--plugin", "./own.so")
 text("plot", "out")

@@ -70,18 +70,22 @@ check_against_plot("a stream", STREAM + SWEEP, [
     "x = upload_use_max", "x = time\ny = load_max", "x = time\ny = events", "x = time\ny = interruption_ms",
     "x = time\ny = completed_ratio", "x = time\ny = upload_queue_max_ms", "x = cdf(completion)", "x = cdf(upload_use)",
     "x = box(runs(detection_ms))", "x = difference", "curves = sets", "at = 5 %", "x = depth\nat = 0 %, 20 ms",
-    "x = time\nx-range = 0 % .. 50 %", "y = latency_p99_ms\ny-range = 0 B .. 9 B", "x = network.loss\nx-range = 0 s .. 1 s",
-], ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms", "y = delivery_ratio[workload.news]"])
+    "x = time\nx-range = 0 % .. 50 %", "y = latency_p99_ms\ny-range = 0 B .. 9 B",
+    "x = network.loss\nx-range = 0 s .. 1 s",
+],
+                   ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms", "y = delivery_ratio[workload.news]"])
 
 check_against_plot("calls", CALLS, [
     "y = delivery_ratio", "y = latency_p99_ms", "x = depth", "x = cdf(latency)", "x = time\ny = completion_p99_ms",
-    "y = queue_depth_max", "x = overlay\ny = latency", "x = section\ny = messages", "y = rpc_calls[none]", "y = zmq_dropped",
+    "y = queue_depth_max", "x = overlay\ny = latency", "x = section\ny = messages", "y = rpc_calls[none]",
+    "y = zmq_dropped",
     "y = failure_g_nodes", "x = sequence\nfrom = 9 s", "x = time\ny = publications", "y = messages[class.slow]",
     "y = bars(completion_mean_ms)\ny-range = 0 B .. 1 B", "x = variant\ny = rpc_calls\nx-range = 0 s .. 1 s",
 ], ["x = time", "x = section\ny = rpc_calls", "x = time\ny = rpc_queued"])
 
 check_against_plot("variants without series", STREAM + CRASH + "[record]\nseries = no\n[nodes low]\nmembers = 3..6\n"
-                   "[variant late]\nscenario.deadline = 1 s\n[variant all]\noverlay.kind = complete\nprotocol.kind = flood\n", [
+                   "[variant late]\nscenario.deadline = 1 s\n"
+                   "[variant all]\noverlay.kind = complete\nprotocol.kind = flood\n", [
                        "x = time", "x = time\ny = messages", "x = depth", "x = difference\nvariants = all",
                        "y = overlay_components\ncurves = sets",
                    ], ["x = difference", "y = delivery_ratio\ncurves = sets"])
@@ -108,7 +112,8 @@ VARIED = {
     "repair": "protocol.repair = grandparent\nrecord.shape = yes\nrecord.guarantees = yes",
     "connections": "protocol.over = connection",
     "carried": "protocol.over = zeromq",
-    "routers": "network.latency = waxman(routers = 20, width = 9 ms)\noverlay.detector = heartbeat\nprotocol.kind = flood",
+    "routers": "network.latency = waxman(routers = 20, width = 9 ms)\n"
+               "overlay.detector = heartbeat\nprotocol.kind = flood",
     "dynamic": "overlay.kind = hyparview\nprotocol.kind = plumtree",
 }
 for name, keys in VARIED.items():
@@ -119,5 +124,6 @@ check_no_false_note("calls", CALLS + CRASH)
 QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq", "routed-calls")
 for example in sorted((Path(HERE).parents[1] / "scenarios/ipc").glob("*.ini")):
     if SLOW or example.stem in QUICK:
-        check_no_false_note(example.stem, re.sub(r"(?ms)^\[expect .*?(?=^\[|\Z)", "", example.read_text(encoding="utf-8")))
+        check_no_false_note(example.stem,
+                            re.sub(r"(?ms)^\[expect .*?(?=^\[|\Z)", "", example.read_text(encoding="utf-8")))
 end()

@@ -80,7 +80,8 @@ FIGURES = {
     "stream": ("x = time\ny = delivery_ratio, latency_p99_ms\ny-range = 0 % .. 100 %, auto\n", 1, 0.01, (2, 8)),
     "depth": ("x = depth\ny-range = 0 % .. 100 %\n", 1, 0.01, (2, 6)),
     "cdf": ("x = cdf(latency)\nat = 100 ms, 0 %\nx-label = t (ms)\n", 1e-3, 0.01, (0.2, 0.5)),
-    "panels": ("x = network.latency\ny = delivery_ratio, bytes\ny-range = 0 % .. 100 %, auto\n", 1e-3, 0.01, (0.1, 0.4)),
+    "panels": ("x = network.latency\ny = delivery_ratio, bytes\ny-range = 0 % .. 100 %, auto\n", 1e-3, 0.01,
+               (0.1, 0.4)),
 }
 
 
@@ -150,15 +151,17 @@ check(math.isclose(max(y for _, y in curve("grows", "high")), 2800), "the axis g
 check(all(math.isclose(y, 10 + x) for x, y in curve("nines", "share")) and curve("nines", "share"),
       "on the scale of misses, a formula still describes the share")
 
+DASHED = r"<path stroke='rgb\( 20,  24,  29\)'[^>]*?dasharray[^>]*? d='([^']*)'"
 LABEL = "a'; print 1 `x`"
 whole_numbers = [point for point in points("line", LABEL) if point[0] % 1 == 0]
 check(len(whole_numbers) >= 7 and any(passes_through(line, on_paper("line", 0, whole_numbers)) for line in
-                                      shapes("line", r"<path stroke='rgb\( 20,  24,  29\)'[^>]*?dasharray[^>]*? d='([^']*)'")),
+                                      shapes("line", DASHED)),
       "the SVG has a dashed line through the points")
 check(LABEL in " ".join(texts("line")), "a label stays text")
 
 write("bad.ini", BASE + "[plot p]\n  formula  =  größe: 0.9 ^ (x - y)\n")
-says(2, "bad.ini:22: [plot p] formula: column 33: unknown name 'y'", "a fault has its line and column", "check", "bad.ini")
+says(2, "bad.ini:22: [plot p] formula: column 33: unknown name 'y'", "a fault has its line and column", "check",
+     "bad.ini")
 for keys in ("x = variant", "x = box(latency)", "y = bars(bytes)", "x = network.latency, network.loss", "x = overlay"):
     write("bad.ini", f"{BASE}[plot p]\n{keys}\nformula = x\n")
     says(2, "formula: has no effect", f"no formula with {keys}", "check", "bad.ini")
