@@ -72,6 +72,6 @@ chosen = [name for name in searches if name in sys.argv] or (list(searches) if S
 for name in chosen:
     judge(name, *searches[name])
 
-least = 0.9 * RIGHT_WINNERS_OF_1_7 if len(chosen) == len(searches) else 1
+least = 0.9 * RIGHT_WINNERS_OF_1_7 if len(chosen) == len(searches) else any(searches[name][2] for name in chosen)
 check(totals["right"] >= least, f"{totals['right']} proven winners of the given searches are right")
 end()

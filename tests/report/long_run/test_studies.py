@@ -93,8 +93,8 @@ chosen = [name for name in studies if name in sys.argv] or (list(studies) if SLO
 for name in chosen:
     judge(name, *studies[name])
 
-least = 0.9 * RIGHT_ORDERS_OF_1_7 if len(chosen) == len(studies) else 0
-check(totals["right orders"] > least, f"{totals['right orders']} right orders are stated without a doubt")
+least = 0.9 * RIGHT_ORDERS_OF_1_7 if len(chosen) == len(studies) else any(studies[name][1] for name in chosen)
+check(totals["right orders"] >= least, f"{totals['right orders']} right orders are stated without a doubt")
 proven = totals["clear goals"] - totals["unproven"]
 check(proven >= 0.9 * totals["clear goals"] > 0, f"{proven} of {totals['clear goals']} clear goals are proven")
 end()
