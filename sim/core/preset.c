@@ -29,7 +29,10 @@ void preset_apply(const Param *params, const Keys *keys, void *config)
             if (keys_given(keys, sides[0]))
                 continue;
             const Param *param = params_find(params, sides[0]);
-            if (!param || !param_read(param, sides[1], NULL, config, NULL))
+            const Param *same = params_find(params, sides[1]);
+            if (param && same && param->type == PARAM_COUNT && same->type == PARAM_COUNT)
+                G_STRUCT_MEMBER(uint32_t, config, param->offset) = G_STRUCT_MEMBER(uint32_t, config, same->offset);
+            else if (!param || !param_read(param, sides[1], NULL, config, NULL))
                 g_error("wrong preset: %s", *value);
         }
     }

@@ -12,7 +12,7 @@
 typedef struct {
     const char *name; /* value of the key `preset` */
     const char *source;
-    const char *values; /* "KEY = VALUE", separated by ", " */
+    const char *values; /* "KEY = VALUE", separated by ", ".  The VALUE of a count can be another count's key */
 } Preset;
 
 #define KEY_PRESETS(table, ...) \

@@ -131,6 +131,8 @@ static void keys_in_the_wrong_order_are_refused(void)
 {
     static const struct { const char *key, *value, *told; } rows[] = {
         { "d-low", "7", "t:2: [protocol] d-low: larger than 'd'; use a smaller value" },
+        { "d", "4",
+          "t:2: [protocol] d: smaller than 'd-low', which is 5 here; use a larger value, or set 'd-low' too" },
         { "d", "13", "t:2: [protocol] d: larger than 'd-high'; use a smaller value" },
         { "mcache-gossip", "6", "t:2: [protocol] mcache-gossip: larger than 'mcache-len'; use a smaller value" },
     };

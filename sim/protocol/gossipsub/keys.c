@@ -5,6 +5,7 @@
 #include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/key_note.h"
 #include "core/phrase.h"
 #include "core/preset.h"
 #include "core/warning.h"
@@ -18,7 +19,8 @@
 /* The keys before `preset` are those of basic.c.  A key that is newer than 1.4.0 needs KEY_SINCE, so that it yields to the
  * key of a plug-in that extends GossipSub. */
 const Param gossipsub_params[] = {
-    { "d", PARAM_COUNT, FIELD(d), "6", 0, 1000, "target number of mesh neighbors per group", NULL },
+    { "d", PARAM_COUNT, FIELD(d), "6", 0, 1000,
+      "target number of mesh neighbors per group; grafts by other nodes can keep a mesh larger, up to d-high", NULL },
     { "d-low", PARAM_COUNT, FIELD(d_low), "5", 0, 1000,
       "a node with fewer mesh neighbors than this grafts neighbors until it has d", NULL },
     { "d-high", PARAM_COUNT, FIELD(d_high), "12", 0, 1000,
@@ -277,7 +279,7 @@ KEY_FACTS(gossipsub_params,
 
 /* clang-format off */
 KEY_PRESETS(gossipsub_params,
-    { "spec", "libp2p/specs, gossipsub-v1.0.md to -v1.2.md", WIRE ", d-low = 4" },
+    { "spec", "libp2p/specs, gossipsub-v1.0.md to -v1.2.md", WIRE ", d-low = 4, d-lazy = d" },
     { "spec", "go-libp2p-pubsub, where the specification gives no number", LIMITS },
     { "go", "go-libp2p-pubsub 41b11d5 (June 2026), gossipsub.go, pubsub.go and rpc_queue.go",
       WIRE ", " LIMITS ", " GO ", send-queue = 32, max-size = 1 MiB" },
@@ -306,16 +308,31 @@ KEY_PRESETS(gossipsub_params,
       "p7-weight = -15.88, p7-decay = 0.985711900901, p7-threshold = 6" })
 /* clang-format on */
 
-/* Reports an error if `key` exceeds `other`.  It names `other` if the value of `key` comes from a preset. */
+/* Reports an error if `key` exceeds `other`.  It names `other` if the section does not set `key`. */
 static void check_order(const Keys *keys, const char *key, double value, const char *other, double limit)
 {
     if (value <= limit)
         return;
-    if (keys_given(keys, key) || !keys_given(keys, "preset"))
+    if (keys_given(keys, key))
         keys_fault(keys, key, "larger than '%s'; use a smaller value", other);
     else
         keys_fault(keys, other, "smaller than '%s', which is %g here; use a larger value, or set '%s' too", key, value,
                    key);
+}
+
+/* Version 1.1 demands D_out < D_lo and D_out <= D / 2.  Go's library demands D_out < D / 2, rounded down. */
+static void note_outbound_quota(const Config *config, const Keys *keys)
+{
+    const char *preset = keys_value(keys, "preset");
+    bool is_go = g_strcmp0(preset, "go") == 0 || g_strcmp0(preset, "ethereum") == 0;
+    uint32_t bound = MIN(config->d_low, is_go ? config->d / 2 : config->d / 2 + 1);
+    bool is_refused = config->d_out > config->d || config->d_low > config->d;
+    if (config->d_out == 0 || config->d_out < bound || is_refused)
+        return;
+
+    const char *key = keys_given(keys, "d-out") ? "d-out" : config->d_out >= config->d_low ? "d-low" : "d";
+    keys_note(keys, key, "%s does not allow d-out = %u with d = %u and d-low = %u; set d-out = %u",
+              is_go ? "Go's library" : "the specification", config->d_out, config->d, config->d_low, MAX(bound, 1) - 1);
 }
 
 /* Accepts only a list of nodes or a node set.  Sorts and merges the ranges of a list, as peers_listed() requires. */
@@ -383,6 +400,7 @@ void gossipsub_check(void *data, const Keys *keys)
     check_order(keys, "d-out", config->d_out, "d", config->d);
     check_order(keys, "publish-threshold", config->publish_threshold, "gossip-threshold", config->gossip_threshold);
     check_order(keys, "graylist-threshold", config->graylist_threshold, "publish-threshold", config->publish_threshold);
+    note_outbound_quota(config, keys);
 
     check_listed(keys, "sybils", &config->sybils);
     check_listed(keys, "invalid-sources", &config->invalid_sources);

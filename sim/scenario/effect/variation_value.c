@@ -77,7 +77,15 @@ static char *preset_value(const Section *section, const char *key)
             found = g_strdup(sides[1]);
         }
     }
-    return found;
+
+    const Param *same = found ? params_find(kind->params, found) : NULL;
+    if (!same)
+        return found;
+
+    g_free(found);
+    const Entry *written = section_entry(section, same->name);
+    found = written ? g_strdup(written->value) : preset_value(section, same->name);
+    return found ? found : g_strdup(same->fallback);
 }
 
 char *variation_current_value(const Scenario *scenario, const Section *section, const Param *param, const void *field)
