@@ -35,6 +35,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "redundancy", KEY_REDUNDANCY, NULL })
+
 /* Most nodes get a low height, which only a few of their neighbors are below.  So a node remembers these neighbors, in
  * their order, for the greatest height at which they have fitted. */
 typedef struct {

@@ -270,6 +270,30 @@ static void add_blamed(GArray *candidates, const GArray *causes)
     }
 }
 
+static bool has_candidate_for(const GArray *candidates, const Edit *edit)
+{
+    for (guint i = 0; i < candidates->len; i++)
+        if (edits_have_same_key(&g_array_index(candidates, RemedyCandidate, i).edit, edit))
+            return true;
+    return false;
+}
+
+/* Lifts the limits of [protocol] that are set and can be unlimited, unless a candidate raises them already. */
+static void add_limits(GArray *candidates, const Scenario *scenario)
+{
+    Subject protocol;
+    (void)subject_unnamed(scenario, "protocol", &protocol);
+
+    const Param *const tables[] = { protocol.params, protocol.part->variant->params };
+    for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
+        for (const Param *param = tables[t]; param && param->type; param++) {
+            Edit lift = { "protocol", NULL, param->name, key_fact_value(param, KEY_CAPACITY), true };
+            if (g_strcmp0(lift.value, "unlimited") == 0 && setting_applies(&protocol, param) &&
+                is_set(&protocol, param->name) && !has_candidate_for(candidates, &lift))
+                candidate_add(candidates, "raise", KEY_CAPACITY, lift, NULL);
+        }
+}
+
 GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, const Why *why)
 {
     GArray *candidates = g_array_new(FALSE, FALSE, sizeof(RemedyCandidate));
@@ -299,6 +323,7 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
     if (why && !why_is_about_latency(why))
         add_blamed(candidates, why->miss_causes);
     add_stores(candidates, scenario, column);
+    add_limits(candidates, scenario);
     return candidates;
 }
 

@@ -80,6 +80,8 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params, { "gossip-interval push-pull-interval", KEY_WAIT, NULL })
 
+KEY_FACTS(params, { "retransmit-mult", KEY_REDUNDANCY, NULL })
+
 KEY_FACTS(params,
     { "gossip-interval probe-interval push-pull-interval rejoin-interval", KEY_PERIOD, NULL },
     { "udp-buffer-size", KEY_CAPACITY, "65000 B" },
