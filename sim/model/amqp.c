@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [broker NAME], [exchange BROKER.NAME], [amqp-queue BROKER.NAME] and [binding NAME]: AMQP
  * brokers with their exchanges, queues and bindings. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "core/condition.h"
@@ -10,6 +11,7 @@
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
 #include "model/role.h"
+#include "model/run_note.h"
 
 typedef struct {
     uint32_t node;
@@ -406,6 +408,22 @@ static void report_exchange(void *built, ModelScope *scope)
     model_value(scope, "amqp_connections", (double)counts.connections);
 }
 
+static void report_broker(void *built, ModelScope *scope)
+{
+    report_exchange(built, scope);
+
+    BrokerTimeouts timeouts = broker_timeouts(((BuiltBroker *)built)->broker);
+    if (!timeouts.channels)
+        return;
+
+    g_autofree char *first = model_time_text(scope, timeouts.first);
+    model_run_note(scope, "ack-timeout",
+                   "[broker %s] closed %" PRIu64 " channel%s after its ack-timeout, %sat %s, and requeued %" PRIu64
+                   " unacknowledged message%s.  Raise ack-timeout, or lower the prefetch of the consumers.",
+                   model_section(scope)->name, timeouts.channels, timeouts.channels == 1 ? "" : "s",
+                   timeouts.channels == 1 ? "" : "first ", first, timeouts.requeued, timeouts.requeued == 1 ? "" : "s");
+}
+
 static void report_queue(void *built, ModelScope *scope)
 {
     const char *name = name_own(model_section(scope)->name);
@@ -418,7 +436,7 @@ static const ModelKind broker = {
                           "a connection that has taken no data for 30 s, even without heartbeats",
                  .note = "a handshake fails after 10 s of silence, whereas RabbitMQ limits the whole handshake to 10 s",
                  .params = broker_params, .config_size = sizeof(BrokerConfig) },
-    .check = check_broker, .build = build_broker, .report = report_exchange,
+    .check = check_broker, .build = build_broker, .report = report_broker,
 };
 
 KIND_ROLE(broker, { ROLE_VIA, NULL, NULL })

@@ -45,6 +45,15 @@ int broker_declare_exchange(Broker *broker, const char *name, const AmqpExchange
 int broker_declare_queue(Broker *broker, const char *name, const AmqpQueueSettings *settings);
 int broker_bind(Broker *broker, const AmqpBinding *binding);
 
+/* What `ack_timeout` has caused so far. */
+typedef struct {
+    uint64_t channels;          /* that the broker has closed */
+    uint64_t requeued;          /* their unacknowledged messages */
+    SimTime first;              /* time at which it closed the first one */
+} BrokerTimeouts;
+
+BrokerTimeouts broker_timeouts(const Broker *broker);
+
 /* Sets *state to the state of a queue.  Returns false if the queue does not exist. */
 bool broker_queue_state(const Broker *broker, const char *queue, AmqpQueueState *state);
 /* Returns the maximum number of waiting messages so far in a queue of this name, even a deleted one. */

@@ -61,6 +61,20 @@ static Queued *unacked(const BrokerChannel *channel, uint64_t tag)
     return g_hash_table_lookup(channel->unacked, GSIZE_TO_POINTER(tag));
 }
 
+BrokerTimeouts broker_timeouts(const Broker *broker) { return broker->timeouts; }
+
+static void close_overdue(BrokerChannel *channel)
+{
+    BrokerTimeouts *timeouts = &channel->broker->timeouts;
+    g_assert(!channel->closing);
+    if (!timeouts->channels)
+        timeouts->first = broker_now(channel->broker);
+    timeouts->channels++;
+    timeouts->requeued += g_hash_table_size(channel->unacked);
+
+    broker_channel_error(channel, AMQP_PRECONDITION);
+}
+
 static void ack_overdue(void *subject)
 {
     BrokerChannel *channel = subject;
@@ -69,7 +83,7 @@ static void ack_overdue(void *subject)
     Broker *broker = channel->broker;
     SimTime left = unacked(channel, channel->first)->delivered + broker->set.ack_timeout - broker_now(broker);
     if (left > 0) channel->ack_timer = ipc_after(broker->ipc, broker->host, left, ack_overdue, channel);
-    else broker_channel_error(channel, AMQP_PRECONDITION);
+    else close_overdue(channel);
     broker_settle(broker);
 }
 

@@ -133,6 +133,7 @@ struct Broker {
     STAILQ_HEAD(, Write) writes;
     IpcTimer write_timer;
     STAILQ_HEAD(, Confirm) done;
+    BrokerTimeouts timeouts;
     GQueue dead;                        /* dead letters to publish at the end of the current event */
 };
 
