@@ -5,7 +5,7 @@ import os
 import sqlite3
 from statistics import mean
 
-from lab import ask, check, end, equal, run, says, write
+from lab import ask, banyan, check, end, equal, run, says, write
 
 HOSTS = """[scenario]
 defaults = 3
@@ -122,8 +122,32 @@ def choice():
     says(2, "do not apply", "an option for publications is refused", "why", file, "--node=1")
 
 
+def server_queue():
+    """Calls come every second and take 2 s, so call i waits for i s.  Those of 0 to 3 s meet their deadline."""
+    file = write("s.ini", HOSTS + "[rpc orders]\nserver = office\nservice-time = 2 s\ntransport = stream\n"
+                 "[rpc-client caller]\nprocesses = shop\nrpc = orders\ncalls = 10\narrivals = 1 s\nloop = open\n"
+                 "deadline = 5.5 s\n")
+    says(0, "executes one call at a time", "the set-up names the default of one thread", "why", file)
+    says(0, "[rpc orders], 90.0 % of the executions waited for a thread", "why names the server's queue", "why", file)
+    says(0, "All planned calls were completed", "which its remedy removes", "why", file, "--set=rpc.orders.threads=0")
+
+
+def acknowledgement_timeout():
+    """Ten messages arrive at once, and take 2 s each.  After 15 s, seven are acknowledged."""
+    file = write("s.ini", HOSTS + "[broker rabbit]\nnode = 2\nack-timeout = 15 s\n[amqp-queue rabbit.jobs]\n"
+                 "[producer p]\nprocesses = shop\nto = rabbit.jobs\ncount = 10\narrivals = 1 ms\n[consumer c]\n"
+                 "processes = office\nfrom = rabbit.jobs\nmode = push\nack = manual\nservice-time = 2 s\n"
+                 "prefetch = 10\n")
+    for command in "run", "why":
+        says(0, "closed 1 channel after its ack-timeout, at 15.", f"{command} has the time", command, file)
+    says(0, "requeued 3 unacknowledged messages", "and the messages", "why", file)
+    check("closed" not in banyan("why", file, "--set=consumer.c.prefetch=2").stderr, "no note without a timeout")
+
+
 consumer_crashes()
 loss()
 drops()
 choice()
+server_queue()
+acknowledgement_timeout()
 end()

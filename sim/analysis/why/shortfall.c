@@ -114,7 +114,7 @@ void shortfall_free(Shortfall *shortfall)
 
 /* ---- the trials ---- */
 
-static const Scenario *scenario_of(const Plan *plan, const ShortfallRow *row)
+const Scenario *shortfall_scenario(const Plan *plan, const ShortfallRow *row)
 {
     return plan->scenarios[row->variant * plan->point_count + row->point];
 }
@@ -164,7 +164,7 @@ static double known_mean(const double *values, guint count)
  * stored, so only they have their result. */
 static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double affordable)
 {
-    g_autoptr(GArray) removals = removals_of(scenario_of(shortfall->plan, row));
+    g_autoptr(GArray) removals = removals_of(shortfall_scenario(shortfall->plan, row));
     if (!row->replications->len || !removals->len)
         return;
 
@@ -189,7 +189,7 @@ static void trials_plan(const Shortfall *shortfall, ShortfallRow *row, double af
 
 static Edited *scenario_without(const Plan *plan, const ShortfallRow *row, const GArray *removed)
 {
-    g_autoptr(GArray) edits = why_clock_edits(scenario_of(plan, row));
+    g_autoptr(GArray) edits = why_clock_edits(shortfall_scenario(plan, row));
     g_array_append_vals(edits, removed->data, removed->len);
     return plan_edit_stored(plan, row->variant, row->point, &g_array_index(edits, Edit, 0), edits->len);
 }

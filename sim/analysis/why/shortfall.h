@@ -40,6 +40,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Shortfall, shortfall_free)
 /* Returns the mean of a count in a row.  `sender` is NULL for the whole run. */
 double shortfall_count(const Shortfall *shortfall, const ShortfallRow *row, const char *metric, const char *sender);
 
+const Scenario *shortfall_scenario(const Plan *plan, const ShortfallRow *row);
+
 /* Fills ShortfallRow.trials.  Returns false and sets *error after Ctrl-C. */
 bool shortfall_try(Shortfall *shortfall, Trials *trials, GError **error);
 

@@ -129,6 +129,26 @@ static void add_packets(Document *document, const Shortfall *shortfall, const Sh
         document_paragraph(document, "In the network, %s packet%s did not arrive.", count, lost == 1 ? "" : "s");
 }
 
+/* A server's queue can cost calls without any failure or loss.  It is named if most executions had to wait. */
+static void add_server_queues(Document *document, const Shortfall *shortfall, const ShortfallRow *row)
+{
+    const GPtrArray *sections = shortfall_scenario(shortfall->plan, row)->models;
+    for (guint i = 0; i < sections->len; i++) {
+        const Part *section = sections->pdata[i];
+        if (!g_str_equal(section->variant->name, "rpc"))
+            continue;
+
+        double share = shortfall_count(shortfall, row, "rpc_waited_share", section->name);
+        double wait_ms = shortfall_count(shortfall, row, "rpc_wait_mean_ms", section->name);
+        g_autofree char *percent = why_percent_text(share), *wait = mean_count_text(wait_ms);
+        if (share > 0.5)
+            document_paragraph(document,
+                               "In the queue of [rpc %s], %s %% of the executions waited for a thread. The mean wait "
+                               "of all was %s ms. To execute more calls at a time, raise threads.",
+                               section->name, percent, wait);
+    }
+}
+
 static char *completed_text(const ShortfallTrial *trial, guint sender)
 {
     if (trial->problem)
@@ -178,6 +198,7 @@ static void add_incomplete(Document *document, const Shortfall *shortfall, const
     add_states(document, shortfall, row, items);
     add_drops(document, shortfall, row);
     add_packets(document, shortfall, row);
+    add_server_queues(document, shortfall, row);
     add_trials(document, shortfall, row);
 }
 
