@@ -318,8 +318,10 @@ const WordAdvice word_advice[] = {
       "or all at once (spread = all)",
       "least-request least-requests least-busy least-loaded least-connections least-conn least-outstanding p2c "
       "power-of-two two-choices load-balancing load-balancer balance balancer" },
-    { "rpc-client", NULL, "hedged calls are not simulated; the closest are spread = all with quorum = 1, and "
-      "'attempt-timeout' with 'failover'", "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
+    { "rpc-client", NULL, "hedged calls to another server are not simulated; to hedge at one server, set "
+      "'retry-interval', and semantics = at-least-once and threads = 0 in [rpc]; for several servers, the closest are "
+      "spread = all with quorum = 1, and 'attempt-timeout' with 'failover'",
+      "hedge hedged hedging hedged-calls hedging-delay hedge-delay hedge-after" },
     { "rpc-client", NULL, "to send each call to all servers, set spread = all; 'quorum' says how many must answer",
       "fanout scatter scatter-gather broadcast" },
     { "rpc", NULL, "error replies are not simulated; to make calls fail, set a short 'deadline' in [rpc-client], and "

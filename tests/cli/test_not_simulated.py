@@ -15,6 +15,7 @@ for mechanism, names, keys in (
         ("choice of servers by load", ("rpc-client", "spread", "least-request", "load balancing"),
          CALLS + "spread = least-request"),
         ("hedged calls", ("rpc-client", "hedging", "hedge"), CALLS + "hedging-delay = 1 s"),
+        ("semantics = at-least-once and threads = 0", ("hedging",), CALLS + "hedging-delay = 1 s"),
         ("nested calls", ("rpc",), CALLS + "[rpc r] calls = storage"),
         ("error replies", ("rpc",), CALLS + "[rpc r] error-rate = 10 %"),
         ("silent host that it is still connecting to", ("rpc-client",), None),
