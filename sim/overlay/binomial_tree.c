@@ -28,6 +28,7 @@ const Overlay overlay_binomial_tree = {
         .name = "binomial-tree",
         .summary = "optimal broadcast tree: the number of nodes that have a publication doubles in each round",
         .source = "J. Vuillemin, \"A data structure for manipulating priority queues\", CACM 21(4), 1978",
+        .note = "`order` is always required, and only powers of two are possible; for other sizes, use kary-tree",
         .params = params, .config_size = sizeof(Config),
     },
     .nodes = nodes, .depth = depth, .parent = parent,

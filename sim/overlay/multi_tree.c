@@ -77,6 +77,8 @@ const Overlay overlay_multi_tree = {
         .name = "multi-tree",
         .summary = "several trees with node 0 as root; every other node has children in at most one tree",
         .source = "M. Castro et al., \"SplitStream: high-bandwidth multicast in cooperative environments\", SOSP 2003",
+        .note = "in each tree, the root has one child, and more only if the other nodes have no room; so with trees = 1, "
+                "the tree is deeper than a kary-tree, and depends on that child",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .fits = fits, .degree = degree, .depth = depth, .build = build,
@@ -84,8 +86,8 @@ const Overlay overlay_multi_tree = {
 
 KIND_PHRASE(overlay_multi_tree,
     "{trees} [tree/trees] with up to {arity} [child/children] per node"
-    GLOSS(", and only the root has children in more than one")
-    "|trees in which only the root has children in more than one")
+    GLOSS(": the root usually has one child per tree, and only the root has children in more than one tree")
+    "|trees in which the root usually has one child each, and only the root has children in more than one")
 
 KIND_TRAITS(overlay_multi_tree,
     { TRAIT_ONE_COMPONENT, NULL },
