@@ -6,7 +6,7 @@ import math
 import statistics
 
 from by_hand import scenario
-from lab import SLOW, ask, check, end, near, run, write
+from lab import SLOW, ask, banyan, check, end, near, run, write
 
 EVENTS = -math.log(0.025)  # the upper limit for a Poisson count of 0
 PERFECT_RUNS = 0.025 ** (1 / 10)  # the limit of Clopper and Pearson for ten trials without a miss
@@ -36,6 +36,8 @@ def sites():
 
     mean, low, _ = estimate(scenario(SITES + "degree = 6; " + RACK_AND_CUT))
     check(mean == 1 and low < 1 - EVENTS * 24 / 83 / 10, "so ten perfect runs allow for the loss of its 24 nodes", low)
+    screen = banyan("run", "s.ini", "-o", "ten", "--replications", 10, "--seed", 1).stdout
+    check(f"{math.floor(1000 * low) / 10} to 100" in screen, "and the table prints that interval", screen)
 
     for what, failure in (("two crashes cannot cut six links", "[failure f] kind = crash; count = 2"),
                           ("nor can a cut to one of two sites", "[failure f] kind = link-cut; links = 0..29-30..59"),

@@ -278,13 +278,18 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
     bool draws_paths = chance & (CHANCE_PATHS | CHANCE_LAYOUT | CHANCE_REPAIR | CHANCE_JITTER);
     bool decides = chance & (CHANCE_DECIDES | CHANCE_STATE | CHANCE_CHURN | CHANCE_VICTIMS);
     bool may_cut_off = decides || chance & (CHANCE_LAYOUT | CHANCE_HAZARD);
+
+    /* A failure of named nodes is a risk only if chance decides which links of a site it hits. */
+    Risks of_runs = risks_of_runs(runs, risks);
+    bool is_by_site = has_value(settings_section(runs->setting, "overlay"), "by-site", "yes");
+    bool may_lose_site = is_by_site && has_failures && of_runs.runs > 0;
     return (Exposure){
-        .risks = risks_of_runs(runs, risks),
+        .risks = of_runs,
         .cut_off_deliveries = source_shares_risk(runs, forwarding) ? missed_while_up(runs) : 0,
         .forwarding = forwarding,
         .has_failures = has_failures,
         .has_fixed_failures = has_failures && !may_cut_off,
-        .has_random_damage = chance & CHANCE_DAMAGE,
+        .has_random_damage = chance & CHANCE_DAMAGE || may_lose_site,
         .has_random_set = chance & CHANCE_SET,
         .repairs = chance & CHANCE_REPAIR,
         .draw_decides_run = decides || (draws_paths && has_hazard),

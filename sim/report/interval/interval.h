@@ -56,7 +56,7 @@ typedef struct Exposure {
     Forwarding forwarding;
     bool has_failures;
     bool has_fixed_failures;  /* they hit the same paths in every run, and nothing else can cut a receiver off */
-    bool has_random_damage;   /* a failure or a loss is drawn at random */
+    bool has_random_damage;   /* a failure or a loss is drawn at random, or may cut off a site */
     bool has_random_set;      /* a node set is drawn at random, but only its own metrics depend on it */
     bool repairs;             /* the nodes replace failed paths, so the first paths may differ between the runs */
     bool draw_decides_run;    /* a single random draw may harm a receiver for a whole run */
