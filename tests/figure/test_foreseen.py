@@ -73,7 +73,8 @@ check_against_plot("a stream", STREAM + SWEEP, [
     "x = time\nx-range = 0 % .. 50 %", "y = latency_p99_ms\ny-range = 0 B .. 9 B",
     "x = network.loss\nx-range = 0 s .. 1 s",
 ],
-                   ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms", "y = delivery_ratio[workload.news]"])
+                   ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms",
+    "y = delivery_ratio[workload.news]"])
 
 check_against_plot("calls", CALLS, [
     "y = delivery_ratio", "y = latency_p99_ms", "x = depth", "x = cdf(latency)", "x = time\ny = completion_p99_ms",
