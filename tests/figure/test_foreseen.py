@@ -72,8 +72,7 @@ check_against_plot("a stream", STREAM + SWEEP, [
     "x = box(runs(detection_ms))", "x = difference", "curves = sets", "at = 5 %", "x = depth\nat = 0 %, 20 ms",
     "x = time\nx-range = 0 % .. 50 %", "y = latency_p99_ms\ny-range = 0 B .. 9 B",
     "x = network.loss\nx-range = 0 s .. 1 s",
-],
-                   ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms",
+], ["x = time\ny = hops_mean\nx-range = 0 s .. 3 s", "x = depth\nat = 10 %, 20 ms",
     "y = delivery_ratio[workload.news]"])
 
 check_against_plot("calls", CALLS, [
