@@ -309,7 +309,7 @@ static void note_suspects(NodeTable *table)
     Sheet *sheet = &table->sheet;
     g_autofree char *short_row = table->origin.place ? NULL : suspects_short_row(sheet, table->name_column, SHEET_NONE);
     g_autofree char *note =
-        suspects_note(table->names, sheet->rows, NULL, short_row, "write one node per row, with a plain name");
+        suspects_note(table->names, sheet->rows, short_row, "write one node per row, with a plain name");
     if (note)
         g_string_prepend(g_string_prepend(sheet->notes, sheet->notes->len ? "; " : ""), note);
 }

@@ -11,7 +11,7 @@ from by_hand import scenario
 from lab import HERE, SLOW, banyan, check, end, says, write
 from read_back import graph_of, read_back
 
-NOTE = "probably no nodes"
+NOTE = "probably not nodes"
 rng = random.Random(int(os.environ.get("SEED", 1)))
 
 
@@ -32,12 +32,14 @@ RING = [("x", "y", "z"), ("y", "z", "x"), ("z", "x", "y")]
 for form in ('c("%s", "%s")', "['%s',\xa0'%s']", "[‘%s’, ‘%s’]", "[b'%s', b'%s']", "[UUID('%s'), UUID('%s')]",
              "[IPv4Address('%s'), IPv4Address('%s')]", '{"(%s,5)","(%s,5)"}', "[0:1]={%s,%s}", "%s/%s",
              "defaultdict(<class 'int'>, {'%s': 1, '%s': 1})", "<StringArray>\n['%s', '%s']\nLength: 2, dtype: str",
-             "%s-%s", "【%s、%s】", "id:%s→id:%s", "%s:5;%s:7", "[%s ... %s]"):
+             "【%s、%s】", "|%s|+%s:5", "[%s ... %s]"):
     path = table([("node", "peers", "delay_ms"), *((a, form % (b, c), 5) for a, b, c in RING)])
     check(NOTE in first_note("topology", path), f"the first note is about {form!r}")
 
 note = first_note("run", scenario("[overlay] kind = file; path = net.csv"), "--strict", "-j", 1)
 check(NOTE in note and "'...'" in note and "lost items" in note, "also in a run, which --strict accepts", note)
+said = read_back(table([("node", "peers"), *((a, f"{b}:5;{c}:7") for a, b, c in RING)]))[1]
+check("only as a peer: 'y:5'" in said, "peers with a suffix are named", said)
 found, said = read_back(table([(a, b) for a, b, _ in RING]))
 check(found == graph_of({a: [b] for a, b, _ in RING}) and NOTE not in said, "one link per line is the remedy", said)
 
@@ -66,8 +68,9 @@ for name, content in {
 }.items():
     note = first_note("topology", write(name, content))
     check(NOTE in note and "'...'" in note, f"{name} is checked", note)
-write("hosts.csv", "host,region\nh1,eu\nh2,eu\nh3,us\nand more,us\n")
-check(NOTE in first_note("topology", "hosts.csv"), "so are blanks among ids")
+for line in "links= 3", "links: 3", "links; 3":
+    note = first_note("topology", write("g.edges", line + "\na b\nb c\nc a\n"))
+    check(NOTE in note and f"'{line.split()[0]}'" in note, f"the line '{line}' is no link", note)
 
 CLUSTER = [f"e7d{i} 192.0.2.{i}:7000 master - 0 0 {i} connected {i}-99".split() for i in range(4)]
 CLOSING = "vars currentEpoch 6 lastVoteEpoch 0".split()
@@ -89,18 +92,20 @@ for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), Fa
         check((NOTE in note) == is_noted, f"the last row {last} with the columns {order}", note)
 check(NOTE not in first_note("topology", table([*(row[:3] for row in HOSTS), ("h6", "us")])), "a field may be missing")
 
-for names in ["a", "raw'x", "y'"], ["a", "b", "'007"]:
-    path = table([("source", "target"), *zip(names, names[1:] + names[:1])])
-    check(NOTE in first_note("topology", path), f"the quotes in {names} are no apostrophes")
+for name in "raw'x y'", "UUID(7)", "<Node 7>", "x\ny":
+    path = table([("source", "target"), ("a", "b"), ("b", "c"), ("c", name)])
+    check(NOTE in first_note("topology", path), f"{name!r} is noticed without the name of a node in it")
 
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
-for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2":
+for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2", \
+        "gateway,eu gateway,us eu,us us,asia gateway,eu-backup gateway,us-backup":
     check(NOTE not in read_back(table(link.split(",") for link in links.split()))[1], f"nor do the links {links}")
 check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
 for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],
               ["192.0.2.1:80", "192.0.2.2:80", "[2001:db8::1]:80"], ["(0, 0)", "(0, 1)", "(1, 1)"],
               ["Oslo", "'s-Hertogenbosch", "Hawai‘i"], ["a", "a'", "b"],
+              ["web1", "web2", "db1", "load balancer"], ["q3Zk+w==", "b/9xAQ==", "Tm9kZQ=="], ["eu", "us", "eu-us"],
               ["hub", "rack 1", "rack 2"], ["r1", "r1/eth0", "r2/eth0"],
               ["tcp://192.0.2.1:80", "tcp://[2001:db8::1]:80", "key@[2001:db8::2]:80", "2001:db8::"]):
     found, said = read_back(table([("source", "target"), *zip(names, names[1:] + names[:1])]))

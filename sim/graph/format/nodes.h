@@ -14,7 +14,7 @@ typedef struct {
     bool is_matrix;
     bool has_no_link;         /* the matrix has the entry GraphOptions.no_link */
     double placeholder;       /* its largest other entry, if that is repeated and looks like 9999; else 0 */
-    bool has_suspects;        /* the first note names nodes that are probably none */
+    bool has_suspects;        /* the first note lists names that are probably not nodes */
     bool has_untitled_values; /* the links have several columns of numbers, and no header */
 } GraphDetails;
 

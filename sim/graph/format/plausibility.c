@@ -11,64 +11,12 @@
 enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
 enum { SAMPLE = 1000 }; /* links */
 
-static bool is_in_word(const char *character)
-{
-    return g_unichar_isalnum(g_utf8_get_char(character));
-}
-
-/* True if whole words of `name` are the name of a node that has peers, and none are the name of `owner`. */
-static bool wraps_node(const Draft *draft, const char *name, NodeId owner, const bool *has_peers)
-{
-    enum { MAX_LENGTH = 150 };
-    g_autofree char *text = g_utf8_make_valid(name, (gssize)strnlen(name, MAX_LENGTH));
-    bool wraps = false;
-    for (const char *first = text; *first; first = g_utf8_next_char(first)) {
-        if (!is_in_word(first) || (first > text && is_in_word(g_utf8_prev_char(first))))
-            continue;
-
-        for (const char *end = first; *end;) {
-            end = g_utf8_next_char(end);
-            g_autofree char *words = is_in_word(end) ? NULL : g_strndup(first, end - first);
-            guint found = words ? GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, words)) : 0;
-            if (found == owner + 1)
-                return false;
-            wraps |= found && has_peers[found - 1];
-        }
-    }
-    return wraps;
-}
-
-/* Finds peers such as b:5, ~b and b-c, where b has peers and they have none.  Since web-1 beside web is an ordinary
- * name, they count only if many links lead to them.  Returns NULL otherwise. */
-static GPtrArray *find_wrapped_names(const Draft *draft)
-{
-    enum { MAX_LINKS_PER_HIT = 3 };
-    g_autofree bool *has_peers = g_new0(bool, draft->names->len);
-    for (size_t i = 0; i < draft->links.count; i++)
-        has_peers[draft->links.a[i]] = true;
-
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
-    size_t sample = MIN(draft->links.count, SAMPLE);
-    size_t hits = 0;
-    for (size_t i = 0; i < sample; i++) {
-        char *name = draft->names->pdata[draft->links.b[i]];
-        if (has_peers[draft->links.b[i]] || !wraps_node(draft, name, draft->links.a[i], has_peers))
-            continue;
-
-        hits++;
-        if (!g_ptr_array_find(names, name, NULL))
-            g_ptr_array_add(names, name);
-    }
-    return hits > 1 && hits * MAX_LINKS_PER_HIT >= sample ? g_steal_pointer(&names) : NULL;
-}
-
 /* Only ids are checked, because a label can be any text. */
 static void note_suspects(Draft *draft)
 {
     guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
-    g_autoptr(GPtrArray) wrapped = count && count == draft->ids->len ? find_wrapped_names(draft) : NULL;
     g_autofree char *note =
-        suspects_note((char *const *)draft->names->pdata, count, wrapped, draft->short_row, ONE_LINK_PER_LINE);
+        suspects_note((char *const *)draft->names->pdata, count, draft->short_row, ONE_LINK_PER_LINE);
     draft->has_suspects = note != NULL;
     if (note)
         g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
