@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/excerpt.h"
+
 G_DEFINE_QUARK(sim-error-quark, sim_error)
 
 bool error_set(GError **error, SimError code, const char *format, ...)
@@ -37,7 +39,10 @@ char *error_text(const char *text)
 {
     enum { HEAD = 700, TAIL = 200 };            /* a long text is cut to its first HEAD and last TAIL bytes */
     size_t length = strlen(text);
-    g_autofree char *cut = length > HEAD + TAIL ? g_strdup_printf("%.*s…%s", HEAD, text, text + length - TAIL) : NULL;
+    g_autofree char *cut = NULL;
+    if (length > HEAD + TAIL)
+        cut = g_strdup_printf("%.*s…%s", EXCERPT(text, HEAD), text + excerpt_length(text, length - TAIL));
+
     g_autofree char *valid = g_utf8_make_valid(cut ? cut : text, -1);
     GString *all = g_string_new(NULL);
     for (const char *p = valid; *p; p = g_utf8_next_char(p)) {

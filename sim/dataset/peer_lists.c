@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/excerpt.h"
 #include "core/table/literal.h"
 #include "dataset/inventory/inventory.h"
 
@@ -177,7 +178,7 @@ char *peer_lists_outsiders(const GPtrArray *names, guint first)
     g_autoptr(GString) text = g_string_new(NULL);
     g_string_printf(text, "%u node%s named only as a peer: ", count, count == 1 ? " is" : "s are");
     for (guint i = 0; i < MIN(count, NAMES_SHOWN); i++)
-        g_string_append_printf(text, "%s'%.40s'", i ? ", " : "", (char *)names->pdata[first + i]);
+        g_string_append_printf(text, "%s'%.*s'", i ? ", " : "", EXCERPT((char *)names->pdata[first + i], 40));
     if (count > NAMES_SHOWN)
         g_string_append_printf(text, " and %u more", count - NAMES_SHOWN);
     return error_text(text->str);
@@ -213,7 +214,7 @@ static PeerLists accept_lists(const ListColumn *column, CellLists *lists, const 
 static PeerLists accept_names(const char *doubtful, const char *title)
 {
     const char *remedy = title_means_peers(title) ? "write them as [a, b]" : "change the title of its column to peers";
-    g_autofree char *note = g_strdup_printf("'%.60s' is read as one node; if it means several, %s", doubtful, remedy);
+    g_autofree char *note = g_strdup_printf("'%.*s' is read as one node; if it means several, %s", EXCERPT(doubtful, 60), remedy);
     return (PeerLists){ .note = error_text(note) };
 }
 

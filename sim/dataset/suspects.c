@@ -3,10 +3,11 @@
 
 #include <string.h>
 
+#include "core/excerpt.h"
 #include "core/spelling.h"
 #include "dataset/peer_lists.h"
 
-enum { NAMES_SHOWN = 5 };
+enum { NAMES_SHOWN = 5, BYTES_SHOWN = 60 };
 
 static bool is_shortened(const char *name)
 {
@@ -128,7 +129,7 @@ char *suspects_note(char *const *names, guint count, const char *short_row, cons
         const char *name = suspects->pdata[i];
         has_gap |= is_shortened(name);
         if (i < NAMES_SHOWN)
-            g_string_append_printf(note, "%s'%.60s'", i ? ", " : "", name);
+            g_string_append_printf(note, "%s'%.*s'", i ? ", " : "", EXCERPT(name, BYTES_SHOWN));
     }
 
     if (suspects->len > NAMES_SHOWN)
@@ -197,7 +198,7 @@ char *suspects_short_row(const Sheet *table, guint names, guint peers)
     if (count > table->rows / MIN_ROWS_PER_SHORT_ROW)
         return NULL;
 
-    return g_strdup_printf("'%.60s' in line %u, which has only %u of %u fields", name, sheet_row(table, last)->line,
+    return g_strdup_printf("'%.*s' in line %u, which has only %u of %u fields", EXCERPT(name, BYTES_SHOWN), sheet_row(table, last)->line,
                            filled_cells(table, last), table->width);
 }
 
@@ -215,7 +216,7 @@ char *suspects_unread_peers(const Sheet *table, const guint *ends)
             continue;
 
         g_autofree char *note = g_strdup_printf(
-            "'%.60s' in the column '%s' is not read as a list of nodes; if it is one, " ONE_LINK_PER_LINE, cell,
+            "'%.*s' in the column '%s' is not read as a list of nodes; if it is one, " ONE_LINK_PER_LINE, EXCERPT(cell, BYTES_SHOWN),
             table->titles[column]);
         return error_text(note);
     }

@@ -96,6 +96,15 @@ for name in "raw'x y'", "UUID(7)", "<Node 7>", "x\ny":
     path = table([("source", "target"), ("a", "b"), ("b", "c"), ("c", name)])
     check(NOTE in first_note("topology", path), f"{name!r} is noticed without the name of a node in it")
 
+for pad in "", "x":
+    long = pad + "é" * 600
+    for what, name, content in (("a suspect", "net.csv", f"source,target\n{long}[1],b\nb,c\n"),
+                                ("the first link", "net.txt", f"{long} b\nb c\n"),
+                                ("a peer", "net.csv", f"node,peers\na,b;{long}\nb,a\n"),
+                                ("a weight", "net.edges", f"a b 1\nb c {long}{pad}\n")):
+        said = read_back(write(name, content))[1]
+        check("éé" in said and "\ufffd" not in said, f"{what} is cut between characters, after '{pad}'", said)
+
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
 for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2", \

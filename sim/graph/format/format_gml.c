@@ -4,6 +4,7 @@
  * Source: M. Himsolt, "GML: a portable graph file format", University of Passau, 1997. */
 #include <string.h>
 
+#include "core/excerpt.h"
 #include "core/table/sheet.h"
 #include "graph/format/draft.h"
 #include "graph/format/entities.h"
@@ -183,7 +184,7 @@ static bool read_graph(Gml *gml, const Item *graph)
             read_attributes(gml, i, true);
         } else if (i->value && strcmp(i->key, "directed") == 0) {
             if (strcmp(i->value, "0") != 0 && strcmp(i->value, "1") != 0)
-                return draft_fault(draft, "directed '%.40s' is out of range; use 0 or 1", i->value);
+                return draft_fault(draft, "directed '%.*s' is out of range; use 0 or 1", EXCERPT(i->value, 40));
             draft->arrows = draft->directed = *i->value == '1';
         }
     }

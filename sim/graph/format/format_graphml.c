@@ -5,6 +5,7 @@
  * 2001 (http://graphml.graphdrawing.org). */
 #include <string.h>
 
+#include "core/excerpt.h"
 #include "core/xml.h"
 #include "graph/format/draft.h"
 
@@ -95,7 +96,8 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
         if (node ? !key->node : !key->edge)
             return draft_fault(draft, "key '%s' is not declared for %s; use for=\"all\"", id, node ? "nodes" : "edges");
         if (!is_valid(key, data->text))
-            return draft_fault(draft, "value '%.40s' of '%s' is not of the type %s", data->text, key->name, key->type);
+            return draft_fault(draft, "value '%.*s' of '%s' is not of the type %s", EXCERPT(data->text, 40),
+                               key->name, key->type);
         if (data->first) read_yed(reader, data->first, node, 0);
         else draft_text(draft, node, key->name, data->text);
     }
