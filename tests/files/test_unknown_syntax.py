@@ -72,6 +72,11 @@ for line in "links= 3", "links: 3", "links; 3":
     note = first_note("topology", write("g.edges", line + "\na b\nb c\nc a\n"))
     check(NOTE in note and f"'{line.split()[0]}'" in note, f"the line '{line}' is no link", note)
 
+TYPED = [row.split() for row in ("NODE 1 north 1", "NODE 2 middle 1", "NODE 3 south 2", "EDGE 1 2 10", "EDGE 2 3 15")]
+for delimiter in ",;\t":
+    note = first_note("topology", table(TYPED, delimiter))
+    check(NOTE in note and "'NODE', 'EDGE'" in note, f"the types of rows are named, with {delimiter!r}", note)
+
 CLUSTER = [f"e7d{i} 192.0.2.{i}:7000 master - 0 0 {i} connected {i}-99".split() for i in range(4)]
 CLOSING = "vars currentEpoch 6 lastVoteEpoch 0".split()
 for delimiter, padding in (" ", []), (";", [""] * 4):
@@ -108,7 +113,8 @@ for pad in "", "x":
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
 for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2", \
-        "gateway,eu gateway,us eu,us us,asia gateway,eu-backup gateway,us-backup":
+        "gateway,eu gateway,us eu,us us,asia gateway,eu-backup gateway,us-backup", \
+        "node,edge edge,core", "edge,a edge,b":
     check(NOTE not in read_back(table(link.split(",") for link in links.split()))[1], f"nor do the links {links}")
 check(NOTE not in read_back(write("net.csv", LINKS + "d,a\n"))[1], "a link without attributes gets no note")
 for names in (["Oslo", "York", "Bern", "Rome", "New York", "Frankfurt (Oder)", "St. John's"],

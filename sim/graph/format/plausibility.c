@@ -11,12 +11,41 @@
 enum { MIN_LINES = 4 }; /* in a shorter file, values too often equal node ids by chance */
 enum { SAMPLE = 1000 }; /* links */
 
+/* Returns the one of these words that is a node, but never the second end of a link; else NULL. */
+static const char *find_row_type(const Draft *draft, const char *const *words)
+{
+    for (; *words; words++) {
+        guint found = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, *words));
+        size_t link = 0;
+        while (found && link < draft->links.count && draft->links.b[link] != found - 1)
+            link++;
+        if (found && link == draft->links.count)
+            return *words;
+    }
+    return NULL;
+}
+
+/* Returns a note if the rows begin with their types, as in NODE,1,north and EDGE,1,2; else NULL.  Free it. */
+static char *row_types_note(const Draft *draft)
+{
+    static const char *const of_nodes[] = { "NODE", "Node", "node", "VERTEX", "Vertex", "vertex", NULL };
+    static const char *const of_links[] = { "EDGE", "Edge", "edge", "LINK", "Link", "link", NULL };
+    const char *node = draft->typed ? find_row_type(draft, of_nodes) : NULL;
+    const char *link = node ? find_row_type(draft, of_links) : NULL;
+    if (!link)
+        return NULL;
+    return g_strdup_printf(SUSPECTS_OPENING "'%s', '%s'; if they give the type of a row, " ONE_LINK_PER_LINE, node,
+                           link);
+}
+
 /* Only ids are checked, because a label can be any text. */
 static void note_suspects(Draft *draft)
 {
     guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
-    g_autofree char *note =
-        suspects_note((char *const *)draft->names->pdata, count, draft->short_row, ONE_LINK_PER_LINE);
+    g_autofree char *note = row_types_note(draft);
+    if (!note)
+        note = suspects_note((char *const *)draft->names->pdata, count, draft->short_row, ONE_LINK_PER_LINE);
+
     draft->has_suspects = note != NULL;
     if (note)
         g_string_prepend(g_string_prepend_c(draft->notes, '\n'), note);
