@@ -5,7 +5,8 @@
 #include "core/table/probes.h"
 #include "core/table/ranges.h"
 
-#define TIME_TITLES "value|latency|delay|rtt|ping|duration|session|downtime|interval"
+#define LATENCY_TITLES "latency|delay|rtt|ping"
+#define TIME_TITLES "value|" LATENCY_TITLES "|duration|session|downtime|interval"
 
 /* True if the title is about a time, unlike "avg_load" and "ping_id". */
 static bool means_time(const char *title)
@@ -154,8 +155,16 @@ static bool read_column(Sheet *table, guint column, Unit unit, GArray *values, G
     return settle_zeros(table, counts[PROBE_ZERO], values, error);
 }
 
-/* rank_time() prefers rtt_min to rtt_avg, because it takes "min" for the unit of a whole title. */
-static bool overlooks_mean(const Sheet *table, guint column)
+/* Ranks only the titles of a typical latency: the latency itself, its mean or its median. */
+static int rank_typical_latency(const char *title)
+{
+    bool is_typical = title_says(title, "avg|mean|average|median|p50") || title_match(title, LATENCY_TITLES) > TITLE_PART;
+    return is_typical && title_says(title, LATENCY_TITLES) ? title_rank_latency(title) : 0;
+}
+
+/* rank_time() takes the "min" of rtt_min for a unit, and so for a whole title.  That rightly beats a column such as
+ * `duration`, which in turn beats rtt_avg; so no single rank can put rtt_min below rtt_avg. */
+static bool is_minimum_beside_typical(const Sheet *table, guint column)
 {
     if (!table->titles || column >= table->width)
         return false;
@@ -164,12 +173,9 @@ static bool overlooks_mean(const Sheet *table, guint column)
     if (!title_says(chosen, "min") || title_unit(chosen, UNIT_TIME) || title_rank_latency(chosen) < TITLE_LATENCY)
         return false;
 
-    for (guint c = 0; c < table->width; c++) {
-        const char *title = table->titles[c];
-        if (title_says(title, "avg|mean|average") && title_says(title, "latency|delay|rtt|ping") &&
-            title_rank_latency(title) > title_rank_latency(chosen) && sheet_has_numbers(table, 0, c))
+    for (guint c = 0; c < table->width; c++)
+        if (rank_typical_latency(table->titles[c]) > title_rank_latency(chosen) && sheet_has_numbers(table, 0, c))
             return true;
-    }
     return false;
 }
 
@@ -186,10 +192,10 @@ static bool read_law(const char *path, Unit unit, bool has_probes, Distribution 
     if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
         return false;
 
-    if (unit == UNIT_TIME && overlooks_mean(&table, column)) {
+    if (unit == UNIT_TIME && is_minimum_beside_typical(&table, column)) {
         sheet_clear(&table);
         table = unread;
-        wanted.rank = title_rank_latency;
+        wanted.rank = rank_typical_latency;
         if (!sheet_open(&table, path, 1, error) || !find_column(&table, &wanted, &column, error))
             return false;
     }

@@ -21,9 +21,11 @@ shown = text("topology", write("probes.csv", "at,host,state,rtt_min,rtt_avg,rtt_
 check("from 40 to 40 ms" in shown and "several columns" not in shown, "a title can decide", shown)
 
 for titles, latency in (("rtt_min,rtt_avg,duration", 40), ("ping_min,duration,count", 3), ("rtt_min,avg_load,count", 3),
-                        ("latency_min,latency_p50,latency_p99", 3)):
+                        ("latency_min,latency_p50,latency_p99", 40), ("rtt_min,rtt_median,rtt_max", 40),
+                        ("min_rtt,median_rtt,max_rtt", 40), ("latency_min,latency,latency_max", 40),
+                        ("rtt_min,rtt_median,rtt_avg", 70), ("ping_min,ping_id,ping_max", 3)):
     write("probes.csv", titles + "\n3,40,70\n3,40,70\n")
-    expect(f"only a mean latency displaces the minimum: {titles}", PAIR + "empirical(probes.csv, unit = ms)",
+    expect(f"only a typical latency displaces the minimum: {titles}", PAIR + "empirical(probes.csv, unit = ms)",
            latency_mean_ms=latency)
 
 for date in "01.03.2026", "1-Mar-26":
