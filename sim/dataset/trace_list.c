@@ -370,9 +370,13 @@ static RowStates states_in(Sheet *table, guint column, bool is_sure)
     return ROWS_UP;
 }
 
-/* True if a column such as incident_id numbers the rows. */
-static bool lists_incidents(const Sheet *table)
+/* True if a column such as incident_id numbers the rows, or one such as outage_date dates them. */
+static bool lists_incidents(const List *list)
 {
+    if (list->times.has_outage_dates)
+        return true;
+
+    const Sheet *table = &list->table;
     for (guint c = 0; c < table->width; c++)
         if (title_match(table->titles[c], "incidentid|incidentnumber|outageid|outagenumber") > TITLE_PART)
             return true;
@@ -484,7 +488,7 @@ static RowStates find_states(List *list)
     /* A list of uptimes can name the incident that ended each. */
     if (title_match(start, "up|uptime|online|boot"))
         return ROWS_UP;
-    if (lists_incidents(table))
+    if (lists_incidents(list))
         return ROWS_DOWN;
 
     list->at[STATE] = find_outage_column(table);
@@ -509,7 +513,7 @@ static void describe_states(const List *list, RowStates states)
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
         draft->opposite = "for outages, write 'outage_start' in place of 'start' in table(FILE, …)";
     else if (states == ROWS_UP) draft->opposite = "for outages, write table(FILE, outage_start = COLUMN)";
-    else if (list->at[STATE] == SHEET_NONE && lists_incidents(&list->table))
+    else if (list->at[STATE] == SHEET_NONE && lists_incidents(list))
         draft->opposite = title_says_outage(list)
                               ? "for uptimes, name the columns start and end, and write table(FILE, event = none)"
                               : "for uptimes, write table(FILE, start = COLUMN, event = none)";
@@ -817,6 +821,11 @@ static void note_choices(List *list, bool sessions)
     SheetColumn wanted[COLUMNS];
     main_columns(list, sessions, wanted);
     sheet_note_choices(&list->table, wanted, COLUMNS, used, G_N_ELEMENTS(used) - COLUMNS);
+
+    if (list->times.day == SHEET_NONE)
+        time_column_note_dates(&list->times, used, G_N_ELEMENTS(used));
+    else if (sessions && list->ends.day == list->times.day)
+        time_column_note_dates(&list->ends, used, G_N_ELEMENTS(used));
 
     time_column_note_unused(&list->times, wanted[TIME].what, used, G_N_ELEMENTS(used));
     if (sessions && !list->ends.is_duration)

@@ -76,6 +76,7 @@ typedef struct {
     double unit;                /* of numbers without a unit, in ns */
     const char *assumed;        /* the name of that unit, if neither the file nor the user says it */
     bool has_dates;             /* its title says so */
+    bool has_outage_dates;      /* the title of the column `day` says that the rows are outages */
     bool days;                  /* the numbers are the days of a spreadsheet */
     bool clock;                 /* some time that has been read was a time of day */
     bool splits_days;           /* some time that has been read was not a whole day */
@@ -102,6 +103,9 @@ void time_column_add_hours(TimeColumn *times, guint hour);
 /* Call it after reading.  Notes the columns that seem to have another part of the times, such as the hours of dates, and
  * are not among the `count` ones in `used`.  `key` chooses the column of `times` in table(…). */
 void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count);
+
+/* The same for the columns that could have the dates of its times of day. */
+void time_column_note_dates(const TimeColumn *times, const guint *used, guint count);
 
 bool time_column_read(TimeColumn *times, guint row, SimTime *time);
 

@@ -102,21 +102,64 @@ static SimTime earliest_before_midnight(Sheet *table, guint column)
     return earliest;
 }
 
+static guint first_filled_row(const Sheet *table, guint column)
+{
+    guint row = 0;
+    while (row < table->rows && cell_is_missing(sheet_cell(table, row, column)))
+        row++;
+    return row;
+}
+
+static bool begins_with_time_of_day(const TimeColumn *times)
+{
+    Sheet *table = times->table;
+    guint row = first_filled_row(table, times->column);
+    SimTime time;
+    return row < table->rows && !cell_is_quantity(sheet_cell(table, row, times->column)) &&
+           sheet_date(table, row, times->column, &time, NULL) && time != -1 && time <= TRACE_DAY;
+}
+
+/* True for a date without a time of day, also as the day number of a spreadsheet. */
+static bool has_date_alone(Sheet *table, guint row, guint column)
+{
+    uint64_t number;
+    if (cell_whole(sheet_cell(table, row, column), &number) && number < LAST_LIKELY_DAY)
+        return number > FIRST_LIKELY_DAY;
+
+    SimTime day;
+    return sheet_date(table, row, column, &day, NULL) && day >= TRACE_UNIX_TIME && day % TRACE_DAY == 0;
+}
+
+/* Returns a column such as outage_date, if the times need it and it has a date for each; else SHEET_NONE. */
+static guint find_outage_dates(const TimeColumn *times)
+{
+    guint column = find_column(times, "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate", TITLE_PART);
+    if (column == SHEET_NONE || !begins_with_time_of_day(times))
+        return SHEET_NONE;
+
+    for (guint row = 0; row < times->table->rows; row++)
+        if (!has_date_alone(times->table, row, column))
+            return SHEET_NONE;
+    return column;
+}
+
 TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guint spare)
 {
     TimeColumn times = { .draft = draft, .table = table, .column = column, .unit = SIM_S, .assumed = "seconds" };
     g_autofree char *key = title_key(title_of(&times), false);
     times.has_dates = g_str_has_prefix(key, "dat") || title_match(title_of(&times), "date");
     times.day = find_column(&times, "startdate|eventdate|" TRACE_DATE_TITLES, TITLE_PART);
+    if (times.day == SHEET_NONE) {
+        times.day = find_outage_dates(&times);
+        times.has_outage_dates = times.day != SHEET_NONE;
+    }
     take_stated_unit(&times);
 
     SimTime earliest_start = earliest_before_midnight(table, column);
     SimTime earliest_end = earliest_before_midnight(table, spare);
     times.earliest = MIN(earliest_start, earliest_end);
 
-    guint row = 0;
-    while (row < table->rows && cell_is_missing(sheet_cell(table, row, column)))
-        row++;
+    guint row = first_filled_row(table, column);
     if (row == table->rows) {
         row = 0;
         column = spare;
@@ -339,6 +382,37 @@ static void note_unused(const TimeColumn *times, const char *key, guint column)
         sheet_note(table, "the column '%s' is not used; write hours and minutes in one column, such as 03:30", title);
 }
 
+static bool is_among(guint column, const guint *columns, guint count)
+{
+    for (guint i = 0; i < count; i++)
+        if (columns[i] == column)
+            return true;
+    return false;
+}
+
+/* True if the title or the first value of the column says that it has dates, even ambiguous ones. */
+static bool may_have_dates(Sheet *table, guint column)
+{
+    guint row = first_filled_row(table, column);
+    if (row == table->rows)
+        return false;
+    if (title_match(table->titles[column], TRACE_DATE_TITLES))
+        return true;
+
+    SimTime time;
+    return !cell_is_quantity(sheet_cell(table, row, column)) &&
+           (!sheet_date(table, row, column, &time, NULL) || has_date_alone(table, row, column));
+}
+
+void time_column_note_dates(const TimeColumn *times, const guint *used, guint count)
+{
+    Sheet *table = times->table;
+    for (guint column = 0; times->clock && table->titles && column < table->width; column++)
+        if (!is_among(column, used, count) && may_have_dates(table, column))
+            sheet_note(table, "the column '%s' is not used; if it has the dates of '%s', change its title to %s",
+                       table->titles[column], title_of(times), times->is_end ? "end_date" : "date");
+}
+
 void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count)
 {
     Sheet *table = times->table;
@@ -347,12 +421,8 @@ void time_column_note_unused(const TimeColumn *times, const char *key, const gui
                           "such as 03:30");
 
     for (guint column = 0; table->titles && column < table->width; column++) {
-        bool is_used = false;
-        for (guint i = 0; i < count; i++)
-            is_used |= used[i] == column;
-
         bool is_of_end = title_match(table->titles[column], "end|endhour|stop|until");
-        if (!is_used && is_of_end == times->is_end && has_digits(table, column))
+        if (!is_among(column, used, count) && is_of_end == times->is_end && has_digits(table, column))
             note_unused(times, key, column);
     }
 }

@@ -51,6 +51,33 @@ for lines, choices, advice in (
          "'minute' is not used")):
     says(0, advice, f"{lines[0]} with {choices} gets a note", "check", "--strict", churn(lines, choices))
 
+# Two nodes are down for 6 of their 2 * 471.5 hours.
+DATED = "node,{},start_time,duration_hours", "a,2025-03-01,02:00,1", "b,2025-03-10,09:00,2", "a,2025-03-20,14:30,3"
+wanted = events(("node,outage_start,outage_end", "a,0 h,1 h", "b,223 h,225 h", "a,468.5 h,471.5 h"), "node = node")
+for title, choices in (("outage_date", "node = node"), ("Incident Date", "outage_start = start_time"),
+                       ("date", "outage_start = start_time")):
+    lines = DATED[0].format(title), *DATED[1:]
+    equal(events(lines, choices), wanted, f"{title} completes the times of day")
+    says(0, "up 99.36 %", "so the trace lasts 20 days", "check", churn(lines, choices))
+SERIALS = DATED[0].format("outage_date"), "a,45717,02:00,1", "b,45726,09:00,2", "a,45736,14:30,3"
+equal(events(SERIALS, "node = node"), wanted, "also as the day numbers of a spreadsheet")
+
+for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45717 45726"),
+                     ("outage_date", "01/03/2025 10/03/2025"), ("outage_date", "2025-03-01 unknown")):
+    first, second = dates.split()
+    for lines in ((f"node,{title},start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
+                  (f"node,{title},time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
+        says(0, f"'{title}' is not used; if it has the dates", f"{lines[0]} with {dates} runs, with a note", "check",
+             "--strict", churn(lines, "node = node"))
+
+ENDED = "node,date,start,{},end", "a,2025-03-01,02:00,2025-03-03,04:00"
+says(0, "change its title to end_date", "the dates of the ends are named too", "check",
+     churn((ENDED[0].format("repaired"), ENDED[1]), "node = node"))
+says(0, "lasts 180000 s", "and that title reads them", "check",
+     churn((ENDED[0].format("end_date"), ENDED[1]), "node = node"))
+says(0, "read as uptimes", "beside whole times, outage_date says nothing", "check",
+     churn(("node,start,end,outage_date", "a,2025-03-01 02:00,2025-03-03 04:00,2025-03-03"), "node = node"))
+
 for row in "2026-01-03,25", "2026-01-03,", "2026-01-03,-1", "2026-01-03,noon", "2026-01-03 05:00,3":
     says(2, "log.csv:4: ", f"refused: {row}", "check", churn((*LOG, row + ",a,60"), "outage_start = date, hour = hour"))
 says(2, "conflicts", "a row has one start", "check", churn(LOG, "outage_start = date, start = date"))
