@@ -58,4 +58,17 @@ for titles, choice, shown in [("started,stop,resolved", "outage_start = started"
                               ("begin,ended,started", "end = ended", "up 20 %")]:
     write("log.csv", f"node,{titles}\na,0,10,5\na,90,100,95\n")
     says(0, shown, f"beside {choice}, a usual title gives the other time", "topology", f"table(log.csv, {choice})")
+
+for table, choices, cause in [
+    ("site,start,end\na,0,10\nb,20,soon\n", "node = site", "log.csv:3: time 'soon'"),
+    ("node,p,q\na,0,10\nb,20,soon\n", "outage_start = p, outage_end = q", "log.csv:3: time 'soon'"),
+    ("city,p,q\na,50,10\nb,north,11\n", "latitude = p, longitude = q", "log.csv:3: "),
+    ("node,p,q\na,1.5,10\nb,left,11\n", "x = p, y = q", "log.csv:3: "),
+    ("node,p,q\na,5,10\nb,many,11\n", "weight = p", "log.csv:3: "),
+    ("from,to,p,q\na,b,5,1\nb,c,slow,1\n", "value = p", "log.csv:3: "),
+]:
+    write("log.csv", table)
+    says(2, cause, f"{choices} gets the error of its own reader", "topology", f"table(log.csv, {choices})")
+write("log.csv", "node,p,q\na,5,10\nb,15,11\n")
+says(0, "the largest is 15", "a chosen weight is shown", "topology", "table(log.csv, weight = p)")
 end()
