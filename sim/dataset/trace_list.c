@@ -560,6 +560,19 @@ static void note_open_rows(List *list, const GArray *sessions, bool of_starts)
                          : "lasts until the node's next one starts, or else beyond the trace");
 }
 
+/* A time-series database repeats the start and end of the query in each row. */
+static void note_equal_sessions(List *list, const GArray *sessions)
+{
+    const TraceInterval *all = (const TraceInterval *)(const void *)sessions->data;
+    for (guint row = 1; row < sessions->len; row++)
+        if (all[row].start != all[0].start || all[row].end != all[0].end)
+            return;
+
+    if (sessions->len > list->draft->trace->nodes)
+        sheet_note(&list->table, "all rows have the same start and end; if they are measurements, write latency = "
+                                 "empirical(FILE) in [network]");
+}
+
 /* A column that the user has chosen must say what each row is.  Beside the type "crash", other types are outages. */
 static bool check_chosen_states(List *list, RowStates states)
 {
@@ -661,6 +674,7 @@ static bool read_sessions(List *list)
         return false;
     note_open_rows(list, sessions, true);
     note_open_rows(list, sessions, false);
+    note_equal_sessions(list, sessions);
     trace_close_intervals(list->draft, sessions);
 
     /* In a table that lists the outages too, the end of the observation is none. */

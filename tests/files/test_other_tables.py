@@ -71,4 +71,15 @@ for table, choices, cause in [
     says(2, cause, f"{choices} gets the error of its own reader", "topology", f"table(log.csv, {choices})")
 write("log.csv", "node,p,q\na,5,10\nb,15,11\n")
 says(0, "the largest is 15", "a chosen weight is shown", "topology", "table(log.csv, weight = p)")
+
+SERIES = ",result,table,_start,_stop,_time,_value,_field,{}\n" + "".join(
+    f",,0,2025-01-01T10:00:00Z,2025-01-01T11:00:00Z,2025-01-01T10:{minute}:00Z,{value},latency_ms,{place}\n"
+    for minute, value, place in ((10, 21, "north"), (20, 24, "north"), (10, 43, "south"), (20, 40, "south")))
+for tag in "host", "target":
+    write("pings.csv", SERIES.format(tag))
+    says(0, "4 values from 21 to 43 ms", f"a time series by {tag} is no trace", "topology", "pings.csv")
+    says(0, "empirical(pings.csv, value = _value, unit = ms)", "its line is offered", "topology", "pings.csv")
+says(0, "empirical(FILE)", "also if it is used as a trace", "topology", "table(pings.csv, node = target)")
+says(0, "a trace of 2 nodes", "sessions can have latencies", "topology",
+     write("log.csv", "node,start_time,end_time,latency\na,0,10,5\nb,0,20,7\n"))
 end()
