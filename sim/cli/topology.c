@@ -293,6 +293,8 @@ static bool run(char **arguments, GError **error)
     if (candidates) row("note", "%s", candidates);
     if (tables && !has_other_uses && is_dense(topology, file)) topology_show_latencies(path, true);
     if (has_other_uses) topology_show_other_uses(path);
+    else if (tables && figures.components > 1 && file && file->details.format == FORMAT_CSV)
+        (void)topology_show_nodes(path, NODES_BESIDE_PAIRS);
     return true;
 }
 

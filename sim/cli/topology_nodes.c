@@ -170,8 +170,13 @@ static bool is_node_table(NodeTable *table, NodeEvidence evidence)
 
     bool is_titled =
         table->name_column != SHEET_NONE && title_match(sheet->titles[table->name_column], HOST_TITLES) > TITLE_PART;
+    if (evidence == NODES_BESIDE_PAIRS)
+        return is_titled;
+
+    /* Without titles for their ends, only two or three columns are read as links. */
+    bool may_be_links = sheet->width == 2 || sheet->width == 3;
     if (evidence == NODES_IF_GROUPED)
-        return has_groups || (is_titled && (sheet->width == 1 || (table->origin.paths && !table->origin.is_labelled)));
+        return has_groups || (is_titled && (!may_be_links || (table->origin.paths && !table->origin.is_labelled)));
     return is_titled && (has_groups || has_rates);
 }
 
@@ -210,9 +215,10 @@ bool topology_show_nodes(const char *path, NodeEvidence evidence)
     if (!table || !is_node_table(table, evidence))
         return false;
 
-    if (evidence == NODES_AS_WELL)
+    bool is_second = evidence == NODES_AS_WELL || evidence == NODES_BESIDE_PAIRS;
+    if (is_second)
         g_print("\n");
-    show_table(table, path, evidence == NODES_AS_WELL ? "as nodes" : "content");
+    show_table(table, path, is_second ? "as nodes" : "content");
     return true;
 }
 

@@ -8,6 +8,7 @@ typedef enum {
     NODES_IF_NO_LINKS, /* a title says that it names nodes, and no other column refers to them */
     NODES_IF_GROUPED,  /* also without such a title, if a column divides the rows into groups */
     NODES_AS_WELL,     /* the file has been shown as something else, but a column has groups or bandwidths */
+    NODES_BESIDE_PAIRS, /* it has been shown as a disconnected graph, but a title says that it names nodes */
 } NodeEvidence;
 
 /* Returns false and prints nothing if the file has other content. */

@@ -82,4 +82,13 @@ for tag in "host", "target":
 says(0, "empirical(FILE)", "also if it is used as a trace", "topology", "table(pings.csv, node = target)")
 says(0, "a trace of 2 nodes", "sessions can have latencies", "topology",
      write("log.csv", "node,start_time,end_time,latency\na,0,10,5\nb,0,20,7\n"))
+
+SERVERS = [row.split() for row in ("hostname cpu memory status", "web-1 40 55 OK", "web-2 35 50 SLOW", "db-1 90 85 BUSY")]
+for width in 2, 3, 4:
+    write("servers.csv", "".join(",".join(row[:width]) + "\n" for row in SERVERS))
+    says(0, "3 nodes, named by the column 'hostname'", f"an inventory of {width} columns needs no repeated value",
+         "topology", "servers.csv")
+write("servers.csv", "".join(",".join(row) + "\n" for row in SERVERS).replace("hostname", "box"))
+says(2, "node-table = table(FILE, name = COLUMN)", "another title gets the advice", "topology", "servers.csv")
+says(0, "3 nodes", "which works", "topology", "table(servers.csv, name = box)")
 end()
