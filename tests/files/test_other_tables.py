@@ -91,4 +91,9 @@ for width in 2, 3, 4:
 write("servers.csv", "".join(",".join(row) + "\n" for row in SERVERS).replace("hostname", "box"))
 says(2, "node-table = table(FILE, name = COLUMN)", "another title gets the advice", "topology", "servers.csv")
 says(0, "3 nodes", "which works", "topology", "table(servers.csv, name = box)")
+
+for name, lines, place in [("g.edgelist", "a b|b c|...|c d|d a", 3), ("g.edgelist", "0 1|1 2|2 3|3 0|...", 5),
+                           ("g.edges", "a b|b c d e|c d", 2), ("g.txt", "a b|b c|...|c d|d a", 3),
+                           ("g.txt", "a b 1|b c 2|...|c d 1|d a 2", 3), ("g.rocketfuel", "a b 1|...|c d 1", 2)]:
+    says(2, f"{name}:{place}: ", f"the wrong line of {lines} is named", "topology", write(name, lines.replace("|", "\n")))
 end()

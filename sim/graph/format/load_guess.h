@@ -7,6 +7,9 @@
  * Reads only that start. */
 TopologyFormat topology_evident_language(const char *path);
 
+/* True if the name ends in .edgelist or .edges. */
+bool topology_is_named_edgelist(const char *path);
+
 /* Like topology_guess(), but returns FORMAT_AUTO if that fails. */
 TopologyFormat topology_format_of(const char *path);
 
