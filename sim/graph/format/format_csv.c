@@ -352,7 +352,7 @@ static bool add_text(Reader *reader, guint row, guint column)
     if (*cell == '{') {
         g_autofree char *copy = g_strdup(cell);
         reader->draft->text->line = sheet_row(table, row)->line;
-        if (strchr(cell, ':') || cell[1] == '}') return link_read_dictionary(reader->draft, row, copy + 1);
+        if (strchr(cell, ':') || cell[1] == '}') return link_read_dictionary(reader->draft, row, copy);
     }
     g_autofree char *plain = NULL;
     if (strpbrk(cell, ",.") && cell_is_quantity(cell) && sheet_numeral(table, row, column, &value, &rest, NULL)) {

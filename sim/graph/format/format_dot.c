@@ -30,7 +30,7 @@ static void skip(Dot *dot)
         const char *end = NULL;
         if (*dot->p == '#' || strncmp(dot->p, "//", 2) == 0) end = dot->p + strcspn(dot->p, "\n");
         else if (strncmp(dot->p, "/*", 2) == 0)
-            end = strstr(dot->p, "*/") ? strstr(dot->p, "*/") + 1 : dot->p + strlen(dot->p);
+            end = strstr(dot->p + 2, "*/") ? strstr(dot->p + 2, "*/") + 1 : dot->p + strlen(dot->p);
         for (; end && dot->p < end; dot->p++) dot->draft->text->line += *dot->p == '\n';
         if (*dot->p == '\n') dot->draft->text->line++;
         else if (!*dot->p || (!end && !g_ascii_isspace(*dot->p))) return;

@@ -72,7 +72,8 @@ static void tables_of_links_are_read(void)
           "and target" },
         { "a.csv", "p,q,r,s\n1,2,3,4\n",
           "a.csv:1: the columns are p, q, r, s; rename the two with the nodes of a link to source and target, "
-          "or write table(FILE, from = COLUMN, to = COLUMN)" },
+          "or write table(FILE, from = COLUMN, to = COLUMN); if each row is a node, write node-table = "
+          "table(FILE, name = COLUMN)" },
         { "a.csv", "a,b,1.5\nb,\"c\",\"2,5\"\n",
             "a.csv:2: this number has a decimal comma, but line 1 has a decimal point; use the same character in the "
             "whole file" },
@@ -207,6 +208,24 @@ static void many_attributes_are_limited(void)
 }
 
 /* Thousands of open brackets must not use up the stack. */
+static void rare_forms_are_read(void)
+{
+    static const Row rows[] = {
+        /* A place needs both coordinates. */
+        { "a.dot", "graph { a [x=1, y=2]; b [x=3]; c [y=4]; a -- b -- c }", "dot: a@1,2 b@nan,nan c@nan,nan; 0-1; 1-2" },
+        { "a.dot", "graph { a /* b */--/**/ c /*/ d */ }", "dot: a c; 0-1" },
+        { "a.csv", "source,target,data\na,b,{'delay': 5}\nb,c,{}\n", "csv: a b c; 0-1 delay=5; 1-2 delay=nan" },
+        /* Below a comment, a column also has the name of its position, if the ends come first. */
+        { "a.csv", "# source,target,delay_us\na,b,5\n", "csv: a b; 0-1 delay_us=5 weight=5" },
+        { "a.csv", "# delay,source,target,loss\n5,a,b,1\n", "csv: a b; 0-1 delay=5 loss=1" },
+        /* The names are not alike, but one neighbor is also a key. */
+        { "a.json", "{\"web\": [\"db\", \"cache\"], \"db\": [\"disk\"]}", "json: web db cache disk; 0-1; 0-2; 1-3" },
+        /* A map of routers begins with a number. */
+        { "a.txt", "@ann -> @bob # (lab) mail\n@bob -> @eve\n", "edgelist: @ann @bob @eve; 0-1; 1-2" },
+    };
+    compare(rows, G_N_ELEMENTS(rows));
+}
+
 static void deep_nesting_is_refused(void)
 {
     static const struct { const char *repeat; TopologyFormat format; const char *message; } rows[] = {
@@ -233,6 +252,7 @@ int main(int argc, char **argv)
     CASE(adjacency_matrices_are_read);
     CASE(graphml_gexf_and_sndlib_are_read);
     CASE(json_dot_and_gml_are_read);
+    CASE(rare_forms_are_read);
     CASE(many_attributes_are_limited);
     CASE(deep_nesting_is_refused);
     return g_test_run();
