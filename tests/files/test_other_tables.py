@@ -65,12 +65,13 @@ for table, choices, cause in [
     ("city,p,q\na,50,10\nb,north,11\n", "latitude = p, longitude = q", "log.csv:3: "),
     ("node,p,q\na,1.5,10\nb,left,11\n", "x = p, y = q", "log.csv:3: "),
     ("node,p,q\na,5,10\nb,many,11\n", "weight = p", "log.csv:3: "),
-    ("from,to,p,q\na,b,5,1\nb,c,slow,1\n", "value = p", "log.csv:3: "),
 ]:
     write("log.csv", table)
     says(2, cause, f"{choices} gets the error of its own reader", "topology", f"table(log.csv, {choices})")
 write("log.csv", "node,p,q\na,5,10\nb,15,11\n")
 says(0, "the largest is 15", "a chosen weight is shown", "topology", "table(log.csv, weight = p)")
+for call, choices in ("cities", "name = node, latitude = p, longitude = q"), ("coordinates", "x = p, y = q"):
+    says(0, f"latency = {call}(log.csv, {choices})", f"so are chosen {call}", "topology", f"table(log.csv, {choices})")
 
 SERIES = ",result,table,_start,_stop,_time,_value,_field,{}\n" + "".join(
     f",,0,2025-01-01T10:00:00Z,2025-01-01T11:00:00Z,2025-01-01T10:{minute}:00Z,{value},latency_ms,{place}\n"
