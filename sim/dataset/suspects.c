@@ -9,6 +9,8 @@
 
 enum { NAMES_SHOWN = 5, BYTES_SHOWN = 60 };
 
+#define QUOTES "\"'`‘’“”«»"
+
 static bool is_shortened(const char *name)
 {
     return strstr(name, "...") || strstr(name, "…");
@@ -33,11 +35,16 @@ static bool is_plain(const char *name)
     return !*name;
 }
 
+static bool is_among(const char *character, const char *marks)
+{
+    return !g_ascii_isalnum(*character) && g_utf8_strchr(marks, -1, g_utf8_get_char(character));
+}
+
 static bool has_two_quotes(const char *name)
 {
     guint quotes = 0;
     for (const char *p = name; *p; p = g_utf8_next_char(p))
-        quotes += !g_ascii_isalnum(*p) && g_utf8_strchr("\"'`‘’“”«»", -1, g_utf8_get_char(p));
+        quotes += is_among(p, QUOTES);
     return quotes > 1;
 }
 
@@ -68,28 +75,30 @@ static const char *word_end(const char *word)
     return word;
 }
 
-/* True if two words of the name are nodes, as in a/b, or one between punctuation marks, as in f(a). */
+/* True for a/b, f(a) and $a, if a and b are nodes; but not for a'. */
 static bool contains_nodes(GHashTable *nodes, const char *name)
 {
-    guint count = 0;
+    guint words = 0;
+    guint found = 0;
     for (const char *word = name; *word && g_hash_table_size(nodes);) {
         const char *end = word_end(word);
         g_autofree char *text = g_strndup(word, end - word);
-        if (*text && g_hash_table_contains(nodes, text)) {
-            bool is_enclosed = word > name && word[-1] != ' ' && *end && *end != ' ';
-            if (is_enclosed || ++count > 1)
-                return true;
-        }
+        bool is_node = *text && g_hash_table_contains(nodes, text);
+        if (is_node && word > name && is_among(g_utf8_prev_char(word), "([{<>" QUOTES))
+            return true;
+
+        words += end > word;
+        found += is_node;
         word = *end ? g_utf8_next_char(end) : end;
     }
-    return false;
+    return found > 1 || (found && words == 1 && *word_end(name) && last_byte(name) != '\'');
 }
 
 static bool is_suspect(GHashTable *nodes, const char *name, bool all_end_alike)
 {
     if (is_shortened(name) || is_punctuation(name) || contains_nodes(nodes, name))
         return true;
-    return !all_end_alike && (ends_with_syntax(name) || has_two_quotes(name) || strchr(name, '\n'));
+    return !all_end_alike && (ends_with_syntax(name) || has_two_quotes(name));
 }
 
 static void find_suspects(char *const *names, guint count, GPtrArray *suspects)

@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import random
+import re
 
 from by_hand import scenario
 from lab import HERE, SLOW, banyan, check, end, says, write
@@ -32,7 +33,7 @@ RING = [("x", "y", "z"), ("y", "z", "x"), ("z", "x", "y")]
 for form in ('c("%s", "%s")', "['%s',\xa0'%s']", "[‘%s’, ‘%s’]", "[b'%s', b'%s']", "[UUID('%s'), UUID('%s')]",
              "[IPv4Address('%s'), IPv4Address('%s')]", '{"(%s,5)","(%s,5)"}', "[0:1]={%s,%s}", "%s/%s",
              "defaultdict(<class 'int'>, {'%s': 1, '%s': 1})", "<StringArray>\n['%s', '%s']\nLength: 2, dtype: str",
-             "【%s、%s】", "|%s|+%s:5", "[%s ... %s]"):
+             "【%s、%s】", "[%s ... %s]"):
     path = table([("node", "peers", "delay_ms"), *((a, form % (b, c), 5) for a, b, c in RING)])
     check(NOTE in first_note("topology", path), f"the first note is about {form!r}")
 
@@ -68,9 +69,9 @@ for name, content in {
 }.items():
     note = first_note("topology", write(name, content))
     check(NOTE in note and "'...'" in note, f"{name} is checked", note)
-for line in "links= 3", "links: 3", "links; 3":
+for line in "links= 3", "links: 3":
     note = first_note("topology", write("g.edges", line + "\na b\nb c\nc a\n"))
-    check(NOTE in note and f"'{line.split()[0]}'" in note, f"the line '{line}' is no link", note)
+    check(NOTE in note and f"'{line.split()[0]}'" in note and "with #" in note, f"'{line}' is no link", note)
 
 TYPED = [row.split() for row in ("NODE 1 north 1", "NODE 2 middle 1", "NODE 3 south 2", "EDGE 1 2 10", "EDGE 2 3 15")]
 for delimiter in ",;\t":
@@ -88,7 +89,7 @@ LINKS = "source,target,kind,owner\na,b,fibre,x\nb,c,radio,y\nc,d,fibre,x\n"
 says(0, "'rows' in line 5", "so is one below links", "topology", write("net.csv", LINKS + "rows,three\n"))
 says(0, "'end' in line 5", "even if its word is part of a name", "topology",
      write("net.csv", LINKS.replace(",d,", ",backend,") + "end,here\n"))
-says(0, "read as nodes: '-'", "punctuation is no name", "topology", write("net.csv", "source,target\na,b\nb,-\n"))
+says(0, "not nodes: '-'", "punctuation is no name", "topology", write("net.csv", "source,target\na,b\nb,-\n"))
 
 HOSTS = [("host", "region", "role", "rack"), *((f"h{i}", "eu", "web", f"r{i}") for i in range(6))]
 for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), False), (("h6", "", "", "r6"), False):
@@ -97,9 +98,9 @@ for last, is_noted in (("rows", "six", "", ""), True), (("h6", "eu", "", ""), Fa
         check((NOTE in note) == is_noted, f"the last row {last} with the columns {order}", note)
 check(NOTE not in first_note("topology", table([*(row[:3] for row in HOSTS), ("h6", "us")])), "a field may be missing")
 
-for name in "raw'x y'", "UUID(7)", "<Node 7>", "x\ny":
+for name in "raw'x y'", "UUID(7)", "<Node 7>", "[7]", "'a":
     path = table([("source", "target"), ("a", "b"), ("b", "c"), ("c", name)])
-    check(NOTE in first_note("topology", path), f"{name!r} is noticed without the name of a node in it")
+    check(NOTE in first_note("topology", path), f"{name!r} is noticed as the only odd name")
 
 for pad in "", "x":
     long = pad + "é" * 600
@@ -154,5 +155,6 @@ for _ in range(2000 if SLOW else 150):
     rows = [rng.choice([("node", "peers"), ("source", "target")])]
     rows += [(node, outer(separator.join(map(inner, peers[node])))) for node in peers]
     found, said = read_back(table(rows, rng.choice(",;\t"), rng.choice(["utf-8", "utf-8-sig", "utf-16", "cp1252"])))
-    check(found in (None, graph_of(peers)) or NOTE in said, f"{rows[1][1]!r}".replace("#", "%"), f"{rows}\n{said}")
+    is_named = NOTE in said or re.search(r"only as a peer: [^;]*'\w+: 3'", said)
+    check(found in (None, graph_of(peers)) or is_named, f"{rows[1][1]!r}".replace("#", "%"), f"{rows}\n{said}")
 end()

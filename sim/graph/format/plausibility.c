@@ -44,7 +44,8 @@ static void note_suspects(Draft *draft)
     guint count = g_hash_table_size(draft->by_name) ? draft->names->len : 0;
     g_autofree char *note = row_types_note(draft);
     if (!note)
-        note = suspects_note((char *const *)draft->names->pdata, count, draft->short_row, ONE_LINK_PER_LINE);
+        note = suspects_note((char *const *)draft->names->pdata, count, draft->short_row,
+                             ONE_LINK_PER_LINE ", and begin other lines with #");
 
     draft->has_suspects = note != NULL;
     if (note)
