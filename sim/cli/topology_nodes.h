@@ -5,9 +5,9 @@
 
 /* How sure it must be that a file is a node table. */
 typedef enum {
-    NODES_IF_NO_LINKS, /* a title says that it names nodes, and no other column refers to them */
-    NODES_IF_GROUPED,  /* also without such a title, if a column divides the rows into groups */
-    NODES_AS_WELL,     /* the file has been shown as something else, but a column has groups or bandwidths */
+    NODES_IF_NO_LINKS,  /* a title says that it names nodes, and no other column refers to them */
+    NODES_IF_GROUPED,   /* also without such a title, if a column divides the rows into groups */
+    NODES_AS_WELL,      /* the file has been shown as something else, but a column has groups or bandwidths */
     NODES_BESIDE_PAIRS, /* it has been shown as a disconnected graph, but a title says that it names nodes */
 } NodeEvidence;
 

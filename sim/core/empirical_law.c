@@ -158,7 +158,8 @@ static bool read_column(Sheet *table, guint column, Unit unit, GArray *values, G
 /* Ranks only the titles of a typical latency: the latency itself, its mean or its median. */
 static int rank_typical_latency(const char *title)
 {
-    bool is_typical = title_says(title, "avg|mean|average|median|p50") || title_match(title, LATENCY_TITLES) > TITLE_PART;
+    bool is_typical =
+        title_says(title, "avg|mean|average|median|p50") || title_match(title, LATENCY_TITLES) > TITLE_PART;
     return is_typical && title_says(title, LATENCY_TITLES) ? title_rank_latency(title) : 0;
 }
 

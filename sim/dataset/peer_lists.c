@@ -214,7 +214,8 @@ static PeerLists accept_lists(const ListColumn *column, CellLists *lists, const 
 static PeerLists accept_names(const char *doubtful, const char *title)
 {
     const char *remedy = title_means_peers(title) ? "write them as [a, b]" : "change the title of its column to peers";
-    g_autofree char *note = g_strdup_printf("'%.*s' is read as one node; if it means several, %s", EXCERPT(doubtful, 60), remedy);
+    g_autofree char *note =
+        g_strdup_printf("'%.*s' is read as one node; if it means several, %s", EXCERPT(doubtful, 60), remedy);
     return (PeerLists){ .note = error_text(note) };
 }
 

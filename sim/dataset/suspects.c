@@ -207,8 +207,8 @@ char *suspects_short_row(const Sheet *table, guint names, guint peers)
     if (count > table->rows / MIN_ROWS_PER_SHORT_ROW)
         return NULL;
 
-    return g_strdup_printf("'%.*s' in line %u, which has only %u of %u fields", EXCERPT(name, BYTES_SHOWN), sheet_row(table, last)->line,
-                           filled_cells(table, last), table->width);
+    return g_strdup_printf("'%.*s' in line %u, which has only %u of %u fields", EXCERPT(name, BYTES_SHOWN),
+                           sheet_row(table, last)->line, filled_cells(table, last), table->width);
 }
 
 char *suspects_unread_peers(const Sheet *table, const guint *ends)
@@ -225,8 +225,8 @@ char *suspects_unread_peers(const Sheet *table, const guint *ends)
             continue;
 
         g_autofree char *note = g_strdup_printf(
-            "'%.*s' in the column '%s' is not read as a list of nodes; if it is one, " ONE_LINK_PER_LINE, EXCERPT(cell, BYTES_SHOWN),
-            table->titles[column]);
+            "'%.*s' in the column '%s' is not read as a list of nodes; if it is one, " ONE_LINK_PER_LINE,
+            EXCERPT(cell, BYTES_SHOWN), table->titles[column]);
         return error_text(note);
     }
     return NULL;

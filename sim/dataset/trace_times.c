@@ -133,7 +133,8 @@ static bool has_date_alone(Sheet *table, guint row, guint column)
 /* Returns a column such as outage_date, if the times need it and it has a date for each; else SHEET_NONE. */
 static guint find_outage_dates(const TimeColumn *times)
 {
-    guint column = find_column(times, "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate", TITLE_PART);
+    guint column =
+        find_column(times, "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate", TITLE_PART);
     if (column == SHEET_NONE || !begins_with_time_of_day(times))
         return SHEET_NONE;
 

@@ -84,7 +84,7 @@ says(0, "empirical(FILE)", "also if it is used as a trace", "topology", "table(p
 says(0, "a trace of 2 nodes", "sessions can have latencies", "topology",
      write("log.csv", "node,start_time,end_time,latency\na,0,10,5\nb,0,20,7\n"))
 
-SERVERS = [row.split() for row in ("hostname cpu memory status", "web-1 40 55 OK", "web-2 35 50 SLOW", "db-1 90 85 BUSY")]
+SERVERS = [row.split() for row in ("hostname cpu memory status", "web1 40 55 OK", "web2 35 50 SLOW", "db 90 85 BUSY")]
 for width in 2, 3, 4:
     write("servers.csv", "".join(",".join(row[:width]) + "\n" for row in SERVERS))
     says(0, "3 nodes, named by the column 'hostname'", f"an inventory of {width} columns needs no repeated value",
@@ -96,5 +96,6 @@ says(0, "3 nodes", "which works", "topology", "table(servers.csv, name = box)")
 for name, lines, place in [("g.edgelist", "a b|b c|...|c d|d a", 3), ("g.edgelist", "0 1|1 2|2 3|3 0|...", 5),
                            ("g.edges", "a b|b c d e|c d", 2), ("g.txt", "a b|b c|...|c d|d a", 3),
                            ("g.txt", "a b 1|b c 2|...|c d 1|d a 2", 3), ("g.rocketfuel", "a b 1|...|c d 1", 2)]:
-    says(2, f"{name}:{place}: ", f"the wrong line of {lines} is named", "topology", write(name, lines.replace("|", "\n")))
+    says(2, f"{name}:{place}: ", f"the wrong line of {lines} is named", "topology",
+         write(name, lines.replace("|", "\n")))
 end()

@@ -242,8 +242,8 @@ static bool find_ends(Reader *reader)
         g_autofree char *names = g_strjoinv(", ", table->titles);
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
                            "the columns are %s; rename the two with the nodes of a link to source and target, or "
-                           "write " CHOOSE_ENDS "; if each row is a node, write node-table = table(FILE, name = COLUMN)",
-                           names);
+                           "write " CHOOSE_ENDS "; if each row is a node, write node-table = "
+                           "table(FILE, name = COLUMN)", names);
     }
     if (has_weights(table, ends[0], ends[1]))
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error, "the column %s has weights, not "

@@ -212,7 +212,8 @@ static void rare_forms_are_read(void)
 {
     static const Row rows[] = {
         /* A place needs both coordinates. */
-        { "a.dot", "graph { a [x=1, y=2]; b [x=3]; c [y=4]; a -- b -- c }", "dot: a@1,2 b@nan,nan c@nan,nan; 0-1; 1-2" },
+        { "a.dot", "graph { a [x=1, y=2]; b [x=3]; c [y=4]; a -- b -- c }",
+          "dot: a@1,2 b@nan,nan c@nan,nan; 0-1; 1-2" },
         { "a.dot", "graph { a /* b */--/**/ c /*/ d */ }", "dot: a c; 0-1" },
         { "a.csv", "source,target,data\na,b,{'delay': 5}\nb,c,{}\n", "csv: a b c; 0-1 delay=5; 1-2 delay=nan" },
         /* Below a comment, a column also has the name of its position, if the ends come first. */
