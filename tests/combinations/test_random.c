@@ -198,6 +198,7 @@ static void models_run(gconstpointer outline)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
+    g_setenv("BANYAN_STRUCTURE", "always", TRUE);
     threads_busy_from = 2;
     uint32_t kinds = 0;
     for (const Category *category = categories; category->name; category++)

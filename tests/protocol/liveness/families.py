@@ -20,6 +20,8 @@ def repair(case, ways):
         case.settle = 300
         if "catches" not in case.promises:   # a move to a nearer parent can lose a publication in flight
             case.protocol["improve"] = "100000 h"
+    if case.protocol.get("join") != "latency" or "catches" not in case.promises:   # else a move may be under way
+        case.structure = "settled"
 
 
 def tree(case):
@@ -71,6 +73,7 @@ def plumtree(case):
     case.vary(case.protocol, timeout1="200 ms|2 s", timeout2="1 s", batch="200 ms", threshold="1|3", trees="per-source",
               repeat="1 s")
     case.differ(timeout1="500 ms", batch="0 s|400 ms", repeat="2 s")
+    case.structure = "settled"
     case.connections()
 
 

@@ -6,12 +6,14 @@
   catches  the publications made during the failures arrive too
   idle     at the end, an idle network sends little more than before the failures
 
+Trees and Plumtree must also keep the rules for their structure (protocol/structure.h).
+
 Timeouts exceed the round trip, no link is overloaded, and only nodes that the protocol can replace stay down.
 """
 import random
 
 # The plan of a run, in seconds after the overlay has settled.  The last failure ends by 140 s.
-CALM, FAIL, AFTER, END = 0, 80, 400, 500
+CALM, FAIL, AFTER, ALONE, END = 0, 80, 400, 425, 500
 IDLE_BEFORE, IDLE_AFTER = (40, 80), (460, 500)
 
 CRASHES = ["crash", "crash", "churn", "pause", "blinks"]
@@ -45,6 +47,7 @@ class Case:
         self.replaces = False   # the design replaces nodes that never return
         self.needed = [0]       # except these and the sources
         self.sees_last = False  # it notices a loss without a later publication of the same source
+        self.structure = "always"  # "settled": its repairs have ended when the run ends
         self.has_group = False
         self.sources = None
         self.settle = 120
@@ -145,6 +148,11 @@ class Case:
             sections["group late"] = {"members": "50 %", "join": f"uniform({FAIL} s, {FAIL + 30} s)"}
             sections["workload catches"]["group"] = "restless"
             sections["workload heals"]["group"] = "late"
+
+        if self.protocol["kind"] == "plumtree" and self.structure == "settled":   # overlaps can break its tree
+            for turn, source in enumerate(self.sources):
+                sections[f"workload alone{turn}"] = {**common, "source": source, "start": f"{ALONE + 7 * turn} s",
+                                                     "publications": 2, "interval": "14 s"}
 
         if self.sees_last:
             source = sections["workload heals"]["source"] = self.random.randrange(self.nodes)

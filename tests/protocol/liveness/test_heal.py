@@ -37,6 +37,7 @@ def breaches_of_run(case, rows, run):
 
 
 def breaches(case):
+    os.environ["BANYAN_STRUCTURE"] = case.structure
     done = banyan("run", write("case.ini", case.text), "-j", 1, "-o", "out", "--fresh", "--format", "none")
     if done.returncode:
         return [done.stderr]
