@@ -74,10 +74,19 @@ static int by_text(gconstpointer a, gconstpointer b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
+/* The order of sections matters only within one kind, and among all communication models. */
+static int by_kind(gconstpointer a, gconstpointer b)
+{
+    const Section *one = *(Section *const *)a, *other = *(Section *const *)b;
+    return g_strcmp0(one->type->model ? NULL : one->kind, other->type->model ? NULL : other->kind);
+}
+
 /* Returns the name of a variant and the titles of its named sections, which include those that its keys add. */
 static char *sections_of_variant(const Layers *layers, uint32_t variant)
 {
     g_autoptr(Ini) setting = layers_merge_first(layers, variant);
+    g_ptr_array_sort(setting->sections, by_kind); /* stable */
+
     GString *titles = g_string_new(layers->variants[variant]);
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];

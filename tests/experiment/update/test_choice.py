@@ -189,6 +189,13 @@ def other_spelling():
          "another unit is another value")
 
 
+def moved_section():
+    text("run", write("s.ini", BASE), *SMALLER)
+    start, workload, failure = re.split(r"(?=\[workload|\[failure)", COMMON)
+    done = banyan("compare", write("s.ini", start + failure + workload + TREE + MESH))
+    check("20 nodes" in done.stdout and not copies(), "a failure before the workload keeps the options", done)
+
+
 def switching():
     write("s.ini", BASE)
     for command in ("compare",), PLOT:
@@ -249,5 +256,5 @@ def joined_files():
 
 each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, unequal_numbers,
                        fewer_replications, stored_options, options_of_another_file, reasons, results_beside_the_file,
-                       line_break, other_spelling, switching, without_permission, joined_files], [])
+                       line_break, other_spelling, moved_section, switching, without_permission, joined_files], [])
 end()
