@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* One line of the answer.  All columns have one template, and differ only in its words:
  *
- *     Tail   mesh and pull deliver 99 % within 213 ms; gossip within 220 ms; tree stays at 69.7 %.
+ *     Tail   mesh and pull reach 99 % within 213 ms; gossip within 220 ms; tree reaches only 69.7 %.
  *            Not ranked (still growing): flood needs at least 900 ms. The order of pull and gossip may be chance. */
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
@@ -215,13 +215,6 @@ static bool share_may_rise(const Samples *samples, const char *share, RowId row)
     return cell_judge(samples, row.variant, row.point, share).estimate.cut || g_str_equal(share, WORK_COMPLETED);
 }
 
-static Verb verb_of_shortfall(const Line *line, RowId row)
-{
-    if (share_may_rise(line->overview->samples, line->column->metric, row))
-        return (Verb){ "ends the run at", "end the run at" };
-    return (Verb){ "stays at", "stay at" };
-}
-
 static void append_value(const Line *line, const Tie *tie, const char *rest)
 {
     g_string_append_printf(line->text, " %s%s", tie->value, rest);
@@ -238,6 +231,17 @@ static void append_result(const Line *line, const Tie *tie, bool is_first, bool 
 
     g_string_append_printf(line->text, "%s%s", is_first ? words->object : "", words->preposition);
     append_value(line, tie, has_rest ? words->rest : "");
+}
+
+static void append_shortfall(const Line *line, const Tie *tie)
+{
+    if (share_may_rise(line->overview->samples, line->column->metric, placing_of_tie(line, tie)->row)) {
+        append_verb(line, tie, (Verb){ "ends the run at", "end the run at" });
+    } else {
+        append_verb(line, tie, line->words.verb);
+        g_string_append(line->text, " only");
+    }
+    append_value(line, tie, "");
 }
 
 static void append_least_time(const Line *line, const Tie *tie, bool is_first)
@@ -278,8 +282,7 @@ static void append_ties(const Line *line)
         if (placing->standing == STANDING_NO_VALUE) {
             append_value(line, tie, "");
         } else if (placing->standing == STANDING_NOT_REACHED) {
-            append_verb(line, tie, verb_of_shortfall(line, placing->row));
-            append_value(line, tie, "");
+            append_shortfall(line, tie);
         } else if (line->column->kind == OVERVIEW_TIME && is_least_time(line, placing)) {
             append_least_time(line, tie, i == 0);
         } else {

@@ -35,10 +35,11 @@ guint group_count_periods(const Samples *samples, const GArray *group)
 
 static Wording wording_of_share(const Samples *samples, const char *metric, const GArray *group)
 {
-    Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the publications" };
+    Wording words = { "Delivery", "", { "delivers", "deliver" }, "", "", " of the receivers" };
     if (g_str_equal(metric, headline_metric(samples))) {
+        words.verb = (Verb){ "reaches", "reach" };
         if (group_count_periods(samples, group) == group->len)
-            words.rest = interned("%s sent %s", words.rest, failure_period_words(samples));
+            words.rest = interned("%s of publications sent %s", words.rest, failure_period_words(samples));
         return words;
     }
 

@@ -10,7 +10,7 @@ from lab import ask, check, end, equal, run, text
 
 # A chain of three nodes needs two hops, and a triangle one.
 LABEL = r"<b>*x*</b> & \emph{y} $z$ 5%s_"
-TAIL = f"{LABEL} delivers 99 % within 10.0 ms; chain within 20.0 ms, or 2.0 times as long."
+TAIL = f"{LABEL} reaches 99 % within 10.0 ms; chain within 20.0 ms, or 2.0 times as long."
 
 
 def report(form):

@@ -71,7 +71,7 @@ def sweeps():
     answer = read(markdown("changing-lead"))
     has(answer.text, "tree at 0 %; gossip at 10 % to 40 %", "the points of each lead are named")
     has(str([point.title for point in answer.points]), "no nodes crashed.*40 % of", "both ends are quoted")
-    equal(lines_of(answer)["Tail"], "neither delivers 99 %.", "a level that no variant reaches at this point")
+    equal(lines_of(answer)["Tail"], "neither reaches 99 %.", "a level that no variant reaches at this point")
 
     has(read(markdown("rising-rate")).text, "lead in speed.*tree at 2.5 Mbit/s; no variant leads at .*4 Mbit/s",
         "with equal shares, the turn in speed is named")
@@ -106,7 +106,7 @@ def sweeps():
 def swept_values():
     lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
     equal(re.findall(r'(?<!")nodes = (\d)', lines["Tail"]), list("234569"), "of many, the best five and the worst")
-    has(lines["Delivery"], "^all deliver 100", "equal values need no names")
+    has(lines["Delivery"], "^all reach 100", "equal values need no names")
 
     goal = "[expect fast] metric = latency_max_ms; op = le; value = 75 ms; [sweep] "
     for key, values, kept in (("overlay.nodes", range(2, 13), [2, 3, 4, 5, 6, 8, 9, 12]),
@@ -129,14 +129,14 @@ def swept_values():
 
     has(study("sweep-only")["Delivery"], "^fraction = 0 %.* = 10 %.* = 30 %", "so does the size of a failure")
     line = lines_of(by_hand("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"))["Speed"]
-    has(line, r"^upload = 6 kbit/s needs at least .*growing.; upload = 1 Mbit/s delivers", "a bound keeps its place")
+    has(line, r"^upload = 6 kbit/s needs at least .*growing.; upload = 1 Mbit/s reaches", "a bound keeps its place")
 
 
 def names():
     has(lines_of(by_hand("[variant push] [variant both]"))["Delivery"], "^push and both ", "a variant called both")
     has(lines_of(by_hand("[variant a] [variant b] [variant c] label = All"))["Delivery"], "^a, b and All ", "or all")
     lines = lines_of(by_hand("[variant none] [variant b] [variant c] [sweep] network.loss = 0 %, 100 %"))
-    has(lines["Tail"], "^no variant delivers", "or none")
+    has(lines["Tail"], "^no variant reaches", "or none")
     lines = lines_of(by_hand("".join(f"[variant {name}] " for name in ("others", "all", *"abcdef"))))
     has(lines["Delivery"], "^others, all, .* and 2 more ", "or others")
 
@@ -215,7 +215,7 @@ def values_without_rank():
     has(line, r"^thin has at least [\d.,]+ m?s .still growing.; repaired", "a growing interruption has its place")
     check(numbers(line) == sorted(numbers(line)) and "times as" not in line, "by its value, but no factor", line)
     has(study("starred-metric")["Time"], r"not ranked .*\* ms; .*\* ms.$", "starred latencies have no order or factor")
-    equal(study("nothing"), {"Delivery": "both deliver 0.0 % of the publications."}, "nothing is delivered")
+    equal(study("nothing"), {"Delivery": "both reach 0.0 % of the receivers."}, "nothing is delivered")
     says(2, "nothing to compare", "one variant", "compare", f"{HERE}/studies/one-variant.ini")
 
     (_, rate), *_ = read(markdown("membership")).points[0].lines
@@ -236,7 +236,7 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
-    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays",
+    has(lines["Tail"], "full needs at least .* for 99 %; lossy reaches only",
         "a lower bound precedes a share that is not reached")
 
     answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
@@ -283,7 +283,7 @@ def chance():
     check("chance" not in read(markdown("exact")).text, "an exact one needs none")
 
     answer = read(markdown("twins"))
-    has(lines_of(answer)["Speed"], "stays at .* may be chance", "only one twin reaches half")
+    has(lines_of(answer)["Speed"], "reaches only .* may be chance", "only one twin reaches half")
     check(answer.table.rows[1][2].endswith("?") and not answer.points[0].conditions, "and the table doubts it too")
 
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
