@@ -27,6 +27,10 @@ def small_overlays():
         equal(len(set(re.findall(r'<circle cx="([\d.]+)" cy="([\d.]+)"', image()))), 64 + 3, f"{name}: all nodes")
         equal(("omitted" in caption("map"), "more links" in image()), (is_dense,) * 2, "omitted links are named")
 
+    draw(scenario("random-regular\ndegree = 4", 21) + CRASHES, map="x = overlay")
+    greys = set(re.findall('stroke="(#a3abb5|#dfe3e8)"', image()))
+    equal(greys, {"#a3abb5"}, "all unused links of a small mesh are as dark as in the legend")
+
     draw(scenario("random-regular\ndegree = 8", 65), map="x = overlay")
     check("Each bar" in caption("map"), "65 nodes give a cascade")
 
