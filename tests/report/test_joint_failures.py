@@ -46,6 +46,22 @@ def sites():
         check(mean == 1 and low > 0.95, f"{what}: ten runs prove 95 %", low)
 
 
+def sites_behind_nodes_that_stay_up():
+    """A node that stops its copies cuts a link as a crash does.  The nodes of the rack still count as receivers."""
+    def ten_runs(failure):
+        rack_and_cut = RACK_AND_CUT.replace("kind = crash", failure)
+        return estimate(scenario(f"[scenario] deadline = 2 s; {SITES}degree = 6; {rack_and_cut}"))
+
+    for failure in ("kind = mute", "kind = free-rider; forwards = 10 %", "kind = loss; ends = from; loss = 100 %",
+                    "kind = delayer; delay = 5 s", "kind = pause; until = 5 s", "kind = slow; factor = 1000"):
+        mean, low, _ = ten_runs(failure)
+        check(low < mean - 2 * 24 / 89 / 10, f"{failure}: ten runs allow for the loss of a site", (mean, low))
+
+    for failure in "kind = delayer; delay = 5 ms", "kind = pause; until = 5 ms", "kind = slow; factor = 2":
+        mean, low, _ = ten_runs(failure)
+        check(mean == 1 and low > 0.99, f"{failure}: a delay far below the deadline cuts off no site", (mean, low))
+
+
 def delivered_share(links, down):
     found, queue = {0}, [0]
     for node in queue:
@@ -121,6 +137,7 @@ def relay_of_calls():
 
 
 sites()
+sites_behind_nodes_that_stay_up()
 domains()
 relay_of_a_tree()
 relay_of_calls()

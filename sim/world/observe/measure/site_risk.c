@@ -5,8 +5,10 @@
 
 #include "core/compare.h"
 #include "world/features/sites.h"
+#include "world/observe/drain/longest_latency.h"
 #include "world/observe/measure/planned_damage.h"
 #include "world/publications.h"
+#include "world/transport/pause.h"
 
 /* A site counts in full if it is cut off at least once in so many runs, and else in proportion to its chance.  Either
  * way, an interval allows for its mean loss until about 10,000 runs. */
@@ -20,10 +22,53 @@ typedef struct {
 
 typedef struct {
     uint32_t nodes, down;
+    uint32_t useless; /* as relays: those that are down, and those that stop their copies */
     bool has_source;
     uint32_t links; /* that leave it, and are not lost in every run */
     double chance;  /* that all these fail */
 } SiteState;
+
+/* Returns the time, in ns, for which a disturbance holds a copy at each of its nodes. */
+static double delay_of(const ActiveDisturbance *disturbance, SimTime latency)
+{
+    const Disturbance *what = &disturbance->what;
+    FailurePeriod period = disturbance->record->period;
+    if (g_strcmp0(what->kind, PAUSE_KIND) == 0)
+        return period.end == SIM_NEVER ? INFINITY : (double)(period.end - period.begin);
+    return what->factor * (double)latency + (what->delay ? distribution_mean(what->delay) : 0);
+}
+
+/* True if its nodes lose most copies, or hold them for ever or for most of the deadline. */
+static bool stops_copies(const World *world, const ActiveDisturbance *disturbance, SimTime latency)
+{
+    const double most = 0.5;
+    const Disturbance *what = &disturbance->what;
+    if (!disturbance->nodes || what->between || !disturbance->record->hits)
+        return false;
+    if (what->withheld > most || (what->loss && what->loss->good > most))
+        return true;
+
+    SimTime deadline = world->scenario->settings.deadline;
+    double delay = delay_of(disturbance, latency);
+    return isinf(delay) || (deadline >= 0 && delay > most * (double)deadline);
+}
+
+/* Returns one bit per node: it is down or stops its copies at some time.  Free the array. */
+static uint64_t *useless_relays(const World *world, const PlannedDamage *damage)
+{
+    uint64_t *useless = g_memdup2(damage->down, (world->words + 1) * sizeof *useless);
+    const GArray *disturbances = world->disturbances->list;
+    SimTime latency = disturbances->len ? longest_latency(world) : 0;
+    for (guint i = 0; i < disturbances->len; i++) {
+        const ActiveDisturbance *disturbance = &g_array_index(disturbances, ActiveDisturbance, i);
+        if (!stops_copies(world, disturbance, latency))
+            continue;
+
+        for (size_t word = 0; word < world->words; word++)
+            useless[word] |= disturbance->nodes[word];
+    }
+    return useless;
+}
 
 static int by_sites(const void *a, const void *b)
 {
@@ -50,8 +95,8 @@ static GArray *links_between_sites(const World *world, const PlannedDamage *dama
     return links;
 }
 
-/* Removes the links between two sites if all of them are cut, or if one site is down as a whole.  No other choice of
- * the nodes would have saved these. */
+/* Removes the links between two sites if all of them are cut, or if one site has failed as a whole.  No other choice
+ * of the nodes would have saved these. */
 static void remove_severed(GArray *links, const SiteState *sites)
 {
     SiteLink *list = (SiteLink *)links->data;
@@ -62,7 +107,7 @@ static void remove_severed(GArray *links, const SiteState *sites)
             all_are_cut &= list[end].is_cut;
 
         const SiteState *peer = &sites[list[first].to];
-        for (guint i = first; i < end && !all_are_cut && peer->down < peer->nodes; i++)
+        for (guint i = first; i < end && !all_are_cut && peer->useless < peer->nodes; i++)
             list[kept++] = list[i];
     }
     g_array_set_size(links, kept);
@@ -70,11 +115,11 @@ static void remove_severed(GArray *links, const SiteState *sites)
 
 static double share_up(const SiteState *site)
 {
-    return 1 - (double)site->down / site->nodes;
+    return 1 - (double)site->useless / site->nodes;
 }
 
 /* Sets `links` and `chance`.  Each further link of a site needs another of the failed nodes and links. */
-static void find_chances(const World *world, const PlannedDamage *damage, double nodes_down, SiteState *sites)
+static void find_chances(const World *world, const PlannedDamage *damage, double failed_nodes, SiteState *sites)
 {
     double cut = 0;
     g_autoptr(GArray) links = links_between_sites(world, damage, &cut);
@@ -83,7 +128,7 @@ static void find_chances(const World *world, const PlannedDamage *damage, double
         cut += g_array_index(links, SiteLink, i).is_cut;
 
     double share_cut = cut / fmax(world->graph->first[world->nodes], 1);
-    double failed = nodes_down + cut / 2;
+    double failed = failed_nodes + cut / 2;
     for (guint i = 0; i < links->len && failed > 0; i++) {
         const SiteLink *link = &g_array_index(links, SiteLink, i);
         SiteState *site = &sites[link->from];
@@ -102,13 +147,18 @@ double site_risk_behind(const World *world)
 
     g_auto(PlannedDamage) damage = planned_damage(world, NULL);
     g_autofree SiteState *sites = g_new0(SiteState, world->sites->count);
+    g_autofree uint64_t *useless = useless_relays(world, &damage);
     double nodes_down = 0;
+    double failed_nodes = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
-        sites[site_of(world, v)].nodes++;
-        sites[site_of(world, v)].down += bit_get(damage.down, v);
+        SiteState *site = &sites[site_of(world, v)];
+        site->nodes++;
+        site->down += bit_get(damage.down, v);
+        site->useless += bit_get(useless, v);
         nodes_down += bit_get(damage.down, v);
+        failed_nodes += bit_get(useless, v);
     }
-    find_chances(world, &damage, nodes_down, sites);
+    find_chances(world, &damage, failed_nodes, sites);
 
     for (uint32_t i = 0; i < world->publishing->source_count; i++)
         sites[site_of(world, world->publishing->source_nodes[i])].has_source = true;
@@ -116,6 +166,9 @@ double site_risk_behind(const World *world)
     /* If the site of a source is cut off, all others are lost. */
     double largest = 0;
     for (uint32_t i = 0; i < world->sites->count; i++) {
+        if (sites[i].useless == sites[i].nodes && !sites[i].has_source)
+            continue; /* it is lost in every run */
+
         double inside = sites[i].nodes - sites[i].down;
         double lost = sites[i].has_source ? world->nodes - nodes_down - inside : inside;
         largest = fmax(largest, lost * fmin(RUNS_PER_ISOLATION * sites[i].chance, 1));
