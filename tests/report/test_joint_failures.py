@@ -46,6 +46,14 @@ def sites():
         check(mean == 1 and low > 0.95, f"{what}: ten runs prove 95 %", low)
 
 
+def site_in_complete_publications():
+    """A run that loses a site completes no publication.  Some loss in the other runs must not hide that."""
+    lossy = (SITES.replace("publications = 1", "publications = 100; interval = 100 ms")
+             .replace("sites = 3", "sites = 3; loss = 1 %") + "degree = 5; ")
+    mean, low, _ = estimate(scenario(lossy + RACK_AND_CUT), "atomic_ratio")
+    check(0.9 < mean < 1 and low < PERFECT_RUNS, "runs with a few misses prove no more than perfect ones", (mean, low))
+
+
 def sites_behind_nodes_that_stay_up():
     """A node that stops its copies cuts a link as a crash does.  The nodes of the rack still count as receivers."""
     def ten_runs(failure):
@@ -137,6 +145,7 @@ def relay_of_calls():
 
 
 sites()
+site_in_complete_publications()
 sites_behind_nodes_that_stay_up()
 domains()
 relay_of_a_tree()

@@ -293,8 +293,8 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
         .has_random_set = chance & CHANCE_SET,
         .repairs = chance & CHANCE_REPAIR,
         .draw_decides_run = decides || (draws_paths && has_hazard),
-        .may_hit_relay =
-            chance & CHANCE_TARGETS || (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths)),
+        .may_hit_relay = chance & CHANCE_TARGETS || (may_lose_site && of_runs.behind >= 1) ||
+                         (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths)),
         .is_sampled = is_sampled(runs, chance),
         .may_have_bottleneck = !kind_always_has(overlay, TRAIT_ONE_COMPONENT),
         .loses_all = loses_all(runs->setting),
