@@ -96,8 +96,8 @@ def domains():
     """The first of 15 domains has the only neighbors of the source, so most samples of ten runs lack the worst case."""
     crash = "[failure f] kind = crash; count = 1; domains = 15; "
     tree = [((v - 1) // 3, v) for v in range(1, 60)]
-    covers("a tree", ONE_PUBLICATION + "[overlay] kind = kary-tree; arity = 3; nodes = 60; [protocol] kind = tree; " + crash,
-           mean_over_domains(tree))
+    ternary = "[overlay] kind = kary-tree; arity = 3; nodes = 60; [protocol] kind = tree; "
+    covers("a tree", ONE_PUBLICATION + ternary + crash, mean_over_domains(tree))
 
     ring = [(v, 4 + (v - 4 + step) % 56) for v in range(4, 60) for step in (1, 5, 11)]
     mesh = [(0, 1), (0, 2), (0, 3)] + [(v, 4 + (9 * v + step) % 56) for v in (1, 2, 3) for step in (0, 20, 40)] + ring
@@ -115,7 +115,8 @@ def domains():
     near(estimate(scenario(sound + crash))[1], 1 - EVENTS * 4 / 55 / 10, "a domain that connects nothing counts alone",
          absolute=0.002)
 
-    lazy = "[overlay] kind = random-regular; degree = 6; nodes = 60; [protocol] kind = plumtree; [workload w] start = 1 s; "
+    lazy = ("[overlay] kind = random-regular; degree = 6; nodes = 60; [protocol] kind = plumtree; "
+            "[workload w] start = 1 s; ")
     mean, low, _ = estimate(scenario(lazy + crash))
     check(mean == 1 and low > 0.95, "also in Plumtree, whose other links replace a branch", low)
 
