@@ -64,7 +64,7 @@ for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.m
 done
 
 # Former sections of the release notes, each with its place among the corrected results.
-grep -F '<a id="corrected-results">' .github/RELEASES.md | grep -qF 'corrections.md#110)'
+grep -F '<a id="corrected-results">' .github/RELEASES.md | grep -qF 'ARCHIVE.md#corrected-in-110)'
 outcome $? "a saved link to RELEASES.md#corrected-results leads to its corrections"
 for move in corrected-results{-1:100,-2:070,-3:060,-4:050} changed-results{:090,-1:080} \
     results-that-change{:040,-1:030,-2:020}; do
@@ -77,7 +77,7 @@ sed '/^## 1\.3\.0 /,$d' .github/RELEASES.md | grep -xE '### (New|Upgrading)' | s
 outcome $? "saved links to the upgrade steps of 1.3.0 and earlier keep their targets"
 
 # Former sections that are now in the archive.
-for link in sim/docs/details/corrections.md#{100,0{2..9}0,supplied-defaults} \
+for link in sim/docs/details/corrections.md#{1{0..5}0,0{2..9}0,supplied-defaults} \
     .github/RELEASES.md#{supplied-defaults,sources-of-01,090-2026-12-30,010-2026-11-22}; do
     grep -F "<a id=\"${link#*#}\">" "${link%#*}" | grep -qE "ARCHIVE.md#(corrected-in-)?${link#*#}\)"
     outcome $? "a saved link to $link leads to the archive"
@@ -85,7 +85,8 @@ done
 
 awk '/^### / && !/^### Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
      /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
-     END { exit found }' sim/docs/details/corrections.md
+     END { exit found }' sim/docs/details/corrections.md \
+    <(sed -n '/^## Corrected in 1\.[1-9]/,/^## Corrected in 1\.0\.0/p' .github/ARCHIVE.md)
 outcome $? "each correction says what to repeat, and begins with a key or a command"
 
 for page in sim/docs/*.md sim/docs/details/*.md; do
@@ -130,7 +131,7 @@ cat "$scratch/missing"
 [ ! -s "$scratch/missing" ]
 outcome $? "the map of the source names every directory"
 
-! grep '^| `' sim/docs/details/corrections.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
+! grep -h '^| `' sim/docs/details/corrections.md .github/ARCHIVE.md | sort | uniq -d | sed 's/^/# twice: /' | grep .
 outcome $? "no correction is listed twice"
 
 .ci/install "${BANYAN:-./banyan}" "$scratch" /usr
