@@ -209,6 +209,17 @@ static void append_places(GString *text, const Sentence *sentence, const Cohort 
     g_string_append_printf(text, " %s", clean);
 }
 
+/* After several values, a bare "not proven" could be read as a remark on the last one. */
+static void append_doubt(GString *text, const Sentence *sentence, const Cohort *cohort, bool follows_values)
+{
+    g_string_append(text, " (not proven");
+    if (cohort->unproven < cohort->count)
+        append_places(text, sentence, cohort, true);
+    else if (follows_values && cohort->count > 1)
+        g_string_append(text, cohort->count == 2 ? " at either" : " at any of them");
+    g_string_append_c(text, ')');
+}
+
 /* Returns what follows the name of a variant.  Free it. */
 static char *predicate_of(const Sentence *sentence, guint variant, bool is_plural)
 {
@@ -223,24 +234,20 @@ static char *predicate_of(const Sentence *sentence, guint variant, bool is_plura
 
     GString *text = g_string_new("");
     g_autoptr(GArray) cohorts = cohorts_of(samples, rows);
+    bool is_uniform = ignores_key && cohorts->len == 1;
     for (guint i = 0; i < cohorts->len; i++) {
         const Cohort *cohort = &g_array_index(cohorts, Cohort, i);
         if (i > 0)
             g_string_append(text, i + 1 < cohorts->len ? ", " : ", and ");
 
         append_verb(text, sentence, goal_row(samples, cohort->first), is_plural);
-        if (ignores_key && cohorts->len == 1)
+        if (is_uniform)
             g_string_append(text, " throughout");
         else if (key)
             append_places(text, sentence, cohort, false);
         append_restriction(text, sentence, cohort);
-        if (!cohort->unproven)
-            continue;
-
-        g_string_append(text, " (not proven");
-        if (key && cohort->unproven < cohort->count)
-            append_places(text, sentence, cohort, true);
-        g_string_append_c(text, ')');
+        if (cohort->unproven)
+            append_doubt(text, sentence, cohort, !is_uniform);
     }
     return g_string_free(text, FALSE);
 }
