@@ -78,7 +78,8 @@ static const char *difference_to_tables(const Samples *samples, const Expect *go
     return g_str_equal(cases, "delivery_ratio") && headline_is_of_failure(samples) ? " (all publications)" : "";
 }
 
-static char *goal_text(const Samples *samples, const Expect *goal)
+/* Such as "at least 99 %". */
+static char *limit_text(const Samples *samples, const Expect *goal)
 {
     static const char *const bounds[] = {
         [EXPECT_LT] = "less than", [EXPECT_LE] = "at most", [EXPECT_GT] = "more than", [EXPECT_GE] = "at least"
@@ -86,19 +87,28 @@ static char *goal_text(const Samples *samples, const Expect *goal)
     Scale scale = cell_scale(samples, goal->metric);
     g_autofree char *number = goal_digits(goal->value, scale);
     g_autofree char *limit = value_with_unit(number, scale);
+    return g_strconcat(bounds[goal->op], " ", limit, NULL);
+}
+
+/* `previous` may be NULL.  After "a ratio of at least 95 % and", a bare "at most 4" would seem to limit the ratio. */
+static char *goal_text(const Samples *samples, const Expect *goal, const Expect *previous)
+{
+    g_autofree char *limit = limit_text(samples, goal);
     g_autofree char *name = metric_name(samples, goal->metric);
     const char *rest = difference_to_tables(samples, goal);
 
-    if (!takes_article(goal->metric))
-        return g_strdup_printf("%s %s for %s%s", bounds[goal->op], limit, name, rest);
-    return g_strdup_printf("%s %s of %s %s%s", strchr("aeio", *name) ? "an" : "a", name, bounds[goal->op], limit, rest);
+    if (takes_article(goal->metric))
+        return g_strdup_printf("%s %s of %s%s", strchr("aeio", *name) ? "an" : "a", name, limit, rest);
+
+    const char *noun = previous && takes_article(previous->metric) ? "a value of " : "";
+    return g_strdup_printf("%s%s for %s%s", noun, limit, name, rest);
 }
 
 static void append_goals(GString *text, const Sentence *sentence)
 {
     g_autoptr(GPtrArray) goals = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < sentence->verdicts->len; i++)
-        g_ptr_array_add(goals, goal_text(sentence->samples, goal_at(sentence, i)));
+        g_ptr_array_add(goals, goal_text(sentence->samples, goal_at(sentence, i), i ? goal_at(sentence, i - 1) : NULL));
 
     g_autofree char *list = layout_list(goals);
     g_string_append_printf(text, "The %s %s.", goals->len > 1 ? "goals are" : "goal is", list);
@@ -133,6 +143,14 @@ static GArray *cohorts_of(const Samples *samples, const GArray *rows)
     return cohorts;
 }
 
+static bool shares_metric(const Sentence *sentence, const Expect *goal)
+{
+    for (guint i = 0; i < sentence->verdicts->len; i++)
+        if (goal_at(sentence, i) != goal && g_str_equal(goal_at(sentence, i)->metric, goal->metric))
+            return true;
+    return false;
+}
+
 /* Appends "meets it", or "miss the goal on latency p99". */
 static void append_verb(GString *text, const Sentence *sentence, const GoalRow *verdict, bool is_plural)
 {
@@ -142,9 +160,13 @@ static void append_verb(GString *text, const Sentence *sentence, const GoalRow *
         return;
     }
 
-    g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, verdict->goal)->metric);
+    const Expect *goal = goal_at(sentence, verdict->goal);
+    g_autofree char *name = metric_name(sentence->samples, goal->metric);
+    g_autofree char *limit = limit_text(sentence->samples, goal);
     g_string_append(text, is_plural ? "miss" : "misses");
-    if (goals > 1)
+    if (shares_metric(sentence, goal))
+        g_string_append_printf(text, " the goal of %s on %s", limit, name);
+    else if (goals > 1)
         g_string_append_printf(text, " the goal on %s", name);
     else
         g_string_append(text, " it");

@@ -100,12 +100,14 @@ static void a_latency_names_the_share_that_it_covers(void)
 static void several_goals_get_one_verdict(void)
 {
     static const Described rows[] = {
-        { MET "messages: 5*3" FAST CHEAP, "The goals are a latency * and less than *. The scenario meets them." },
+        { MET "messages: 5*3" FAST CHEAP,
+          "The goals are a latency * and a value of less than *. The scenario meets them." },
         { JUST_MET "messages: 5*3" FAST CHEAP, "* meets them (not proven)." },
         { JUST_MET "messages: 5*3" CHEAP FAST, "* meets them (not proven)." },
         { JUST_MET "messages: 2000*3" FAST CHEAP, "* misses the goal on \"messages*\"." },
         { MISSED "messages: 2000*3" FAST CHEAP, "* misses the goal on latency p99." },
         { JUST_MISSED "messages: 2000*3" FAST CHEAP, "* misses the goal on \"messages*\"." },
+        { MET FAST GOAL(e, latency_p99_ms, lt, 50), "* misses the goal of less than 50 ms on latency p99." },
         { JUST_MISSED "messages: 5*3" CHEAP FAST, "* misses the goal on latency p99 (not proven)." },
     };
     EACH_ROW (row, rows)
