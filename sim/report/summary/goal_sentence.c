@@ -235,7 +235,7 @@ static void append_places(GString *text, const Sentence *sentence, const Cohort 
 static void append_doubt(GString *text, const Sentence *sentence, const Cohort *cohort, bool follows_values)
 {
     g_string_append(text, " (not proven");
-    if (cohort->unproven < cohort->count)
+    if (sentence->key && cohort->unproven < cohort->count)
         append_places(text, sentence, cohort, true);
     else if (follows_values && cohort->count > 1)
         g_string_append(text, cohort->count == 2 ? " at either" : " at any of them");
@@ -248,8 +248,10 @@ static char *predicate_of(const Sentence *sentence, guint variant, bool is_plura
     const Samples *samples = sentence->samples;
     const SweepKey *key = sentence->key;
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint i = 0; i < samples->points->len; i++)
-        g_array_append_vals(rows, &(RowId){ variant, key ? key->values[i].first : 0 }, 1);
+    for (guint i = 0; i < samples->points->len; i++) {
+        RowId row = { variant, key && key->numeric ? key->values[i].first : samples->order[i] };
+        g_array_append_val(rows, row);
+    }
 
     /* The values of a key that a variant ignores would suggest that they matter. */
     bool ignores_key = key && !sweep_concerns_variant(samples, variant, (guint)sweep_find(samples, key->key));

@@ -18,6 +18,7 @@
 #define MISSED "latency_p99_ms: 102 103 104;"
 #define SESSION(mean) "; row a {\"failure.f.session\": \"exponential(" #mean " s)\"};"
 #define ARITY(variant, arity) "; row " #variant " {\"overlay.arity\": " #arity "};"
+#define UPLOAD(rate) "; row a {\"network.upload\": \"" rate "\"};"
 #define BOTH(nodes, arity) "; row a {\"overlay.nodes\": " #nodes ", \"overlay.arity\": " #arity "};"
 
 /* The plan only supplies the [expect] sections; the rows are those of the results. */
@@ -126,6 +127,8 @@ static void a_sweep_gets_ranges_or_counts(void)
         { AT(a, 4) JUST_MET AT(a, 5) JUST_MET AT(a, 6) JUST_MET FAST, "* from 4 to 6 (not proven at any of them)." },
         { SESSION(30) MET SESSION(10) MISSED SESSION(90) MET SESSION(20) MET FAST,
           "*By mean session: the scenario misses it at 10 s, and meets it from 20 s to 90 s." },
+        { UPLOAD("unlimited") MET UPLOAD("5 Mbit/s") MET UPLOAD("2 Mbit/s") MET FAST,
+          "* meets it at 2 Mbit/s, 5 Mbit/s and unlimited." },
         { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*. By variant: a and c meet it; b misses it." },
         { "[variant b]; overlay.kind = ring; [variant a]; overlay.kind = kary-tree; [sweep]; overlay.arity = 2, 3" ARITY(
               a, 2) MET ARITY(a, 3) MISSED ARITY(b, 2) MET ARITY(b, 3) MET FAST,
