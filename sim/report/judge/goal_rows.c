@@ -5,6 +5,7 @@
 
 #include "experiment/database/inventory.h"
 #include "report/judge/proof.h"
+#include "report/stored/lower_bound.h"
 
 static bool is_goal(const Expect *expect)
 {
@@ -33,14 +34,18 @@ static GoalRow judge_goal(const Plan *plan, guint index, const Samples *samples,
         return (GoalRow){ OUTCOME_NO_VALUE, true, index, NAN };
 
     bool is_proven = proof_in_row(goal, samples, &verdict);
-    if (!verdict.holds)
-        return (GoalRow){ OUTCOME_MISSED, is_proven, index, NAN };
+    if (!verdict.holds) {
+        bool is_within_limit = expectation_holds(goal, verdict.observed.value);
+        return (GoalRow){ is_within_limit ? OUTCOME_UNENDED : OUTCOME_MISSED, is_proven, index, NAN };
+    }
 
     const char *share = expectation_share(goal, plan, samples, 0, 0); /* the same in all rows */
     double coverage = share ? samples_named(samples, row.variant, row.point, share).value : NAN;
     if (expectation_lacks_cases(goal, coverage))
         return (GoalRow){ OUTCOME_MET_IN_PART, is_proven, index, coverage };
-    return (GoalRow){ OUTCOME_MET, is_proven, 0, NAN };
+
+    bool is_growing = latency_keeps_growing(samples, row, goal->metric);
+    return (GoalRow){ is_growing ? OUTCOME_MET_SO_FAR : OUTCOME_MET, is_proven, 0, NAN };
 }
 
 static bool is_miss(const GoalRow *row)

@@ -7,15 +7,17 @@
 /* A row has the worst outcome of its goals, which is the last. */
 typedef enum {
     OUTCOME_MET,
+    OUTCOME_MET_SO_FAR,  /* by a latency that keeps growing under overload */
     OUTCOME_MET_IN_PART, /* by a metric that counts too few of its cases */
     OUTCOME_NO_VALUE,
+    OUTCOME_UNENDED, /* the value is within the limit, but its period has not ended */
     OUTCOME_MISSED,
 } GoalOutcome;
 
 typedef struct GoalRow {
     GoalOutcome outcome;
     bool is_proven;
-    guint goal;      /* index of the [expect] with this outcome; 0 for OUTCOME_MET */
+    guint goal;      /* index of the [expect] with this outcome; 0 for OUTCOME_MET and OUTCOME_MET_SO_FAR */
     double coverage; /* for OUTCOME_MET_IN_PART: the share of the cases; else NaN */
 } GoalRow;
 

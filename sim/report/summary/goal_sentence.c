@@ -178,6 +178,10 @@ static void append_restriction(GString *text, const Sentence *sentence, const Co
     const GoalRow *verdict = goal_row(sentence->samples, cohort->first);
     if (verdict->outcome == OUTCOME_NO_VALUE)
         g_string_append(text, " for lack of a value");
+    if (verdict->outcome == OUTCOME_UNENDED)
+        g_string_append(text, " because the value is still growing");
+    if (verdict->outcome == OUTCOME_MET_SO_FAR)
+        g_string_append(text, " with a latency that is still growing");
     if (verdict->outcome != OUTCOME_MET_IN_PART)
         return;
 

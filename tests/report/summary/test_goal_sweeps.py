@@ -178,6 +178,17 @@ def one_sentence_everywhere():
     check("The goal" not in shown and " 1 of 1" in shown, "a claim about one variant is only counted", shown)
 
 
+def growing_latency():
+    """The source sends 1 kB to 3 children every 250 ms, so it needs 96 kbit/s."""
+    file = scenario(1, 4, ["tree"], "network.upload = 60 kbit/s, 5 Mbit/s", [Goal("latency_p99_ms", "lt", 60000)])
+    edit(file, "publications = 5", "publications = 20\nsize = 1 kB\ninterval = 250 ms")
+    edit(file, "count = 1", "count = 0")
+    done = results_of(file)[0]
+    equal((done.returncode, sentence_in(done.stdout).split(": ")[1]),
+          (0, "the scenario meets it at 60 kbit/s with a latency that is still growing, and meets it at 5 Mbit/s."),
+          "an overloaded row meets a goal only so far")
+
+
 def tune_points_to_compare():
     goal = [Goal("delivery_ratio", "ge", 0.1)]
     for sweep, differ in ("failure.f.count = 0, 2", True), ("network.loss = 0, 1 %", False):
@@ -189,6 +200,7 @@ for study in range(200 if SLOW else 16):
     generated_sweep(study)
 check(len(seen) >= 5, "the studies have nearly all kinds of verdict", seen)
 two_keys()
+growing_latency()
 one_sentence_everywhere()
 tune_points_to_compare()
 end()
