@@ -210,7 +210,7 @@ static char *describe_leaders(const Overview *overview, const OverviewColumn *co
     }
 
     if (g_ptr_array_find_with_equal_func(leaders, "", g_str_equal, NULL)) {
-        g_string_append_printf(text, "; no %s leads", overview->baseline.is_swept ? "setting" : "variant");
+        g_string_append_printf(text, "; no %s is proven to lead", overview->baseline.is_swept ? "setting" : "variant");
         append_points(text, overview, leaders, "");
     }
     return g_string_free(g_string_append_c(text, '.'), FALSE);

@@ -73,7 +73,8 @@ def sweeps():
     has(str([point.title for point in answer.points]), "no nodes crashed.*40 % of", "both ends are quoted")
     equal(lines_of(answer)["Tail"], "neither reaches 99 %.", "a level that no variant reaches at this point")
 
-    has(read(markdown("rising-rate")).text, "lead in speed.*tree at 2.5 Mbit/s; no variant leads at .*4 Mbit/s",
+    has(read(markdown("rising-rate")).text,
+        "lead in speed.*tree at 2.5 Mbit/s; no variant is proven to lead at .*4 Mbit/s",
         "with equal shares, the turn in speed is named")
     has(text("compare", "results/rising-rate"), "lead in speed[^.]*2.5 Mbit/s", "no line ends before a unit")
 
