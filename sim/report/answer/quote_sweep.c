@@ -147,6 +147,14 @@ static void append_values(GString *text, const GPtrArray *keys, const GArray *gr
     }
 }
 
+/* True if no swept number lies between those of a group and the next.  Tables do not sort the means of distributions. */
+static bool next_is_adjacent(const Overview *overview, const SweepKey *key, guint group)
+{
+    guint here = key->places[group_row(overview->groups->pdata[group], 0).point];
+    guint next = key->places[group_row(overview->groups->pdata[group + 1], 0).point];
+    return here + 1 == next || next + 1 == here;
+}
+
 /* Lists all points that have these leaders.  Consecutive numbers form a range. */
 static void append_points(GString *text, const Overview *overview, const GPtrArray *leaders, const char *names)
 {
@@ -161,7 +169,8 @@ static void append_points(GString *text, const Overview *overview, const GPtrArr
         append_values(place, keys, overview->groups->pdata[g]);
 
         guint first = g;
-        while (has_ranges && g + 1 < leaders->len && g_str_equal(leaders->pdata[g + 1], names))
+        while (has_ranges && g + 1 < leaders->len && g_str_equal(leaders->pdata[g + 1], names) &&
+               next_is_adjacent(overview, keys->pdata[0], g))
             g++;
         if (g > first)
             append_values(g_string_append(place, " to "), keys, overview->groups->pdata[g]);

@@ -66,6 +66,18 @@ def many_points():
                 for name, size in (("near", "1"), ("wide", "50"), ("no", "10"))], "no list of points is cut short")
 
 
+def unsorted_means():
+    """The table keeps distributions in the order of the file, so neighbors in it need not form a range."""
+    run(scenario("[overlay] nodes = 2; [workload w] publications = 200; interval = 5 s; "
+                 "[variant link-0] network.latency = 5 ms; network.upload = 2 Mbit/s; "
+                 "[variant link-1] network.latency = 60 ms; network.upload = 100 Mbit/s; [sweep] workload.w.size = "
+                 + ", ".join(f"exponential({size} kB)" for size in (1, 100, 200, 2, 5, 150))), "-j", 1)
+    sentence = re.search(r"The lead .*?\): (.*?)\. With", answer_text())[1]
+    sizes = [1, 2, 5, 100, 150, 200]
+    equal(stated_leaders(sentence, sizes), [(size, {"link-0" if size < 10 else "link-1"}) for size in sizes],
+          "a range passes over no other value")
+
+
 rng = random.Random(1)
 sentences = 0
 for _ in range(200 if SLOW else 20):
@@ -75,4 +87,5 @@ for _ in range(200 if SLOW else 20):
 
 check(sentences >= 10, f"{sentences} studies have a sentence")
 many_points()
+unsorted_means()
 end()
