@@ -37,6 +37,8 @@ def scenario(sections, path):
     }
     if "node-table" in sections.get("overlay", ()):
         del whole["overlay"]["nodes"]
+    if "domains" in sections.get("failure w", ()):
+        whole["failure f"] = {"kind": "crash", "count": "1"}
     for name in sections.keys() - {"graph"}:
         whole.setdefault(name.replace("failure w", "failure f"), {}).update(sections[name])
     return "".join(f"[{name}]\n" + "".join(f"{k} = {v}\n" for k, v in keys.items()) for name, keys in whole.items())
