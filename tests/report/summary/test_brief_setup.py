@@ -79,7 +79,7 @@ def rules_are_named():
                          (GOSSIP + "mode = pull; clock = synchronous", "rounds are synchronized"),
                          ("[protocol] kind = rumour", "rounds are not synchronized"),
                          (GOSSIP + "other-sites = 10 %; [network] sites = 3", "where a node has the choice, 10 %"),
-                         ("[protocol] kind = gossipsub", "forwards a new publication to about"),
+                         ("[protocol] kind = gossipsub", "forwards a new publication to 5 to 12 neighbors"),
                          (TURBINE, "also forwards data packets that it decoded"),
                          (TURBINE + "resend = no", "only packets that it received"),
                          (churn, "each is up for a varying time, then down for exactly 15 s"),
