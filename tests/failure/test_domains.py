@@ -105,6 +105,9 @@ for place, nodes in (("place(west)", where(SITE, "west")), ("place(west, n*)", w
 same("a draw among the nodes of a numbered site", f"[overlay] nodes = 12; [network] sites = 3; {CRASH}count = 2; "
      "nodes = place(1)", f"[overlay] nodes = 12; [network] sites = 3; {CRASH}count = 2; nodes = 4..7")
 
+equal(rows_of(f"{BASE}{CRASH}count = 2; domains = Off")("SELECT value FROM metric WHERE name = 'failure_f_crashed_asked'")[0],
+      (2,), "domains = Off counts nodes")
+
 # ---- churn ----
 
 rows = rows_of(TREE + f"[scenario] replications = 20; duration = 200 s; {CHURN}{RACKS}spare = none")
@@ -133,6 +136,9 @@ tells(2, f"{TABLE}{CRASH}weight = 10 %; {RACKS}", "domains", "conflicts with 'we
 tells(2, TRACE + "mapping = by-name", "mapping", "conflicts with 'mapping'")
 tells(0, f"{TABLE}{CRASH}{RACKS}count = 7", "count", "only 6 racks")
 tells(0, f"{TABLE}{CRASH}{RACKS}nodes = place(west); count = 3", "count", "only 2 racks")
+write("islands.edges", "0 1\n1 2\n2 3\n" + "".join(f"{v} {v + 1}\n" for v in range(4, 40000, 2)))
+tells(0, f"[overlay] kind = file; path = islands.edges; disconnected = largest; {CRASH}domains = 2; nodes = 2..39999; "
+      "count = 2", "count", "only 1 block")
 tells(0, f"{TABLE}{CRASH}{RACKS}nodes = 1, 2", "domains", "no effect")
 tells(2, f"{TABLE}{CRASH}nodes = place(wets)", "nodes", "'wets'", "'west'")
 end()

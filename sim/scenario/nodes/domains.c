@@ -51,6 +51,7 @@ Domains *domains_new(const Scenario *scenario, const char *text, uint32_t nodes,
     g_assert(is_valid && rule.kind != DOMAINS_OFF);
 
     Domains *domains = g_new0(Domains, 1);
+    domains->nodes = nodes;
     domains->noun = g_strdup(domain_rule_noun(&rule));
     if (rule.kind == DOMAINS_SITES) {
         assign_sites(domains, nodes, sites);

@@ -8,6 +8,7 @@
 /* All members are owned. */
 typedef struct Domains {
     uint32_t count;
+    uint32_t nodes;    /* with disconnected = largest, fewer than the scenario has */
     uint32_t *of_node; /* the number of each node's domain; a domain can be empty */
     char *noun;        /* such as "rack" */
     GPtrArray *labels; /* such as "rack west-r0" or "site 1"; NULL for blocks */

@@ -140,7 +140,11 @@ static uint32_t domains_among(const Domains *domains, const GArray *nodes)
     g_autofree bool *has_node = g_new0(bool, domains->count);
     uint32_t count = nodes ? 0 : domains->count;
     for (guint i = 0; nodes && i < nodes->len; i++) {
-        uint32_t domain = domains->of_node[g_array_index(nodes, NodeId, i)];
+        NodeId node = g_array_index(nodes, NodeId, i);
+        if (node >= domains->nodes)
+            continue;
+
+        uint32_t domain = domains->of_node[node];
         count += !has_node[domain];
         has_node[domain] = true;
     }
