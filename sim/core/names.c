@@ -164,6 +164,7 @@ static bool add_item(const Names *names, const char *item, GString *out, GError 
     if (length > 1 && *word == '"' && word[length - 1] == '"') memmove(word, word + 1, length), word[length - 2] = '\0';
     if (add_node(names, word, out, error) || add_range(names, word, out, error) ||
         add_pair(names, word, "..", out, error) || add_pair(names, word, "-", out, error)) return !*error;
+    if (*error) return false;       /* from one end of what is no pair */
     if (!is_known(word)) {
         g_autofree char *hint = suggest_among(word, names->list, names->count);
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown node '%s'%s", word, hint);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sets of nodes as the ends of a link in link-cut."""
-from lab import end, near
+from by_hand import scenario
+from lab import banyan, check, end, near, write
 from racks import MESH, NODES, RACK, SITE, TABLE, TREE, reached, rows_of, same, tells, where
 
 CUT = "[failure f] kind = link-cut; "
@@ -32,12 +33,17 @@ for links, first, second in (("0..3-4..7", range(4), range(4, 8)),
                              ("where(rack = east-r0)-where(rack = west-*)", where(RACK, "east-r0"), WEST),
                              ("h-0-place(west, north)", [0], where(SITE, "west", "north")),
                              ("h-0..h-2-h-3..h-8", range(3), range(3, 9)),
+                             ("(h-0, h-5)-(1, h-6..h-9)", [0, 5], [1, 6, 7, 8, 9]),
                              ("0..6-4..9", range(7), range(4, 10)),
                              ("all-3", range(NODES), [3])):
     same(f"{links} equals its pairs", f"{BASE}{SETS}{SPAN}links = {links}", BASE + SETS + SPAN + pairs(first, second))
 
 same("pairs and sets in one list", f"{BASE}{SPAN}links = 0-2, place(east)-place(west), 5..5-0",
      f"{BASE}{SPAN}{pairs(EAST, WEST)}, 0-2, 5-0")
+
+write("gaps.edges", "1 2\n2 3\n3 4\n4 9\n")
+GAPS = "[overlay] kind = file; path = gaps.edges; numbers = file; "
+same("a list has the numbers of the file", f"{GAPS}{CUT}links = (1, 2)-(3, 4)", f"{GAPS}{CUT}{pairs([1, 2], [3, 4])}")
 
 for setting in ("[protocol] kind = tree; repair = neighbor",
                 "[protocol] over = connection",
@@ -65,4 +71,9 @@ tells(2, f"{CUT}links = random(1)-2", "links", "is not a link")
 tells(2, "[failure f] kind = link-down; target = 0..1-2", "target", "use kind = link-cut")
 tells(0, f"[nodes a] members = 0 %; {CUT}links = 1-nodes(a)", "links", "second end of a link has no node")
 tells(0, f"{TABLE}{CUT}links = place(east)-0..2", "links", "overlap in h-0")
+
+for keys, fault in ((f"{GAPS}{CUT}links = 5..6-1..2", "unknown node 5"),
+                    (f"{TABLE}{CUT}links = 0-1, , place(east)-place(west)", "'' is not a link")):
+    said = [line for line in banyan("check", scenario(keys)).stderr.splitlines() if line and not line.startswith("note:")]
+    check(len(said) == 1 and fault in said[0], f"one fault gets one message: {fault}", said)
 end()

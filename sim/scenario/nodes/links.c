@@ -30,6 +30,14 @@ static char *numbers_of(Rewrite *rewrite, const char *text)
     return numbers;
 }
 
+/* The same for a list in parentheses, which names_replace() would leave as it is. */
+static char *numbers_of_list(Rewrite *rewrite, const char *text)
+{
+    g_autofree char *items = g_str_has_suffix(text, ")") ? g_strndup(text + 1, strlen(text) - 2) : NULL;
+    g_autofree char *numbers = items ? numbers_of(rewrite, items) : NULL;
+    return numbers ? g_strconcat("(", numbers, ")", NULL) : NULL;
+}
+
 /* Returns NULL if the text is no end of a link. */
 static char *end_replace(Rewrite *rewrite, const char *text)
 {
@@ -44,7 +52,7 @@ static char *end_replace(Rewrite *rewrite, const char *text)
         return list ? g_strconcat("(", list, ")", NULL) : NULL;
     }
 
-    g_autofree char *numbers = numbers_of(rewrite, text);
+    g_autofree char *numbers = *text == '(' ? numbers_of_list(rewrite, text) : numbers_of(rewrite, text);
     Nodes end;
     if (!numbers || !link_end_read(numbers, &end))
         return NULL;
@@ -108,7 +116,10 @@ char *links_replace(const Making *making, const Keys *keys, const char *key)
 {
     Rewrite rewrite = { making, keys, key, false };
     g_auto(GStrv) links = split_unquoted(keys_value(keys, key), ',');
-    for (char **link = links; *link && **link; link++) {
+    for (char **link = links; *link; link++) {
+        if (!**link)
+            continue; /* link-cut reports it */
+
         char *replaced = link_replace(&rewrite, *link);
         if (!replaced)
             return NULL;
