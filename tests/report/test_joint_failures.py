@@ -2,6 +2,8 @@
 """An interval allows for what can fail at once: a site, a failure domain, or a relay of calls.
 
 With "-m slow", the coverage is measured with more seeds."""
+import collections
+import itertools
 import math
 import statistics
 
@@ -71,9 +73,14 @@ def sites_behind_nodes_that_stay_up():
 
 
 def delivered_share(links, down):
+    neighbors = collections.defaultdict(list)
+    for a, b in links:
+        neighbors[a].append(b)
+        neighbors[b].append(a)
+
     found, queue = {0}, [0]
     for node in queue:
-        for other in [a + b - node for a, b in links if node in (a, b)]:
+        for other in neighbors[node]:
             if other not in found and other not in down:
                 found.add(other)
                 queue.append(other)
@@ -121,6 +128,21 @@ def domains():
     check(mean == 1 and low > 0.95, "also in Plumtree, whose other links replace a branch", low)
 
 
+def two_domains():
+    """The neighbors of the source are in two of 15 domains, so neither domain alone cuts it off."""
+    ring = [(v, 8 + (v - 8 + step) % 52) for v in range(8, 60) for step in (1, 7, 19)]
+    mesh = [(0, v) for v in range(1, 8)] + [(v, 8 + (7 * v + step) % 52) for v in range(1, 8) for step in (0, 17)] + ring
+    write("two.edges", "".join(f"{a} {b}\n" for a, b in mesh))
+    text = ONE_PUBLICATION + "[overlay] kind = file; path = two.edges; [failure f] kind = crash; domains = 15; count = 4"
+
+    chances = run(scenario(text), "-j", 1, "--replications", 3)("SELECT cut_off FROM risk")
+    near(max(chances)[0], math.comb(13, 2) / math.comb(15, 4), "the chance that four domains include both", relative=1e-9)
+
+    draws = itertools.combinations(range(15), 4)
+    covers("four domains of a mesh", text,
+           statistics.fmean(delivered_share(mesh, {v for v in range(1, 60) if v // 4 in draw}) for draw in draws))
+
+
 def relay_of_a_tree():
     """One crash in nine hits a relay.  Some loss in the other runs must not pass for the cost of a crash."""
     text = ("[network] loss = 0.2 %; [overlay] kind = kary-tree; arity = 8; nodes = 60; [protocol] kind = tree; "
@@ -149,6 +171,7 @@ sites()
 site_in_complete_publications()
 sites_behind_nodes_that_stay_up()
 domains()
+two_domains()
 relay_of_a_tree()
 relay_of_calls()
 end()

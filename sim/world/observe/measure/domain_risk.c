@@ -3,6 +3,8 @@
 
 #include <math.h>
 
+#include "world/availability.h"
+#include "world/changes.h"
 #include "world/observe/measure/planned_damage.h"
 
 /* One search follows so many failures at once, each in one bit of a word.  The last bit stands for no failure. */
@@ -151,6 +153,64 @@ double domain_risk_behind(const World *world, const FailureRecord *record, First
     if (!copies.has_spare_paths)
         return weights[0].size + weights[0].dependents - 1;
     return fmax(size, world->graph ? largest_cut(world, record, copies.source, weights) : 0) - 1;
+}
+
+/* Returns 1 if the domain of the node was not marked yet, else 0. */
+static uint32_t mark_domain(const FailureRecord *record, NodeId node, bool *is_marked)
+{
+    uint32_t domain = record->domains->of_node[node];
+    bool was_marked = is_marked[domain];
+    is_marked[domain] = true;
+    return !was_marked;
+}
+
+static uint32_t count_offered(const World *world, const FailureRecord *record)
+{
+    g_autofree bool *is_marked = g_new0(bool, record->domains->count);
+    uint32_t count = 0;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (can_hit(record, v))
+            count += mark_domain(record, v, is_marked);
+    return count;
+}
+
+/* Counts the domains that went down by `until`; if the failure recurs, only those that are down then. */
+static uint32_t count_down(const World *world, const FailureRecord *record, SimTime until)
+{
+    g_autofree bool *is_marked = g_new0(bool, record->domains->count);
+    uint32_t count = 0;
+    for (guint i = 0; i < changes_count(world->changes); i++) {
+        const Change *change = change_at(world->changes, i);
+        bool is_own = change->type == CHANGE_NODE && record_of_change(world, change) == record;
+        if (is_own && (record->recurs ? !up_at(world, change->node, until) : !change->up && change->time <= until))
+            count += mark_domain(record, change->node, is_marked);
+    }
+    return count;
+}
+
+double domain_risk_of_isolation(const World *world, const FailureRecord *record, NodeId node, SimTime until)
+{
+    const Graph *graph = world->graph;
+    if (!graph || !graph_degree(graph, node))
+        return 0;
+
+    g_autofree bool *is_marked = g_new0(bool, record->domains->count);
+    uint32_t needed = 0;
+    for (uint32_t i = graph->first[node]; i < graph->first[node + 1]; i++) {
+        if (!can_hit(record, graph->links[i].to))
+            return 0;
+        needed += mark_domain(record, graph->links[i].to, is_marked);
+    }
+
+    uint32_t offered = count_offered(world, record);
+    uint32_t down = count_down(world, record, until);
+    if (needed > down)
+        return 0;
+
+    double chance = 1;
+    for (uint32_t i = 0; i < needed; i++)
+        chance *= (double)(down - i) / (offered - i);
+    return chance;
 }
 
 void domain_risk_pool(const World *world, const FailureRecord *record, const NodeId *senders, uint32_t *below)
