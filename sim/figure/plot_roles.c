@@ -442,8 +442,9 @@ static void add_follower(const RoleAssignment *assignment, guint key, GString *t
     g_autoptr(GPtrArray) values = g_ptr_array_new();
     for (guint i = 0; i < assignment->points->len; i++) {
         guint point = settings[index_at(assignment->points, i)];
+        bool is_filler = sweep_value_is_filler(samples, point, key);
         if (!is_listed[point])
-            g_ptr_array_add(values, sweep_value(samples, point, key)->mark);
+            g_ptr_array_add(values, is_filler ? SWEEP_NO_VALUE : sweep_value(samples, point, key)->mark);
         is_listed[point] = true;
     }
 

@@ -53,9 +53,12 @@ text("plot", "out")
 check(f"rack {RACK[node]}" in Path("out/plots/map.svg").read_text(encoding="utf-8").replace("\xa0", " "),
       "a map names the rack that is down")
 
-printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); [variant a] [variant b] overlay.arity = 3; "
-        "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
-        "failure.f.count = 2, 1, 0; zip = yes")
+said = printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); [variant a] [variant b] overlay.arity = 3; "
+               "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
+               "failure.f.count = 2, 1, 0; zip = yes")
+check("crash off 2 nodes" in said and "link-cut – –" in said, "the row of a cut has no domains and no victims", said)
+said += words(text("compare", "out") + text("why", "out", "--point", 2))
+check("kind = link-cut" in said and "0 nodes" not in said, "nor has its description", said)
 text("plot", "out")
 drawn = words(Path("out/plots/summary.svg").read_text("utf-8"))
 check(all(part in drawn for part in ("victims: 2 nodes", "victims: 1 rack", "failure: link-cut")),

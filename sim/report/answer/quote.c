@@ -6,9 +6,10 @@
 static void add_title(Document *document, const Overview *overview, const GArray *group)
 {
     g_autoptr(GPtrArray) phrases = g_ptr_array_new_with_free_func(g_free);
+    guint first = group_row(group, 0).point;
     for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (!overview_compares_key(overview, key))
-            g_ptr_array_add(phrases, sweep_phrase_of(overview->samples, group_row(group, 0).point, key));
+        if (!overview_compares_key(overview, key) && !sweep_value_is_filler(overview->samples, first, key))
+            g_ptr_array_add(phrases, sweep_phrase_of(overview->samples, first, key));
 
     g_autofree char *point = layout_list(phrases);
     g_autofree char *headings = answer_headings(overview, true);

@@ -116,7 +116,7 @@ char *answer_name(const Overview *overview, RowId row)
     g_autoptr(GString) name = g_string_new("");
     guint count = 0;
     for (guint k = 0; k < samples->keys->len; k++) {
-        if (!overview_compares_key(overview, k))
+        if (!overview_compares_key(overview, k) || sweep_value_is_filler(samples, row.point, k))
             continue;
 
         if (count)

@@ -61,6 +61,11 @@ guint *sweep_first_alike(const Samples *samples, const bool *selected);
  * zipped list can repeat a value. */
 bool sweep_follows(const Samples *samples, guint key, const bool *leads);
 
+/* True if a key of a [failure] section is zipped with its `kind`, and the kind at this point lacks the key.  The value
+ * then only fills its list, so descriptions of the point leave it out. */
+bool sweep_value_is_filler(const Samples *samples, guint point, guint key);
+#define SWEEP_NO_VALUE "–" /* in a table or list, in place of such a value */
+
 /* The name of a key within its section; its full name if another swept key would have the same. */
 const char *sweep_unique_name(const Samples *samples, guint key);
 

@@ -26,6 +26,13 @@ const char *sweep_short_text(const SweepKey *key, const SweepValue *value)
     return sweep_has_means(key) ? exponential_mean(value) : value->text;
 }
 
+const char *sweep_cell_text(const Samples *samples, guint point, guint key)
+{
+    if (sweep_value_is_filler(samples, point, key))
+        return SWEEP_NO_VALUE;
+    return sweep_short_text(sweep_key(samples, key), sweep_value(samples, point, key));
+}
+
 const char *sweep_prose_text(const SweepKey *key, const SweepValue *value)
 {
     g_autoptr(GString) text = g_string_new(sweep_short_text(key, value));

@@ -155,7 +155,7 @@ static void add_point(Table *table, const DifferenceTable *content, RowPair rows
 {
     const Samples *samples = content->samples;
     for (guint key = 0; key < samples->keys->len; key++) {
-        const char *value = sweep_short_text(sweep_key(samples, key), sweep_value(samples, rows.other.point, key));
+        const char *value = sweep_cell_text(samples, rows.other.point, key);
         if (!is_compared_key(content, key))
             table_add(table, differences_key_concerns(samples, rows, key) ? value : SWEEP_ANY_VALUE);
     }

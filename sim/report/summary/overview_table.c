@@ -179,7 +179,7 @@ static void add_labels(Table *table, const DifferenceTable *content, RowId row)
     const Samples *samples = content->samples;
     for (guint key = 0; key < samples->keys->len; key++)
         if (!content->baseline.is_swept || key != content->baseline.key)
-            table_add(table, sweep_short_text(sweep_key(samples, key), sweep_value(samples, row.point, key)));
+            table_add(table, sweep_cell_text(samples, row.point, key));
     table_take(table, differences_colored_name(content, row));
 }
 

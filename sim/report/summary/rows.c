@@ -84,5 +84,5 @@ const char *summary_key_text(const Summary *summary, guint row, guint key)
     bool is_ignored = summary->merges_rows && !sweep_concerns_row(summary->samples, of->variant, of->point, key);
     if (is_ignored)
         return SWEEP_ANY_VALUE;
-    return sweep_short_text(sweep_key(summary->samples, key), sweep_value(summary->samples, of->point, key));
+    return sweep_cell_text(summary->samples, of->point, key);
 }
