@@ -4,7 +4,7 @@ from pathlib import Path
 
 from by_hand import scenario
 from lab import ask, banyan, check, end, equal, query, text, write
-from racks import RACK, TREE, where
+from racks import RACK, TREE, listed, where
 
 CRASH = "[failure f] kind = crash; "
 RACKS = "domains = column(rack); "
@@ -34,7 +34,8 @@ for keys, *parts in ((f"{CRASH}{RACKS}count = 2; spare = none", "2 racks (4 node
                      (CRASH + MIXED, "2 nodes or 1 rack"),
                      ("[failure f] kind = pause; domains = sites; count = 1; until = 2 s", "1 site"),
                      (f"[failure f] kind = churn; {RACKS}session = 5 s; downtime = 1 s", "racks leave"),
-                     ("[failure f] kind = link-cut; links = place(east)-place(west)", "between site east and site west")):
+                     ("[failure f] kind = link-cut; links = place(east)-place(west)",
+                      "between site east and site west")):
     said = printed(TREE + keys)
     check(all(part in said for part in parts), f"the set-up says: {parts[0]}", said)
 
@@ -53,10 +54,11 @@ text("plot", "out")
 check(f"rack {RACK[node]}" in Path("out/plots/map.svg").read_text(encoding="utf-8").replace("\xa0", " "),
       "a map names the rack that is down")
 
-said = printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); [variant a] [variant b] overlay.arity = 3; "
+said = printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); "
+               "[variant a] [variant b] overlay.arity = 3; "
                "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
                "failure.f.count = 2, 1, 0; zip = yes")
-check("crash off 2 nodes" in said and "link-cut – –" in said, "the row of a cut has no domains and no victims", said)
+check("crash off 2 nodes" in said and "link-cut – –" in said, "the row of a cut has no victims", said)
 said += words(text("compare", "out") + text("why", "out", "--point", 2))
 check("kind = link-cut" in said and "0 nodes" not in said, "nor has its description", said)
 text("plot", "out")
@@ -67,7 +69,7 @@ check(all(part in drawn for part in ("victims: 2 nodes", "victims: 1 rack", "fai
 # ---- why ----
 
 # Node 1 has the descendants 3, 4 and 7 to 10.  Its rack also has node 4.
-ONE_RACK = f"{TREE}[protocol] kind = tree; {CRASH}{RACKS}nodes = {', '.join(map(str, where(RACK, 'west-r0')))}; count = 1"
+ONE_RACK = f"{TREE}[protocol] kind = tree; {CRASH}{RACKS}nodes = {listed(where(RACK, 'west-r0'))}; count = 1"
 equal(ask("why", scenario(ONE_RACK), "-j", 1)["culprits"],
       [{"domain": "rack west-r0", "missed": 10 * 5, "cause": "node_down", "nodes_hit": 5}],
       "why charges the misses to the rack")

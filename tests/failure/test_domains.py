@@ -41,7 +41,8 @@ def enumerated(what, overlay, keys, column, count, candidates=range(1, NODES)):
     check(all(abs(times - runs * share) < 4 * math.sqrt(runs * share) for times in seen.values()),
           f"{what}: they are equally likely", str(seen))
     ratios = rows("SELECT run, value FROM metric WHERE name = 'delivery_ratio'")
-    check(len(ratios) == runs and all(math.isclose(ratio, ratio_of.get(frozenset(hit[run]), -1)) for run, ratio in ratios),
+    check(len(ratios) == runs
+          and all(math.isclose(ratio, ratio_of.get(frozenset(hit[run]), -1)) for run, ratio in ratios),
           f"{what}: each delivery ratio is that of a search in the graph")
 
 
@@ -87,7 +88,8 @@ equal(set(map(frozenset, victims(rows_of("[overlay] node-table = gaps.csv; nodes
 # ---- the same as without the key ----
 
 BASE = MESH + "[network] latency = uniform(10 ms, 90 ms); loss = 2 %; "
-for name, keys, event in (("crash", "at = 2 s; recover-after = 3 s", "down"), ("pause", "at = 2 s; until = 5 s", "pause")):
+for name, keys, event in (("crash", "at = 2 s; recover-after = 3 s", "down"),
+                          ("pause", "at = 2 s; until = 5 s", "pause")):
     failure = f"{BASE}[failure f] kind = {name}; {keys}; "
     drawn = failure + RACKS + "count = 2; spare = source"
     nodes = sorted(victims(rows_of(drawn), event)[1])
@@ -105,8 +107,8 @@ for place, nodes in (("place(west)", where(SITE, "west")), ("place(west, n*)", w
 same("a draw among the nodes of a numbered site", f"[overlay] nodes = 12; [network] sites = 3; {CRASH}count = 2; "
      "nodes = place(1)", f"[overlay] nodes = 12; [network] sites = 3; {CRASH}count = 2; nodes = 4..7")
 
-equal(rows_of(f"{BASE}{CRASH}count = 2; domains = Off")("SELECT value FROM metric WHERE name = 'failure_f_crashed_asked'")[0],
-      (2,), "domains = Off counts nodes")
+rows = rows_of(f"{BASE}{CRASH}count = 2; domains = Off")
+equal(rows("SELECT value FROM metric WHERE name = 'failure_f_crashed_asked'")[0], (2,), "domains = Off counts nodes")
 
 # ---- churn ----
 

@@ -26,7 +26,8 @@ near(rows("SELECT value FROM metric WHERE name = 'delivery_ratio'")[0][0], 1,
 
 BASE = MESH + "[scenario] replications = 2; [network] latency = uniform(10 ms, 90 ms); loss = 2 %; "
 SPAN = CUT + "at = 2 s; until = 6 s; "
-SETS = "[nodes left] members = 0..3; [group right] members = 6..9; [workload g] kind = publish; group = right; source = 6; "
+SETS = ("[nodes left] members = 0..3; [group right] members = 6..9; "
+        "[workload g] kind = publish; group = right; source = 6; ")
 for links, first, second in (("0..3-4..7", range(4), range(4, 8)),
                              ("nodes(left) - members(right)", range(4), range(6, 10)),
                              ("nodes(others)-0", range(4, NODES), [0]),
@@ -74,6 +75,7 @@ tells(0, f"{TABLE}{CUT}links = place(east)-0..2", "links", "overlap in h-0")
 
 for keys, fault in ((f"{GAPS}{CUT}links = 5..6-1..2", "unknown node 5"),
                     (f"{TABLE}{CUT}links = 0-1, , place(east)-place(west)", "'' is not a link")):
-    said = [line for line in banyan("check", scenario(keys)).stderr.splitlines() if line and not line.startswith("note:")]
+    lines = banyan("check", scenario(keys)).stderr.splitlines()
+    said = [line for line in lines if line and not line.startswith("note:")]
     check(len(said) == 1 and fault in said[0], f"one fault gets one message: {fault}", said)
 end()
