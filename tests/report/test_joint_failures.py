@@ -131,12 +131,19 @@ def domains():
 def two_domains():
     """The neighbors of the source are in two of 15 domains, so neither domain alone cuts it off."""
     ring = [(v, 8 + (v - 8 + step) % 52) for v in range(8, 60) for step in (1, 7, 19)]
-    mesh = [(0, v) for v in range(1, 8)] + [(v, 8 + (7 * v + step) % 52) for v in range(1, 8) for step in (0, 17)] + ring
+    spokes = [(v, 8 + (7 * v + step) % 52) for v in range(1, 8) for step in (0, 17)]
+    mesh = [(0, v) for v in range(1, 8)] + spokes + ring
     write("two.edges", "".join(f"{a} {b}\n" for a, b in mesh))
-    text = ONE_PUBLICATION + "[overlay] kind = file; path = two.edges; [failure f] kind = crash; domains = 15; count = 4"
+    crash = ONE_PUBLICATION + "[overlay] kind = file; path = two.edges; [failure f] kind = crash; domains = 15; "
+    text = crash + "count = 4"
 
     chances = run(scenario(text), "-j", 1, "--replications", 3)("SELECT cut_off FROM risk")
-    near(max(chances)[0], math.comb(13, 2) / math.comb(15, 4), "the chance that four domains include both", relative=1e-9)
+    near(max(chances)[0], math.comb(13, 2) / math.comb(15, 4), "the chance that four include both", relative=1e-9)
+
+    mute = crash + "count = 1; [failure g] kind = mute; nodes = 4..7"
+    (behind, chance), = run(scenario(mute), "-j", 1)("SELECT max(behind), max(cut_off) FROM risk")
+    check(behind == 3 + 52 - 1, "if one is mute, the other connects the whole ring", behind)
+    near(chance, 1 / 15, "and its crash cuts off the source", relative=1e-9)
 
     draws = itertools.combinations(range(15), 4)
     covers("four domains of a mesh", text,

@@ -102,6 +102,9 @@ static uint64_t *search_paths(const World *world, const FailureRecord *record, N
     for (uint64_t head = 0, tail = 1; head < tail; head++) {
         NodeId v = queue[head % world->nodes];
         is_queued[v] = false;
+        if (v != source && bit_get(others.stopping, v))
+            continue;
+
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
             NodeId to = graph->links[i].to;
             uint64_t found =
@@ -195,16 +198,20 @@ double domain_risk_of_isolation(const World *world, const FailureRecord *record,
         return 0;
 
     g_autofree bool *is_marked = g_new0(bool, record->domains->count);
+    g_auto(PlannedDamage) others = planned_damage(world, record);
     uint32_t needed = 0;
     for (uint32_t i = graph->first[node]; i < graph->first[node + 1]; i++) {
-        if (!can_hit(record, graph->links[i].to))
+        NodeId to = graph->links[i].to;
+        if (bit_get(others.stopping, to) || (bit_get(others.down, to) && !up_at(world, to, until)))
+            continue;
+        if (!can_hit(record, to))
             return 0;
-        needed += mark_domain(record, graph->links[i].to, is_marked);
+        needed += mark_domain(record, to, is_marked);
     }
 
     uint32_t offered = count_offered(world, record);
     uint32_t down = count_down(world, record, until);
-    if (needed > down)
+    if (!needed || needed > down)
         return 0;
 
     double chance = 1;

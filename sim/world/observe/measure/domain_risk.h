@@ -15,7 +15,8 @@ typedef struct {
 /* Returns the most nodes that fail or are cut off with one node of a domain; NaN if this section has no larger domain. */
 double domain_risk_behind(const World *world, const FailureRecord *record, FirstCopies copies);
 
-/* Returns the chance that as many domains as this section has taken down by `until` hold all neighbors of a node. */
+/* Returns the chance that as many domains as this section has taken down by `until` hold all neighbors of a node
+ * that other sections leave working. */
 double domain_risk_of_isolation(const World *world, const FailureRecord *record, NodeId node, SimTime until);
 
 /* Changes `below`, so that each domain is one event: its first node gets the nodes behind the whole domain, and the

@@ -1,8 +1,54 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/observe/measure/planned_damage.h"
 
+#include <math.h>
+
 #include "world/changes.h"
+#include "world/observe/drain/longest_latency.h"
 #include "world/transport/cut.h"
+#include "world/transport/pause.h"
+
+/* Returns the time, in ns, for which a disturbance holds a copy at each of its nodes. */
+static double delay_of(const ActiveDisturbance *disturbance, SimTime latency)
+{
+    const Disturbance *what = &disturbance->what;
+    FailurePeriod period = disturbance->record->period;
+    if (g_strcmp0(what->kind, PAUSE_KIND) == 0)
+        return period.end == SIM_NEVER ? INFINITY : (double)(period.end - period.begin);
+    return what->factor * (double)latency + (what->delay ? distribution_mean(what->delay) : 0);
+}
+
+/* True if its nodes lose most copies, or hold them for ever or for most of the deadline. */
+static bool stops_copies(const World *world, const ActiveDisturbance *disturbance, SimTime latency)
+{
+    const double most = 0.5;
+    const Disturbance *what = &disturbance->what;
+    if (!disturbance->nodes || what->between || !disturbance->record->hits)
+        return false;
+    if (what->withheld > most || (what->loss && what->loss->good > most))
+        return true;
+
+    SimTime deadline = world->scenario->settings.deadline;
+    double delay = delay_of(disturbance, latency);
+    return isinf(delay) || (deadline >= 0 && delay > most * (double)deadline);
+}
+
+/* Returns PlannedDamage.stopping. */
+static uint64_t *stopping_nodes(const World *world, const FailureRecord *except)
+{
+    uint64_t *stopping = g_new0(uint64_t, world->words + 1);
+    const GArray *disturbances = world->disturbances->list;
+    SimTime latency = disturbances->len ? longest_latency(world) : 0;
+    for (guint i = 0; i < disturbances->len; i++) {
+        const ActiveDisturbance *disturbance = &g_array_index(disturbances, ActiveDisturbance, i);
+        if (disturbance->record == except || !stops_copies(world, disturbance, latency))
+            continue;
+
+        for (size_t word = 0; word < world->words; word++)
+            stopping[word] |= disturbance->nodes[word];
+    }
+    return stopping;
+}
 
 static void cut_link(const Graph *graph, NodeId from, NodeId to, uint64_t *cut)
 {
@@ -31,7 +77,7 @@ PlannedDamage planned_damage(const World *world, const FailureRecord *except)
 {
     const Graph *graph = world->graph;
     g_assert(graph != NULL);
-    PlannedDamage damage = { g_new0(uint64_t, world->words + 1),
+    PlannedDamage damage = { g_new0(uint64_t, world->words + 1), stopping_nodes(world, except),
                              g_new0(uint64_t, graph->first[graph->nodes] / 64 + 1) };
     g_autofree bool *has_divided = g_new0(bool, world->scenario->failures->len + 1);
 
@@ -64,5 +110,6 @@ PlannedDamage planned_damage(const World *world, const FailureRecord *except)
 void planned_damage_clear(PlannedDamage *damage)
 {
     g_free(damage->down);
+    g_free(damage->stopping);
     g_free(damage->cut);
 }

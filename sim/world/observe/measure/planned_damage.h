@@ -4,8 +4,9 @@
 #include "world/failure_record.h"
 
 typedef struct {
-    uint64_t *down; /* one bit per node */
-    uint64_t *cut;  /* one bit per directed link of the graph */
+    uint64_t *down;     /* one bit per node */
+    uint64_t *stopping; /* one bit per node: it stops its copies, as a mute node does */
+    uint64_t *cut;      /* one bit per directed link of the graph */
 } PlannedDamage;
 
 /* Needs World.graph.  Leaves out the section `except`, which may be NULL. */

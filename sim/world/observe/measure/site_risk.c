@@ -5,10 +5,8 @@
 
 #include "core/compare.h"
 #include "world/features/sites.h"
-#include "world/observe/drain/longest_latency.h"
 #include "world/observe/measure/planned_damage.h"
 #include "world/publications.h"
-#include "world/transport/pause.h"
 
 /* A site counts in full if it is cut off at least once in so many runs, and else in proportion to its chance.  Either
  * way, an interval allows for its mean loss until about 10,000 runs. */
@@ -27,48 +25,6 @@ typedef struct {
     uint32_t links; /* that leave it, and are not lost in every run */
     double chance;  /* that all these fail */
 } SiteState;
-
-/* Returns the time, in ns, for which a disturbance holds a copy at each of its nodes. */
-static double delay_of(const ActiveDisturbance *disturbance, SimTime latency)
-{
-    const Disturbance *what = &disturbance->what;
-    FailurePeriod period = disturbance->record->period;
-    if (g_strcmp0(what->kind, PAUSE_KIND) == 0)
-        return period.end == SIM_NEVER ? INFINITY : (double)(period.end - period.begin);
-    return what->factor * (double)latency + (what->delay ? distribution_mean(what->delay) : 0);
-}
-
-/* True if its nodes lose most copies, or hold them for ever or for most of the deadline. */
-static bool stops_copies(const World *world, const ActiveDisturbance *disturbance, SimTime latency)
-{
-    const double most = 0.5;
-    const Disturbance *what = &disturbance->what;
-    if (!disturbance->nodes || what->between || !disturbance->record->hits)
-        return false;
-    if (what->withheld > most || (what->loss && what->loss->good > most))
-        return true;
-
-    SimTime deadline = world->scenario->settings.deadline;
-    double delay = delay_of(disturbance, latency);
-    return isinf(delay) || (deadline >= 0 && delay > most * (double)deadline);
-}
-
-/* Returns one bit per node: it is down or stops its copies at some time.  Free the array. */
-static uint64_t *useless_relays(const World *world, const PlannedDamage *damage)
-{
-    uint64_t *useless = g_memdup2(damage->down, (world->words + 1) * sizeof *useless);
-    const GArray *disturbances = world->disturbances->list;
-    SimTime latency = disturbances->len ? longest_latency(world) : 0;
-    for (guint i = 0; i < disturbances->len; i++) {
-        const ActiveDisturbance *disturbance = &g_array_index(disturbances, ActiveDisturbance, i);
-        if (!stops_copies(world, disturbance, latency))
-            continue;
-
-        for (size_t word = 0; word < world->words; word++)
-            useless[word] |= disturbance->nodes[word];
-    }
-    return useless;
-}
 
 static int by_sites(const void *a, const void *b)
 {
@@ -147,16 +103,16 @@ double site_risk_behind(const World *world)
 
     g_auto(PlannedDamage) damage = planned_damage(world, NULL);
     g_autofree SiteState *sites = g_new0(SiteState, world->sites->count);
-    g_autofree uint64_t *useless = useless_relays(world, &damage);
     double nodes_down = 0;
     double failed_nodes = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
         SiteState *site = &sites[site_of(world, v)];
+        bool is_useless = bit_get(damage.down, v) || bit_get(damage.stopping, v);
         site->nodes++;
         site->down += bit_get(damage.down, v);
-        site->useless += bit_get(useless, v);
+        site->useless += is_useless;
         nodes_down += bit_get(damage.down, v);
-        failed_nodes += bit_get(useless, v);
+        failed_nodes += is_useless;
     }
     find_chances(world, &damage, failed_nodes, sites);
 
