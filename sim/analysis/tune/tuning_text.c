@@ -344,12 +344,6 @@ static void add_table(Document *document, const Tuning *tuning)
         document_note(document, "", "The table shows %u of %u settings; --format json lists all.", rows, tuning->count);
 }
 
-/* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
-static double miss_bound(uint32_t runs)
-{
-    return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / runs);
-}
-
 static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 {
     for (guint i = 0; i < tuning->plan->expects->len; i++) {
@@ -422,7 +416,7 @@ static void add_confirmation(Document *document, const Tuning *tuning)
     }
 
     g_autofree char *further = measure_grouped(best->runs - best->unseen), *all = measure_grouped(best->runs);
-    g_autofree char *rarity = measure_grouped(floor(1 / miss_bound(best->runs)));
+    g_autofree char *rarity = measure_grouped(floor(1 / goal_miss_bound(best->runs)));
     document_note(document, "",
                   "To guard against luck, the best setting was checked again with new random seeds. That took %s of "
                   "its %s runs. A bad run that none of them has shown could still occur once in %s runs.",
@@ -577,7 +571,7 @@ char *tuning_json(const Tuning *tuning)
     json_add(json, "runs: %t, minimize: %s, runner_up:", (gint64)tuning->runs, tuning->metric);
     add_setting(json, tuning, tuning->second, false);
     if (tuning->best && has_exact_goal(tuning, tuning->best))
-        json_add(json, "miss_bound: %f", miss_bound(tuning->best->runs));
+        json_add(json, "miss_bound: %f", goal_miss_bound(tuning->best->runs));
 
     json_add(json, "settings: [");
     for (uint32_t i = 0; i < tuning->count; i++)

@@ -27,6 +27,11 @@ bool goal_is_exact(const Expect *goal)
     return (goal->op == EXPECT_GE && all) || (goal->op == EXPECT_LE && goal->value == 0);
 }
 
+double goal_miss_bound(size_t runs)
+{
+    return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / (double)runs);
+}
+
 bool goal_interval_meets(const Expect *goal, const Estimate *estimate)
 {
     bool straddles = goal->op == EXPECT_NE && estimate->low <= goal->value && goal->value <= estimate->high;
@@ -109,6 +114,15 @@ bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict 
     /* One run with a miss refutes an exact goal, and one period without an end any upper limit. */
     bool lacks_end = expectation_holds(limit, observed->value);
     return goal_is_exact(limit) || lacks_end || goal_interval_meets(&miss, observed);
+}
+
+size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row)
+{
+    if (!goal_is_exact(goal) || is_deterministic(goal, samples, row))
+        return 0;
+
+    Estimate observed = expectation_in_row(goal, samples, row).observed;
+    return observed.exact || observed.count < 2 ? 0 : observed.count;
 }
 
 static double runs_to_prove(const Expect *expect, const Samples *samples, const RowVerdict *verdict)

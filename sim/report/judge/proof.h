@@ -7,6 +7,9 @@
  * interval can prove it; it is met if no run misses it. */
 bool goal_is_exact(const Expect *goal);
 
+/* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
+double goal_miss_bound(size_t runs);
+
 /* True if all values of the confidence interval meet the goal. */
 bool goal_interval_meets(const Expect *goal, const Estimate *estimate);
 
@@ -15,6 +18,9 @@ bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_determ
 
 /* True if a row proves its verdict on a one-sided limit, be it met or missed. */
 bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict);
+
+/* Returns the number of random runs that stand in for the proof of an exact goal in a row; 0 if there are none. */
+size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row);
 
 /* True if no row leaves a doubt about an expectation that holds. */
 bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples);

@@ -8,6 +8,7 @@
 #include "report/format/layout.h"
 #include "report/interval/delivery_interval.h"
 #include "report/judge/goal_rows.h"
+#include "report/judge/proof.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
@@ -348,6 +349,45 @@ static void append_counts(GString *text, const Sentence *sentence)
     }
 }
 
+/* ---- goals that allow no miss ---- */
+
+/* Returns the fewest random runs by which a row meets such a goal; 0 if no row does. */
+static size_t fewest_random_runs(const Sentence *sentence)
+{
+    const Samples *samples = sentence->samples;
+    size_t fewest = 0;
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
+        RowId row = { i / samples->points->len, i % samples->points->len };
+        if (goal_row(samples, row)->outcome > OUTCOME_MET_IN_PART)
+            continue;
+
+        for (guint goal = 0; goal < sentence->verdicts->len; goal++) {
+            size_t runs = proof_random_runs(goal_at(sentence, goal), samples, row);
+            if (runs && (!fewest || runs < fewest))
+                fewest = runs;
+        }
+    }
+    return fewest;
+}
+
+static void append_unseen_miss(GString *text, const Sentence *sentence)
+{
+    size_t runs = fewest_random_runs(sentence);
+    if (!runs)
+        return;
+
+    double period = floor(1 / goal_miss_bound(runs));
+    g_autofree char *count = measure_grouped((double)runs);
+    g_autofree char *rarity = measure_grouped(period);
+    g_string_append_printf(text, " A miss that none of the %s runs has shown could still occur ", count);
+    if (period < 2)
+        g_string_append(text, "in most runs.");
+    else
+        g_string_append_printf(text, "once in %s runs.", rarity);
+}
+
+/* ---- the whole text ---- */
+
 static const SweepKey *only_key(const Samples *samples)
 {
     const SweepKey *found = NULL;
@@ -376,5 +416,8 @@ char *goal_sentence(const Samples *samples, const GArray *verdicts)
     } else {
         append_counts(text, &sentence);
     }
-    return g_string_free(g_string_append_c(text, '.'), FALSE);
+
+    g_string_append_c(text, '.');
+    append_unseen_miss(text, &sentence);
+    return g_string_free(text, FALSE);
 }

@@ -8,6 +8,7 @@
 #define GOAL(name, metric, op, value) ";[expect " #name "];metric = " #metric ";op = " #op ";value = " #value ";"
 #define FAST GOAL(fast, latency_p99_ms, le, 100)
 #define CHEAP GOAL(cheap, messages, lt, 1000)
+#define ALL GOAL(all, delivery_ratio, ge, 1)
 #define EXACT "; run_facts(deterministic) VALUES (1)"
 #define PENDING "; remark(topic) VALUES ('" REMARK_END "')"
 
@@ -72,7 +73,6 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "latency_p99_ms: 500" FAST, "* misses it (not proven)." },
         { "latency_p99_ms: 5" EXACT FAST, "* meets it." },
         { "latency_p99_ms: 500" EXACT FAST, "* misses it." },
-        { "delivery_ratio: 9/9 9/9" GOAL(e, delivery_ratio, ge, 1), "* meets it." },
         { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "* misses it." },
         { "messages: 1 1" FAST, "* misses it for lack of a value." },
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
@@ -81,6 +81,25 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*(not proven)." },
         { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "* misses it." },
         { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "* misses it (not proven)." },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe);
+}
+
+/* 0.05 ^ (1 / 10) = 1 - 1 / 3.9, and 0.05 ^ (1 / 100) = 1 - 1 / 33.9. */
+static void random_runs_only_bound_the_rate_of_misses(void)
+{
+    static const Described rows[] = {
+        { "delivery_ratio: 9/9*10" ALL,
+          "* meets it. A miss that none of the 10 runs has shown could still occur once in 3 runs." },
+        { "fifo_violations: 0*100" GOAL(e, fifo_violations, le, 0), "* of the 100 runs * once in 33 runs." },
+        { "delivery_ratio: 9/9 9/9" ALL, "* meets it. A miss that none of the 2 runs * in most runs." },
+        { "row a; delivery_ratio: 9/9*100; row b; delivery_ratio: 9/9*10; row c; delivery_ratio: 8/9*5" ALL,
+          "* c misses it. A miss that none of the 10 runs *" },
+        { "delivery_ratio: 9/9*10" EXACT ALL, "* meets it." },
+        { "delivery_ratio: 9/9" ALL, "* meets it (not proven)." },
+        { "delivery_ratio: 9/9 8/9" ALL, "* misses it." },
+        { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "* meets it." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -155,6 +174,7 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(only_limits_on_the_better_side_are_goals);
     CASE(the_interval_proves_a_hit_or_a_miss);
+    CASE(random_runs_only_bound_the_rate_of_misses);
     CASE(a_latency_names_the_share_that_it_covers);
     CASE(several_goals_get_one_verdict);
     CASE(a_sweep_gets_ranges_or_counts);
