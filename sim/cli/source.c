@@ -69,6 +69,14 @@ char *source_arguments(char *const *arguments)
     return g_strconcat(words, number ? " --replications " : NULL, number, NULL);
 }
 
+static bool typed_options_change_runs(void)
+{
+    for (char **set = source_options.sets; set && *set; set++)
+        if (settings_override_changes_runs(*set))
+            return true;
+    return source_options.seed != NULL;
+}
+
 static bool has_typed_replications(void)
 {
     return source_options.replications ||
@@ -287,24 +295,44 @@ static bool provide_for_drawing(Search *search, GError **error)
     return true;
 }
 
-/* Sets ResultsSource.without.  A typed number selects the runs of `compare`. */
-static void select_drawn_runs(ResultsSource *source)
+/* A typed number selects the runs of `compare`. */
+static void draw_typed_replications(ResultsSource *source)
 {
     const Plan *plan = source->plan;
-    bool is_typed = has_typed_replications();
     SampleRange range = { .first = plan->first_replication, .last = plan->first_replication + plan->replications - 1 };
     if (!isnan(plan->precision)) {
-        if (!is_typed || !source->simulated.samples)
+        if (!source->simulated.samples)
             return;
         range = source->simulated.samples->range;
     }
 
     uint64_t finished = 0;
-    if (is_typed)
-        source->without = stored_runs_outside(source->results, range, &finished);
-    else
-        source->without = stored_uneven_runs(source->results, range.last);
+    source->without = stored_runs_outside(source->results, range, &finished);
     simulate_note_unused(finished);
+}
+
+/* The rows that an option has not changed may have more runs than the others, which no command would repeat. */
+static void draw_common_replications(ResultsSource *source)
+{
+    const Plan *plan = source->plan;
+    uint64_t finished = 0;
+    source->without = stored_uneven_runs(source->results, plan->first_replication + plan->replications - 1, &finished);
+    if (!finished)
+        return;
+
+    g_autofree char *place = layout_shell_path(source->results);
+    g_printerr("note: only the replications that all variants and sweep points have are drawn; for the other "
+               "%" G_GUINT64_FORMAT " stored runs too, name %s in place of the scenario and its options\n",
+               finished, place);
+}
+
+/* Sets ResultsSource.without.  Without options, all stored runs are drawn. */
+static void select_drawn_runs(ResultsSource *source)
+{
+    if (has_typed_replications())
+        draw_typed_replications(source);
+    else if (typed_options_change_runs() && isnan(source->plan->precision))
+        draw_common_replications(source);
 }
 
 /* ---- all together ---- */

@@ -119,7 +119,7 @@ char *stored_runs_outside(const char *results, SampleRange range, uint64_t *fini
     return ids;
 }
 
-char *stored_uneven_runs(const char *results, uint32_t last)
+char *stored_uneven_runs(const char *results, uint32_t last, uint64_t *finished)
 {
     sqlite3 *db = database_read(results, NULL);
     if (!db)
@@ -130,7 +130,7 @@ char *stored_uneven_runs(const char *results, uint32_t last)
     sqlite3_close(db);
 
     SampleRange range = { .last = (uint32_t)MAX(inventory.even_end, (uint64_t)last + 1) - 1 };
-    return is_uneven ? stored_runs_outside(results, range, &(uint64_t){ 0 }) : NULL;
+    return is_uneven ? stored_runs_outside(results, range, finished) : NULL;
 }
 
 /* ---- metrics ---- */

@@ -29,7 +29,7 @@ bool stored_has_further_runs(sqlite3 *db, const Plan *plan);
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished);
 
 /* The same for the replications after `last` that only some variants and sweep points have, as after an edit. */
-char *stored_uneven_runs(const char *results, uint32_t last);
+char *stored_uneven_runs(const char *results, uint32_t last, uint64_t *finished);
 
 /* Fails if a value of --metric names a metric that neither a run can report nor the results have.  These need not
  * exist, and `lists` may be NULL. */

@@ -84,6 +84,18 @@ def unequal_numbers():
     check("left out" not in done.stderr and "--replications 3" in report and "other numbers" not in report,
           "the report has the replications that both variants have", done)
     equal(query(PLACE)("SELECT count(*) FROM run"), [(8 + 3,)], "the others stay stored")
+    text(*PLOT, re.search(r"other 5 stored runs too, name (\S+)", done.stderr)[1])
+    check("of 3-8 runs" in setup(), "and a note leads to them", setup())
+
+
+def added_variant():
+    text("run", write("s.ini", BASE), "--replications", 8)
+    done = banyan(*PLOT, write("s.ini", BASE + "[variant star]\noverlay.kind = star\nprotocol.kind = flood\n"))
+    check("of 3-8 runs" in setup() and "left out" not in done.stderr, "without options, plot draws all runs", done)
+
+    text(*REPORT, "s.ini", "--set", "scenario.title=Mine")
+    report = " ".join(Path(PLACE, "report.md").read_text("utf-8").split())
+    check("of 3 to 8 runs" in report and "other numbers" in report, "so does report with a title; it has a caveat")
 
 
 def fewer_replications():
@@ -254,7 +266,7 @@ def joined_files():
     check(f"a.ini:{line}" in done.stderr and f"b.ini:{line + 1}" in done.stderr, "a conflict names each file", done)
 
 
-each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, unequal_numbers,
+each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, unequal_numbers, added_variant,
                        fewer_replications, stored_options, options_of_another_file, reasons, results_beside_the_file,
                        line_break, other_spelling, moved_section, switching, without_permission, joined_files], [])
 end()

@@ -138,6 +138,13 @@ class User:
         assert not left_out or int(left_out[1]) == sum(counts) - 2 * used, "the note on runs that are left out"
 
         got = shown_by(command, done, self.directory)
+        if draws and not number and typed.keys() <= {"scenario.title"} and min(counts) < max(counts):
+            # No command gives unequal numbers of runs in an empty directory.
+            shown = " ".join(got["report"]) if command == "report" else got["setup.md"]
+            assert not left_out and re.search(rf"of {min(counts)}-{max(counts)}\sruns", shown), "it draws all runs"
+            assert command == "plot" or "This command gives other numbers" in shown, "the caveat of the report"
+            return
+
         wanted = in_empty_directory(text, command, tuple(words_of(options, used if used != planned else replications)))
         if used != planned:
             wanted = self.without_single_runs(wanted)
