@@ -4,9 +4,11 @@
 #include <math.h>
 
 #include "core/fault.h"
+#include "core/strv.h"
 #include "figure/frame/axis.h"
 #include "figure/plot_roles.h"
 #include "report/stored/planned.h"
+#include "report/stored/settings.h"
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
@@ -62,64 +64,157 @@ static void check_at(const Keys *keys, Samples *samples)
 
 /* ---- the units of ranges ---- */
 
-static void check_unit(const Keys *keys, const char *key, PlotAxis axis)
+static PlotAxis axis_in(const char *noun, const char *unit)
+{
+    return axis_new(noun, (Scale){ .factor = 1, .unit = unit }, &(AxisWish){ 0 });
+}
+
+static bool suits(const char *text, PlotAxis axis)
 {
     LookRange range;
-    if (look_range(text_of(keys, key), &range, NULL) && isnan(axis_value(&axis, range.high, range.unit)))
+    return !look_range(text, &range, NULL) || !isnan(axis_value(&axis, range.high, range.unit));
+}
+
+static void check_range(const Keys *keys, const char *key, const char *text, PlotAxis axis)
+{
+    if (!suits(text, axis))
         keys_fault(keys, key, "the unit does not suit the axis '%s'; use its unit, or none", axis.title);
 }
 
-static void check_metric_unit(const Keys *keys, const char *key, const char *metric)
+static void check_unit(const Keys *keys, const char *key, PlotAxis axis)
 {
-    if (metric_find(metric))
-        check_unit(keys, key, axis_of_metric(metric, 1, &(AxisWish){ 0 }));
+    check_range(keys, key, text_of(keys, key), axis);
 }
 
-static void check_x_range(const Keys *keys, const Samples *samples)
+/* ---- distributions ---- */
+
+static PlotAxis axis_of_quantity(const char *name)
+{
+    bool misses;
+    g_autofree char *of_runs = look_metric_of_runs(name, &misses);
+    if (of_runs)
+        return axis_of_metric(of_runs, 1, &(AxisWish){ 0 });
+
+    const Quantity *built_in = quantity_find(name);
+    Quantity measure = quantity_of_measure(name);
+    const Quantity *quantity = built_in && !(built_in->yields && metric_is_added(measure.like)) ? built_in : &measure;
+    return axis_new(quantity->label, measure_scale(quantity->like, 1), &(AxisWish){ 0 });
+}
+
+static void check_distribution(const Keys *keys, const char *form, const char *quantity)
+{
+    PlotAxis values = axis_of_quantity(quantity);
+    if (g_str_equal(form, look_forms[LOOK_BOX])) {
+        check_unit(keys, keys_given(keys, "x-range") ? "x-range" : "y-range", values);
+        return;
+    }
+
+    bool is_rank = g_str_equal(form, look_forms[LOOK_RANK]);
+    check_unit(keys, "x-range", is_rank ? axis_in("rank", "") : values);
+    check_unit(keys, "y-range", is_rank ? values : axis_in("share", "%"));
+}
+
+/* ---- metrics ---- */
+
+static PlotAxis axis_of_y(const Keys *keys, const char *metric)
+{
+    if (!g_str_equal(text_of(keys, "x"), "time"))
+        return axis_of_metric(metric, 1, &(AxisWish){ 0 });
+    if (quantity_is_of_interruption(metric))
+        return axis_in("receivers", "%");
+
+    g_autofree char *base = measure_base(metric);
+    return axis_of_metric(quantity_series(base).like, 1, &(AxisWish){ 0 });
+}
+
+/* The range must suit one of the metrics. */
+static void check_any_metric(const Keys *keys, const char *key, char **names)
+{
+    for (char **name = names; *name; name++)
+        if (suits(text_of(keys, key), axis_of_y(keys, *name)))
+            return;
+
+    bool is_any_share = !keys_given(keys, "y") && !names[1];
+    check_unit(keys, key, is_any_share ? axis_in("share", "%") : axis_of_y(keys, *names));
+}
+
+/* Without `y`, the runs choose among the metrics of the answer and a share.  Free the list. */
+static char **default_metrics(const Samples *samples)
+{
+    const char *answer = settings_of_experiment(samples, "answer");
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
+    strv_builder_add_all(all, names);
+    g_strv_builder_add(all, "delivery_ratio");
+    return g_strv_builder_end(all);
+}
+
+/* `has_panels`: as in the summary, a single range applies to the metrics with its unit, and not just to the first. */
+static void check_values(const Keys *keys, const char *key, char **names, bool has_panels)
+{
+    g_auto(GStrv) ranges = look_ranges(text_of(keys, key));
+    if (ranges[1]) {
+        for (guint i = 0; ranges[i] && names[i]; i++)
+            check_range(keys, key, ranges[i], axis_of_y(keys, names[i]));
+    } else if (has_panels) {
+        check_any_metric(keys, key, names);
+    } else {
+        check_unit(keys, key, axis_of_y(keys, *names));
+    }
+}
+
+/* Returns the swept key on the x axis; NULL if there is none. */
+static const SweepKey *key_on_x(const Keys *keys, Samples *samples)
+{
+    PlotAsk ask = { .curves = text_of(keys, "curves"),
+                    .panels = text_of(keys, "panels"),
+                    .at = keys_value(keys, "at") };
+    int key = keys_given(keys, "x") ? sweep_find(samples, keys_value(keys, "x")) : plot_default_x(samples, &ask);
+    g_clear_error(&samples->error);
+    return key < 0 ? NULL : sweep_key(samples, (guint)key);
+}
+
+static void check_x_axis(const Keys *keys, const SweepKey *key)
 {
     const char *x = text_of(keys, "x");
+    if (key)
+        check_unit(keys, "x-range", axis_of_key(key, &(AxisWish){ 0 }));
+    else if (g_str_equal(x, "time") || look_is_depth(x))
+        check_unit(keys, "x-range", axis_in(x, look_is_depth(x) ? "" : "s"));
+    else if (metric_find(x))
+        check_unit(keys, "x-range", axis_of_metric(x, 1, &(AxisWish){ 0 }));
+}
+
+static void check_metrics(const Keys *keys, Samples *samples)
+{
+    const char *x = text_of(keys, "x");
+    const SweepKey *key = key_on_x(keys, samples);
+    bool bars = false;
+    bool has_y = keys_given(keys, "y");
+    g_auto(GStrv) names = has_y ? look_metrics(keys_value(keys, "y"), &bars) : default_metrics(samples);
+
+    bool of_variants = !key && (!*x || g_str_equal(x, "variant"));
+    bool has_rows = bars || of_variants || g_str_equal(x, "section") || g_str_equal(x, "difference") ||
+                    (key && plot_key_is_names(key));
+    if (!has_rows)
+        check_x_axis(keys, key);
+
+    /* Rows have only one axis with numbers. */
+    const char *of_values = has_rows && !keys_given(keys, "y-range") ? "x-range" : "y-range";
+    if (keys_given(keys, of_values))
+        check_values(keys, of_values, names, !has_y || (!bars && (key || of_variants)));
+}
+
+static void check_section(const Section *section, const Keys *keys, Samples *samples)
+{
     g_autofree char *inner = NULL;
-    g_autofree char *function = parse_call(x, &inner);
-    const Quantity *quantity = function ? quantity_find(inner) : NULL;
-    int key = sweep_find(samples, x);
-
-    if (g_str_equal(x, "time"))
-        check_unit(keys, "x-range", axis_new(x, (Scale){ .factor = 1, .unit = "s" }, &(AxisWish){ 0 }));
-    else if (look_is_depth(x))
-        check_unit(keys, "x-range", axis_new(x, (Scale){ .factor = 1, .unit = "" }, &(AxisWish){ 0 }));
-    else if (quantity && !quantity->yields && !g_str_equal(function, look_forms[LOOK_RANK]))
-        check_metric_unit(keys, "x-range", quantity->like);
-    else if (key >= 0 && !plot_key_is_names(sweep_key(samples, (guint)key)))
-        check_unit(keys, "x-range", axis_of_key(sweep_key(samples, (guint)key), &(AxisWish){ 0 }));
-    else
-        check_metric_unit(keys, "x-range", x);
-}
-
-/* Only where the y axis has the unit of its metric, and not that of a rate, a difference or a distribution. */
-static void check_y_range(const Keys *keys, char **names)
-{
-    const char *x = text_of(keys, "x");
-    if (g_strv_length(names) != 1 || strchr(x, '(') || g_str_equal(x, "difference"))
-        return;
-
-    SeriesKind kind = quantity_series(*names).kind;
-    if (!g_str_equal(x, "time") || kind == SERIES_BY_SENDING || kind == SERIES_BY_DUE)
-        check_metric_unit(keys, "y-range", *names);
-}
-
-static void check_section(const Keys *keys, Samples *samples)
-{
-    bool bars;
-    g_auto(GStrv) names = look_metrics(text_of(keys, "y"), &bars);
+    g_autofree char *function = parse_call(text_of(keys, "x"), &inner);
+    bool is_summary = g_strcmp0(section->name, "summary") == 0 && !keys_given(keys, "y"); /* the runs choose its axes */
     check_at(keys, samples);
-    if (bars && metric_parts(*names ? *names : ""))
-        return;
-
-    check_y_range(keys, names);
-    if (!bars && !g_str_equal(text_of(keys, "x"), "variant"))
-        check_x_range(keys, samples);
-    else if (g_strv_length(names) == 1 && !keys_given(keys, "y-range"))
-        check_metric_unit(keys, "x-range", *names); /* rows have only one axis with numbers */
+    if (function)
+        check_distribution(keys, function, inner);
+    else if (!is_summary)
+        check_metrics(keys, samples);
 }
 
 static bool needs_check(const Section *section)
@@ -143,7 +238,7 @@ void plot_plan_note(Plan *plan)
             break;
 
         Keys *keys = section_keys(sections->pdata[i], found, ".");
-        check_section(keys, samples);
+        check_section(sections->pdata[i], keys, samples);
         keys_free(keys);
     }
 
