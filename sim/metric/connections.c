@@ -28,8 +28,13 @@ METRIC_TEXTS(names, { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_
                       "retransmissions connections_broken",
                       METRIC_NEEDS, "over = connection in [protocol]" })
 
-METRIC_TEXTS(names, { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_longest_bytes copies_taken_back",
-                      METRIC_ONLY_IF, "protocol.over = connection" })
+METRIC_TEXTS(names,
+             { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_longest_bytes copies_taken_back",
+               METRIC_ONLY_IF, "protocol.over = connection" },
+             { "retransmissions connections_broken", METRIC_ONLY_IF,
+               "protocol.over = connection or the overlay is dynamic" },
+             { "connection_share", METRIC_ONLY_IF,
+               "the scenario has publications and protocol.over = datagram|connection" })
 
 METRIC_FACTS(names, { "connection_share", METRIC_SINCE_0_8 })
 

@@ -394,6 +394,12 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(metrics,
+             { "amqp_confirmed amqp_refused amqp_resent amqp_given_up amqp_connections",
+               METRIC_OF_SECTIONS, "exchange, broker" },
+             { "amqp_depth_max", METRIC_OF_SECTIONS, "amqp-queue" },
+             { "amqp_depth_max", METRIC_WITHOUT_TOTAL, "" })
+
 METRIC_TEXTS(metrics, { "amqp_depth_max", METRIC_PEAK_OF, "amqp_queued" })
 
 static void report_exchange(void *built, ModelScope *scope)

@@ -362,6 +362,13 @@ METRIC_COUNTED_CASES(metrics, "mq_wait_mean_ms",
                      "mq_published -mq_queued", "mq_published",
                      "The time in the queue counts only the messages that have left it.")
 
+METRIC_TEXTS(metrics,
+             { "mq_depth_max mq_depth_mean mq_wait_mean_ms mq_refused mq_backouts mq_moved",
+               METRIC_OF_SECTIONS, "mq-queue" },
+             { "mq_batches mq_batched mq_fast mq_resent mq_indoubt mq_attempts mq_retries mq_sequence mq_running",
+               METRIC_OF_SECTIONS, "channel" },
+             { "mq_depth_max mq_depth_mean mq_sequence mq_running", METRIC_WITHOUT_TOTAL, "" })
+
 METRIC_TEXTS(metrics, { "mq_depth_mean", METRIC_FILE_NAME, "mean-length-of-the-queue" },
              { "mq_depth_max", METRIC_PEAK_OF, "mq_queued" })
 

@@ -268,6 +268,21 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(metrics,
+             { "rpc_executions rpc_executions_begun rpc_repeated_effects rpc_copies_filtered rpc_replies_resent "
+               "rpc_refused rpc_orphans_killed rpc_executions_lost rpc_late_replies rpc_waited_share "
+               "rpc_wait_mean_ms rpc_utilisation rpc_idle_share rpc_line_mean rpc_present_mean "
+               "rpc_present_variance",
+               METRIC_OF_SECTIONS, "rpc" },
+             { "rpc_calls rpc_success_ratio rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms "
+               "rpc_latency_p99_ms rpc_throughput rpc_blocked_s rpc_transmissions rpc_retransmissions rpc_retries "
+               "rpc_ok rpc_deadline_exceeded rpc_unavailable rpc_resource_exhausted rpc_failed_precondition "
+               "rpc_pending rpc_planned rpc_unattempted rpc_interrupted rpc_unfinished",
+               METRIC_OF_SECTIONS, "rpc-client" },
+             { "rpc_utilisation rpc_idle_share rpc_line_mean rpc_present_mean rpc_present_variance "
+               "rpc_latency_p50_ms rpc_latency_p95_ms rpc_latency_p99_ms",
+               METRIC_WITHOUT_TOTAL, "" })
+
 METRIC_TEXTS(metrics, { "rpc_interrupted", METRIC_HEADING, "failed calls, caller crashed" },
              { "rpc_unfinished", METRIC_HEADING, "pending calls" },
              { "rpc_blocked_s", METRIC_HEADING, "callers blocked" },

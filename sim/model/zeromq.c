@@ -397,6 +397,11 @@ static const MetricName metrics[] = {
     METRIC_END
 };
 
+METRIC_TEXTS(metrics,
+             { "zmq_received zmq_attached zmq_detached zmq_retried zmq_muted zmq_requests zmq_replies "
+               "zmq_round_trip_mean_ms zmq_missed_early zmq_missed_filtered zmq_missed_full",
+               METRIC_OF_SECTIONS, "zmq" })
+
 METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER },
              { "zmq_missed_early", METRIC_HEADING, "messages missed (not subscribed yet)" },
              { "zmq_missed_full", METRIC_HEADING, "messages dropped (queue full)" })

@@ -7,10 +7,12 @@
 #include "core/key_note.h"
 #include "core/metric_text.h"
 #include "failure/metric_names.h"
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
 #include "scenario/look.h"
 #include "scenario/metrics.h"
+#include "scenario/model_metrics.h"
 #include "scenario/own/own.h"
 #include "scenario/plot_functions.h"
 #include "scenario/quantity.h"
@@ -25,6 +27,7 @@ typedef struct {
     const Keys *keys;
     GPtrArray *scenarios; /* of the variants that the figure shows */
     guint variants;       /* the number of these */
+    bool has_answer;      /* the scenario names the default metric */
 } PlannedFigure;
 
 static const char *joined(const char *start, const char *end)
@@ -64,38 +67,25 @@ static const char *lack_of_protocol(const Scenario *scenario, const char *name)
     return joined("it needs another kind in [protocol]: ", list);
 }
 
-static bool uses_model(const Scenario *scenario, const Model *model)
+static bool declares(const MetricName *table, const char *name)
 {
-    for (guint i = 0; i < scenario->models->len; i++)
-        for (const Variant *const *kind = model->sections; *kind; kind++)
-            if (g_str_equal(((const Part *)scenario->models->pdata[i])->variant->name, (*kind)->name))
-                return true;
-    return false;
+    while (table && table->name && !g_str_equal(table->name, name))
+        table++;
+    return table && table->name;
 }
 
-/* The brackets of a model's metric name one of its sections, or an object of it, as in queue_depth_max[broker.jobs]. */
-static bool names_section(const Scenario *scenario, const char *brackets)
+/* For a measure or a counter of a protocol or an overlay.  A protocol of a plug-in may inherit it. */
+static const char *lack_of_owner(const Scenario *scenario, const char *name)
 {
-    for (guint i = 0; i < scenario->models->len; i++)
-        if (strstr(brackets, ((const Part *)scenario->models->pdata[i])->name))
-            return true;
-    return false;
-}
-
-/* A metric that declares its needs is shared by the senders of all models. */
-static const char *lack_of_model(const Scenario *scenario, const char *name, const char *base)
-{
-    const Model *model = metric_model(base);
-    const char *needs = metric_text(metric_find(base), METRIC_NEEDS);
-    if (!model || !fails(scenario, "protocol.over != datagram|connection"))
-        return NULL;
-    if (needs && !scenario->models->len)
-        return joined("it needs ", needs);
-    if (!needs && !uses_model(scenario, model))
-        return joined("it needs a section such as [", joined(model->sections[0]->name, " NAME]"));
-
-    const char *brackets = metric_of_model(base) ? strchr(name, '[') : NULL; /* a counter names its own objects */
-    return brackets && !names_section(scenario, brackets) ? "no section has the name in its brackets" : NULL;
+    const Protocol *protocol = (const Protocol *)scenario->protocol.variant;
+    const Overlay *overlay = scenario_overlay(scenario);
+    bool may_have =
+        protocol && (registry_is_added(&protocol->variant) || declares(protocol->counters, name) ||
+                     declares(protocol->values, name) || declares(metrics_of_measures(protocol->measures), name));
+    if (overlay->live)
+        may_have |=
+            declares(overlay->live->counters, name) || declares(metrics_of_measures(overlay->live->measures), name);
+    return may_have ? NULL : "it needs another kind in [protocol] or [overlay]";
 }
 
 static const char *lack_of_failure(const Scenario *scenario, const char *name)
@@ -109,15 +99,42 @@ static const char *lack_of_failure(const Scenario *scenario, const char *name)
     return "no section [failure NAME] has this name";
 }
 
+static const char *lack_of_class(const Scenario *scenario, const char *class)
+{
+    for (uint32_t i = 0; i < scenario->network.class_count; i++)
+        if (g_str_equal(scenario->network.class_list[i].name, class))
+            return NULL;
+    return "it needs classes in [network], with a class of this name";
+}
+
+static const char *lack_of_link(const Scenario *scenario, const char *link)
+{
+    for (uint32_t i = 0; i < scenario->network.link_count; i++)
+        if (g_strcmp0(scenario->network.links[i].name, link) == 0)
+            return NULL;
+    return joined("it needs a section [link ", joined(link, "]"));
+}
+
+static const char *lack_of_publisher(const Scenario *scenario, const char *kind)
+{
+    bool publishes = scenario_protocol(scenario)->publishes && g_str_equal(scenario->protocol.variant->name, kind);
+    return publishes ? NULL : "it needs a protocol of this name that makes its own publications";
+}
+
 /* For a metric such as delivery_ratio[group.NAME]. */
 static const char *lack_of_part(const Scenario *scenario, const char *name)
 {
-    g_auto(GStrv) words = g_strsplit_set(name, "[.]", -1);
-    if (g_strv_length(words) != 4)
+    g_autofree char *part = g_str_has_suffix(name, "]") ? g_strndup(name, strlen(name) - 1) : g_strdup("");
+    g_auto(GStrv) words = g_strsplit_set(part, "[.", 3);
+    if (g_strv_length(words) != 3)
         return NULL;
 
     if (g_str_equal(words[1], "class"))
-        return fails(scenario, "network.classes is set") ? "it needs classes in [network]" : NULL;
+        return lack_of_class(scenario, words[2]);
+    if (g_str_equal(words[1], "link"))
+        return lack_of_link(scenario, words[2]);
+    if (g_str_equal(words[1], "protocol"))
+        return lack_of_publisher(scenario, words[2]);
 
     bool of_group = g_str_equal(words[1], "group");
     if (!of_group && !g_str_equal(words[1], "workload"))
@@ -134,14 +151,26 @@ static const char *lack_of_part(const Scenario *scenario, const char *name)
     return g_intern_string(section);
 }
 
-/* Finds a metric of sim/metric/.  A communication model may have one of the same name. */
-static const MetricName *general_metric(const char *name)
+/* Finds the file of sim/metric/ that has a metric.  A communication model may have one of the same name. */
+static const Metric *general_owner(const char *name)
 {
     for (guint i = 0; metrics[i]; i++)
-        for (const MetricName *metric = metrics[i]->names; metric && metric->name; metric++)
-            if (g_str_equal(metric->name, name))
-                return metric;
+        if (declares(metrics[i]->names, name))
+            return metrics[i];
     return NULL;
+}
+
+static const MetricName *general_metric(const char *name)
+{
+    const MetricName *metric = general_owner(name) ? general_owner(name)->names : NULL;
+    while (metric && !g_str_equal(metric->name, name))
+        metric++;
+    return metric;
+}
+
+static bool is_only_of_run(const MetricName *metric)
+{
+    return metric_text(metric, METRIC_OF_WHOLE_RUN) != NULL;
 }
 
 static const char *lack_of_general(const Scenario *scenario, const MetricName *metric)
@@ -158,15 +187,20 @@ static const char *lack_of_general(const Scenario *scenario, const MetricName *m
 static const char *lack_of_metric(const Scenario *scenario, const char *name)
 {
     g_autofree char *base = g_strndup(name, strcspn(name, "["));
-    if (!metric_find(base) || own_metric_find(base) || metric_is_added(base))
+    bool is_ratio = own_metric_find(base) != measures_find(base); /* a section [metric NAME] */
+    if (!metric_find(base) || is_ratio || registry_added_metric(base))
         return NULL;
+    if (metric_is_added(base))
+        return general_metric(base) || metric_of_communication(base) ? NULL : lack_of_owner(scenario, base);
     if (g_str_has_prefix(base, FAILURE_METRIC_PREFIX))
         return lack_of_failure(scenario, base);
 
     const MetricName *general = general_metric(base);
     const char *lack = general ? lack_of_general(scenario, general) : lack_of_protocol(scenario, base);
     if (metric_of_communication(base) && (lack || !general))
-        return lack_of_model(scenario, name, base);
+        return model_metric_lack(scenario, name);
+    if (!lack && general && is_only_of_run(general) && strchr(name, '[') && !strstr(name, "[link."))
+        return "only the whole run has it, so remove the brackets";
     return lack ? lack : lack_of_part(scenario, name);
 }
 
@@ -179,8 +213,22 @@ static const char *lack_of_sections(const Scenario *scenario, const char *name)
 
     g_autofree char *of_link = g_strconcat(name, "[link.NAME]", NULL);
     g_autofree char *of_set = g_strconcat(name, "[nodes.NAME]", NULL);
-    bool has_parts = scenario->sets || !lack_of_publications(scenario, name);
+    bool has_parts = !is_only_of_run(general_metric(name)) && (scenario->sets || !lack_of_publications(scenario, name));
     return metric_find(of_link) || (has_parts && metric_find(of_set)) ? NULL : "no section has it, so change 'x'";
+}
+
+/* For the metric on the x axis. */
+static const char *lack_of_one_value(const Scenario *scenario, const char *name)
+{
+    if (!own_metric_find(name) && model_metric_is_ambiguous(scenario, name))
+        return "each section has its own, so add the name of one in brackets";
+    return lack_of_metric(scenario, name);
+}
+
+/* A figure without `y` shows the delivery ratio, or else the share of the calls or messages that complete. */
+static const char *lack_of_default(const Scenario *scenario, const char *name)
+{
+    return model_metric_lack(scenario, "completed_ratio") ? lack_of_publications(scenario, name) : NULL;
 }
 
 static const char *lack_of_steps(const Scenario *scenario, const char *name)
@@ -198,13 +246,16 @@ static const char *lack_of_series(const Scenario *scenario, const char *name)
         return lack_of_publications(scenario, name);
     if (series.only_if)
         return fails(scenario, series.only_if) ? only_if(series.only_if) : NULL;
-    return lack_of_metric(scenario, quantity_is_only_series(base) ? series.like : name);
+    return lack_of_metric(scenario, metric_find(base) ? name : series.like);
 }
 
 static const char *lack_of_distribution(const Scenario *scenario, const char *name)
 {
     const Quantity *quantity = quantity_find(name);
-    if (!quantity || (quantity->yields && metric_is_added(quantity_of_measure(name).like)))
+    const char *mean = quantity_of_measure(name).like;
+    if (!quantity)
+        return lack_of_metric(scenario, mean);
+    if (quantity->yields && metric_is_added(mean))
         return NULL;
 
     const char *lack = lack_of_metric(scenario, quantity_metric(quantity));
@@ -247,6 +298,16 @@ static bool note_lack(const PlannedFigure *figure, const char *key, const char *
     return true;
 }
 
+/* Over time, a metric of sim/metric/ has parts only if they are sets of nodes, and it counts their deliveries. */
+static bool has_part_over_time(const char *base, const char *part)
+{
+    extern const Metric metric_messages;
+    const Metric *owner = general_owner(base);
+    if (!owner || own_metric_find(base) || metric_is_added(base) || metric_of_communication(base))
+        return true;
+    return g_str_has_prefix(part, "[nodes.") && owner->deliveries && owner != &metric_messages;
+}
+
 static void check_series(const PlannedFigure *figure, const char *name, bool is_in_list)
 {
     g_autofree char *base = g_strndup(name, strcspn(name, "["));
@@ -256,6 +317,8 @@ static void check_series(const PlannedFigure *figure, const char *name, bool is_
     else if (!is_interruption && !quantity_has_series(base))
         keys_note(figure->keys, "y", "runs do not record '%s' over time; remove x = time, or use a metric such as %s",
                   name, metric_of_communication(name) ? "completed_ratio" : "delivery_ratio");
+    else if (strchr(name, '[') && !has_part_over_time(base, strchr(name, '[')))
+        keys_note(figure->keys, "y", "runs do not record '%s' over time; remove x = time, or write %s", name, base);
     else
         note_lack(figure, "y", name, lack_of_series);
 }
@@ -267,6 +330,8 @@ static void check_metrics(const PlannedFigure *figure, const char *x)
     g_auto(GStrv) names = look_metrics(y ? y : "", &bars);
     if (!y && g_str_equal(x, "time"))
         note_lack(figure, "x", x, lack_of_steps);
+    if (!y && !figure->has_answer)
+        note_lack(figure, "y", "delivery_ratio", lack_of_default);
 
     for (char **name = names; *name; name++) {
         if (g_str_equal(x, "time"))
@@ -280,7 +345,7 @@ static void check_distribution(const PlannedFigure *figure, const char *inner)
 {
     bool misses;
     g_autofree char *of_runs = look_metric_of_runs(inner, &misses);
-    note_lack(figure, "x", of_runs ? of_runs : inner, of_runs ? lack_of_metric : lack_of_distribution);
+    note_lack(figure, "x", of_runs ? of_runs : inner, of_runs ? lack_of_one_value : lack_of_distribution);
 }
 
 static void check_overlay(const PlannedFigure *figure)
@@ -289,21 +354,52 @@ static void check_overlay(const PlannedFigure *figure)
         note_lack(figure, "y", "latency", lack_of_publications);
 }
 
-/* A distribution or the default metric is left to `plot`. */
-static void check_sets(const PlannedFigure *figure, const char *role, bool has_metrics)
+static bool has_sets(const char *name, bool over_time)
 {
-    const char *y = keys_value(figure->keys, "y");
+    if (own_metric_find(name) || metric_is_added(name) || strchr(name, '['))
+        return true;
+    if (g_str_has_prefix(name, FAILURE_METRIC_PREFIX) || (metric_of_communication(name) && !general_metric(name)))
+        return false;
+
+    g_autofree char *of_set = g_strconcat(name, "[nodes.NAME]", NULL);
+    const MetricName *metric = metric_find(of_set);
+    return metric && !is_only_of_run(metric) && (!over_time || has_part_over_time(name, "[nodes.NAME]"));
+}
+
+static const char *lack_of_default_sets(const Scenario *scenario, const char *name)
+{
+    return lack_of_publications(scenario, name) ? "calls and messages have no sets of nodes, so set 'y'" : NULL;
+}
+
+/* `shown` lists the metrics that need a value for each set; NULL: the figure shows the default metric. */
+static void check_sets(const PlannedFigure *figure, const char *role, const char *shown)
+{
     if (g_strcmp0(keys_value(figure->keys, role), "sets") != 0 || note_lack(figure, role, "sets", lack_of_sets))
         return;
+    if (!shown && !figure->has_answer)
+        note_lack(figure, role, "sets", lack_of_default_sets);
 
     bool bars;
-    g_auto(GStrv) names = look_metrics(y && has_metrics ? y : "", &bars);
-    for (char **name = names; *name; name++) {
-        g_autofree char *of_set = g_strconcat(*name, "[nodes.NAME]", NULL);
-        if (metric_find(*name) && !own_metric_find(*name) && !strchr(*name, '[') && !metric_find(of_set))
+    bool over_time = g_strcmp0(keys_value(figure->keys, "x"), "time") == 0;
+    g_auto(GStrv) names = look_metrics(shown ? shown : "", &bars);
+    for (char **name = names; *name; name++)
+        if (!has_sets(*name, over_time))
             keys_note(figure->keys, role,
-                      "runs do not have '%s' for each set of nodes; use another metric, or remove it", *name);
-    }
+                      "runs do not have '%s'%s for each set of nodes; use another metric, or remove it", *name,
+                      over_time ? " over time" : "");
+}
+
+/* `inner` is the argument of a distribution, or NULL. */
+static void check_roles(const PlannedFigure *figure, const char *inner)
+{
+    bool misses;
+    g_autofree char *of_runs = inner ? look_metric_of_runs(inner, &misses) : NULL;
+    const char *shown = keys_given(figure->keys, "y") ? keys_value(figure->keys, "y") : NULL;
+    if (inner)
+        shown = of_runs ? of_runs : "";
+
+    check_sets(figure, "curves", shown);
+    check_sets(figure, "panels", shown);
 }
 
 static void check_figure(const PlannedFigure *figure)
@@ -323,11 +419,10 @@ static void check_figure(const PlannedFigure *figure)
     else if (g_str_equal(x, "difference") && figure->variants < 2)
         keys_note(figure->keys, "x",
                   "a difference needs two variants, and this figure has one; add one, or change 'x'");
-    else if (!note_lack(figure, "x", x, lack_of_metric))
+    else if (!note_lack(figure, "x", x, lack_of_one_value))
         check_metrics(figure, x);
 
-    check_sets(figure, "curves", !function);
-    check_sets(figure, "panels", !function);
+    check_roles(figure, function ? inner : NULL);
 }
 
 static void select_scenarios(PlannedFigure *figure, const Plan *plan)
@@ -345,8 +440,18 @@ static void select_scenarios(PlannedFigure *figure, const Plan *plan)
     g_assert(figure->scenarios->len > 0);
 }
 
+static bool has_answer(const Ini *settings)
+{
+    const GPtrArray *sections = settings->sections;
+    for (guint i = 0; i < sections->len; i++)
+        if (section_entry(sections->pdata[i], "answer"))
+            return true;
+    return false;
+}
+
 void plot_note_impossible(const Plan *plan, Faults *faults)
 {
+    bool is_answered = has_answer(plan->layers->file) || has_answer(plan->layers->sets);
     const GPtrArray *sections = plan->layers->file->sections;
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
@@ -355,7 +460,7 @@ void plot_note_impossible(const Plan *plan, Faults *faults)
 
         Keys *keys = section_keys(section, faults, ".");
         g_autoptr(GPtrArray) scenarios = g_ptr_array_new();
-        PlannedFigure figure = { .keys = keys, .scenarios = scenarios };
+        PlannedFigure figure = { .keys = keys, .scenarios = scenarios, .has_answer = is_answered };
         select_scenarios(&figure, plan);
         check_figure(&figure);
         keys_free(keys);

@@ -4,7 +4,7 @@ import re
 import shutil
 from pathlib import Path
 
-from lab import HERE, SLOW, banyan, check, end, equal, run, write
+from lab import HERE, IDLE, SLOW, banyan, check, end, equal, run, write
 
 STREAM = """[scenario]
 defaults = 3
@@ -93,6 +93,51 @@ check_against_plot("variants without series", STREAM + CRASH + "[record]\nseries
 check_against_plot("a crash", STREAM + CRASH, ["x = time\ny = interruption_ms, messages", "y = detection_ms"],
                    ["x = time\ny = interruption_ms"])
 
+check_against_plot("a crash at the start", STREAM + CRASH.replace("2500 ms", "0 s"),
+                   ["y = interruption_ms", "x = time\ny = missed_share", "y = catch_up_mean_ms", "y = retransmissions"],
+                   ["y = missed_by_departure"])
+
+check_against_plot("parts", STREAM + "[nodes low]\nmembers = 3..6\n[link 0-1]\nlatency = 1 ms\n", [
+    "y = link_messages[link.0-2]", "y = delivery_ratio[protocol.tree]", "y = delivery_ratio[group.a.b]",
+    "x = time\ny = delivery_ratio[workload.news]", "x = time\ny = messages[nodes.low]",
+    "x = time\ny = messages\ncurves = sets", "x = time\ny = available\npanels = sets",
+    "x = cdf(runs(events))\ncurves = sets", "y = missed_by_departure", "y = events[nodes.low]",
+    "x = section\ny = events", "y = delivery_ratio_end",
+], ["y = link_messages[link.0-1]", "x = time\ny = hops_mean[nodes.low]", "x = time\ncurves = sets"])
+
+SECOND = "[rpc-client second]\nprocesses = client\nrpc = api\n"
+check_against_plot("sections", CALLS + SECOND + "[nodes one]\nmembers = 0..0\n", [
+    "y = completed_ratio[api]", "y = rpc_calls[api]", "y = rpc_executions[caller]", "y = rpc_calls[callers]",
+    "y = rpc_published[none]", "x = time\ny = rpc_queued[none]", "x = rpc_latency_p99_ms\ny = rpc_calls",
+    "x = cdf(runs(rpc_latency_p50_ms))", "y = consumer_taken", "curves = sets", "y = rpc_calls\ncurves = sets",
+    "y = bytes_per_byte", "y = out_degree_max", "x = cdf(stretch)", "y = rpc_calls[caller",
+], ["x = rpc_latency_p99_ms[second]\ny = rpc_calls", "x = rpc_utilisation\ny = rpc_calls", "y = rpc_latency_p99_ms"])
+
+check_against_plot("a carrier", STREAM + "[variant v]\nprotocol.over = zeromq\n",
+                   ["y = zmq_received", "y = completed_ratio", "y = connection_share"], ["y = zmq_published"])
+
+check_against_plot("nothing to deliver", IDLE, ["x = variant", "x = time"], ["y = events"])
+
+check_against_plot("many nodes", STREAM.replace("= 7", "= 10001").replace("= 6", "= 1"), ["y = stretch_mean"], [])
+
+BYTES = "0 B .. 9 kB"
+VARIANTS = "[variant a]\n[variant b]\noverlay.arity = 3\n"
+check_against_plot("ranges", STREAM + VARIANTS + "[sweep]\nnetwork.loss = 0 %, 9 %\n", [
+    f"x-range = {BYTES}", f"y-range = {BYTES}", f"x = variant\nx-range = {BYTES}", f"x = section\nx-range = {BYTES}",
+    f"x = difference\ny = latency_p99_ms\ny-range = {BYTES}", f"y = bars(bytes_per_byte)\ny-range = {BYTES}",
+    f"x = time\ny = messages\ny-range = {BYTES}", f"x = time\ny = latency_p99_ms, bytes\ny-range = {BYTES}",
+    f"y = latency_p99_ms, hops_mean\ny-range = {BYTES}", "y = hops_mean, bytes\ny-range = auto, 0 s .. 1 s",
+    f"x = cdf(latency)\ny-range = {BYTES}", f"x = box(latency)\ny-range = {BYTES}",
+    f"x = rank(load)\nx-range = {BYTES}", f"x = histogram(runs(latency_p99_ms))\nx-range = {BYTES}",
+], [
+    "x-range = 0 % .. 9 %\ny-range = 0 % .. 100 %", f"y = latency_p99_ms, bytes\ny-range = {BYTES}",
+    f"x = time\ny = bytes\ny-range = {BYTES}", f"y = bars(bytes)\nx-range = {BYTES}",
+    "x = difference\ny-range = -9 % .. 9 %", "x = cdf(latency)\nx-range = 0 s .. 1 s\ny-range = 0 % .. 50 %",
+])
+
+check_against_plot("an answer", STREAM.replace("[network]", "answer = bytes\n[network]"),
+                   ["y-range = 0 s .. 1 s"], [f"y-range = {BYTES}"])
+
 
 def check_no_false_note(what, scenario):
     """Asks for every metric and series that the runs have."""
@@ -100,6 +145,7 @@ def check_no_false_note(what, scenario):
     stored = [name for name, in rows("SELECT DISTINCT name FROM metric WHERE value NOT NULL")]
     series = [name for name, in rows("SELECT DISTINCT name FROM series")]
     figures = [f"y = {name}" for name in stored] + [f"x = time\ny = {name}" for name in series]
+    figures += [f"x = cdf(runs({name}))" for name in stored]
     done = banyan("check", write("all.ini", scenario + sections(figures)))
     check(stored and done.returncode == 0 and not named(done), f"no note on what the runs have: {what}",
           str([figures[i] for i in named(done)]) + done.stderr[:300])
@@ -119,6 +165,9 @@ VARIED = {
 for name, keys in VARIED.items():
     check_no_false_note(name, f"{STREAM}{CRASH}[variant v]\n{keys}\n")
 check_no_false_note("no failure", STREAM)
+check_no_false_note("late joins", f"{STREAM}[variant v]\noverlay.join = uniform(0 s, 3 s)\nprotocol.recover = yes\n"
+                                  "protocol.repair = grandparent\n")
+check_no_false_note("a restart", f"{STREAM}{CRASH}recover-after = 1 s\n[variant v]\nprotocol.recover = yes\n")
 check_no_false_note("calls", CALLS + CRASH)
 
 QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq", "routed-calls")

@@ -8,6 +8,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/root.h"
+#include "scenario/own/recorded.h"
 #include "scenario/sites.h"
 
 static bool is_live(const Subject *subject)
@@ -58,6 +59,16 @@ static bool has_link_rules(const Subject *subject)
     return subject->scenario->network.link_count > 0;
 }
 
+static bool records_stretch(const Subject *subject)
+{
+    return stretch_is_recorded(subject->scenario);
+}
+
+static bool records_stress(const Subject *subject)
+{
+    return stress_is_recorded(subject->scenario);
+}
+
 static bool finds_warmup(const Subject *subject)
 {
     return subject->scenario->settings.warmup == WARMUP_AUTO;
@@ -75,6 +86,11 @@ static bool nodes_detect(const Subject *subject)
 static bool has_zeromq(const Subject *subject)
 {
     return condition_holds(subject, "zmq.kind = zmq");
+}
+
+static bool has_calls(const Subject *subject)
+{
+    return condition_holds(subject, "rpc.kind = rpc or protocol.over = rpc");
 }
 
 static bool has_bandwidth(const Subject *subject)
@@ -387,7 +403,10 @@ static const struct {
     { "the scenario has a communication model", NULL, has_models, { NULL } },
     { "the scenario has a [link] section", NULL, has_link_rules, { NULL } },
     { "the warm-up is automatic", NULL, finds_warmup, { NULL } },
+    { "stretch is recorded", NULL, records_stretch, { NULL } },
+    { "stress is recorded", NULL, records_stress, { NULL } },
     { "nodes can detect failures", NULL, nodes_detect, { NULL } },
+    { "the scenario has remote procedure calls", NULL, has_calls, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
     { "the scenario has two [zmq] sections", NULL, has_two_sockets, { NULL } },
     { "the scenario has several brokers", NULL, has_several_brokers, { NULL } },

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks uses of the metrics that [record] must enable: guarantees and the shape of the overlay. */
+/* Checks uses of the metrics that [record] must enable, such as guarantees and the shape of the overlay. */
+#include "scenario/own/recorded.h"
+
 #include <string.h>
 
 #include "core/warning.h"
@@ -8,6 +10,28 @@
 #include "scenario/own/own.h"
 
 extern const Metric metric_guarantees, metric_shape;
+
+/* `when` is the value of the key `stretch` or `stress`. */
+static bool is_recorded(const Scenario *scenario, int when)
+{
+    enum { SMALL = 10000 };
+    return when == RECORD_ALWAYS || (when == RECORD_SMALL && scenario->nodes <= SMALL);
+}
+
+bool stretch_is_recorded(const Scenario *scenario)
+{
+    return is_recorded(scenario, scenario->record.stretch);
+}
+
+bool stress_is_recorded(const Scenario *scenario)
+{
+    const Network *network = scenario_network(scenario);
+    if (!network || !network->path)
+        return false;
+
+    int when = scenario->record.stress;
+    return network->paths_on_request ? when == RECORD_ALWAYS : is_recorded(scenario, when);
+}
 
 /* Like metric_find(), but only for the names of one Metric.  `name` may be NULL. */
 static const MetricName *find_of(const Metric *metric, const char *name)

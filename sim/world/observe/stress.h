@@ -18,12 +18,6 @@ typedef struct Stress {
     Histogram copies;           /* of each publication on each physical link that it used */
 } Stress;
 
-/* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */
-bool stress_recorded(const Scenario *scenario, int when);
-
-/* Returns true if, in addition, the network has physical links on which stress is counted. */
-bool stress_is_counted(const Scenario *scenario);
-
 /* The latency from a source to a node.  It is stored, because some networks take long to compute it. */
 SimTime stretch_direct_latency(const World *world, NodeId source, NodeId node);
 
