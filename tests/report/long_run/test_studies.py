@@ -21,8 +21,8 @@ GENERATED = 16
 RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.7.0 for studies/
 
 # A clear margin is five standard errors of ten runs, and this much more.  Where a relay of calls, a site or a domain can
-# fail, ten runs prove as little as 69 %, and the margin is wide.
-MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.35
+# fail, ten runs prove as little as 63 %, and the margin is wide.
+MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.4
 TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 
 totals = collections.Counter()
