@@ -17,8 +17,8 @@ GOAL = "[expect goal] metric = delivery_ratio; op = ge; value = {} %; [record] s
 GOSSIP = ("[overlay] kind = complete; nodes = 50; [protocol] kind = gossip; [workload w] publications = 2; "
           "[sweep] protocol.fanout = 2, 7, 9; ")
 
-# A site loses all its k links to the reachable site with the chance C(6, k) / C(30, k).  That is 3.4 % for the degree 5,
-# and 0.49 % for 6.  The site is 29 % of the receivers, so both degrees miss 99.9 %.
+# A site loses all its k links to the reachable site with the chance C(6, k) / C(30, k).  That is 3.4 % for the
+# degree 5, and 0.49 % for 6.  The site is 29 % of the receivers, so both degrees miss 99.9 %.
 SITES = ("[network] sites = 3; [overlay] kind = random-regular; nodes = 90; by-site = yes; "
          "[workload w] publications = 1; [failure rack] kind = crash; nodes = 30..35; "
          "[failure wan] kind = link-cut; links = 0..29-30..59; [sweep] overlay.degree = 5, 6; " + GOAL.format(99.9))
@@ -57,7 +57,7 @@ def rare_loss_of_a_site():
         answer = json.loads(done.stdout)
         equal((done.returncode, answer["proven"]), (3, False), f"seed {seed}: no degree is proven")
         verdict = next(s["verdict"] for s in answer["settings"] if s["point"] == {"overlay.degree": 5})
-        check(verdict in ("misses", "close"), "and the degree 5 is dropped, although its first runs are perfect", verdict)
+        check(verdict in ("misses", "close"), "and the degree 5 is dropped", verdict)
         if answer["best"]:
             winner = winner_of(answer)
             check(winner["confirming_runs"] >= 400 and winner["runs_needed"] > 1000, "the other is checked too", winner)

@@ -63,7 +63,8 @@ for name, keys, domains, size, runs in (("tree", TREE, "column(rack)", 1, 300), 
         check(math.isclose(found["random"], sum(ratios) / len(ratios)), f"{what}: the mean of all choices")
 
 for setting in ("[overlay] kind = hyparview; [protocol] kind = plumtree; [workload w] start = 20 s",
-                "[overlay] kind = kary-tree; arity = 2; [protocol] kind = tree; repair = grandparent; over = connection"):
+                "[overlay] kind = kary-tree; arity = 2; [protocol] kind = tree; repair = grandparent; "
+                "over = connection"):
     found = worst(BASE + setting, "--crash", 1, "--domains", "sites", "--runs", 10)
     check(repeats(BASE + setting, found), f"the section repeats the result with {setting}", found["section"])
 

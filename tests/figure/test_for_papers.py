@@ -81,7 +81,8 @@ def printed_size():
 
 
 def redrawn_width(script, figure, *columns):
-    subprocess.run(["gnuplot", "-d", "-c", script, f"{figure}.tsv", "again.png", *columns], cwd="out/plots/data", check=True)
+    subprocess.run(["gnuplot", "-d", "-c", script, f"{figure}.tsv", "again.png", *columns],
+                   cwd="out/plots/data", check=True)
     return int.from_bytes(chunks_of("out/plots/data/again.png")[b"IHDR"][:4], "big") * 25.4 / 300
 
 

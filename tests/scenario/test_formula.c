@@ -20,11 +20,23 @@ static void values_follow_the_usual_rules(void)
         const char *text;
         double at_3;
     } rows[] = {
-        { "1 + 2 * x", 7 },  { "10 - x - 2", 5 },    { "36 / x / 2", 6 },      { "-x ^ 2", -9 },
-        { "2 ^ x ^ 2", 512 }, { "2 ^ -x", 0.125 },    { "(1 + 2) * +x", 9 },    { "1 - -x", 4 },
-        { "10 % * x", 0.3 },  { "150%", 1.5 },        { "50ms * x", 0.15 },     { "2 min + 1 h + 1 s", 3721 },
-        { "5 µs / 1 ns", 5e3 }, { "1.5e3 + .5E-1", 1500.05 }, { "log2(8) * log10(100)", 6 },
-        { "ln(exp(x)) + sqrt(16)", 7 }, { "1\u00a0+\tx", 4 },
+        { "1 + 2 * x", 7 },
+        { "10 - x - 2", 5 },
+        { "36 / x / 2", 6 },
+        { "-x ^ 2", -9 },
+        { "2 ^ x ^ 2", 512 },
+        { "2 ^ -x", 0.125 },
+        { "(1 + 2) * +x", 9 },
+        { "1 - -x", 4 },
+        { "10 % * x", 0.3 },
+        { "150%", 1.5 },
+        { "50ms * x", 0.15 },
+        { "2 min + 1 h + 1 s", 3721 },
+        { "5 µs / 1 ns", 5e3 },
+        { "1.5e3 + .5E-1", 1500.05 },
+        { "log2(8) * log10(100)", 6 },
+        { "ln(exp(x)) + sqrt(16)", 7 },
+        { "1\u00a0+\tx", 4 },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -101,10 +113,11 @@ static void a_curve_does_not_cross_a_pole(void)
         const char *text;
         bool connects; /* from 2 to 3 */
     } rows[] = {
-        { "1 / (x - 2.5)", false },       { "1 / (x - 2.5) ^ 2", false }, { "(x - 2.5) ^ -2", false },
-        { "ln((x - 2.5) * (x - 2.5))", false }, { "sqrt(x - 2.5)", false }, { "1 / (1 / (x - 2))", false },
-        { "(x - 2.5) / x", true },        { "(x - 2.5) ^ 2", true },      { "1 / exp(x - 2.5)", true },
-        { "1 / ((x - 2.5) ^ 2 + 1)", true },
+        { "1 / (x - 2.5)", false },   { "1 / (x - 2.5) ^ 2", false },
+        { "(x - 2.5) ^ -2", false },  { "ln((x - 2.5) * (x - 2.5))", false },
+        { "sqrt(x - 2.5)", false },   { "1 / (1 / (x - 2))", false },
+        { "(x - 2.5) / x", true },    { "(x - 2.5) ^ 2", true },
+        { "1 / exp(x - 2.5)", true }, { "1 / ((x - 2.5) ^ 2 + 1)", true },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -44,7 +44,8 @@ NodeId *named_set_nodes(const World *world, const Nodes *nodes, uint32_t *count)
     NodeId *list = g_new(NodeId, world->nodes + 1);
     *count = 0;
     for (NodeId v = 0; v < world->nodes; v++)
-        if (places ? is_at_places(world, places, world->sites != NULL, v) : bit_get(world->sets->list[set].is_member, v))
+        if (places ? is_at_places(world, places, world->sites != NULL, v)
+                   : bit_get(world->sets->list[set].is_member, v))
             list[(*count)++] = v;
     return list;
 }

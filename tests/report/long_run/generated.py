@@ -27,7 +27,8 @@ SWEEPS = (
     ("messages", "kind = random-regular; [protocol]; kind = flood; [sweep]; overlay.degree = 3, 4, 6"),
     ("messages", "kind = complete; [protocol]; kind = gossip; [sweep]; protocol.fanout = 4, 5, 7"),
     ("overlay.arity", "kind = kary-tree; [protocol]; kind = tree; [sweep]; overlay.arity = 2, 4, 8, 59"),
-    ("site_bytes", "kind = random-regular; by-site = yes; [protocol]; kind = flood; [sweep]; overlay.degree = 4, 6, 10"),
+    ("site_bytes",
+     "kind = random-regular; by-site = yes; [protocol]; kind = flood; [sweep]; overlay.degree = 4, 6, 10"),
 )
 
 
@@ -47,9 +48,10 @@ def lines(text):
 
 def study(number):
     draw = random.Random(f"study {number}")
-    variants = [f"[variant {name}]; " + DESIGNS[name].format(arity=draw.choice([2, 3, 8]), degree=draw.choice([3, 4, 6]),
-                                                             fanout=draw.choice([4, 6]))
-                for name in draw.sample(sorted(DESIGNS), 3)]
+    variants = []
+    for name in draw.sample(sorted(DESIGNS), 3):
+        sizes = {"arity": draw.choice([2, 3, 8]), "degree": draw.choice([3, 4, 6]), "fanout": draw.choice([4, 6])}
+        variants.append(f"[variant {name}]; " + DESIGNS[name].format(**sizes))
     return lines(common(number, 6) + "; ".join(variants))
 
 

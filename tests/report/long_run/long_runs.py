@@ -66,7 +66,7 @@ def truth_of_goal(goal):
 
 
 def most_wrong(trials):
-    """Returns how many trials may be wrong.  With a true share of WRONG_SHARE, chance gives more in 1 % of the cases."""
+    """Returns how many trials may be wrong.  With WRONG_SHARE, chance gives more in 1 % of the cases."""
     chance = 0
     for count in range(trials + 1):
         chance += math.comb(trials, count) * WRONG_SHARE ** count * (1 - WRONG_SHARE) ** (trials - count)

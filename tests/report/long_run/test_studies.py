@@ -2,7 +2,8 @@
 """What ten runs state without a doubt is true in a thousand: the orders of `compare`, and the proven goals of `run`.
 
 Each study gets two more goals for each variant and metric.  The long run just misses one, and clearly meets the other.
-Without "-m slow", one small study only shows that the judge can still read the answer.  Other arguments name studies."""
+Without "-m slow", one small study only shows that the judge can still read the answer.
+Other arguments name studies."""
 import collections
 import json
 import re
@@ -20,8 +21,8 @@ LONG, TRIALS, RUNS = (1000, 30, 10) if SLOW else (100, 3, 10)
 GENERATED = 16
 RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.7.0 for studies/
 
-# A clear margin is five standard errors of ten runs, and this much more.  Where a relay of calls, a site or a domain can
-# fail, ten runs prove as little as 63 %, and the margin is wide.
+# A clear margin is five standard errors of ten runs, and this much more.  Where a relay of calls, a site or a domain
+# can fail, ten runs prove as little as 63 %, and the margin is wide.
 MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.4
 TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 
@@ -42,7 +43,8 @@ def added_goals(scenario, variant):
     mean = long_mean(TIME, variant)
     if mean:
         spread = 5 * mean.error * (LONG / RUNS) ** 0.5
-        yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, min(mean.value - 2 * mean.error, mean.value / MARGIN))
+        too_low = min(mean.value - 2 * mean.error, mean.value / MARGIN)
+        yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, too_low)
         yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, mean.value * TIME_MARGIN + spread)
 
 
@@ -83,7 +85,8 @@ def judge(name, scenario, is_given):
     check_wrong(wrong, TRIALS, name)
     if noted:
         print(f"# wrong, but with the note on too few runs: {dict(noted)}")
-    check(max(unproven.values(), default=0) <= most_wrong(TRIALS), f"{name}: clear goals without a proof: {dict(unproven)}")
+    check(max(unproven.values(), default=0) <= most_wrong(TRIALS),
+          f"{name}: clear goals without a proof: {dict(unproven)}")
     totals.update({"clear goals": TRIALS * len(clear), "unproven": sum(unproven.values())})
 
 
