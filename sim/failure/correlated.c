@@ -10,6 +10,7 @@
 #include "core/facts.h"
 #include "failure/clauses.h"
 #include "failure/failure.h"
+#include "failure/metric_names.h"
 
 typedef struct {
     SimTime interval;
@@ -135,6 +136,7 @@ const Failure failure_correlated = {
 KIND_TRAITS(failure_correlated, { TRAIT_RESTARTS_NODES, NULL })
 
 KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })
+FAILURE_METRICS(failure_correlated, "interval_ms common shocks largest_shock")
 FAILURE_PHRASE(failure_correlated, "correlated crashes",
     "nodes crash repeatedly" CLAUSE_SPAN("from")
     "[, each every {interval} on average][, and restart {downtime} later|, and stay down for {downtime?}]"

@@ -3,6 +3,7 @@
 #include "core/facts.h"
 #include "failure/built_in.h"
 #include "failure/clauses.h"
+#include "failure/metric_names.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -50,5 +51,6 @@ const Failure failure_delayer = {
 };
 
 KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })
+FAILURE_METRICS(failure_delayer, "delayers")
 FAILURE_PHRASE(failure_delayer, "delayed forwarding",
     SUBJECT_SELECTION "[ forward{#s} publications][ {delay}][ late]" CLAUSE_LASTING("from"))

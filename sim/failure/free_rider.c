@@ -3,6 +3,7 @@
 #include "core/facts.h"
 #include "failure/built_in.h"
 #include "failure/clauses.h"
+#include "failure/metric_names.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -47,6 +48,7 @@ const Failure failure_free_rider = {
     .plan = plan,
 };
 
+FAILURE_METRICS(failure_free_rider, "free_riders")
 FAILURE_PHRASE(failure_free_rider, "free riders",
     SUBJECT_SELECTION "[ forward{#s} only {forwards?} of the messages| forward{#s} no publications]"
     CLAUSE_LASTING("from"))

@@ -6,10 +6,20 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "core/facts.h"
+
 #define FAILURE_METRIC_PREFIX "failure_"
 #define FAILURE_METRIC_ASKED "_asked"
 #define FAILURE_METRIC_SOURCES_APART "sources_apart" /* the share of the sources outside the largest partition */
 #define FAILURE_METRIC_SOURCES_APART_SINCE "0.8.0"
+
+/* Declares each WHAT that a built-in kind stores, separated by blanks. */
+#define FAILURE_METRICS(kind, text) FACTS_DECLARE(char *const, failure_metrics_add, &(kind).variant, text)
+
+void failure_metrics_add(const Variant *kind, const char *const *texts, size_t count);
+
+/* False if no section of a built-in kind stores this WHAT, which may end with FAILURE_METRIC_ASKED. */
+bool failure_may_note(const Variant *kind, const char *what);
 
 static inline bool failure_metric_ends_with(const char *metric, const char *ending)
 {

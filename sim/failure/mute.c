@@ -3,6 +3,7 @@
 #include "core/facts.h"
 #include "failure/built_in.h"
 #include "failure/clauses.h"
+#include "failure/metric_names.h"
 #include "failure/span.h"
 
 typedef enum { KEEPS_FORWARDED, KEEPS_ALL } Keeps;
@@ -50,6 +51,7 @@ const Failure failure_mute = {
     .plan = plan,
 };
 
+FAILURE_METRICS(failure_mute, "mute_nodes")
 FAILURE_PHRASE(failure_mute, "mute nodes",
     SUBJECT_SELECTION "[ send{#s} no messages at all{keeps=all}"
     "| receive{#s} publications but do{#es} not forward them{keeps=forwarded}| withhold{#s} messages]"

@@ -16,6 +16,7 @@
 #include "report/stored/settings.h"
 #include "report/stored/unmeasured.h"
 #include "report/stored/work.h"
+#include "scenario/plot_possible.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {
@@ -140,6 +141,8 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
     if (is_interruption(metric))
         return query_fail(samples, SIM_ERROR_UNKNOWN,
                           "[%s] y: '%s' over time is not supported in a list; give it a [plot] of its own", section, metric);
+    g_autofree char *of_part = plot_part_lacks_series(metric);
+    if (of_part) return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: %s", section, of_part);
     SeriesKind kind = quantity_series(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
                       metric,

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/fault.h"
+#include "core/key_note.h"
 #include "core/strv.h"
 #include "figure/frame/axis.h"
 #include "figure/plot_roles.h"
@@ -12,6 +13,7 @@
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/plot_functions.h"
 #include "scenario/quantity.h"
 
 static const char *text_of(const Keys *keys, const char *key)
@@ -19,18 +21,33 @@ static const char *text_of(const Keys *keys, const char *key)
     return keys_given(keys, key) ? keys_value(keys, key) : "";
 }
 
+/* Returns the swept key on the x axis; NULL if there is none. */
+static const SweepKey *key_on_x(const Keys *keys, Samples *samples)
+{
+    PlotAsk ask = { .curves = text_of(keys, "curves"),
+                    .panels = text_of(keys, "panels"),
+                    .at = keys_value(keys, "at") };
+    int key = keys_given(keys, "x") ? sweep_find(samples, keys_value(keys, "x")) : plot_default_x(samples, &ask);
+    g_clear_error(&samples->error);
+    return key < 0 ? NULL : sweep_key(samples, (guint)key);
+}
+
 /* ---- the key `at` ---- */
 
-static bool has_point(const Samples *samples, const int *place)
+/* Marks the points of the plan that have these places.  Returns false if there is none. */
+static bool mark_points(const Plan *plan, const Samples *samples, const int *place, bool *marked)
 {
-    for (guint point = 0; point < samples->points->len; point++) {
-        bool matches = true;
+    bool any = false;
+    for (uint32_t p = 0; p < plan->point_count; p++) {
+        int point = samples_find(samples->points, plan->points[p].json);
+        g_assert(point >= 0);
+
+        marked[p] = true;
         for (guint k = 0; k < samples->keys->len; k++)
-            matches &= place[k] < 0 || sweep_key(samples, k)->places[point] == (guint)place[k];
-        if (matches)
-            return true;
+            marked[p] &= place[k] < 0 || sweep_key(samples, k)->places[point] == (guint)place[k];
+        any |= marked[p];
     }
-    return false;
+    return any;
 }
 
 static void mark_keys(const Samples *samples, const char *list, bool *marked)
@@ -41,13 +58,16 @@ static void mark_keys(const Samples *samples, const char *list, bool *marked)
             marked[sweep_find(samples, *name)] = true;
 }
 
-static void check_at(const Keys *keys, Samples *samples)
+/* Returns for each point of the plan whether the figure shows it; NULL after a fault.  Free the array. */
+static bool *check_at(const Plan *plan, const Keys *keys, Samples *samples)
 {
+    const SweepKey *key = key_on_x(keys, samples);
+    const char *x = key ? key->key : text_of(keys, "x");
     guint count = samples->keys->len;
     g_autofree bool *on_x = g_new0(bool, count + 1);
     g_autofree bool *busy = g_new0(bool, count + 1);
-    mark_keys(samples, text_of(keys, "x"), on_x);
-    mark_keys(samples, text_of(keys, "x"), busy);
+    mark_keys(samples, x, on_x);
+    mark_keys(samples, x, busy);
     mark_keys(samples, text_of(keys, "curves"), busy);
     mark_keys(samples, text_of(keys, "panels"), busy);
 
@@ -58,8 +78,12 @@ static void check_at(const Keys *keys, Samples *samples)
         if (on_x[k])
             place[k] = -1;
 
-    if (!is_read || !has_point(samples, place))
-        keys_fault(keys, "at", "the sweep has no point '%s'; use values of [sweep]", keys_value(keys, "at"));
+    g_autofree bool *points = g_new(bool, plan->point_count);
+    if (is_read && mark_points(plan, samples, place, points))
+        return g_steal_pointer(&points);
+
+    keys_fault(keys, "at", "the sweep has no point '%s'; use values of [sweep]", keys_value(keys, "at"));
+    return NULL;
 }
 
 /* ---- the units of ranges ---- */
@@ -163,17 +187,6 @@ static void check_values(const Keys *keys, const char *key, char **names, bool h
     }
 }
 
-/* Returns the swept key on the x axis; NULL if there is none. */
-static const SweepKey *key_on_x(const Keys *keys, Samples *samples)
-{
-    PlotAsk ask = { .curves = text_of(keys, "curves"),
-                    .panels = text_of(keys, "panels"),
-                    .at = keys_value(keys, "at") };
-    int key = keys_given(keys, "x") ? sweep_find(samples, keys_value(keys, "x")) : plot_default_x(samples, &ask);
-    g_clear_error(&samples->error);
-    return key < 0 ? NULL : sweep_key(samples, (guint)key);
-}
-
 static void check_x_axis(const Keys *keys, const SweepKey *key)
 {
     const char *x = text_of(keys, "x");
@@ -205,16 +218,43 @@ static void check_metrics(const Keys *keys, Samples *samples)
         check_values(keys, of_values, names, !has_y || (!bars && (key || of_variants)));
 }
 
-static void check_section(const Section *section, const Keys *keys, Samples *samples)
+/* The runs choose the panels of the summary.  They also choose its x axis if it has none, and several keys are swept. */
+static void check_summary(const Keys *keys, Samples *samples)
 {
+    const SweepKey *key = key_on_x(keys, samples);
+    if (key && !plot_key_is_names(key) && (keys_given(keys, "x") || samples->keys->len == 1))
+        check_x_axis(keys, key);
+}
+
+static bool is_summary(const Section *section, const Keys *keys, Samples *samples)
+{
+    const char *x = text_of(keys, "x");
+    return g_strcmp0(section->name, "summary") == 0 && !keys_given(keys, "y") &&
+           (!*x || g_str_equal(x, "variant") || key_on_x(keys, samples));
+}
+
+static void check_section(const Plan *plan, const Section *section, Samples *samples, Faults *found)
+{
+    Keys *keys = section_keys(section, found, ".");
+    g_autofree bool *points = keys_given(keys, "at") ? check_at(plan, keys, samples) : NULL;
+    if (points)
+        plot_note_impossible_at(plan, section, points, found);
+
     g_autofree char *inner = NULL;
     g_autofree char *function = parse_call(text_of(keys, "x"), &inner);
-    bool is_summary = g_strcmp0(section->name, "summary") == 0 && !keys_given(keys, "y"); /* the runs choose its axes */
-    check_at(keys, samples);
     if (function)
         check_distribution(keys, function, inner);
-    else if (!is_summary)
+    else if (is_summary(section, keys, samples))
+        check_summary(keys, samples);
+    else
         check_metrics(keys, samples);
+    keys_free(keys);
+}
+
+static void add_notes(Plan *plan, const Faults *found)
+{
+    for (unsigned i = 0; i < faults_count(found); i++)
+        g_ptr_array_add(plan->notes, g_strdup(faults_at(found, i)->text));
 }
 
 static bool needs_check(const Section *section)
@@ -237,12 +277,10 @@ void plot_plan_note(Plan *plan)
         if (!samples)
             break;
 
-        Keys *keys = section_keys(sections->pdata[i], found, ".");
-        check_section(sections->pdata[i], keys, samples);
-        keys_free(keys);
+        check_section(plan, sections->pdata[i], samples, found);
     }
 
-    for (unsigned i = 0; i < faults_count(found); i++)
-        g_ptr_array_add(plan->notes, g_strdup(faults_at(found, i)->text));
+    add_notes(plan, found);
+    add_notes(plan, faults_notes(found));
     faults_free(found);
 }

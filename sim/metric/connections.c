@@ -32,7 +32,9 @@ METRIC_TEXTS(names,
              { "queue_wait_mean_ms queue_wait_max_ms queue_longest queue_longest_bytes copies_taken_back",
                METRIC_ONLY_IF, "protocol.over = connection" },
              { "retransmissions connections_broken", METRIC_ONLY_IF,
-               "protocol.over = connection or the overlay is dynamic" },
+               "protocol.over = connection or the overlay is dynamic and the scenario has failures or "
+               "the overlay is dynamic and network.loss is set or the overlay is dynamic and network.crashed-nodes is "
+               "set or the overlay is dynamic and the scenario has a [link] section" },
              { "connection_share", METRIC_ONLY_IF,
                "the scenario has publications and protocol.over = datagram|connection" })
 

@@ -39,7 +39,9 @@ METRIC_TEXTS(names,
              { "processor_use_max processor_use_mean", METRIC_NEEDS,
                STREAM_AND "a limit of the processor in [network], such as processing = 1 ms" })
 
-METRIC_TEXTS(names, { "overloaded_nodes overflowing_nodes", METRIC_ONLY_IF, "messages can wait in queues" },
+METRIC_TEXTS(names,
+             { "overloaded_nodes overflowing_nodes", METRIC_ONLY_IF,
+               "the network has limits or protocol.over = connection" },
              { "upload_use_max upload_use_mean", METRIC_ONLY_IF,
                "network.upload is set or network.classes is set or network.rate is set" },
              { "download_use_max download_use_mean", METRIC_ONLY_IF,

@@ -400,7 +400,10 @@ static const MetricName metrics[] = {
 METRIC_TEXTS(metrics,
              { "zmq_received zmq_attached zmq_detached zmq_retried zmq_muted zmq_requests zmq_replies "
                "zmq_round_trip_mean_ms zmq_missed_early zmq_missed_filtered zmq_missed_full",
-               METRIC_OF_SECTIONS, "zmq" })
+               METRIC_OF_SECTIONS, "zmq" },
+             { "zmq_requests zmq_replies zmq_round_trip_mean_ms", METRIC_ONLY_IF,
+               "type = REQ and a producer sends to it" },
+             { "zmq_missed_early zmq_missed_filtered zmq_missed_full", METRIC_ONLY_IF, "type = SUB|XSUB" })
 
 METRIC_TEXTS(metrics, { "zmq_missed_early", METRIC_SUMMARY, SUMMARY_LEFTOVER },
              { "zmq_missed_early", METRIC_HEADING, "messages missed (not subscribed yet)" },

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Notes each [plot] for which the scenario alone shows that the runs will have no data.  figure/plot_plan.c checks what
  * depends on the axes of a figure. */
+#include "scenario/plot_possible.h"
+
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/fault.h"
 #include "core/key_note.h"
 #include "core/metric_text.h"
 #include "failure/metric_names.h"
@@ -27,6 +30,7 @@ typedef struct {
     const Keys *keys;
     GPtrArray *scenarios; /* of the variants that the figure shows */
     guint variants;       /* the number of these */
+    const bool *points;   /* for each sweep point, whether the figure shows it; NULL: it may show all */
     bool has_answer;      /* the scenario names the default metric */
 } PlannedFigure;
 
@@ -90,13 +94,17 @@ static const char *lack_of_owner(const Scenario *scenario, const char *name)
 
 static const char *lack_of_failure(const Scenario *scenario, const char *name)
 {
+    const char *lack = "no section [failure NAME] has this name";
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
         g_autofree char *start = g_strdelimit(g_strconcat(FAILURE_METRIC_PREFIX, failure->name, "_", NULL), "-", '_');
-        if (g_str_has_prefix(name, start))
+        if (!g_str_has_prefix(name, start))
+            continue;
+        if (registry_is_added(failure->variant) || failure_may_note(failure->variant, name + strlen(start)))
             return NULL;
+        lack = joined("check the end of the name, which is unknown for kind = ", failure->variant->name);
     }
-    return "no section [failure NAME] has this name";
+    return lack;
 }
 
 static const char *lack_of_class(const Scenario *scenario, const char *class)
@@ -294,7 +302,8 @@ static bool note_lack(const PlannedFigure *figure, const char *key, const char *
     }
 
     const char *runs = keys_given(figure->keys, "variants") ? "no run of these variants" : "no run";
-    keys_note(figure->keys, key, "%s will have a value of '%s'; %s", runs, name, lack);
+    const char *where = figure->points ? " at the point of 'at'" : "";
+    keys_note(figure->keys, key, "%s%s will have a value of '%s'; %s", runs, where, name, lack);
     return true;
 }
 
@@ -308,17 +317,26 @@ static bool has_part_over_time(const char *base, const char *part)
     return g_str_has_prefix(part, "[nodes.") && owner->deliveries && owner != &metric_messages;
 }
 
+char *plot_part_lacks_series(const char *name)
+{
+    g_autofree char *base = g_strndup(name, strcspn(name, "["));
+    if (!strchr(name, '[') || !quantity_has_series(base) || has_part_over_time(base, strchr(name, '[')))
+        return NULL;
+    return g_strdup_printf("runs do not record '%s' over time; remove x = time, or write %s", name, base);
+}
+
 static void check_series(const PlannedFigure *figure, const char *name, bool is_in_list)
 {
     g_autofree char *base = g_strndup(name, strcspn(name, "["));
+    g_autofree char *of_part = plot_part_lacks_series(name);
     bool is_interruption = quantity_is_of_interruption(name) && !quantity_is_only_series(name);
     if (is_interruption && is_in_list)
         keys_note(figure->keys, "y", "'%s' over time is not supported in a list; give it a [plot] of its own", name);
     else if (!is_interruption && !quantity_has_series(base))
         keys_note(figure->keys, "y", "runs do not record '%s' over time; remove x = time, or use a metric such as %s",
                   name, metric_of_communication(name) ? "completed_ratio" : "delivery_ratio");
-    else if (strchr(name, '[') && !has_part_over_time(base, strchr(name, '[')))
-        keys_note(figure->keys, "y", "runs do not record '%s' over time; remove x = time, or write %s", name, base);
+    else if (of_part)
+        keys_note(figure->keys, "y", "%s", of_part);
     else
         note_lack(figure, "y", name, lack_of_series);
 }
@@ -435,7 +453,8 @@ static void select_scenarios(PlannedFigure *figure, const Plan *plan)
 
         figure->variants++;
         for (uint32_t p = 0; p < plan->point_count; p++)
-            g_ptr_array_add(figure->scenarios, plan->scenarios[(size_t)v * plan->point_count + p]);
+            if (!figure->points || figure->points[p])
+                g_ptr_array_add(figure->scenarios, plan->scenarios[(size_t)v * plan->point_count + p]);
     }
     g_assert(figure->scenarios->len > 0);
 }
@@ -449,20 +468,34 @@ static bool has_answer(const Ini *settings)
     return false;
 }
 
+static void check_section(const Plan *plan, const Section *section, const bool *points, Faults *faults)
+{
+    Keys *keys = section_keys(section, faults, ".");
+    g_autoptr(GPtrArray) scenarios = g_ptr_array_new();
+    PlannedFigure figure = { .keys = keys,
+                             .scenarios = scenarios,
+                             .points = points,
+                             .has_answer = has_answer(plan->layers->file) || has_answer(plan->layers->sets) };
+    select_scenarios(&figure, plan);
+    check_figure(&figure);
+    keys_free(keys);
+}
+
 void plot_note_impossible(const Plan *plan, Faults *faults)
 {
-    bool is_answered = has_answer(plan->layers->file) || has_answer(plan->layers->sets);
     const GPtrArray *sections = plan->layers->file->sections;
     for (guint i = 0; i < sections->len; i++) {
         const Section *section = sections->pdata[i];
-        if (!section->type || section->type->params != plot_params)
-            continue;
-
-        Keys *keys = section_keys(section, faults, ".");
-        g_autoptr(GPtrArray) scenarios = g_ptr_array_new();
-        PlannedFigure figure = { .keys = keys, .scenarios = scenarios, .has_answer = is_answered };
-        select_scenarios(&figure, plan);
-        check_figure(&figure);
-        keys_free(keys);
+        if (section->type && section->type->params == plot_params)
+            check_section(plan, section, NULL, faults);
     }
+}
+
+void plot_note_impossible_at(const Plan *plan, const Section *section, const bool *points, Faults *faults)
+{
+    Faults *at_all_points = faults_new_like(faults);
+    check_section(plan, section, NULL, at_all_points);
+    if (!faults_count(faults_notes(at_all_points)))
+        check_section(plan, section, points, faults);
+    faults_free(at_all_points);
 }

@@ -3,42 +3,13 @@
 
 #include "core/hash.h"
 #include "scenario/effect/effects.h"
+#include "scenario/failure_times.h"
 #include "scenario/sets/sets.h"
 #include "world/changes.h"
 #include "world/origin.h"
 #include "world/transport/cut.h"
 
 /* ---- the keys of a section ---- */
-
-static SimTime upper_limit(const Distribution *law)
-{
-    switch (law->kind) {
-    case LAW_CONSTANT:
-        return (SimTime)law->a;
-    case LAW_UNIFORM:
-        return (SimTime)law->b;
-    case LAW_EMPIRICAL:
-        return (SimTime)law->values[law->count - 1];
-    default:
-        return SIM_NEVER;
-    }
-}
-
-/* The earliest and the latest time that a key of FAILURE_SPAN allows; both are `otherwise` if the kind lacks it. */
-static FailurePeriod written_range(const World *world, const Part *section, const char *key, SimTime otherwise)
-{
-    const Param *param = params_find(section->variant->params, key);
-    FailurePeriod range = { otherwise, otherwise };
-    if (param && param->type == PARAM_DURATION) {
-        SimTime time = G_STRUCT_MEMBER(SimTime, section->config, param->offset);
-        range = (FailurePeriod){ time, failure_until(time) };
-    } else if (param && param->type == PARAM_DURATION_LAW) {
-        const Distribution *law = G_STRUCT_MEMBER_P(section->config, param->offset);
-        range = (FailurePeriod){ (SimTime)fmin(distribution_least(law), 0x1p62), upper_limit(law) };
-    }
-
-    return (FailurePeriod){ engine_time(world, range.begin), engine_time(world, range.end) };
-}
 
 static bool has_amount_zero(const Part *section)
 {
@@ -53,21 +24,13 @@ static bool has_amount_zero(const Part *section)
     return false;
 }
 
-static bool replays_file(const Part *section)
-{
-    for (const Param *param = section->variant->params; param && param->type; param++)
-        if (param->type == PARAM_FILE && G_STRUCT_MEMBER(const char *, section->config, param->offset))
-            return true;
-    return false;
-}
-
 static void read_keys(const World *world, const Part *section, FailureRecord *record)
 {
-    FailurePeriod at = written_range(world, section, "at", 0);
+    WrittenTimes at = failure_written_times(section, "at", 0);
     record->section = section;
-    record->earliest = at.begin;
-    record->latest = at.end;
-    record->until = written_range(world, section, "until", SIM_NEVER).end;
+    record->earliest = engine_time(world, at.earliest);
+    record->latest = engine_time(world, at.latest);
+    record->until = engine_time(world, failure_written_times(section, "until", SIM_NEVER).latest);
     record->recurs = part_has_trait(world->scenario, section, TRAIT_KEEPS_STRIKING);
     record->is_off = has_amount_zero(section);
 }
@@ -240,7 +203,8 @@ void failure_records_complete(World *world)
 
         if (record->recurs) {
             record->period = (FailurePeriod){ record->latest, record->until };
-            record->recurs_until = MIN(record->until, replays_file(record->section) ? replay_end(world, i) : SIM_NEVER);
+            SimTime replayed = failure_replays_file(record->section) ? replay_end(world, i) : SIM_NEVER;
+            record->recurs_until = MIN(record->until, replayed);
         } else if (record->period.begin == SIM_NEVER) {
             record->period.end = SIM_NEVER;
         } else if (record->period.end > world->end) {

@@ -78,7 +78,7 @@ check_against_plot("a stream", STREAM + SWEEP, [
 check_against_plot("calls", CALLS, [
     "y = delivery_ratio", "y = latency_p99_ms", "x = depth", "x = cdf(latency)", "x = time\ny = completion_p99_ms",
     "y = queue_depth_max", "x = overlay\ny = latency", "x = section\ny = messages", "y = rpc_calls[none]",
-    "y = zmq_dropped",
+    "y = zmq_dropped", "y = load_gini", "y = useful_ratio", "y = rpc_published[apis]", "y = rpc_published[server]",
     "y = failure_g_nodes", "x = sequence\nfrom = 9 s", "x = time\ny = publications", "y = messages[class.slow]",
     "y = bars(completion_mean_ms)\ny-range = 0 B .. 1 B", "x = variant\ny = rpc_calls\nx-range = 0 s .. 1 s",
 ], ["x = time", "x = section\ny = rpc_calls", "x = time\ny = rpc_queued"])
@@ -90,12 +90,31 @@ check_against_plot("variants without series", STREAM + CRASH + "[record]\nseries
                        "y = overlay_components\ncurves = sets",
                    ], ["x = difference", "y = delivery_ratio\ncurves = sets"])
 
-check_against_plot("a crash", STREAM + CRASH, ["x = time\ny = interruption_ms, messages", "y = detection_ms"],
+check_against_plot("a crash", STREAM + CRASH,
+                   ["x = time\ny = interruption_ms, messages", "y = detection_ms", "y = delivery_ratio_after"],
                    ["x = time\ny = interruption_ms"])
 
 check_against_plot("a crash at the start", STREAM + CRASH.replace("2500 ms", "0 s"),
-                   ["y = interruption_ms", "x = time\ny = missed_share", "y = catch_up_mean_ms", "y = retransmissions"],
-                   ["y = missed_by_departure"])
+                   ["y = interruption_ms", "x = time\ny = missed_share", "y = catch_up_mean_ms", "y = retransmissions",
+                    "y = delivery_ratio_before", "y = delivery_ratio_end", "y = delivery_drop_ms",
+                    "y = delivery_gap_max_ms", "y = failure_f_crashd", "y = failure_f_cut_share"],
+                   ["y = missed_by_departure", "y = outage_ms", "y = failure_f_crashed", "y = failure_f_downs"])
+
+check_against_plot("a crash after the stream", STREAM + CRASH.replace("2500 ms", "5500 ms"),
+                   ["y = interruption_ms", "y = delivery_ratio_during"], ["y = delivery_ratio_before"])
+
+CHURN = "[failure f]\nkind = churn\nsession = 9 s\ndowntime = 1 s\nat = 1500 ms\n"
+check_against_plot("endless churn", STREAM + CHURN, ["y = recovery_ms", "y = delivery_ratio_after"],
+                   ["y = delivery_ratio_during"])
+
+check_against_plot("a point without the data", STREAM + CRASH + "[sweep]\nfailure.f.at = 0 s, 2500 ms\n", [
+    "x = cdf(runs(delivery_ratio_during))\nat = 0 s",
+    "x = time\ny = missed_share\nat = 0 s", "x = section\ny = delivery_ratio_before\nat = 0 s",
+], ["x = variant\ny = interruption_ms\nat = 2500 ms", "y = interruption_ms\nat = 0 s",
+    "x = failure.f.at\ny = interruption_ms\nat = 0 s"])
+
+DYNAMIC = "[variant v]\noverlay.kind = hyparview\nprotocol.kind = plumtree\n"
+check_against_plot("a dynamic overlay", STREAM + DYNAMIC, ["y = retransmissions", "y = repairs"], ["y = detections"])
 
 check_against_plot("parts", STREAM + "[nodes low]\nmembers = 3..6\n[link 0-1]\nlatency = 1 ms\n", [
     "y = link_messages[link.0-2]", "y = delivery_ratio[protocol.tree]", "y = delivery_ratio[group.a.b]",
@@ -114,7 +133,36 @@ check_against_plot("sections", CALLS + SECOND + "[nodes one]\nmembers = 0..0\n",
 ], ["x = rpc_latency_p99_ms[second]\ny = rpc_calls", "x = rpc_utilisation\ny = rpc_calls", "y = rpc_latency_p99_ms"])
 
 check_against_plot("a carrier", STREAM + "[variant v]\nprotocol.over = zeromq\n",
-                   ["y = zmq_received", "y = completed_ratio", "y = connection_share"], ["y = zmq_published"])
+                   ["y = zmq_received", "y = completed_ratio", "y = connection_share", "y = rpc_published",
+                    "y = detections", "y = overloaded_nodes"], ["y = zmq_published"])
+
+PROCESSES = CALLS[:CALLS.index("[rpc api]")]
+check_against_plot("no answers", PROCESSES + """[zmq out]
+processes = client
+type = PUSH
+connect = server.in
+[zmq in]
+processes = server
+type = PULL
+bind = server.in
+[producer p]
+processes = client
+to = out
+[consumer c]
+processes = server
+from = in
+[process listener]
+node = 1
+[process talker]
+node = 0
+[socket-server sink]
+processes = listener
+answer = none
+[socket-client talk]
+processes = talker
+server = sink
+""", ["y = zmq_requests", "y = zmq_round_trip_mean_ms[out]", "y = zmq_missed_full", "y = socket_round_trip_mean_ms",
+      "y = socket_published[talk]"], ["y = zmq_published[out]", "y = socket_published[stream]"])
 
 check_against_plot("nothing to deliver", IDLE, ["x = variant", "x = time"], ["y = events"])
 
@@ -138,6 +186,18 @@ check_against_plot("ranges", STREAM + VARIANTS + "[sweep]\nnetwork.loss = 0 %, 9
 check_against_plot("an answer", STREAM.replace("[network]", "answer = bytes\n[network]"),
                    ["y-range = 0 s .. 1 s"], [f"y-range = {BYTES}"])
 
+summary = STREAM + "[sweep]\nnetwork.loss = 0 %, 9 %\n[plot summary]\nx-range = "
+for limits, is_named in ((BYTES, True), ("0 % .. 9 %", False)):
+    done = banyan("check", write("s.ini", f"{summary}{limits}\n"))
+    equal("does not suit" in " ".join(done.stdout.split()), is_named, f"the x axis of the summary: {limits}")
+
+if shutil.which("gnuplot"):
+    write("s.ini", STREAM + "[nodes low]\nmembers = 3..6\n" + sections(["x = time\ny = messages[nodes.low]"]))
+    banyan("run", "s.ini", "-o", "part", "-j", 1, "--format", "none")
+    done = banyan("plot", "part")
+    said = " ".join((done.stdout + done.stderr).split())
+    check("or write messages" in said and "--update" not in said, "plot advises no run for what none records", said)
+
 
 def check_no_false_note(what, scenario):
     """Asks for every metric and series that the runs have."""
@@ -158,6 +218,9 @@ VARIED = {
     "repair": "protocol.repair = grandparent\nrecord.shape = yes\nrecord.guarantees = yes",
     "connections": "protocol.over = connection",
     "carried": "protocol.over = zeromq",
+    "streams": "protocol.over = stream",
+    "queues": "protocol.over = queue",
+    "carrying calls": "protocol.over = rpc",
     "routers": "network.latency = waxman(routers = 20, width = 9 ms)\n"
                "overlay.detector = heartbeat\nprotocol.kind = flood",
     "dynamic": "overlay.kind = hyparview\nprotocol.kind = plumtree",
@@ -169,6 +232,19 @@ check_no_false_note("late joins", f"{STREAM}[variant v]\noverlay.join = uniform(
                                   "protocol.repair = grandparent\n")
 check_no_false_note("a restart", f"{STREAM}{CRASH}recover-after = 1 s\n[variant v]\nprotocol.recover = yes\n")
 check_no_false_note("calls", CALLS + CRASH)
+check_no_false_note("spam", f"{IDLE}[failure f]\nkind = spammer\nnodes = 1\nrate = 5 /s\n")
+check_no_false_note("loss on a dynamic overlay", f"{STREAM}{DYNAMIC}network.loss = 5 %\n")
+
+FAILURES = {
+    "arrivals": "rate = 2 /s\nsession = 2 s", "attack": "count = 2\nevery = 2 s", "churn": "session = 2 s\ndowntime = 1 s",
+    "correlated": "interval = 3 s\ncommon = 50 %\ndowntime = 1 s", "crash": "fraction = 30 %",
+    "delayer": "nodes = 1\ndelay = 1 s", "flap": "up = 1 s\ndown = 1 s", "free-rider": "nodes = 1",
+    "link-cut": "fraction = 30 %", "mute": "nodes = 1", "partition": "fraction = 30 %", "pause": "nodes = 1",
+    "region": "below = 1", "slow": "nodes = 1\nfactor = 2", "spike": "factor = 2\nlasting = 1 s",
+}
+for kind, keys in FAILURES.items():
+    for at in ("0 s", "1500 ms"):
+        check_no_false_note(f"{kind} at {at}", f"{STREAM}[failure f]\nkind = {kind}\nat = {at}\n{keys}\n")
 
 QUICK = ("socket-crash", "amqp-topics", "zeromq-pub-sub", "mq-leaf-hub-hq", "routed-calls")
 for example in sorted((Path(HERE).parents[1] / "scenarios/ipc").glob("*.ini")):

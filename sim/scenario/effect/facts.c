@@ -8,6 +8,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/root.h"
+#include "scenario/failure_times.h"
 #include "scenario/own/recorded.h"
 #include "scenario/sites.h"
 
@@ -74,13 +75,21 @@ static bool finds_warmup(const Subject *subject)
     return subject->scenario->settings.warmup == WARMUP_AUTO;
 }
 
-/* By a detector, by their own messages, or by a connection that breaks, as a plug-in may have one. */
-static bool nodes_detect(const Subject *subject)
+/* A tree whose nodes watch their connections stores these counts even without repair. */
+static bool counts_own_verdicts(const Subject *subject)
 {
     const Scenario *scenario = subject->scenario;
-    return is_live(subject) || scenario->overlay_settings.detector.kind || protocol_detects(subject) ||
-           scenario->mixes_versions || registry_is_added(scenario->protocol.variant) ||
-           condition_holds(subject, "protocol.over != datagram");
+    const Protocol *protocol = scenario_protocol(scenario);
+    return (is_live(subject) && scenario_overlay(scenario)->live->detects) || protocol->detects ||
+           (protocol->neighbor_down && condition_holds(subject, "protocol.kind = tree")) || scenario->mixes_versions ||
+           registry_is_added(scenario->protocol.variant);
+}
+
+/* By a detector, by their own messages, or by a connection that breaks. */
+static bool nodes_detect(const Subject *subject)
+{
+    return is_live(subject) || subject->scenario->overlay_settings.detector.kind || counts_own_verdicts(subject) ||
+           condition_holds(subject, "protocol.over = connection");
 }
 
 static bool has_zeromq(const Subject *subject)
@@ -98,13 +107,17 @@ static bool has_bandwidth(const Subject *subject)
     return condition_holds(subject, "network.upload is set or network.download is set or network.classes is set");
 }
 
-static bool has_queues(const Subject *subject)
+static bool has_limits(const Subject *subject)
 {
     return has_bandwidth(subject) || subject->scenario->network.link_count ||
            condition_holds(subject,
                            "network.rate is set or network.site-upload is set or network.site-download is set or "
-                           "network.processing is set or network.send-processing is set or "
-                           "protocol.over != datagram");
+                           "network.processing is set or network.send-processing is set");
+}
+
+static bool has_queues(const Subject *subject)
+{
+    return has_limits(subject) || condition_holds(subject, "protocol.over != datagram");
 }
 
 static bool keeps_arity(const Subject *subject)
@@ -135,6 +148,20 @@ static bool acts_by_itself(const Subject *subject)
     const Protocol *protocol = scenario_protocol(scenario);
     return !protocol || protocol->start || protocol->timer || scenario->models->len ||
            scenario->overlay_settings.detector.kind || condition_holds(subject, "protocol.over != datagram");
+}
+
+/* The packets of communication models do not count. */
+static bool sends_messages(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    for (guint i = 0; i < scenario->failures->len; i++)
+        if (registry_is_added(((const Part *)scenario->failures->pdata[i])->variant))
+            return true;
+
+    const Protocol *protocol = scenario_protocol(scenario);
+    return has_publications(subject) || is_live(subject) || protocol->start || protocol->timer ||
+           registry_is_added(scenario->protocol.variant) ||
+           condition_holds(subject, "overlay.detector is set or failure.kind = spammer");
 }
 
 static bool sends_datagrams(const Subject *subject)
@@ -339,6 +366,18 @@ static const char *partner_of(const Subject *subject)
     return "broker";
 }
 
+static bool has_producer(const Subject *subject)
+{
+    const GPtrArray *parts = subject->scenario->models;
+    for (guint i = 0; subject->part && i < parts->len; i++) {
+        Subject other = { .scenario = subject->scenario, .part = parts->pdata[i] };
+        if (condition_holds(&other, "kind = producer") &&
+            g_strcmp0(*(char *const *)subject_setting(&other, "to").field, subject->part->name) == 0)
+            return true;
+    }
+    return false;
+}
+
 static bool uses_zeromq(const Subject *subject)
 {
     return strcmp(partner_of(subject), "zmq") == 0;
@@ -406,6 +445,7 @@ static const struct {
     { "stretch is recorded", NULL, records_stretch, { NULL } },
     { "stress is recorded", NULL, records_stress, { NULL } },
     { "nodes can detect failures", NULL, nodes_detect, { NULL } },
+    { "nodes detect failures without a detector", NULL, counts_own_verdicts, { NULL } },
     { "the scenario has remote procedure calls", NULL, has_calls, { NULL } },
     { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
     { "the scenario has two [zmq] sections", NULL, has_two_sockets, { NULL } },
@@ -414,6 +454,7 @@ static const struct {
     { "the group has topics", NULL, has_topics, { "group" } },
     { "the network is random", NULL, network_is_random, { NULL } },
     { "the network limits bandwidth", NULL, has_bandwidth, { NULL } },
+    { "the network has limits", NULL, has_limits, { NULL } },
     { "the network has places", NULL, has_places, { NULL } },
     { "the network has routers", NULL, has_links, { NULL } },
     { "the latency is a random distribution", NULL, latency_is_drawn, { NULL } },
@@ -421,17 +462,24 @@ static const struct {
     { "the places of the nodes have names", NULL, has_place_names, { NULL } },
     { "the nodes of a site share a place", NULL, sites_are_placed, { NULL } },
     { "the scenario has failures", NULL, has_failures, { NULL } },
+    { "a failure can begin after the first measured publication", NULL, failures_can_begin_late, { NULL } },
+    { "a failure can begin during the measured stream", NULL, failures_can_begin_in_stream, { NULL } },
+    { "a failure can lie within the measured stream", NULL, failures_can_pass_in_stream, { NULL } },
+    { "a failure can strike after the first publication", NULL, failures_can_strike_late, { NULL } },
+    { "a failure does not recur until the end", NULL, failures_can_stop_striking, { NULL } },
     { "the protocol can detect failures", NULL, protocol_detects, { NULL } },
     { "repair keeps the arity of the tree", NULL, keeps_arity, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
     { "some nodes keep their state", "no node keeps its state", nodes_keep_state, { NULL } },
     { "messages can wait in queues", NULL, has_queues, { NULL } },
     { "nodes act without publications", NULL, acts_by_itself, { NULL } },
+    { "nodes send messages outside communication models", NULL, sends_messages, { NULL } },
     { "a failure delays messages", NULL, failures_delay, { NULL } },
     { "a section routes through the overlay", NULL, routes_over_overlay, { NULL } },
     { "a section has route = overlay", NULL, routes_over_overlay, { NULL } }, /* the spelling in released plug-ins */
     { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq, { "to", "from" } },
     { "the socket is closed, which the processes of a scenario never do", NULL, never, { NULL } },
+    { "a producer sends to it", NULL, has_producer, { "bind" } },
     { "it uses a queue without a broker", NULL, uses_queue, { "to", "from" } },
     { "it reads with AMQP 0-9-1", NULL, reads_amqp_0_9_1, { "from" } },
     { "it uses an AMQP broker", NULL, uses_broker, { "to", "from" } },

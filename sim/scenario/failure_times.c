@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/failure_times.h"
+
+#include <math.h>
+
+#include "failure/failure.h"
+#include "registry/plugins.h"
+#include "workload/publish.h"
+
+#define ROUNDING SIM_MS /* more than the rounded intervals of a stream differ from its schedule */
+
+static SimTime upper_limit(const Distribution *law)
+{
+    switch (law->kind) {
+    case LAW_CONSTANT:
+        return (SimTime)law->a;
+    case LAW_UNIFORM:
+        return (SimTime)law->b;
+    case LAW_EMPIRICAL:
+        return (SimTime)law->values[law->count - 1];
+    default:
+        return SIM_NEVER;
+    }
+}
+
+WrittenTimes failure_written_times(const Part *failure, const char *key, SimTime otherwise)
+{
+    const Param *param = params_find(failure->variant->params, key);
+    if (param && param->type == PARAM_DURATION) {
+        SimTime time = G_STRUCT_MEMBER(SimTime, failure->config, param->offset);
+        return (WrittenTimes){ time, failure_until(time) };
+    }
+    if (param && param->type == PARAM_DURATION_LAW) {
+        const Distribution *law = G_STRUCT_MEMBER_P(failure->config, param->offset);
+        return (WrittenTimes){ (SimTime)fmin(distribution_least(law), 0x1p62), upper_limit(law) };
+    }
+    return (WrittenTimes){ otherwise, otherwise };
+}
+
+bool failure_replays_file(const Part *failure)
+{
+    for (const Param *param = failure->variant->params; param && param->type; param++)
+        if (param->type == PARAM_FILE && G_STRUCT_MEMBER(const char *, failure->config, param->offset))
+            return true;
+    return false;
+}
+
+/* ---- failures and the stream ---- */
+
+/* All publications are within these times. */
+static WrittenTimes stream_times(const Scenario *scenario)
+{
+    const WrittenTimes unknown = { 0, SIM_NEVER };
+    if (scenario_protocol(scenario)->publishes)
+        return unknown;
+
+    WrittenTimes times = { SIM_NEVER, 0 };
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(workload->variant, workload->config, &schedule))
+            return unknown;
+
+        SimTime last = schedule.random ? SIM_NEVER : failure_later((SimTime)fmin(schedule.last, 0x1p62), ROUNDING);
+        times.earliest = MIN(times.earliest, (SimTime)schedule.first);
+        times.latest = MAX(times.latest, last);
+    }
+    return times;
+}
+
+/* `failure` is the subject of a built-in failure. */
+typedef bool FailureTest(const Subject *failure, WrittenTimes stream);
+
+/* A failure of a plug-in may do anything at any time. */
+static bool any_failure(const Scenario *scenario, FailureTest *passes)
+{
+    WrittenTimes stream = stream_times(scenario);
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        Subject failure = { .scenario = scenario, .part = scenario->failures->pdata[i] };
+        if (registry_is_added(failure.part->variant) || passes(&failure, stream))
+            return true;
+    }
+    return false;
+}
+
+static bool recurs(const Subject *failure)
+{
+    return part_has_trait(failure->scenario, failure->part, TRAIT_KEEPS_STRIKING);
+}
+
+static SimTime written_end(const Subject *failure)
+{
+    return failure_written_times(failure->part, "until", SIM_NEVER).latest;
+}
+
+static bool begins_late(const Subject *failure, WrittenTimes stream)
+{
+    SimTime first_counted = MAX(stream.earliest, failure->scenario->settings.warmup);
+    return failure_written_times(failure->part, "at", 0).latest > first_counted;
+}
+
+static bool begins_in_stream(const Subject *failure, WrittenTimes stream)
+{
+    return begins_late(failure, stream) && failure_written_times(failure->part, "at", 0).earliest <= stream.latest;
+}
+
+static bool passes_in_stream(const Subject *failure, WrittenTimes stream)
+{
+    bool ends_in_time = written_end(failure) < SIM_NEVER && written_end(failure) <= stream.latest;
+    bool may_end_sooner = !recurs(failure) && (failure_replays_file(failure->part) ||
+                                               condition_holds(failure, "nodes restart or lasting is set"));
+    return begins_in_stream(failure, stream) && (ends_in_time || may_end_sooner);
+}
+
+/* A command to a `target` also counts as a failure if it ends one. */
+static bool strikes_late(const Subject *failure, WrittenTimes stream)
+{
+    bool strikes_again = recurs(failure) || failure_replays_file(failure->part) ||
+                         condition_holds(failure, "every is set") || ((const Failure *)failure->part->variant)->target;
+    return strikes_again || failure_written_times(failure->part, "at", 0).latest > stream.earliest;
+}
+
+static bool stops_striking(const Subject *failure, WrittenTimes stream)
+{
+    return !recurs(failure) || failure_replays_file(failure->part) || written_end(failure) < stream.latest;
+}
+
+bool failures_can_begin_late(const Subject *subject)
+{
+    return any_failure(subject->scenario, begins_late);
+}
+
+bool failures_can_begin_in_stream(const Subject *subject)
+{
+    return any_failure(subject->scenario, begins_in_stream);
+}
+
+bool failures_can_pass_in_stream(const Subject *subject)
+{
+    return any_failure(subject->scenario, passes_in_stream);
+}
+
+bool failures_can_strike_late(const Subject *subject)
+{
+    return any_failure(subject->scenario, strikes_late);
+}
+
+bool failures_can_stop_striking(const Subject *subject)
+{
+    return any_failure(subject->scenario, stops_striking);
+}
