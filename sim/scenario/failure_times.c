@@ -88,6 +88,15 @@ static bool recurs(const Subject *failure)
     return part_has_trait(failure->scenario, failure->part, TRAIT_KEEPS_STRIKING);
 }
 
+/* True if the kind has times besides `at` and `until`, from a file or from its own keys. */
+static bool has_own_times(const Subject *failure)
+{
+    for (const Param *param = failure->part->variant->params; param && param->type; param++)
+        if (key_is(param, KEY_SETS_PERIOD) || key_is(param, KEY_SPACES_HITS))
+            return true;
+    return failure_replays_file(failure->part);
+}
+
 static SimTime written_end(const Subject *failure)
 {
     return failure_written_times(failure->part, "until", SIM_NEVER).latest;
@@ -107,16 +116,14 @@ static bool begins_in_stream(const Subject *failure, WrittenTimes stream)
 static bool passes_in_stream(const Subject *failure, WrittenTimes stream)
 {
     bool ends_in_time = written_end(failure) < SIM_NEVER && written_end(failure) <= stream.latest;
-    bool may_end_sooner = !recurs(failure) && (failure_replays_file(failure->part) ||
-                                               condition_holds(failure, "nodes restart or lasting is set"));
+    bool may_end_sooner = !recurs(failure) && (has_own_times(failure) || condition_holds(failure, "nodes restart"));
     return begins_in_stream(failure, stream) && (ends_in_time || may_end_sooner);
 }
 
 /* A command to a `target` also counts as a failure if it ends one. */
 static bool strikes_late(const Subject *failure, WrittenTimes stream)
 {
-    bool strikes_again = recurs(failure) || failure_replays_file(failure->part) ||
-                         condition_holds(failure, "every is set") || ((const Failure *)failure->part->variant)->target;
+    bool strikes_again = recurs(failure) || has_own_times(failure) || ((const Failure *)failure->part->variant)->target;
     return strikes_again || failure_written_times(failure->part, "at", 0).latest > stream.earliest;
 }
 

@@ -58,10 +58,18 @@ static const char *lack_of_publications(const Scenario *scenario, const char *na
     return fails(scenario, "the scenario has publications") ? NEEDS_PUBLICATIONS : NULL;
 }
 
+static bool declares(const MetricName *table, const char *name)
+{
+    while (table && table->name && !g_str_equal(table->name, name))
+        table++;
+    return table && table->name;
+}
+
+/* The keys of a protocol can select a version with further counters. */
 static const char *lack_of_protocol(const Scenario *scenario, const char *name)
 {
     g_autofree char *list = metric_protocols(name);
-    if (!list)
+    if (!list || declares(scenario_protocol(scenario)->counters, name) || scenario->mixes_versions)
         return NULL;
 
     g_auto(GStrv) owners = parse_list(list);
@@ -69,13 +77,6 @@ static const char *lack_of_protocol(const Scenario *scenario, const char *name)
     if (kind && g_strv_contains((const char *const *)owners, kind->name))
         return NULL;
     return joined("it needs another kind in [protocol]: ", list);
-}
-
-static bool declares(const MetricName *table, const char *name)
-{
-    while (table && table->name && !g_str_equal(table->name, name))
-        table++;
-    return table && table->name;
 }
 
 /* For a measure or a counter of a protocol or an overlay.  A protocol of a plug-in may inherit it. */

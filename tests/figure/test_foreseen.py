@@ -232,6 +232,8 @@ check_no_false_note("late joins", f"{STREAM}[variant v]\noverlay.join = uniform(
                                   "protocol.repair = grandparent\n")
 check_no_false_note("a restart", f"{STREAM}{CRASH}recover-after = 1 s\n[variant v]\nprotocol.recover = yes\n")
 check_no_false_note("calls", CALLS + CRASH)
+check_no_false_note("a pruned tree", f"{STREAM}group = g\n[group g]\nmembers = 3..6\n"
+                                     "[variant v]\nprotocol.prune = yes\n")
 check_no_false_note("spam", f"{IDLE}[failure f]\nkind = spammer\nnodes = 1\nrate = 5 /s\n")
 check_no_false_note("loss on a dynamic overlay", f"{STREAM}{DYNAMIC}network.loss = 5 %\n")
 
