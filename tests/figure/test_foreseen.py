@@ -238,7 +238,8 @@ check_no_false_note("spam", f"{IDLE}[failure f]\nkind = spammer\nnodes = 1\nrate
 check_no_false_note("loss on a dynamic overlay", f"{STREAM}{DYNAMIC}network.loss = 5 %\n")
 
 FAILURES = {
-    "arrivals": "rate = 2 /s\nsession = 2 s", "attack": "count = 2\nevery = 2 s", "churn": "session = 2 s\ndowntime = 1 s",
+    "arrivals": "rate = 2 /s\nsession = 2 s", "attack": "count = 2\nevery = 2 s",
+    "churn": "session = 2 s\ndowntime = 1 s",
     "correlated": "interval = 3 s\ncommon = 50 %\ndowntime = 1 s", "crash": "fraction = 30 %",
     "delayer": "nodes = 1\ndelay = 1 s", "flap": "up = 1 s\ndown = 1 s", "free-rider": "nodes = 1",
     "link-cut": "fraction = 30 %", "mute": "nodes = 1", "partition": "fraction = 30 %", "pause": "nodes = 1",
