@@ -8,6 +8,7 @@
 
 #include "model/model.h"
 #include "model/role.h"
+#include "model/section_metrics.h"
 
 typedef struct {
     uint32_t node, threshold;
@@ -153,6 +154,7 @@ static const ModelKind queue = {
     .check = check, .build = build, .report = report,
 };
 
+KIND_ACCOUNTS(queue, account_has_section_name)
 KIND_ROLE(queue, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(queue, "queue on node {node}")
 

@@ -6,6 +6,7 @@
 #include "core/metric_text.h"
 #include "model/role.h"
 #include "model/rpc_sections.h"
+#include "model/section_metrics.h"
 #include "model/series.h"
 
 static const Param server_params[] = {
@@ -188,6 +189,12 @@ static void report(void *built, ModelScope *scope)
     model_ratio(scope, "rpc_wait_mean_ms", (double)c.begun_wait / SIM_MS, (double)c.begun);
 }
 
+static bool has_one_server(const ModelSection *section, const ModelCheck *check)
+{
+    g_autoptr(GArray) hosts = model_process_hosts(check, ((const RpcServerConfig *)section->config)->server);
+    return !hosts || hosts->len <= 1;
+}
+
 static const ModelKind server = {
     .variant = { .name = "rpc", .summary = "processes that serve remote procedure calls",
                  .omits = "nested calls, in which a server calls another before it answers; error replies",
@@ -195,6 +202,11 @@ static const ModelKind server = {
     .check = check, .build = build, .report = report,
 };
 
+KIND_METRIC_NEEDS(server,
+    { "rpc_utilisation rpc_idle_share rpc_line_mean rpc_present_mean rpc_present_variance rpc_waited_share "
+      "rpc_wait_mean_ms", has_one_server, "its server is a single process" })
+
+KIND_ACCOUNTS(server, account_has_section_name)
 KIND_ROLE(server, { ROLE_RECEIVER, NULL, "server" })
 KIND_PHRASE(server, "\"{server}\" answers calls")
 

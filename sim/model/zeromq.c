@@ -3,6 +3,7 @@
  * endpoint has the form PROCESS.NAME or inproc://NAME.  Each endpoint PROCESS.NAME is bound by exactly one
  * section. */
 #include "model/role.h"
+#include "model/section_metrics.h"
 #include "model/zeromq_sections.h"
 
 #include <string.h>
@@ -435,6 +436,14 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "zmq_missed_full", (double)counts->overflowed);
 }
 
+/* Messages are counted at the socket that sends them. */
+static bool has_account(const ModelSection *section, const ModelCheck *check, const char *object)
+{
+    const ZmqConfig *config = section->config;
+    bool can_send = config->type != ZEROMQ_PULL && config->type != ZEROMQ_SUB;
+    return can_send && account_has_section_name(section, check, object);
+}
+
 static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
                  .omits = "libzmq's overflow of a heartbeat-ttl above 65.5 s; the connection monitor.  After a pause, "
@@ -446,6 +455,7 @@ static const ModelKind zmq = {
     .check = zmq_check, .build = build_sockets, .report = report,
 };
 
+KIND_ACCOUNTS(zmq, has_account)
 KIND_ROLE(zmq, { ROLE_VIA, NULL, NULL })
 KIND_PHRASE(zmq, "ZeroMQ {type} socket of \"{processes}\"|ZeroMQ socket")
 

@@ -6,16 +6,12 @@
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "scenario/make.h"
+#include "scenario/model_check.h"
 #include "scenario/node_names.h"
-
-struct ModelCheck {
-    const Making *making;
-    const Keys *keys;
-};
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name)
 {
-    const GPtrArray *parts = check->making->scenario->models;
+    const GPtrArray *parts = check->scenario->models;
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
         if (strcmp(part->variant->name, section) == 0 && strcmp(part->name, name) == 0) return part->config;
@@ -25,7 +21,7 @@ const void *model_config(const ModelCheck *check, const char *section, const cha
 
 const void *model_config_at(const ModelCheck *check, const char *section, uint32_t i, const char **name)
 {
-    const GPtrArray *parts = check->making->scenario->models;
+    const GPtrArray *parts = check->scenario->models;
     for (guint p = 0; p < parts->len; p++) {
         const Part *part = parts->pdata[p];
         if (strcmp(part->variant->name, section) != 0 || i-- > 0) continue;
@@ -64,7 +60,7 @@ void model_note(ModelCheck *check, const char *key, const char *format, ...)
 
 bool model_refer_any(ModelCheck *check, const char *key, const char *const *sections, const char *name)
 {
-    const GPtrArray *parts = check->making->scenario->models;
+    const GPtrArray *parts = check->scenario->models;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
@@ -86,7 +82,7 @@ bool model_refer(ModelCheck *check, const char *key, const char *section, const 
 
 void model_check_node(ModelCheck *check, const char *key, NodeId node)
 {
-    uint32_t nodes = check->making->scenario->nodes;            /* 0: not known, because the overlay has an error */
+    uint32_t nodes = check->scenario->nodes;            /* 0: not known, because the overlay has an error */
     if (nodes && node != NODE_NONE && node >= nodes)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
 }
@@ -96,7 +92,7 @@ GArray *model_process_hosts(const ModelCheck *check, const char *names)
     g_autoptr(GArray) hosts = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_auto(GStrv) list = parse_list(names);
     for (char **name = list; *name; name++) {
-        uint32_t low, high, places, nodes = check->making->scenario->nodes;
+        uint32_t low, high, places, nodes = check->scenario->nodes;
         if (!**name) continue;
 
         g_autofree char *base = NULL, *fault = process_name_read(*name, &base, &low, &high);
@@ -120,7 +116,7 @@ static bool runs_on(const ModelCheck *check, const char *name, NodeId node)
     return true;
 }
 
-uint32_t model_check_nodes(const ModelCheck *check) { return check->making->scenario->nodes; }
+uint32_t model_check_nodes(const ModelCheck *check) { return check->scenario->nodes; }
 
 void model_check_address(ModelCheck *check, NodeId node, const char *processes)
 {
@@ -130,7 +126,7 @@ void model_check_address(ModelCheck *check, NodeId node, const char *processes)
         if (runs_on(check, *name, node)) continue;
         model_warn(check, "address", "the node n%lu has no effect, because a server listens on the node of its "
                    "process; set 'node' in the [process] section of '%s'",
-                   scenario_node_number(check->making->scenario, node), *name);
+                   scenario_node_number(check->scenario, node), *name);
         return;
     }
 }
@@ -166,7 +162,7 @@ static void check_links(ModelCheck *check, const char *key)
 void fits_target(const Making *making, const Part *part)
 {
     const char *kind = ((const Failure *)part->variant)->target;
-    ModelCheck check = { making, making_keys(making, "failure", part->name) };
+    ModelCheck check = { making->scenario, making_keys(making, "failure", part->name) };
     if (keys_given(check.keys, "links")) check_links(&check, "links");
     else if (keys_given(check.keys, "below")) check_host(&check, "below");
     else if (!keys_given(check.keys, "target")) return;
@@ -179,7 +175,7 @@ void fits_target(const Making *making, const Part *part)
 static void check_route(ModelCheck *check, const ModelSection *section, const Variant *variant)
 {
     const Param *route = params_find(variant->params, "route");
-    const Overlay *overlay = scenario_overlay(check->making->scenario);
+    const Overlay *overlay = scenario_overlay(check->scenario);
     if (!route || !overlay || !overlay->live || overlay->live->route || overlay->live->next_hop) return;
     if (!*(const int *)((const char *)section->config + route->offset)) return;
     g_autofree char *fix = fits_overlays_with(ROUTES_BY_KEY | NEXT_HOPS, NULL);
@@ -202,7 +198,7 @@ void fits_models(Making *making)
         const Part *part = making->scenario->models->pdata[i];
         if (!part->config) continue;
         ModelSection section = { part->variant->name, part->name, part->config };
-        ModelCheck check = { making, making_keys(making, section.section, section.name) };
+        ModelCheck check = { making->scenario, making_keys(making, section.section, section.name) };
         check_route(&check, &section, part->variant);
         if (model_kind(part->variant)->check) model_kind(part->variant)->check(&section, &check);
     }

@@ -193,7 +193,7 @@ static const char *lack_of_general(const Scenario *scenario, const MetricName *m
     return is_of_deliveries ? lack_of_publications(scenario, metric->name) : NULL;
 }
 
-static const char *lack_of_metric(const Scenario *scenario, const char *name)
+static const char *lack_of_values(const Scenario *scenario, const char *name, bool over_time)
 {
     g_autofree char *base = g_strndup(name, strcspn(name, "["));
     bool is_ratio = own_metric_find(base) != measures_find(base); /* a section [metric NAME] */
@@ -207,10 +207,15 @@ static const char *lack_of_metric(const Scenario *scenario, const char *name)
     const MetricName *general = general_metric(base);
     const char *lack = general ? lack_of_general(scenario, general) : lack_of_protocol(scenario, base);
     if (metric_of_communication(base) && (lack || !general))
-        return model_metric_lack(scenario, name);
+        return model_metric_lack(scenario, name, over_time);
     if (!lack && general && is_only_of_run(general) && strchr(name, '[') && !strstr(name, "[link."))
         return "only the whole run has it, so remove the brackets";
     return lack ? lack : lack_of_part(scenario, name);
+}
+
+static const char *lack_of_metric(const Scenario *scenario, const char *name)
+{
+    return lack_of_values(scenario, name, false);
 }
 
 /* For x = section. */
@@ -237,7 +242,7 @@ static const char *lack_of_one_value(const Scenario *scenario, const char *name)
 /* A figure without `y` shows the delivery ratio, or else the share of the calls or messages that complete. */
 static const char *lack_of_default(const Scenario *scenario, const char *name)
 {
-    return model_metric_lack(scenario, "completed_ratio") ? lack_of_publications(scenario, name) : NULL;
+    return model_metric_lack(scenario, "completed_ratio", false) ? lack_of_publications(scenario, name) : NULL;
 }
 
 static const char *lack_of_steps(const Scenario *scenario, const char *name)
@@ -251,11 +256,13 @@ static const char *lack_of_series(const Scenario *scenario, const char *name)
     TimeSeries series = quantity_series(base);
     if (lack_of_steps(scenario, name))
         return NEEDS_SERIES;
+    if (quantity_is_of_interruption(name) && !quantity_is_only_series(name) && !quantity_has_interruption_series())
+        return "your own metric replaces one of its series, so rename that metric";
     if (series.is_of_publications)
         return lack_of_publications(scenario, name);
     if (series.only_if)
         return fails(scenario, series.only_if) ? only_if(series.only_if) : NULL;
-    return lack_of_metric(scenario, metric_find(base) ? name : series.like);
+    return lack_of_values(scenario, metric_find(base) ? name : series.like, true);
 }
 
 static const char *lack_of_distribution(const Scenario *scenario, const char *name)
@@ -342,6 +349,18 @@ static void check_series(const PlannedFigure *figure, const char *name, bool is_
         note_lack(figure, "y", name, lack_of_series);
 }
 
+/* If `x` is also a metric, one run must have both. */
+static void check_pair(const PlannedFigure *figure, const char *x, const char *y)
+{
+    if (note_lack(figure, "y", y, lack_of_metric))
+        return;
+
+    for (guint i = 0; i < figure->scenarios->len; i++)
+        if (!lack_of_metric(figure->scenarios->pdata[i], x) && !lack_of_metric(figure->scenarios->pdata[i], y))
+            return;
+    keys_note(figure->keys, "y", "no run will have values of both '%s' and '%s'; change one of them", x, y);
+}
+
 static void check_metrics(const PlannedFigure *figure, const char *x)
 {
     bool bars;
@@ -355,8 +374,10 @@ static void check_metrics(const PlannedFigure *figure, const char *x)
     for (char **name = names; *name; name++) {
         if (g_str_equal(x, "time"))
             check_series(figure, *name, names[1] != NULL);
+        else if (g_str_equal(x, "section"))
+            note_lack(figure, "y", *name, lack_of_sections);
         else
-            note_lack(figure, "y", *name, g_str_equal(x, "section") ? lack_of_sections : lack_of_metric);
+            check_pair(figure, x, *name);
     }
 }
 
