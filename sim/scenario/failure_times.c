@@ -47,24 +47,29 @@ bool failure_replays_file(const Part *failure)
 
 /* ---- failures and the stream ---- */
 
+/* Of a plug-in's workload, only the end can be known. */
+static WrittenTimes workload_times(const Part *workload)
+{
+    const Workload *kind = (const Workload *)workload->variant;
+    SimTime last = kind->last ? kind->last(workload->config) : -1;
+    PublishSchedule schedule;
+    bool has_start = publish_schedule(workload->variant, workload->config, &schedule);
+    return (WrittenTimes){ has_start ? (SimTime)schedule.first : 0, last < 0 ? SIM_NEVER : failure_later(last, ROUNDING) };
+}
+
 /* All publications are within these times. */
 static WrittenTimes stream_times(const Scenario *scenario)
 {
-    const WrittenTimes unknown = { 0, SIM_NEVER };
-    if (scenario_protocol(scenario)->publishes)
-        return unknown;
-
-    WrittenTimes times = { SIM_NEVER, 0 };
+    bool is_any_time = scenario_protocol(scenario)->publishes;
+    WrittenTimes times = { is_any_time ? 0 : SIM_NEVER, is_any_time ? SIM_NEVER : 0 };
     for (guint i = 0; i < scenario->workloads->len; i++) {
-        const Part *workload = scenario->workloads->pdata[i];
-        PublishSchedule schedule;
-        if (!publish_schedule(workload->variant, workload->config, &schedule))
-            return unknown;
-
-        SimTime last = schedule.random ? SIM_NEVER : failure_later((SimTime)fmin(schedule.last, 0x1p62), ROUNDING);
-        times.earliest = MIN(times.earliest, (SimTime)schedule.first);
-        times.latest = MAX(times.latest, last);
+        WrittenTimes own = workload_times(scenario->workloads->pdata[i]);
+        times.earliest = MIN(times.earliest, own.earliest);
+        times.latest = MAX(times.latest, own.latest);
     }
+
+    if (scenario->end >= 0 && !scenario->settings.drain_is_auto)
+        times.latest = MIN(times.latest, failure_later(scenario->end, ROUNDING));
     return times;
 }
 
@@ -121,15 +126,30 @@ static bool passes_in_stream(const Subject *failure, WrittenTimes stream)
 }
 
 /* A command to a `target` also counts as a failure if it ends one. */
+static bool strikes_again(const Subject *failure)
+{
+    return recurs(failure) || has_own_times(failure) || ((const Failure *)failure->part->variant)->target;
+}
+
 static bool strikes_late(const Subject *failure, WrittenTimes stream)
 {
-    bool strikes_again = recurs(failure) || has_own_times(failure) || ((const Failure *)failure->part->variant)->target;
-    return strikes_again || failure_written_times(failure->part, "at", 0).latest > stream.earliest;
+    return strikes_again(failure) || failure_written_times(failure->part, "at", 0).latest > stream.earliest;
+}
+
+/* Recovery is measured from the first strike of a section, unless that lies in the warm-up. */
+static bool precedes_publication(const Subject *failure, WrittenTimes stream)
+{
+    if (failure_replays_file(failure->part))
+        return true;
+
+    WrittenTimes at = failure_written_times(failure->part, "at", 0);
+    return at.earliest <= stream.latest && (strikes_again(failure) || at.latest >= failure->scenario->settings.warmup);
 }
 
 static bool stops_striking(const Subject *failure, WrittenTimes stream)
 {
-    return !recurs(failure) || failure_replays_file(failure->part) || written_end(failure) < stream.latest;
+    bool stops = !recurs(failure) || failure_replays_file(failure->part) || written_end(failure) < stream.latest;
+    return stops && precedes_publication(failure, stream);
 }
 
 bool failures_can_begin_late(const Subject *subject)
@@ -150,6 +170,11 @@ bool failures_can_pass_in_stream(const Subject *subject)
 bool failures_can_strike_late(const Subject *subject)
 {
     return any_failure(subject->scenario, strikes_late);
+}
+
+bool failures_can_precede_publication(const Subject *subject)
+{
+    return any_failure(subject->scenario, precedes_publication);
 }
 
 bool failures_can_stop_striking(const Subject *subject)

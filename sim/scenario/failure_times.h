@@ -17,4 +17,5 @@ bool failures_can_begin_late(const Subject *subject);      /* after the first pu
 bool failures_can_begin_in_stream(const Subject *subject); /* and by the last one */
 bool failures_can_pass_in_stream(const Subject *subject);  /* and also end by then */
 bool failures_can_strike_late(const Subject *subject);     /* first or again, after the first publication */
-bool failures_can_stop_striking(const Subject *subject);
+bool failures_can_precede_publication(const Subject *subject); /* begin after the warm-up, by the last publication */
+bool failures_can_stop_striking(const Subject *subject);       /* and also strike for the last time by then */
