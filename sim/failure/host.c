@@ -5,6 +5,7 @@
 #include "failure/clauses.h"
 #include "failure/failure.h"
 #include "failure/link_cut.h"
+#include "failure/metric_names.h"
 #include "failure/span.h"
 
 typedef struct {
@@ -126,6 +127,7 @@ const Failure failure_host_crash = {
 };
 
 KIND_TRAITS(failure_host_crash, { TRAIT_RESTARTS_NODES, "until is set or recover-after is set" })
+FAILURE_METRICS(failure_host_crash, FAILURE_DOWNTIME_METRICS(NULL))
 FAILURE_PHRASE(failure_host_crash, "host crash",
     "the host \"{target}\"|a host[ crashes without closing its connections]" CLAUSE_LASTING("at"))
 

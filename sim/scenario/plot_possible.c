@@ -93,6 +93,21 @@ static const char *lack_of_owner(const Scenario *scenario, const char *name)
     return may_have ? NULL : "it needs another kind in [protocol] or [overlay]";
 }
 
+/* `what` is the end of a metric's name, such as crashed_share. */
+static const char *lack_of_ending(const Scenario *scenario, const Part *failure, const char *what)
+{
+    if (registry_is_added(failure->variant))
+        return NULL;
+    if (!failure_metrics_row(failure->variant, what, 0))
+        return joined("check the end of the name, which is unknown for kind = ", failure->variant->name);
+
+    const FailureMetrics *row;
+    for (unsigned i = 0; (row = failure_metrics_row(failure->variant, what, i)); i++)
+        if (row->when && !condition_holds(&(Subject){ .scenario = scenario, .part = failure }, row->when))
+            return only_if(row->when);
+    return NULL;
+}
+
 static const char *lack_of_failure(const Scenario *scenario, const char *name)
 {
     const char *lack = "no section [failure NAME] has this name";
@@ -101,9 +116,10 @@ static const char *lack_of_failure(const Scenario *scenario, const char *name)
         g_autofree char *start = g_strdelimit(g_strconcat(FAILURE_METRIC_PREFIX, failure->name, "_", NULL), "-", '_');
         if (!g_str_has_prefix(name, start))
             continue;
-        if (registry_is_added(failure->variant) || failure_may_note(failure->variant, name + strlen(start)))
+
+        lack = lack_of_ending(scenario, failure, name + strlen(start));
+        if (!lack)
             return NULL;
-        lack = joined("check the end of the name, which is unknown for kind = ", failure->variant->name);
     }
     return lack;
 }

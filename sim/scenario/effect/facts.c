@@ -9,6 +9,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/effect/root.h"
 #include "scenario/failure_times.h"
+#include "scenario/nodes/domains.h"
 #include "scenario/own/recorded.h"
 #include "scenario/sites.h"
 
@@ -253,6 +254,42 @@ static bool nodes_keep_state(const Subject *subject)
     return false;
 }
 
+static bool has_domains(const Subject *subject)
+{
+    return subject->part && failure_domains_text(subject->part);
+}
+
+/* A lower bound of the number of nodes that the key `nodes` of a failure offers. */
+static uint32_t fewest_offered(const Scenario *scenario, const Nodes *nodes)
+{
+    switch (nodes->kind) {
+    case NODES_ABSENT:
+    case NODES_ALL:
+        return scenario->nodes;
+    case NODES_LISTED:
+        return nodes->count ? nodes->ranges[0].last - nodes->ranges[0].first + nodes->count : 0;
+    case NODES_RANDOM:
+        return nodes->count;
+    default:
+        return 0;
+    }
+}
+
+/* False if some node is certain to remain after `nodes` and `spare`. */
+static bool may_find_no_node(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    Setting nodes = subject_setting(subject, "nodes");
+    if (!nodes.param || nodes.param->type != PARAM_NODES)
+        return true;
+    if (condition_holds(subject, "spare = none"))
+        return fewest_offered(scenario, nodes.field) == 0;
+
+    bool has_one_source =
+        has_workloads(subject) && !scenario_protocol(scenario)->publishes && !scenario_has_several_sources(scenario);
+    return !has_one_source || fewest_offered(scenario, nodes.field) <= 1;
+}
+
 static bool sites_are_placed(const Subject *subject)
 {
     return subject->scenario->sites && subject->scenario->sites->placed;
@@ -468,6 +505,8 @@ static const struct {
     { "a failure can strike after the first publication", NULL, failures_can_strike_late, { NULL } },
     { "a publication can follow a measured failure", NULL, failures_can_precede_publication, { NULL } },
     { "a publication can follow the last strike of a measured failure", NULL, failures_can_stop_striking, { NULL } },
+    { "the failure has domains", "the failure has no domains", has_domains, { "domains" } },
+    { "it may find no node", NULL, may_find_no_node, { NULL } },
     { "the protocol can detect failures", NULL, protocol_detects, { NULL } },
     { "repair keeps the arity of the tree", NULL, keeps_arity, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
