@@ -1,0 +1,238 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Among the names in a [plot] that depend on keys or on other sections, `check` notes just those that no run stores."""
+import os
+import re
+import subprocess
+
+from lab import HERE, banyan, check, end, equal, run, write
+
+TREE = """[scenario]
+defaults = 3
+{}
+[network]
+latency = 10 ms
+[overlay]
+kind = kary-tree
+arity = 2
+nodes = 7
+[protocol]
+kind = tree
+[workload news]
+"""
+STREAM = TREE.format("") + "kind = publish\npublications = 6\n"
+HOSTS = """[scenario]
+defaults = 3
+duration = 3 s
+[network]
+latency = 5 ms
+[overlay]
+nodes = 3
+[process a]
+node = 0
+[process b]
+node = 1
+[process c]
+node = 2
+"""
+
+
+def noted(scenario, figures, *options):
+    """The figures on which `check` has a note."""
+    sections = "".join(f"[plot p{i}]\n{keys}\n" for i, keys in enumerate(figures))
+    done = banyan("check", write("plots.ini", scenario + sections), *options)
+    assert done.returncode == 0, done.stderr
+    return {figures[int(i)] for i in re.findall(r"\[plot\s+p(\d+)\]", done.stdout + done.stderr)}
+
+
+def check_names(what, scenario, names, *options):
+    rows = run(write("s.ini", scenario), "-j", 1, "--replications", 1, *options)
+    stored = {name for name, in rows("SELECT DISTINCT name FROM metric WHERE value NOT NULL")}
+    missing = {f"y = {name}" for name in names if name not in stored}
+    differences = noted(scenario, [f"y = {name}" for name in names], *options) ^ missing
+    check(not differences, what, f"silent: {sorted(differences & missing)}; false: {sorted(differences - missing)}")
+    return stored
+
+
+def in_brackets(metrics, objects):
+    return [f"{metric}[{name}]" for metric in metrics.split() for name in objects.split()]
+
+
+# ---- failures ----
+
+ENDINGS = """nodes downs down_share weight_share domains arrivals_per_s refused up_at_begin session_mean_ms fallen
+trace_nodes trace_departures downtime_mean_ms interval_ms common shocks largest_shock crashed crashed_share delayers
+links up_mean_ms down_mean_ms free_riders cut_share mute_nodes trace_cuts largest_part links_between sources_apart paused
+region_share slow_nodes spammers spikes lasting_mean_ms""".split()
+FAILURES = [
+    "arrivals\nrate = 2 /s\nsession = 1 s", "arrivals\nrate = 2 /s\nsession = 1 s\nbegin = down",
+    "attack\ncount = 2", "attack\nbudget = 50 %",
+    "churn\nsession = 1 s\ndowntime = 1 s", "churn\nsession = 1 s\ndowntime = 1 s\nbegin = up\ndomains = 3",
+    "churn\ntrace = nodes.trace", "correlated\ninterval = 2 s\ncommon = 50 %\ndowntime = 1 s",
+    "crash\ncount = 2", "crash\nfraction = 50 %", "crash\nprobability = 99 %\nspare = none", "crash\nnodes = 1",
+    "crash\nnodes = 1..4\nfraction = 50 %", "crash\ncount = 1\ndomains = 3", "crash\nfraction = 50 %\ndomains = 3",
+    "delayer\nnodes = 1\ndelay = 1 s", "flap\nup = 1 s\ndown = 1 s", "free-rider\nnodes = 1", "host-crash\ntarget = n1",
+    "link-cut\nfraction = 30 %", "link-cut\nlinks = 0-1", "link-down\ntarget = 0-1", "mute\nnodes = 1",
+    "partition\nfraction = 30 %", "partition\nnodes = 1", "partition\ntrace = parts.trace",
+    "pause\nnodes = 1", "pause\ncount = 1\ndomains = 3", "region\nbelow = 1", "region\nbelow = 1\neffect = isolate",
+    "slow\nnodes = 1\nfactor = 2", "spammer\nnodes = 1\nrate = 5 /s",
+    "spike\nfactor = 2", "spike\nfactor = 2\nlasting = 1 s",
+]
+write("nodes.trace", "0 1 JOIN\n0 2 JOIN\n1 1 LEAVE\n1 2 LEAVE\n2 1 JOIN\n9 2 JOIN\n")
+write("parts.trace", "1 0 DISCONNECT_NODETYPES 0 1\n2 0 CONNECT_NODETYPES 0 1\n")
+
+
+def check_endings(what, scenario, failure):
+    names = [f"failure_f_{ending}{suffix}" for ending in ENDINGS for suffix in ("", "_asked")]
+    stored = check_names(f"{what}{failure}".replace("\n", ", "), f"{scenario}[failure f]\nkind = {failure}\n", names)
+    assert {name for name in stored if name.startswith("failure_f_")} <= set(names)
+
+
+for failure in FAILURES:
+    check_endings("", STREAM, failure)
+
+COMPLETE = STREAM.replace("kary-tree\narity = 2", "complete").replace("= tree", "= flood")
+check_endings("complete overlay: ", COMPLETE, "flap\nup = 1 s\ndown = 1 s")
+check_endings("complete overlay: ", COMPLETE, "partition\nfraction = 30 %")
+check_endings("weights: ", STREAM.replace("nodes = 7", "nodes = 7\nweights = uniform(1, 2)"), "crash\ncount = 2")
+
+for failure in ("fraction = 0 %", "nodes = 0\nfraction = 50 %\nspare = source"):
+    scenario = f"{STREAM}[failure f]\nkind = crash\n{failure}\n"
+    ending = "crashed" if "spare" in failure else "crashed_share"
+    check_names(f"a crash of no node has {ending}", scenario, [f"failure_f_{ending}"])
+
+# ---- recovery ----
+
+RECOVERY = ["recovery_ms", "recovered_share", "outage_ms", "delivery_ratio_during", "delivery_ratio_after"]
+
+
+def crash(at):
+    return f"[failure f]\nkind = crash\nnodes = 6\nat = {at}\nrecover-after = 100 ms\n"
+
+
+check_names("a crash after the stream", STREAM + crash("5500 ms"), RECOVERY + ["delivery_ratio_before"])
+check_names("a crash just before the last publication", STREAM + crash("4800 ms"), RECOVERY[:3])
+check_names("a crash at the last publication", STREAM + crash("5 s"), RECOVERY[1:3])
+check_names("a crash in the warm-up", STREAM.replace("\n\n", "\nwarmup = 2 s\n") + crash("1500 ms"), RECOVERY)
+check_names("a crash at the end of the warm-up", STREAM.replace("\n\n", "\nwarmup = 2 s\n") + crash("2 s"), RECOVERY[1:3])
+check_names("endless churn, and a crash after the stream", STREAM + crash("5500 ms") +
+            "[failure g]\nkind = churn\nsession = 2 s\ndowntime = 1 s\nat = 1500 ms\n", RECOVERY[:3])
+check_names("random intervals, and a crash after the run",
+            STREAM.replace("\n\n", "\nduration = 9 s\n") + "interval = exponential(1 s)\n" + crash("10 s"), RECOVERY)
+
+flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
+subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags, "-o",
+                "metronome.so", f"{HERE}/../analysis/metronome.c"], check=True)
+for at in ("19950 ms", "40500 ms"):
+    check_names(f"a plug-in publishes until 40 s, and a node crashes at {at}",
+                TREE.format("") + "kind = metronome\n" + crash(at), RECOVERY, "--plugin", "./metronome.so")
+
+# ---- communication models ----
+
+check_names("a broker", HOSTS + """[broker hub]
+node = 1
+[broker spare]
+node = 2
+[exchange hub.used]
+type = fanout
+[exchange hub.idle]
+[amqp-queue hub.orders]
+[amqp-queue spare.direct]
+[binding all]
+source = hub.used
+destination = hub.orders
+[producer p]
+processes = a
+to = hub.used
+[producer q]
+processes = a
+to = spare.direct
+""", in_brackets("amqp_published amqp_confirmed amqp_depth_max",
+                 "hub spare hub.used hub.idle hub.orders spare.direct spare.orders hub.typo all n1:5672 orders@hub"))
+
+MANAGERS = HOSTS + """[qmgr near]
+node = 1
+[qmgr far]
+node = 2
+dead-letter-queue = dead
+[mq-queue far.dead]
+[mq-queue near.far]
+usage = xmit
+[mq-queue near.away]
+remote = lost@far
+[channel link]
+from = near
+to = far
+xmitq = far
+[producer p]
+processes = a
+to = away@near
+"""
+check_names("queue managers", MANAGERS,
+            in_brackets("mq_published", "dead@far far@near lost@far typo@far dead@near lost@typo far.dead far link") +
+            in_brackets("mq_depth_max mq_refused", "far.dead near.away near.typo"))
+
+check_names("a queue", HOSTS + "[queue jobs]\nnode = 1\n[producer p]\nprocesses = a\nto = jobs\n",
+            in_brackets("queue_published", "jobs jobs.typo typo@jobs n1:1400") + ["queue_dropped_typo"])
+
+CALLS = HOSTS + """[rpc one]
+server = b
+[rpc two]
+server = b, c
+[rpc-client caller]
+processes = a
+rpc = one
+[rpc-client second]
+processes = a
+rpc = two
+"""
+check_names("calls", CALLS, in_brackets("rpc_published", "one caller one.typo typo@one") +
+            in_brackets("rpc_utilisation rpc_line_mean rpc_wait_mean_ms", "one two"))
+equal(noted(CALLS, ["x = time\ny = rpc_line_mean[two]", "x = rpc_utilisation\ny = rpc_calls"]), set(),
+      "several servers have a series, and leave no doubt about the section")
+
+check_names("ZeroMQ", HOSTS + """[zmq out]
+processes = a
+type = PUSH
+connect = b.in
+[zmq in]
+processes = b
+type = PULL
+bind = b.in
+[producer p]
+processes = a
+to = out
+""", in_brackets("zmq_published", "out in out.typo carrier-push"))
+
+check_names("sockets", HOSTS + """[socket-server mirror]
+processes = b
+answer = echo
+[socket-server sink]
+processes = c
+answer = none
+[socket-client asks]
+processes = a
+server = mirror
+[socket-client tells]
+processes = a
+server = sink
+[socket-client guesses]
+processes = a
+address = n1:80
+""", in_brackets("socket_round_trip_mean_ms socket_round_trip_p99_ms", "asks tells guesses") +
+            in_brackets("socket_published", "stream datagram"))
+
+for over, names in (("zeromq", "zmq_published[carrier-push] zmq_published[typo]"),
+                    ("queue", "mq_published[in@carrier-1] mq_published[out-1@carrier-0] mq_published[in@typo]"),
+                    ("rpc", "rpc_published[carrier] rpc_published[carrier-calls] rpc_published[typo]")):
+    check_names(f"over = {over}", STREAM.replace("= tree", f"= tree\nover = {over}"), names.split())
+
+# ---- two metrics ----
+
+APART = STREAM + "[variant shape]\nrecord.shape = yes\n[variant connections]\nprotocol.over = connection\n"
+PAIRS = ["x = path_length\ny = queue_longest", "x = path_length\ny = messages"]
+equal(noted(APART, PAIRS), {PAIRS[0]}, "one run must have the metrics of both axes")
+
+OWN = STREAM + crash("2500 ms") + "[metric late_share]\nof = deliveries\nper = messages\n"
+FIGURES = ["x = time\ny = interruption_ms", "y = interruption_ms"]
+equal(noted(OWN, FIGURES), {FIGURES[0]}, "an own metric replaces a series of the interruption")
+end()
