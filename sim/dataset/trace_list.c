@@ -370,10 +370,11 @@ static RowStates states_in(Sheet *table, guint column, bool is_sure)
     return ROWS_UP;
 }
 
-/* True if a column such as incident_id numbers the rows, or one such as outage_date dates them. */
+/* True if a column such as incident_id numbers the rows, or one such as outage_date dates them.  The choice `start`
+ * declares uptimes, whatever their dates are called. */
 static bool lists_incidents(const List *list)
 {
-    if (list->times.has_outage_dates)
+    if (list->times.has_outage_dates && !table_source_value(&list->table.source, "start"))
         return true;
 
     const Sheet *table = &list->table;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
+#include "core/table/split.h"
 #include "core/table/title_unit.h"
 #include "dataset/trace_reader.h"
 
@@ -12,6 +13,9 @@ enum {
     FIRST_LIKELY_DAY = DAYS_TO_1970 + 7000,
     LAST_LIKELY_DAY = DAYS_TO_1970 + 40000,
 };
+
+#define OUTAGE_DATE_TITLES "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate"
+#define END_DATE_TITLES "enddate|stopdate"
 
 static double unit_ns(const char *unit)
 {
@@ -133,10 +137,14 @@ static bool has_date_alone(Sheet *table, guint row, guint column)
 /* Returns a column such as outage_date, if the times need it and it has a date for each; else SHEET_NONE. */
 static guint find_outage_dates(const TimeColumn *times)
 {
-    guint column =
-        find_column(times, "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate", TITLE_PART);
+    guint column = find_column(times, OUTAGE_DATE_TITLES, TITLE_PART);
     if (column == SHEET_NONE || !begins_with_time_of_day(times))
         return SHEET_NONE;
+
+    /* The first date that is read fixes the order of day and month, which must also fit the ends. */
+    guint ends = find_column(times, END_DATE_TITLES, TITLE_PART);
+    if (ends != SHEET_NONE)
+        sheet_share_notation(times->table, ends);
 
     for (guint row = 0; row < times->table->rows; row++)
         if (!has_date_alone(times->table, row, column))
@@ -182,7 +190,7 @@ TimeColumn time_column_second(const TimeColumn *first, guint column, bool is_dur
     times.is_end = true;
     take_stated_unit(&times);
 
-    times.day = is_duration ? SHEET_NONE : find_column(&times, "enddate|stopdate", TITLE_PART);
+    times.day = is_duration ? SHEET_NONE : find_column(&times, END_DATE_TITLES, TITLE_PART);
     if (times.day != SHEET_NONE && first->day != SHEET_NONE) {
         sheet_role(times.table, "start date", first->day);
         sheet_role(times.table, "end date", times.day);
@@ -243,6 +251,10 @@ static bool add_day(const TimeColumn *times, guint row, SimTime *time)
         day = (SimTime)number * TRACE_DAY;
     else if (!sheet_date(table, row, times->day, &day, times->draft->error))
         return false;
+
+    if (day > 0 && day % TRACE_DAY && !times->is_end)
+        sheet_note(table, "the times of day in '%s' are added to those in '%s'; if they repeat them, write dates alone",
+                   table->titles[times->day], title_of(times));
 
     *time += MAX(day, 0);
     if (day >= 0)
@@ -362,6 +374,54 @@ static bool has_digits(const Sheet *table, guint column)
     return false;
 }
 
+static bool is_constant(const Sheet *table, guint column)
+{
+    for (guint row = 1; row < table->rows; row++)
+        if (strcmp(sheet_cell(table, row, column), sheet_cell(table, 0, column)) != 0)
+            return false;
+    return true;
+}
+
+/* True if the values are dates, also ambiguous ones, and those that a spreadsheet has shortened to 01-Mar. */
+static bool has_dates(Sheet *table, guint column)
+{
+    static const char without_year[] = "^\\d\\d?[-. ]+(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)$";
+    guint first = first_filled_row(table, column);
+    if (first == table->rows)
+        return false;
+
+    SimTime time;
+    const char *cell = sheet_cell(table, first, column);
+    if (g_regex_match_simple(without_year, cell, G_REGEX_RAW | G_REGEX_CASELESS, 0))
+        return true;
+    if (!cell_is_quantity(cell))
+        return !sheet_date(table, first, column, &time, NULL) || has_date_alone(table, first, column);
+
+    /* Other numbers can look like days, so all must, and ports must not count. */
+    for (guint row = first; row < table->rows; row++)
+        if (!cell_is_missing(sheet_cell(table, row, column)) && !has_date_alone(table, row, column))
+            return false;
+    return !title_match(table->titles[column], "port");
+}
+
+/* True if the times may be the hours of the dates in this column. */
+static bool may_be_hours_of(const TimeColumn *times, guint column)
+{
+    Sheet *table = times->table;
+    if (times->clock)
+        return times->day != SHEET_NONE && !times->is_end &&
+               title_match(table->titles[column], OUTAGE_DATE_TITLES) > TITLE_PART;
+    if (times->latest > TRACE_DAY)
+        return false;
+    if (column == times->day)
+        return true;
+
+    /* Beside other numbers, only a title makes a number a day. */
+    bool has_numbers = cell_is_quantity(sheet_cell(table, first_filled_row(table, column), column));
+    bool is_titled = title_match(table->titles[column], TRACE_DATE_TITLES "|" OUTAGE_DATE_TITLES);
+    return (is_titled || !has_numbers) && !is_constant(table, column) && has_dates(table, column);
+}
+
 static void note_unused(const TimeColumn *times, const char *key, guint column)
 {
     Sheet *table = times->table;
@@ -373,14 +433,17 @@ static void note_unused(const TimeColumn *times, const char *key, guint column)
     bool is_decided = times->hour != SHEET_NONE || table_source_value(&table->source, hour_key);
     bool lacks_hours = !is_decided && (!times->splits_days || has_day_numbers(times));
     bool has_hours = title_match(title, "hour|hours|hr|hrs|hh|h|starthour|endhour|time|clock|stunde|uhrzeit");
+    bool counts_days = times->latest < TRACE_UNIX_TIME && (times->clock || has_day_numbers(times));
     if (lacks_hours && has_hours)
         sheet_note(table, "the column '%s' is not used; if it has the hours of '%s', add %s = %s in table(FILE, …)",
                    title, title_of(times), hour_key, other);
-    else if (column == times->day && times->latest <= TRACE_DAY)
+    else if (may_be_hours_of(times, column))
         sheet_note(table, "the column '%s' is not used; if '%s' has its hours, write table(FILE, %s = %s, %s = %s)",
                    title, title_of(times), key, other, hour_key, own);
     else if (!times->splits_hours && title_match(title, "minute|min"))
         sheet_note(table, "the column '%s' is not used; write hours and minutes in one column, such as 03:30", title);
+    else if (counts_days && title_match(title, "month|monat") > TITLE_PART && !is_constant(table, column))
+        sheet_note(table, "the column '%s' is not used; write whole dates in one column, such as 2024-03-25", title);
 }
 
 static bool is_among(guint column, const guint *columns, guint count)
@@ -391,18 +454,10 @@ static bool is_among(guint column, const guint *columns, guint count)
     return false;
 }
 
-/* True if the title or the first value of the column says that it has dates, even ambiguous ones. */
 static bool may_have_dates(Sheet *table, guint column)
 {
-    guint row = first_filled_row(table, column);
-    if (row == table->rows)
-        return false;
-    if (title_match(table->titles[column], TRACE_DATE_TITLES))
-        return true;
-
-    SimTime time;
-    return !cell_is_quantity(sheet_cell(table, row, column)) &&
-           (!sheet_date(table, row, column, &time, NULL) || has_date_alone(table, row, column));
+    bool is_filled = first_filled_row(table, column) < table->rows;
+    return is_filled && (title_match(table->titles[column], TRACE_DATE_TITLES) || has_dates(table, column));
 }
 
 void time_column_note_dates(const TimeColumn *times, const guint *used, guint count)

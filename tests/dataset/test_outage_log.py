@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A scenario can declare a table as a log of outages, and name its columns of hours."""
 from by_hand import scenario
-from lab import end, equal, run, says, write
+from lab import end, equal, run, says, text, write
 
 
 def churn(lines, choices):
@@ -63,12 +63,44 @@ SERIALS = DATED[0].format("outage_date"), "a,45717,02:00,1", "b,45726,09:00,2", 
 equal(events(SERIALS, "node = node"), wanted, "also as the day numbers of a spreadsheet")
 
 for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45717 45726"),
-                     ("outage_date", "01/03/2025 10/03/2025"), ("outage_date", "2025-03-01 unknown")):
+                     ("outage_date", "01/03/2025 10/03/2025"), ("outage_date", "2025-03-01 unknown"),
+                     ("logged", "45717 45726"), ("logged", "20250301 20250310"), ("logged", "01-Mar 10-Mar")):
     first, second = dates.split()
     for lines in ((f"node,{title},start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
                   (f"node,{title},time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
         says(0, f"'{title}' is not used; if it has the dates", f"{lines[0]} with {dates} runs, with a note", "check",
              "--strict", churn(lines, "node = node"))
+
+for title, rows in (("start_hour", ("a,2025-03-01,2,1", "b,2025-03-10,9,2", "a,2025-03-20,14.5,3")),
+                    ("start_time", ("a,45717,0.0833,1", "b,45726,0.375,2"))):
+    says(0, f"write table(FILE, start = outage_date, hour = {title})", f"dates beside the numbers in {title} are named",
+         "check", "--strict", churn((f"node,outage_date,{title},duration_hours", *rows), "node = node"))
+TWO_DATES = "node,date,outage_date,start_time,duration_hours", *(row[:2] + "2025-04-01" + row[1:] for row in DATED[1:])
+says(0, "write table(FILE, start = outage_date, hour = start_time)", "so is outage_date beside another date", "check",
+     churn(TWO_DATES, "node = node"))
+equal(events(TWO_DATES, "start = outage_date, hour = start_time"), wanted, "and that advice reads it")
+
+says(0, "the column 'month' is not used", "days of two months", "check",
+     churn(("node,month,day,start,duration", "a,3,30,02:00,1 h", "b,4,2,09:00,1 h"), "node = node"))
+says(0, "are added to those in 'start'", "a date that repeats the time", "check",
+     churn(("node,date,start,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
+for lines in (("node,port,start,duration", "a,45717,02:00,1 h", "b,45726,09:00,1 h"),
+              ("node,bytes,start,duration", "a,45717,2,1 h", "b,45726,9,1 h"),
+              ("node,bought,start,duration", "a,2025-03-01,2,1 h", "b,2025-03-01,9,1 h")):
+    equal("not used" in " ".join(text("topology", write("log.csv", "\n".join(lines))).split()), False,
+          f"{lines[0]} gets no note")
+
+# Day and month have one order in both columns of dates.
+BOTH = "node,outage_date,start_time,end_date,end_time"
+says(0, "lasts 1126800 s", "an end shows that the month is first", "check",
+     churn((BOTH, "a,3/1/2025,2:00,3/14/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
+says(0, "'outage_date' is not used", "a day is not taken for a month", "check",
+     churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
+says(0, "read as uptimes", "the choice 'start' declares uptimes, also beside crash_date", "check",
+     churn(("node,crash_date,start,end", "a,2025-03-01,02:00,03:00", "b,2025-03-01,02:30,04:00"), "start = start"))
+says(0, "a trace of 2 nodes", "one outage of all nodes is no time series", "topology",
+     write("log.csv", "node,outage_start,outage_end,delay\n" + "".join(
+         f"{node},2025-03-01 02:00,2025-03-01 03:00,5\n" for node in "ab")))
 
 ENDED = "node,date,start,{},end", "a,2025-03-01,02:00,2025-03-03,04:00"
 says(0, "change its title to end_date", "the dates of the ends are named too", "check",
