@@ -94,16 +94,40 @@ GPtrArray *node_rows_group(const NodeRows *rows, guint column, uint32_t *group_o
     return names;
 }
 
+/* Notes the cells by which nodes may be grouped in another way than the user means.  `noun` is "site" or "domain". */
+static void note_groups(const Column *column, const GPtrArray *names, const char *noun)
+{
+    g_autofree char *doubt = names_doubt_note((char *const *)names->pdata, names->len);
+    if (doubt)
+        sheet_note(column->sheet, "%ss: %s", noun, doubt);
+
+    g_autofree char *effect = g_strconcat("is a separate ", noun, NULL);
+    note_empty_cells(column, false, effect);
+
+    for (NodeId v = 0; v < column->rows->count; v++) {
+        const char *cell = sheet_cell(column->sheet, column->rows->row_of[v], column->index);
+        if (*cell && cell_is_missing(cell) && g_ascii_strcasecmp(cell, "NA") != 0) { /* North America */
+            sheet_note(column->sheet, "'%s' is read as the name of a %s; for a node without one, leave the cell empty",
+                       cell, noun);
+            return;
+        }
+    }
+}
+
+void node_rows_note_domains(NodeRows *rows, guint column)
+{
+    g_autofree uint32_t *domain_of = g_new(uint32_t, rows->count);
+    g_autoptr(GPtrArray) names = node_rows_group(rows, column, domain_of);
+    note_groups(&(Column){ .rows = rows, .sheet = &rows->table->sheet, .index = column }, names, "domain");
+    node_table_tell(rows->table);
+}
+
 static bool read_sites(const Column *column, GError **error)
 {
     NodeRows *rows = column->rows;
     rows->site_of = g_new0(uint32_t, rows->size);
-    const GPtrArray *names = rows->site_names = node_rows_group(rows, column->index, rows->site_of);
-
-    g_autofree char *doubt = names_doubt_note((char *const *)names->pdata, names->len);
-    if (doubt)
-        sheet_note(column->sheet, "sites: %s", doubt);
-    note_empty_cells(column, false, "is a separate site");
+    rows->site_names = node_rows_group(rows, column->index, rows->site_of);
+    note_groups(column, rows->site_names, "site");
     return true;
 }
 

@@ -113,8 +113,12 @@ static void note_ends(const Scenario *scenario, const Keys *keys, const SetLink 
 void making_domain_column(const Making *making, const Keys *keys)
 {
     g_auto(DomainRule) rule;
-    if (domain_rule_parse(keys_value(keys, DOMAINS_KEY), &rule) && rule.kind == DOMAINS_COLUMN)
-        (void)making_find_column(making, keys, DOMAINS_KEY, rule.column);
+    if (!domain_rule_parse(keys_value(keys, DOMAINS_KEY), &rule) || rule.kind != DOMAINS_COLUMN)
+        return;
+
+    guint column = making_find_column(making, keys, DOMAINS_KEY, rule.column);
+    if (column != SHEET_NONE)
+        node_rows_note_domains(making->scenario->rows, column);
 }
 
 static void check_domain_rule(const Scenario *scenario, const Keys *keys, const char *text)

@@ -23,6 +23,12 @@ char *where_replace(const Making *making, const Keys *keys, const char *key, con
  * returns NULL if that fails. */
 char *links_replace(const Making *making, const Keys *keys, const char *key);
 
+/* If a word is the name of a set, group, site or place, returns the selector for it in a failure; else NULL.  Free it. */
+char *selector_named(const Making *making, const char *word);
+
+/* Notes the cells of a column of domains that are empty, or probably misspelled. */
+void node_rows_note_domains(NodeRows *rows, guint column);
+
 /* Looks up the column that the key `domains` of a failure names, if it names one. */
 void making_domain_column(const Making *making, const Keys *keys);
 
