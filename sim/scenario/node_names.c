@@ -206,6 +206,38 @@ static void note_numbers(const Making *making)
     file_note(file->path, note, "");
 }
 
+static bool is_node_name(const Names *names, const char *word)
+{
+    uint32_t count = 0;
+    char *const *list = names ? names_list(names, &count) : NULL;
+    for (NodeId v = 0; v < count; v++)
+        if (strcmp(list[v], word) == 0)
+            return true;
+    return false;
+}
+
+/* Refuses nodes = west in a failure, if that names a place or a set.  Call it before name_key(). */
+static void refuse_bare_selector(const Making *making, Keys *keys, const Variant *kind)
+{
+    const Param *param = params_find(kind->params, "nodes");
+    const char *value = param && param->type == PARAM_NODES ? keys_value(keys, "nodes") : NULL;
+    if (!value || strchr(value, '('))
+        return;
+
+    g_autofree char *numbers = making->names ? names_replace(making->names, value, NULL) : g_strdup(value);
+    Nodes nodes;
+    if (numbers && nodes_parse(numbers, &nodes, NULL)) {
+        nodes_clear(&nodes);
+        return;
+    }
+
+    g_autofree char *selector = is_node_name(making->names, value) ? NULL : selector_named(making, value);
+    if (selector) {
+        keys_fault(keys, "nodes", "'%s' is not a node; write %s", value, selector);
+        keys_replace(keys, "nodes", "all"); /* avoids a second error */
+    }
+}
+
 /* Call it after name_key(), which leaves place(…) as it is. */
 static void name_failure(const Making *making, Keys *keys, const Variant *kind)
 {
@@ -226,10 +258,14 @@ void making_name_nodes(Making *making)
     for (guint s = 0; s < making->setting->sections->len; s++) {
         const Section *section = making->setting->sections->pdata[s];
         Vocabulary words = section_vocabulary(section);
+        bool is_failure = section->type == section_kind("failure") && words.variant;
+        if (is_failure)
+            refuse_bare_selector(making, section->keys, words.variant);
+
         const char *key;
         for (unsigned i = 0; (key = keys_name(section->keys, i)); i++)
             name_key(making, section->keys, key, vocabulary_find(&words, key));
-        if (section->type == section_kind("failure") && words.variant)
+        if (is_failure)
             name_failure(making, section->keys, words.variant);
     }
 }

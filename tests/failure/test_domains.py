@@ -4,7 +4,8 @@ import collections
 import itertools
 import math
 
-from lab import check, end, equal, near, write
+from by_hand import scenario
+from lab import check, end, equal, near, says, write
 from racks import MESH, NODES, RACK, SITE, TABLE, TREE, listed, reached, rows_of, same, tells, where
 
 CRASH = "[failure f] kind = crash; "
@@ -143,4 +144,13 @@ tells(0, f"[overlay] kind = file; path = islands.edges; disconnected = largest; 
       "count = 2", "count", "only 1 block")
 tells(0, f"{TABLE}{CRASH}{RACKS}nodes = 1, 2", "domains", "no effect")
 tells(2, f"{TABLE}{CRASH}nodes = place(wets)", "nodes", "'wets'", "'west'")
+tells(2, f"{TABLE}{CRASH}nodes = west", "nodes", "write place(west)")
+tells(2, f"[nodes edge] members = 1..2; {CRASH}nodes = edge", "nodes", "write nodes(edge)")
+tells(2, f"{TABLE}{CRASH}nodes = h-99", "nodes", "unknown node 'h-99'")
+
+for racks, note in (("r1 R1 r2", "r1 and R1 differ only in case"), ("r1  r2", "such a node is a separate domain"),
+                    ("r1 #N/A #N/A", "'#N/A' is read as the name of a domain")):
+    write("typed.csv", "name,rack\n" + "".join(f"h{v},{rack}\n" for v, rack in enumerate(racks.split(" "))))
+    says(0, note, f"the racks {racks} get a note", "check", "--strict",
+         scenario(f"[overlay] node-table = typed.csv; {CRASH}{RACKS}count = 1"))
 end()

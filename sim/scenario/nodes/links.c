@@ -61,14 +61,8 @@ static char *end_replace(Rewrite *rewrite, const char *text)
     return g_steal_pointer(&numbers);
 }
 
-/* If a word is the name of a set, group, site or place, returns the selector for it; else NULL. */
-static char *end_meant(Rewrite *rewrite, const char *word)
+char *selector_named(const Making *making, const char *word)
 {
-    const Making *making = rewrite->making;
-    g_autofree char *end = end_replace(rewrite, word);
-    if (end)
-        return g_strdup(word);
-
     g_autoptr(GPtrArray) places = making->scenario->latency.config ? scenario_place_names(making->scenario) : NULL;
     if (places && g_ptr_array_find_with_equal_func(places, word, g_str_equal, NULL))
         return g_strdup_printf("place(%s)", word);
@@ -77,6 +71,13 @@ static char *end_meant(Rewrite *rewrite, const char *word)
     if (ini_section(making->setting, section_kind("group"), word))
         return g_strdup_printf("members(%s)", word);
     return NULL;
+}
+
+/* Returns the end that the user probably means; or NULL. */
+static char *end_meant(Rewrite *rewrite, const char *word)
+{
+    g_autofree char *end = end_replace(rewrite, word);
+    return end ? g_strdup(word) : selector_named(rewrite->making, word);
 }
 
 /* Converts both ends at the first hyphen at which that succeeds; NULL if there is none. */
