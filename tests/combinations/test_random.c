@@ -97,13 +97,29 @@ static Cut draw_cut(Draft *draft)
     return plan->scenarios[0]->network.link_count ? OPEN : ALL_LOST; /* [link] may replace the loss */
 }
 
+/* A broken structure also ends a run with an error, but is no reason to skip the scenario. */
+static void assert_refused_without_check(const Plan *plan, const Recording *recording, const GError *refusal)
+{
+    g_unsetenv("BANYAN_STRUCTURE");
+    g_autoptr(RunResult) unchecked =
+        world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), recording, NULL);
+    g_setenv("BANYAN_STRUCTURE", "always", TRUE);
+    if (unchecked)
+        g_error("%s", refusal->message);
+}
+
+/* Returns NULL if the scenario is refused. */
 static RunResult *run_with(const Plan *plan, uint32_t threads)
 {
     Recording recording = { .overlay = true, .deliveries = DELIVERIES_ALL, .series = true, .threads = threads };
     uint32_t usual = engine_node_order_from;
     if (threads > 1)
         engine_node_order_from = 0;
-    RunResult *result = world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording, NULL);
+
+    g_autoptr(GError) error = NULL;
+    RunResult *result = world_run(plan->scenarios[0], random_replication_seed(plan->seed, 0), &recording, &error);
+    if (!result)
+        assert_refused_without_check(plan, &recording, error);
     engine_node_order_from = usual;
     return result;
 }
