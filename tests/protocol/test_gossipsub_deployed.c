@@ -195,6 +195,15 @@ static void defenses_against_sybils(void)
     g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, better, ATTACK), <, plain);
 }
 
+/* Its ranges may overlap, touch or contain each other, in any order. */
+static void a_list_of_sybils_is_a_set(void)
+{
+    g_autoptr(RunResult) plain = run(NULL, CROWD, "sybils = 20..79", ONE);
+    g_autoptr(RunResult) pieces = run(NULL, CROWD, "sybils = 60..79, 25, 20..50, 50..59, 30..31", ONE);
+    g_autofree char *plain_rows = result_rows(plain), *pieces_rows = result_rows(pieces);
+    g_assert_cmpstr(pieces_rows, ==, plain_rows);
+}
+
 static void live_overlays(void)
 {
     g_assert_cmpfloat(measure("delivery_ratio_stayed", NULL, "kind = hyparview\nnodes = 100", "preset = ethereum",
@@ -280,6 +289,7 @@ int main(int argc, char **argv)
     ADD(invalid_publications_lead_to_the_graylist);
     ADD(neighbors_with_one_address);
     ADD(defenses_against_sybils);
+    ADD(a_list_of_sybils_is_a_set);
     ADD(live_overlays);
     g_test_add_data_func("/gossipsub/deployed/threads/rust",
                          "preset = rust\nover = connection\nscores = yes\n"
