@@ -3,10 +3,12 @@
  * settings that are suspected of delays. */
 #include "analysis/why/remedies.h"
 #include "analysis/why/why_text.h"
+#include "report/judge/round_times.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
 #include "scenario/groups.h"
 #include "scenario/sets/sets.h"
+#include "world/why/capacity.h"
 #include "world/why/restoring.h"
 
 enum { LIMITS_MOST = 8 };
@@ -270,26 +272,20 @@ static void add_blamed(GArray *candidates, const GArray *causes)
     }
 }
 
-static bool has_candidate_for(const GArray *candidates, const Edit *edit)
+/* Lifts the capacities of [network] or [protocol].  Stores get only the size that they need, from add_stores(). */
+static void add_limits(GArray *candidates, const Scenario *scenario, const char *section)
 {
-    for (guint i = 0; i < candidates->len; i++)
-        if (edits_have_same_key(&g_array_index(candidates, RemedyCandidate, i).edit, edit))
-            return true;
-    return false;
-}
+    Subject subject;
+    (void)subject_unnamed(scenario, section, &subject);
 
-/* Lifts the limits of [protocol] that are set and can be unlimited, unless a candidate raises them already. */
-static void add_limits(GArray *candidates, const Scenario *scenario)
-{
-    Subject protocol;
-    (void)subject_unnamed(scenario, "protocol", &protocol);
-
-    const Param *const tables[] = { protocol.params, protocol.part->variant->params };
+    const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
         for (const Param *param = tables[t]; param && param->type; param++) {
-            Edit lift = { "protocol", NULL, param->name, key_fact_value(param, KEY_CAPACITY), true };
-            if (g_strcmp0(lift.value, "unlimited") == 0 && setting_applies(&protocol, param) &&
-                is_set(&protocol, param->name) && !has_candidate_for(candidates, &lift))
+            Edit lift = { section, NULL, param->name, key_fact_value(param, KEY_CAPACITY), true };
+            bool is_store = (param->type == PARAM_COUNT || param->type == PARAM_DURATION) &&
+                            g_strcmp0(lift.value, "unlimited") != 0;
+            Subject somewhere = subject;
+            if (lift.value && !is_store && capacity_can_be_lifted(&somewhere, param, lift.value))
                 candidate_add(candidates, "raise", KEY_CAPACITY, lift, NULL);
         }
 }
@@ -298,6 +294,10 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
 {
     GArray *candidates = g_array_new(FALSE, FALSE, sizeof(RemedyCandidate));
     add_capacities(candidates, scenario, column);
+
+    /* A longer queue takes a burst, but would only hide an overload. */
+    if (column->shares[MISS_DROPPED] > 0 && !is_overloaded(column))
+        add_limits(candidates, scenario, "network");
     if (why && why_is_about_latency(why))
         add_blamed(candidates, why->late->causes);
 
@@ -323,7 +323,7 @@ GArray *remedy_candidates(const Scenario *scenario, const MissColumn *column, co
     if (why && !why_is_about_latency(why))
         add_blamed(candidates, why->miss_causes);
     add_stores(candidates, scenario, column);
-    add_limits(candidates, scenario);
+    add_limits(candidates, scenario, "protocol");
     return candidates;
 }
 
@@ -405,7 +405,8 @@ bool remedy_longer_run(const Scenario *scenario, const MissColumn *column, Remed
     if (!(column->shares[MISS_RUN_ENDED] > 0) || is_overloaded(column))
         return false;
 
-    g_autofree char *value = format_duration(2 * MIN(longest_run(column), SIM_NEVER / 2));
+    SimTime twice = 2 * MIN(longest_run(column), SIM_NEVER / 2);
+    g_autofree char *value = format_duration(round_time_after(twice - 1));
     const char *key = scenario->settings.duration >= 0 ? "duration" : "drain";
     *candidate = (RemedyCandidate){ { .section = "scenario", .key = key, .value = g_intern_string(value) },
                                     "raise",
