@@ -11,6 +11,7 @@
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
 #include "model/role.h"
+#include "model/route.h"
 #include "model/run_note.h"
 #include "model/section_metrics.h"
 
@@ -56,7 +57,7 @@ KEY_FACTS(broker_params,
     { "heartbeat", KEY_HEADING, "heartbeat timeout" },
     { "ack-timeout", KEY_HEADING, "acknowledgement timeout" })
 
-ROUTE_CONTRASTS(broker_params)
+ROUTE_KEY(broker_params)
 
 KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set or the scenario has several brokers" })
 

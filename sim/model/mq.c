@@ -8,6 +8,7 @@
 #include "ipc/queue/queue_port.h"
 #include "model/mq_sections.h"
 #include "model/role.h"
+#include "model/route.h"
 #include "model/section_metrics.h"
 
 /* ---- parameters ---- */
@@ -37,7 +38,7 @@ KEY_CONTRASTS(manager_params, { "store-latency", "{store-latency} per disk write
 
 KEY_FACTS(manager_params, { "store-latency", KEY_HEADING, "time per disk write" })
 
-ROUTE_CONTRASTS(manager_params)
+ROUTE_KEY(manager_params)
 
 KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
@@ -155,7 +156,7 @@ KEY_FACTS(channel_params,
     { "shorttmr", KEY_HEADING, "short retry interval" },
     { "longtmr", KEY_HEADING, "long retry interval" })
 
-ROUTE_CONTRASTS(channel_params)
+ROUTE_KEY(channel_params)
 
 KEY_FACTS(channel_params, { "hbint", KEY_PERIOD, NULL })
 

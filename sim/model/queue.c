@@ -8,6 +8,7 @@
 
 #include "model/model.h"
 #include "model/role.h"
+#include "model/route.h"
 #include "model/section_metrics.h"
 
 typedef struct {
@@ -53,7 +54,7 @@ KEY_FACTS(params,
     { "maxdepth", KEY_HEADING, "queue length limit" },
     { "store-latency", KEY_HEADING, "time per disk write" })
 
-ROUTE_CONTRASTS(params)
+ROUTE_KEY(params)
 
 KEY_FACTS(params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 

@@ -19,11 +19,6 @@ typedef struct {
 
 #define KIND_ROLE(kind, ...) FACTS_DECLARE(KindRole, kind_role_add, &(kind).variant, __VA_ARGS__)
 
-/* The KEY_CONTRASTS of MODEL_ROUTE. */
-#define ROUTE_CONTRASTS(params) \
-    KEY_CONTRASTS(params, { "route", "along the overlay", "route = overlay" }, \
-                  { "route", "directly, not along the overlay", NULL })
-
 void kind_role_add(const Variant *kind, const KindRole *rows, size_t count);
 
 /* Returns the role of a keyword such as "producer"; NULL if it belongs to no communication model. */

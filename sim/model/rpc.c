@@ -5,6 +5,7 @@
 #include "core/facts.h"
 #include "core/metric_text.h"
 #include "model/role.h"
+#include "model/route.h"
 #include "model/rpc_sections.h"
 #include "model/section_metrics.h"
 #include "model/series.h"
@@ -87,7 +88,7 @@ KEY_FACTS(server_params,
     { "cache", KEY_HEADING, "size of the reply cache" })
 
 TCP_CONTRASTS(server_params)
-ROUTE_CONTRASTS(server_params)
+ROUTE_KEY(server_params)
 
 KEY_FACTS(server_params, { "address", KEY_NODE, NULL }, { "quantum", KEY_MATTERS_IF, "order = perform-then-reply" })
 

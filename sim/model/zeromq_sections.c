@@ -7,6 +7,7 @@
 #include "core/environment.h"
 #include "core/key_note.h"
 #include "model/role.h"
+#include "model/route.h"
 #include "model/tcp_keys.h"
 
 const Param zmq_params[] = {
@@ -119,7 +120,7 @@ KEY_FACTS(zmq_params,
     { "at", KEY_HEADING, "delay before bind or connect" })
 
 TCP_CONTRASTS(zmq_params)
-ROUTE_CONTRASTS(zmq_params)
+ROUTE_KEY(zmq_params)
 
 KEY_CONDITIONS(zmq_params,
     { "sndhwm", "type != PULL" },

@@ -5,6 +5,7 @@
 #include "core/key_note.h"
 #include "core/suggest.h"
 #include "core/warning.h"
+#include "model/route.h"
 #include "scenario/make.h"
 #include "scenario/model_check.h"
 #include "scenario/node_names.h"
@@ -174,10 +175,9 @@ void fits_target(const Making *making, const Part *part)
 /* Reports an error if a section has route = overlay, but the overlay cannot route packets. */
 static void check_route(ModelCheck *check, const ModelSection *section, const Variant *variant)
 {
-    const Param *route = params_find(variant->params, "route");
     const Overlay *overlay = scenario_overlay(check->scenario);
-    if (!route || !overlay || !overlay->live || overlay->live->route || overlay->live->next_hop) return;
-    if (!*(const int *)((const char *)section->config + route->offset)) return;
+    if (!overlay || !overlay->live || overlay->live->route || overlay->live->next_hop) return;
+    if (!route_follows_overlay(variant, section->config)) return;
     g_autofree char *fix = fits_overlays_with(ROUTES_BY_KEY | NEXT_HOPS, NULL);
     model_fault(check, "route", "'overlay' needs routes, but '%s' has none; use a static overlay, %s",
                 overlay->variant.name, fix);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "failure/link_cut.h"
+#include "model/route.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "report/interval/limits.h"
@@ -113,7 +114,7 @@ unsigned chance_of_keys(const RunSet *runs, const Section *section)
         chance |= chance_of_draw(section, param, entry->value) | listed(implied, section, param, CHANCE_NONE);
         if (is_tight_limit(param, entry->value))
             chance |= CHANCE_HAZARD;
-        if (section->type && section->type->model && g_str_equal(param->name, "route"))
+        if (key_chooses_route(param))
             chance |= CHANCE_RELAYS;
     }
     return chance;

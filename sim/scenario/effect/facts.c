@@ -4,6 +4,7 @@
 
 #include "failure/keep_state.h"
 #include "graph/spare_links.h"
+#include "model/route.h"
 #include "overlay/file.h"
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
@@ -376,8 +377,8 @@ static bool routes_over_overlay(const Subject *subject)
 {
     const GPtrArray *parts = subject->scenario->models;
     for (guint i = 0; i < parts->len; i++) {
-        Setting route = subject_setting(&(Subject){ .scenario = subject->scenario, .part = parts->pdata[i] }, "route");
-        if (route.param && *(const int *)route.field)
+        const Part *part = parts->pdata[i];
+        if (route_follows_overlay(part->variant, part->config))
             return true;
     }
     return false;
