@@ -44,6 +44,7 @@ typedef enum {
     DECLARED_REAL_TIMEOUT,
     DECLARED_ENVIRONMENT,
     DECLARED_ROUTE,
+    DECLARED_DETOUR,
     DECLARED_SORTS
 } DeclarationKind;
 

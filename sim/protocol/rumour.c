@@ -22,6 +22,7 @@
 #include "protocol/parts/answers.h"
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
+#include "protocol/detours.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
 typedef enum { INTEREST_FEEDBACK, INTEREST_BLIND } Interest;
@@ -348,6 +349,8 @@ MESSAGE_KINDS(protocol_rumour,
     { QUESTION, "request" },
     { ANSWER_NEEDED | ABOUT_PUBLICATIONS, "needed" },
     { ANSWER_KNOWN | ABOUT_PUBLICATIONS, "known" })
+
+KIND_TAKES_DETOURS(protocol_rumour, "mode = pull")
 
 KIND_TRAITS(protocol_rumour, { TRAIT_KEEPS_TO_LINKS, NULL }, { TRAIT_LIMITED_ROUNDS, NULL },
     { TRAIT_ASSUMES_ALL_LINKED, NULL })

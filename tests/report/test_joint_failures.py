@@ -128,6 +128,26 @@ def domains():
     check(mean == 1 and low > 0.95, "also in Plumtree, whose other links replace a branch", low)
 
 
+def repair_is_no_detour():
+    """The publication is over before any crash is noticed, so the heartbeats of a repair change no delivery."""
+    mesh = (ONE_PUBLICATION + "[workload w] start = 2 s; [scenario] duration = 8 s; "
+            "[overlay] kind = random-regular; degree = 6; nodes = 60; "
+            "[failure f] kind = crash; count = 1; domains = 30; at = 1.9 s; [protocol] ")
+
+    def behind(protocol):
+        rows = run(scenario(mesh + protocol), "-j", 1, "--replications", 3)
+        return [nodes for nodes, in rows("SELECT behind FROM risk ORDER BY run")]
+
+    plain = behind("kind = tree")
+    check(min(plain) >= 53 / 6, "one of the source's six branches has at least a sixth of the other nodes", plain)
+    repaired = behind("kind = tree; repair = neighbor")
+    check(repaired == plain, "a domain costs a tree with heartbeats the same branch", (repaired, plain))
+
+    for protocol in "plumtree; batch = 1 s", "mesh-pull", "managed-flood; push = 0":
+        announced = behind("kind = " + protocol)
+        check(max(announced) < 53 / 6, f"{protocol}: announcements lead around the domain", announced)
+
+
 def two_domains():
     """The neighbors of the source are in two of 15 domains, so neither domain alone cuts it off."""
     ring = [(v, 8 + (v - 8 + step) % 52) for v in range(8, 60) for step in (1, 7, 19)]
@@ -178,6 +198,7 @@ sites()
 site_in_complete_publications()
 sites_behind_nodes_that_stay_up()
 domains()
+repair_is_no_detour()
 two_domains()
 relay_of_a_tree()
 relay_of_calls()
