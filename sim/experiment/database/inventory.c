@@ -127,14 +127,15 @@ bool inventory_is_even(const Inventory *inventory)
 char **inventory_notes(sqlite3 *db)
 {
     g_auto(Inventory) inventory = inventory_read(db);
+    g_auto(Inventory) shown = inventory_read_shown(db);
     uint64_t stored = inventory.finished + inventory.failed;
     GPtrArray *notes = g_ptr_array_new();
 
-    if (inventory.failed)
+    if (shown.failed)
         g_ptr_array_add(notes,
                         g_strdup_printf("%" PRIu64 " of %" PRIu64 " runs failed, and all values leave them out.  "
                                         "The view 'failed' in results.db has the reasons.",
-                                        inventory.failed, stored));
+                                        shown.failed, shown.finished + shown.failed));
     if (inventory.missing)
         g_ptr_array_add(notes, g_strdup_printf("%" PRIu64 " of %" PRIu64 " runs are missing.  Missing or incomplete "
                                                "replications: %s.",

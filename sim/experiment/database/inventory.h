@@ -35,5 +35,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Inventory, inventory_clear)
 /* True if each row has a finished or failed run for each replication from `first` to `end` - 1. */
 bool inventory_is_even(const Inventory *inventory);
 
-/* Returns a sentence about failed runs and one about missing runs, if there are any.  Free them with g_strfreev(). */
+/* Returns a sentence about the failed runs that are not hidden, and one about missing runs, if there are any.  Free them
+ * with g_strfreev(). */
 char **inventory_notes(sqlite3 *db);

@@ -49,6 +49,13 @@ def failed_runs():
     strict = banyan("merge", *parts, "-o", "strict", "--strict")
     check(strict.returncode == whole.returncode != 0 and count in strict.stderr, "--strict: the status of run", strict)
 
+    with connect("whole") as db:
+        (failed,), = db.execute("SELECT count(*) FROM run WHERE status != 'done' AND replication < 2")
+    run(scenario, "results/s", "--replications", 6, *plugin)
+    fewer = banyan("report", "s.ini", "-o", "fewer.md", "--replications", 2, *plugin)
+    counts = re.findall(r"\d+ of \d+ runs failed", fewer.stderr + Path("fewer.md").read_text())
+    equal(set(counts), {f"{failed} of 4 runs failed"}, "a report on fewer replications counts only their runs")
+
 
 def expectations():
     """A mesh sends more messages than a tree."""
