@@ -7,6 +7,7 @@ enum { MAX_QUOTED = 6 }; /* variants in one line */
 enum { MARKS_GROWING = 1U << MARK_GROWING | 1U << MARK_BACKLOG | 1U << MARK_QUEUEING };
 
 #define STILL_GROWING "still growing"
+#define NOTABLE_FACTOR 0.05 /* by which two times or costs must differ to matter */
 
 /* ---- ranking.c ---- */
 
@@ -18,7 +19,7 @@ typedef struct {
     RankState standing;
     const char *reason; /* static words on why it is not ranked; else NULL */
     double score;       /* lower is better */
-    guint marks;        /* of its cell */
+    guint marks;        /* of its cell; a cost can also have MARK_PENDING_TIME */
 } Placing;
 
 /* True if the rows of a group are conditions, such as rates of loss, and no designs.  They get no order. */

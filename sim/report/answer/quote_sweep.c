@@ -8,7 +8,6 @@
 #include "report/stored/sweep_mean.h"
 
 #define NOTABLE_LEAD (0.01 - 1e-12) /* one percentage point */
-#define NOTABLE_FACTOR 0.05         /* of any other value */
 
 /* Returns NULL if the study has no share. */
 static const OverviewColumn *leading_share(const Overview *overview)

@@ -2,6 +2,7 @@
 /* Orders the rows of a group by one column, and tests this order. */
 #include <math.h>
 
+#include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/stored/sweep_title.h"
 
@@ -54,11 +55,23 @@ static const char *why_not_ranked(const OverviewColumn *column, guint marks)
     return marks & MARKS_STARRED ? "cases left out" : NULL;
 }
 
+/* A cost per delivery has paid for copies that were still on their way.  A few of them hardly change it. */
+static bool cost_awaits_deliveries(const Samples *samples, const OverviewColumn *column, RowId row)
+{
+    if (!metric_is(measure_find(column->metric), METRIC_IN_COST_WINDOW))
+        return false;
+
+    Estimate delivered = cell_judge(samples, row.variant, row.point, "delivery_ratio").estimate;
+    return delivered.cut && delivered.value < 1 - NOTABLE_FACTOR;
+}
+
 static Placing placing_of(const Overview *overview, const OverviewColumn *column, RowId row)
 {
     JudgedCell cell = overview_cell(overview->samples, column, row);
     if (cell.marks & 1U << MARK_NO_VALUE)
         return (Placing){ row, STANDING_NO_VALUE, .score = NAN };
+    if (cost_awaits_deliveries(overview->samples, column, row))
+        cell.marks |= 1U << MARK_PENDING_TIME;
 
     const char *reason = why_not_ranked(column, cell.marks);
     if (isinf(cell.estimate.value)) {

@@ -256,8 +256,11 @@ def pending():
     equal([row[3][-1] for row in answer.table.rows], ["*", "*"], "but a mark")
     has(answer.text, "time .* pending", "which a note explains")
     equal([row["deliveries_pending"] for row in ask("compare", "out")["times"]["rows"]], [True, True], "as does JSON")
+    has(lines_of(answer)["Cost"], "^not ranked .*pending", "the copies on their way make the star look twice as costly")
 
-    has(lines_of(by_hand(lines + "30 s"))["Speed"], r"^chain .* 5\.00 s; star", "a longer run shows the order")
+    longer = lines_of(by_hand(lines + "30 s"))
+    has(longer["Speed"], r"^chain .* 5\.00 s; star", "a longer run shows the order")
+    has(longer["Cost"], r"^both .* 1\.00 ", "and that each receiver gets one copy in both")
     has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain ends the run",
         "a share that is still rising is not placed behind another")
 
