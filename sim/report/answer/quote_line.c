@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* One line of the answer.  All columns have one template, and differ only in its words:
  *
- *     Tail   mesh and pull reach 99 % within 213 ms; gossip within 220 ms; tree reaches only 69.7 %.
+ *     Tail   mesh and pull reach 99 % within 213 ms; gossip within 220 ms; tree stays at 69.7 %.
  *            Not ranked (still growing): flood needs at least 900 ms. The order of pull and gossip may be chance. */
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
@@ -233,14 +233,17 @@ static void append_result(const Line *line, const Tie *tie, bool is_first, bool 
     append_value(line, tie, has_rest ? words->rest : "");
 }
 
-static void append_shortfall(const Line *line, const Tie *tie)
+/* The line Speed has no other percentage, so its first one needs a reason. */
+static void append_shortfall(const Line *line, const Tie *tie, bool is_first)
 {
-    if (share_may_rise(line->overview->samples, line->column->metric, placing_of_tie(line, tie)->row)) {
-        append_verb(line, tie, (Verb){ "ends the run at", "end the run at" });
-    } else {
+    bool may_rise = share_may_rise(line->overview->samples, line->column->metric, placing_of_tie(line, tie)->row);
+    if (!may_rise && is_first && line->column->level == OVERVIEW_HALF) {
+        g_string_append(line->text, " never");
         append_verb(line, tie, line->words.verb);
-        g_string_append(line->text, " only");
+        g_string_append(line->text, " half, and");
     }
+
+    append_verb(line, tie, may_rise ? (Verb){ "ends the run at", "end the run at" } : (Verb){ "stays at", "stay at" });
     append_value(line, tie, "");
 }
 
@@ -272,6 +275,7 @@ static void append_ties(const Line *line)
 {
     const Tie *with_rest = tie_with_rest(line);
     bool has_result = false;
+    bool has_shortfall = false;
     for (guint i = 0; i < line->ties->len; i++) {
         const Tie *tie = tie_at(line, i);
         const Placing *placing = placing_of_tie(line, tie);
@@ -282,7 +286,8 @@ static void append_ties(const Line *line)
         if (placing->standing == STANDING_NO_VALUE) {
             append_value(line, tie, "");
         } else if (placing->standing == STANDING_NOT_REACHED) {
-            append_shortfall(line, tie);
+            append_shortfall(line, tie, !has_shortfall);
+            has_shortfall = true;
         } else if (line->column->kind == OVERVIEW_TIME && is_least_time(line, placing)) {
             append_least_time(line, tie, i == 0);
         } else {

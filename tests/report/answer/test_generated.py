@@ -29,7 +29,7 @@ seen = collections.Counter()
 
 def check_line(label, line, cells, shares):
     """`cells` and `shares` have a text for each variant."""
-    seen.update(re.findall("reaches only|ot ranked|o value|may be chance|times as|…", line))
+    seen.update(re.findall("stays at|ot ranked|o value|may be chance|times as|…", line))
     if re.match("neither|none", line):
         assert set(cells.values()) == {"–"}, line
         return
@@ -40,7 +40,7 @@ def check_line(label, line, cells, shares):
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)
         named += names
-        is_short = re.search("reach(es)? only|run at", clause)
+        is_short = re.search("stays? at|run at", clause)
         is_ranked &= not (is_short or re.search("ot ranked|o value", clause))
         values = re.findall(rf">?{NUMBER}[*#]*", clause)
         for name in names:

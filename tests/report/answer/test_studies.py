@@ -237,7 +237,7 @@ def values_without_rank():
 
     lines = lines_of(by_hand("[workload w] publications = 40; [variant lossy] network.loss = 30 %; [variant full] "
                              "network.upload = 6 kbit/s"))
-    has(lines["Tail"], "full needs at least .* for 99 %; lossy reaches only",
+    has(lines["Tail"], "full needs at least .* for 99 %; lossy stays at",
         "a lower bound precedes a share that is not reached")
 
     answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
@@ -287,7 +287,7 @@ def chance():
     check("chance" not in read(markdown("exact")).text, "an exact one needs none")
 
     answer = read(markdown("twins"))
-    has(lines_of(answer)["Speed"], "reaches only .* may be chance", "only one twin reaches half")
+    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* may be chance", "only one twin reaches half")
     check(answer.table.rows[1][2].endswith("?") and not answer.points[0].conditions, "and the table doubts it too")
 
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "

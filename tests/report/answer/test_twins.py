@@ -28,7 +28,7 @@ def twins(names, failure):
 def claims_order(line):
     """True if two neighbors have different values, and no doubt.  The line Delivery tests those without a time."""
     clauses = re.split(r"\. ", line)[0].split("; ")
-    neighbors = sum(" only " not in clause for clause in clauses[:-1])
+    neighbors = sum("stay" not in clause for clause in clauses[:-1])
     return not line.startswith("no") and neighbors > len(re.findall(r"of \w(?:, \w)? and \w", line))
 
 

@@ -21,7 +21,7 @@ def read_line(text, variants):
         return float(digits.replace(",", ""))
 
     def value(part):
-        if re.search(r" only \d|the run at", part):
+        if re.search(r"stays? at|the run at", part):
             return math.inf
         return number(re.search(r" (\d[\d,]*(\.\d+)?)", part.replace(" 99 % within", ""))[1])
 
