@@ -6,7 +6,12 @@
 #define LOAD "histogram load: "
 #define CALLS "completed_ratio: 1/4; completion_p99_ms: 10; completion_mean_ms: 10; histogram completion: 1e7"
 
+#define NODES(count) "row default {\"overlay.nodes\": " #count "}; messages: 1;"
+#define NO_HOPS "x = cdf(hops);" NODES(2) NODES(3)
+
 static const FigureCase cdf[] = {
+    { "no sweep point has values", NO_HOPS, "fails with no run recorded the values of 'hops'" },
+    { "the selected one has none", NO_HOPS "at = 2", "fails with select another sweep point" },
     { "equal values are one step", "x = cdf(hops);" HOPS "2 4 | 1 2",
       "x: 0 1 2 4 5; mean: 0 25 75 100*2; median: 1.5*5; p99: 3*5; xlog:; says all 2 runs; says \t1.5; omits ends below" },
     { "it ends at the delivery ratio", "x = cdf(hops); delivery_ratio: 2/5;" HOPS "1 2",
@@ -107,6 +112,8 @@ static const FigureCase box[] = {
 static const FigureCase rank[] = {
     { "each run is sorted", RANK "1 5 3 | 7 5",
       "x: 1 2 3; mean: 6 4 1; xmax: 3; says of 2 runs; omits limit; omits offered" },
+    /* From rank 20 on, every second of the 600 has a point. */
+    { "none of the highest values is skipped", RANK "9 8 7 6 1*596", "mean: 9 8 7 6 1*306" },
     { "a range of 100 is linear", RANK "2 200", "ylog:; ymin: 0; says One run" },
     { "more is logarithmic", RANK "2 201", "ylog: 1" },
     { "0 stays off the axis", RANK "0 100", "ymin: -2; ymax: 100" },

@@ -104,6 +104,7 @@ static const FigureCase front[] = {
     { "or no y", "x = messages; y = publications;" NEUTRAL, "omits Pareto" },
     { "a range", FOUR "x-range = 3 .. 7", "on the front: 1 1" },
     { "a range of y", FOUR "y-range = 3 .. 7", "on the front: 1 1" },
+    { "it includes its ends", FOUR "x-range = 4 .. 6; y-range = 4 .. 6", "on the front: 1 1" },
     { "linear axes", FRONT AT(a, 2, 16) AT(b, 48, 2), "xlog:; ylog:; omits scale" },
     { "logarithmic axes", FRONT AT(a, 2, 20) AT(b, 50, 2), "xlog: 1; ylog: 1; xmin: 2/1.3; xmax: 62.5; says scale" },
     { "not with a 0", FRONT AT(a, 0, 20) AT(b, 50, 0), "xlog:; ylog:" },
