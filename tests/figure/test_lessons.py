@@ -87,6 +87,14 @@ def the_channel_delivers_again():
              texts(), "the chart goes on until HQ confirms a batch, and explains the loss after the repair")
 
 
+def unrecorded_messages_are_not_counted():
+    """The shop goes on sending after the recording has ended."""
+    source = (TREE / "scenarios/ipc/mq-leaf-hub-hq.ini").read_text(encoding="utf-8")
+    draw(write("s.ini", source.partition("[expect")[0].replace("count = 500", "count = 3000")))
+    box = re.search(r">([^<]+)</text>\n<text[^>]*>from here on not shown", content("sequence.svg"))
+    check(box and not re.search(r"\d", box[1]), "the box for all later messages gives no number", box)
+
+
 def each_sender_has_its_chart():
     lesson("zeromq-send-first")
     for chart, kinds in ("sequence", {"PUSH"}), ("sequence-bind", {"PUSH"}), ("sequence-publish", {"PUB"}):
@@ -109,6 +117,7 @@ def the_live_page_is_named():
 
 accept_waits_for_the_handshake()
 the_channel_delivers_again()
+unrecorded_messages_are_not_counted()
 each_sender_has_its_chart()
 layers_do_not_grow_with_the_calls()
 the_live_page_is_named()

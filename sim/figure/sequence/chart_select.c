@@ -111,7 +111,8 @@ static guint find_resumption(const Chart *chart, const bool *pairs, SimTime end)
     return G_MAXUINT;
 }
 
-/* From the row `first` on, each other pair has only one box in place of its messages.  The notes remain. */
+/* From the row `first` on, each other pair has only one box in place of its messages.  The notes remain.  The
+ * box gives no number, because the recording can end before these messages do. */
 static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first)
 {
     g_autoptr(GArray) later = g_array_new(FALSE, FALSE, sizeof(ChartRow));
@@ -133,8 +134,8 @@ static void leave_out_other_traffic(Chart *chart, const bool *pairs, guint first
                              .end = row.begin,
                              .from = MIN(row.from, row.to),
                              .to = MAX(row.from, row.to),
-                             .text = count_words(*count),
-                             .plain = count_words(*count),
+                             .text = g_strdup("further messages"),
+                             .plain = g_strdup("further messages"),
                              .tail = g_strdup("from here on not shown"),
                              .packets = *count,
                              .is_final = true };
