@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/plot_roles.h"
 #include "failure/targets.h"
+#include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
 
@@ -387,9 +388,53 @@ static guint naming_key(const RoleAssignment *assignment, const PlotCell *cell, 
     if (!swept->zipped || sweep_concerns_row(samples, cell->variant, cell->point, key))
         return key;
 
-    g_autofree char *path = g_strdup_printf("%.*skind", (int)(swept->name - swept->key), swept->key);
-    int kind = sweep_find(samples, path);
+    int kind = sweep_find_sibling(samples, swept, "kind");
     return kind >= 0 && assignment->of_keys[kind] == ROLE_FOLLOWS ? (guint)kind : key;
+}
+
+static bool follows_role(const RoleAssignment *assignment, guint key, Role role)
+{
+    g_autofree bool *has_role = g_new(bool, assignment->samples->keys->len);
+    for (guint k = 0; k < assignment->samples->keys->len; k++)
+        has_role[k] = assignment->of_keys[k] == role;
+    return sweep_follows(assignment->samples, key, has_role);
+}
+
+/* Returns the role whose words give the values of a key.  A following kind of failure stands beside a key that names
+ * curves or panels if some kinds lack that key, as in "crash, 8 nodes" and "link-cut". */
+static Role role_in_words(const RoleAssignment *assignment, guint key)
+{
+    const Samples *samples = assignment->samples;
+    for (guint k = 0; assignment->of_keys[key] == ROLE_FOLLOWS && k < samples->keys->len; k++) {
+        Role role = assignment->of_keys[k];
+        if ((role != ROLE_CURVES && role != ROLE_PANELS) ||
+            sweep_find_sibling(samples, sweep_key(samples, k), "kind") != (int)key)
+            continue;
+
+        for (guint i = 0; i < assignment->points->len; i++)
+            if (sweep_value_is_filler(samples, index_at(assignment->points, i), k))
+                return follows_role(assignment, key, role) ? role : ROLE_FOLLOWS;
+    }
+    return assignment->of_keys[key];
+}
+
+/* True for a key `domains` whose values the figure gives with those of `count`, as in "1 rack". */
+static bool is_told_by_count(const RoleAssignment *assignment, guint key)
+{
+    int count = domains_named_by(assignment->samples, sweep_key(assignment->samples, key));
+    Role role = assignment->of_keys[key];
+    return count >= 0 && (role == ROLE_FOLLOWS || role == assignment->of_keys[count]);
+}
+
+/* True if the words of a cell name a kind of failure that lacks this key. */
+static bool is_lacked_by_named_kind(const RoleAssignment *assignment, const PlotCell *cell, guint key)
+{
+    const Samples *samples = assignment->samples;
+    if (!sweep_value_is_filler(samples, cell->point, key))
+        return false;
+
+    int kind = sweep_find_sibling(samples, sweep_key(samples, key), "kind");
+    return role_in_words(assignment, (guint)kind) == assignment->of_keys[key];
 }
 
 /* Describes all that has this role in a cell, such as "tree, nodes: 100"; without `with_keys`, "tree, 100".  Free it. */
@@ -406,7 +451,9 @@ static char *words_of(const RoleAssignment *assignment, Role role, const PlotCel
 
     for (guint k = 0; k < samples->keys->len; k++) {
         bool is_ignored = ignores_key(assignment, cell, k);
-        if (assignment->of_keys[k] != role || (is_ignored && has_value && role == ROLE_PANELS))
+        if (role_in_words(assignment, k) != role || (is_ignored && has_value && role == ROLE_PANELS))
+            continue;
+        if (is_told_by_count(assignment, k) || is_lacked_by_named_kind(assignment, cell, k))
             continue;
 
         guint named = naming_key(assignment, cell, k);
@@ -526,9 +573,10 @@ static void describe(RoleAssignment *assignment)
     g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
-        if (assignment->of_keys[k] == ROLE_CURVES)
+        if (role_in_words(assignment, k) == ROLE_CURVES && !is_told_by_count(assignment, k))
             add_part(by, ", ", curves_heading(assignment, k), "");
-        if (assignment->of_keys[k] == ROLE_FOLLOWS && !repeats_shown_key(assignment, k))
+        if (role_in_words(assignment, k) == ROLE_FOLLOWS && !repeats_shown_key(assignment, k) &&
+            !is_told_by_count(assignment, k))
             add_follower(assignment, k, followers);
     }
     if (followers->len)

@@ -58,6 +58,7 @@ said = printed(TREE + "[failure f] at = 2 s; links = place(east)-place(west); "
                "[variant a] [variant b] overlay.arity = 3; "
                "[sweep] failure.f.kind = crash, crash, link-cut; failure.f.domains = off, column(rack), off; "
                "failure.f.count = 2, 1, 0; zip = yes")
+check("applies only" not in said, "off and 0 fill a zipped list without a note", said)
 check("crash off 2 nodes" in said and "link-cut – –" in said, "the row of a cut has no victims", said)
 said += words(text("compare", "out") + text("why", "out", "--point", 2))
 check("kind = link-cut" in said and "0 nodes" not in said, "nor has its description", said)
@@ -65,6 +66,16 @@ text("plot", "out")
 drawn = words(Path("out/plots/summary.svg").read_text("utf-8"))
 check(all(part in drawn for part in ("victims: 2 nodes", "victims: 1 rack", "failure: link-cut")),
       "the main figure names each of three zipped failures, and puts nodes and racks on no common axis")
+check("failure: crash, victims: 1 rack" in drawn and "vary together" not in drawn + caption("summary"),
+      "its rows say all that the zipped keys do", drawn)
+
+ZIPPED = (TREE + "[failure f] at = 2 s; links = place(east)-place(west); "
+          "[plot cut] x = cdf(hops); at = failure.f.kind = link-cut; "
+          "[sweep] failure.f.kind = crash, link-cut; zip = yes; failure.f.count = 2, ")
+said = printed(ZIPPED + "3")
+check("failure.f.count applies only" in said, "another value for a kind without the key gets a note", said)
+text("plot", "out")
+check("Failure: link-cut." in caption("cut"), "a figure of the cut has no victims", caption("cut"))
 
 # ---- why ----
 

@@ -72,6 +72,9 @@ const char *sweep_unique_name(const Samples *samples, guint key);
 /* Returns the paths of all swept keys, in the order of the stored points.  Free them with g_strfreev(). */
 char **sweep_paths(const Samples *samples);
 
+/* Returns the index of the key `name` of the same section as `key`; -1 if it is not swept. */
+int sweep_find_sibling(const Samples *samples, const SweepKey *key, const char *name);
+
 /* Returns the index of a key, or of the one that stands for it; -1 if it is not swept. */
 int sweep_find(const Samples *samples, const char *key);
 

@@ -103,3 +103,23 @@ bool domains_name_counts(const Samples *samples, SweepKey *key)
     }
     return true;
 }
+
+int domains_named_by(const Samples *samples, const SweepKey *key)
+{
+    if (!key->of_failure || !key->zipped || !g_str_equal(key->name, DOMAINS_KEY))
+        return -1;
+
+    for (guint i = 0; i < key->count; i++) {
+        g_auto(DomainRule) rule;
+        (void)domain_rule_parse(key->values[i].raw, &rule);
+        if (rule.kind == DOMAINS_BLOCKS) /* "1 block" does not tell of how many */
+            return -1;
+    }
+
+    int count = sweep_find_sibling(samples, key, "count");
+    if (count < 0)
+        return -1;
+
+    g_auto(Nouns) nouns = nouns_of(samples, sweep_key(samples, (guint)count));
+    return counts_different_things(&nouns, sweep_key(samples, (guint)count)) ? count : -1;
+}

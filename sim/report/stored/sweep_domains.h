@@ -12,6 +12,9 @@ const char *domains_heading(const Samples *samples, const SweepKey *key);
  * Such values have no common axis. */
 bool domains_name_counts(const Samples *samples, SweepKey *key);
 
+/* For a swept key `domains`, returns the swept key whose nouns tell its values, as "1 rack" does; else -1. */
+int domains_named_by(const Samples *samples, const SweepKey *key);
+
 /* Returns the interned word for one of the things that a key of a [failure] section draws, such as "rack" or "node";
  * NULL if the section lacks the key, or its kind has no domains. */
 const char *domains_drawn_noun(const Ini *settings, const char *title, const char *key);
