@@ -123,12 +123,18 @@ static void compare_sections(GArray *differences, Side a, Side b)
         g_array_append_val(differences, difference);
 }
 
+GArray *section_differences(const Ini *a, const Section *of_a, const Ini *b, const Section *of_b)
+{
+    GArray *differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
+    compare_sections(differences, (Side){ a, of_a }, (Side){ b, of_b });
+    return differences;
+}
+
 /* ---- all sections ---- */
 
 static bool are_equal(Side a, Side b)
 {
-    g_autoptr(GArray) differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
-    compare_sections(differences, a, b);
+    g_autoptr(GArray) differences = section_differences(a.settings, a.section, b.settings, b.section);
     return differences->len == 0;
 }
 

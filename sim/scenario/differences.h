@@ -19,6 +19,9 @@ typedef enum {
  * what `defaults` supplies to both is no difference.  Free the array. */
 GArray *settings_differences(const Ini *a, const Ini *b, SectionMatching matching);
 
+/* The same for one section of each, whatever their names. */
+GArray *section_differences(const Ini *a, const Section *of_a, const Ini *b, const Section *of_b);
+
 /* True if a key belongs to the environment (core/environment.h).  `key` may be NULL. */
 bool setting_is_of_environment(const Section *section, const char *key);
 

@@ -28,6 +28,7 @@ kind = publish
 CRASH = "[failure f]\nkind = crash\nfraction = 20 %\n"
 MESH = "overlay.kind = random-regular\noverlay.degree = 4\nprotocol.kind = flood\n"
 VARIANTS = f"[variant tree]\n[variant mesh]\nlabel = 4 * mesh\n{MESH}"
+BURSTS = "gilbert-elliott(1 %, 25 %, 0, 100 %)"
 BARS = "[plot p]\ny = bars(delivery_ratio)\n"
 
 
@@ -77,6 +78,39 @@ has("p", [f"{count} nodes, chosen at random, crash" for count in (2, 3, 4)], "an
 
 draw(BASE + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
 has("p", ["loss up to 12.5 %"], "and the loss of one variant")
+
+draw(BASE.replace("10 ms", "10 ms\nloss = 0 %") + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
+has("p", ["loss up to 12.5 %"], "also if the others have a written one")
+
+draw(BASE + f"[sweep]\nnetwork.loss = 0 %, {BURSTS}\n" + BARS)
+has("p", ["; loss "], "a model of loss is not hidden by a loss of 0 %")
+
+# The sentence of an attack mentions neither `adaptive` nor `spare`.
+draw(BASE + "[failure f]\nkind = attack\ncount = 3\n[variant a]\n[variant b]\nfailure.f.adaptive = yes\n"
+     "[variant c]\nfailure.f.adaptive = no\n[variant d]\nfailure.f.count = 4\n"
+     "[plot ab]\nvariants = a, b\n[plot ac]\nvariants = a, c\n[plot abd]\nvariants = a, b, d\n")
+has("ab", ['(the variants differ in "adaptive")'], "failures with one sentence are not called equal")
+has("abd", ['(in a and b, which differ in "adaptive")', "(in d)"], "nor if only some variants have them")
+lacks("ac", ["differ"], "a written default is no difference")
+
+draw(BASE + "".join(f"[variant {name}]\nfailure.{name}.kind = crash\nfailure.{name}.count = 3\n" for name in "abc") +
+     "failure.c.spare = none\n" + BARS + "[plot ab]\nvariants = a, b\n")
+has("p", ['(the variants differ in "spare")'], "sections with different names are compared too")
+lacks("ab", ["differ"], "and their names are no difference")
+
+draw(BASE + "[failure f]\nkind = partition\n[variant a]\nfailure.f.nodes = 1..3\n"
+     "[variant b]\nfailure.f.groups = 4\n[variant c]\nfailure.f.groups = 3\n" + BARS)
+has("p", ["cuts off nodes 1 to 3", "; or a partition splits the network into 3 or 4 parts"],
+    "failures that set different keys share no sentence")
+lacks("p", ["*a*"], "variants that differ only in failures need no definition")
+
+draw(BASE + "[failure f]\nkind = loss\n" +
+     "".join(f"[variant v{share}]\nfailure.f.loss = {share} %\n" for share in (9, 1, 5)) + BARS)
+has("p", ["loss of 1 %, 5 % or 9 %"], "any number that the variants set is given")
+
+draw(BASE + "[variant a]\n[variant b]\noverlay.arity = 3\nfailure.f.kind = crash\nfailure.f.count = 2\n" + BARS)
+has("p", ["*a*: up to 2 children per node.", "*b*: up to 3 children per node.", "(in b)"],
+    "a failure of one variant does not hide its other differences")
 
 # A crash of node 1 cuts off its children 3 and 4, and their children 7 to 10.
 draw(BASE + "[failure f]\nkind = crash\nnodes = 1\n[nodes level]\nmembers = 1..2\n"

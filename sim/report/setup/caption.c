@@ -12,17 +12,26 @@ enum {
 };
 
 typedef struct {
+    guint place;       /* of the variant among the rows of a sweep point */
+    const char *title; /* of the section */
+} FailureOfVariant;
+
+typedef struct {
     const char *sentence; /* interned */
-    GPtrArray *variants;  /* their labels (const char *) */
+    FailureOfVariant first;
+    GPtrArray *variants; /* their labels (const char *) */
+    GPtrArray *keys;     /* in which they differ although the sentence is the same, in quotation marks (char *) */
 } CaptionFailure;
 
-static void failure_clear(gpointer failure)
+static void failure_clear(gpointer data)
 {
-    g_ptr_array_unref(((CaptionFailure *)failure)->variants);
+    CaptionFailure *failure = data;
+    g_ptr_array_unref(failure->variants);
+    g_ptr_array_unref(failure->keys);
 }
 
 /* The name of a failure does not matter, but a variant can have two equal ones. */
-static CaptionFailure *find_or_add(GArray *distinct, const char *label, const char *sentence)
+static CaptionFailure *find_or_add(GArray *distinct, FailureOfVariant own, const char *label, const char *sentence)
 {
     for (guint i = 0; i < distinct->len; i++) {
         CaptionFailure *failure = &g_array_index(distinct, CaptionFailure, i);
@@ -30,9 +39,50 @@ static CaptionFailure *find_or_add(GArray *distinct, const char *label, const ch
             return failure;
     }
 
-    CaptionFailure failure = { g_intern_string(sentence), g_ptr_array_new() };
+    CaptionFailure failure = { g_intern_string(sentence), own, g_ptr_array_new(),
+                               g_ptr_array_new_with_free_func(g_free) };
     g_array_append_val(distinct, failure);
     return &g_array_index(distinct, CaptionFailure, distinct->len - 1);
+}
+
+static bool has_effect(const Description *setup, guint row, const char *title, const char *key)
+{
+    return settings_entry(description_settings(setup, row), title, key) &&
+           !variant_ignores(setup->samples, description_row(setup, row)->variant, title, key);
+}
+
+/* Compares two failures at the sweep point that begins with the row `start`. */
+static void add_differing_keys(GPtrArray *keys, const Description *setup, guint start, FailureOfVariant a,
+                               FailureOfVariant b)
+{
+    const Ini *first = description_settings(setup, start + a.place);
+    const Ini *second = description_settings(setup, start + b.place);
+    const Section *of_first = settings_section(first, a.title);
+    const Section *of_second = settings_section(second, b.title);
+    if (!of_first || !of_second)
+        return;
+
+    g_autoptr(GArray) differences = section_differences(first, of_first, second, of_second);
+    for (guint i = 0; i < differences->len; i++) {
+        const char *key = g_array_index(differences, SettingDifference, i).key;
+        if (!has_effect(setup, start + a.place, a.title, key) && !has_effect(setup, start + b.place, b.title, key))
+            continue;
+
+        g_autofree char *quoted = g_strdup_printf("\"%s\"", key);
+        if (!g_ptr_array_find_with_equal_func(keys, quoted, g_str_equal, NULL))
+            g_ptr_array_add(keys, g_steal_pointer(&quoted));
+    }
+}
+
+/* A sentence leaves out some keys, so failures with the same one can still differ. */
+static void include(GArray *distinct, const Description *setup, FailureOfVariant own, const char *sentence)
+{
+    const char *label = samples_label(setup->samples, description_row(setup, own.place)->variant);
+    CaptionFailure *failure = find_or_add(distinct, own, label, sentence);
+    for (guint start = 0; failure->variants->len && start < setup->rows->len; start += setup->variants)
+        add_differing_keys(failure->keys, setup, start, failure->first, own);
+
+    g_ptr_array_add(failure->variants, (gpointer)label);
 }
 
 /* Returns each distinct CaptionFailure. */
@@ -43,12 +93,11 @@ static GArray *failures_of(const Description *setup)
 
     for (guint place = 0; place < setup->variants; place++) {
         g_auto(Description) own = description_of_variant(setup, place);
-        const char *label = samples_label(setup->samples, description_row(setup, place)->variant);
         for (guint i = 0; i < own.sections->len; i++) {
             const Section *section = own.sections->pdata[i];
             g_autofree char *sentence = failure_sentence(&own, section);
             if (sentence)
-                g_ptr_array_add(find_or_add(distinct, label, sentence)->variants, (gpointer)label);
+                include(distinct, setup, (FailureOfVariant){ place, section->title }, sentence);
         }
     }
     return distinct;
@@ -57,15 +106,20 @@ static GArray *failures_of(const Description *setup)
 static void add_failure(Description *setup, const CaptionFailure *failure)
 {
     phrase_value(setup, "; ", failure->sentence);
-    if (failure->variants->len == setup->variants)
+    g_autofree char *keys = layout_list(failure->keys);
+    if (failure->variants->len == setup->variants) {
+        if (*keys)
+            g_string_append_printf(setup->text, " (the variants differ in %s)", keys);
         return;
+    }
 
     g_autofree char *list = layout_list(failure->variants);
     g_autofree char *names = table_clean(list);
     if (failure->variants->len <= MAX_NAMED)
-        g_string_append_printf(setup->text, " (in %s)", names);
+        g_string_append_printf(setup->text, " (in %s", names);
     else
-        g_string_append_printf(setup->text, " (in %u of the variants)", failure->variants->len);
+        g_string_append_printf(setup->text, " (in %u of the variants", failure->variants->len);
+    g_string_append_printf(setup->text, "%s%s)", *keys ? ", which differ in " : "", keys);
 }
 
 static void add_further(Description *setup, guint count)
@@ -83,21 +137,80 @@ static bool is_in_all(const Description *setup, const GArray *distinct, const ch
     return false;
 }
 
-/* Describes each section of a failure once for all variants that have it, as in "10 % to 30 % of the nodes crash". */
+static const Ini *variant_settings(const Description *setup, guint place)
+{
+    return settings_of_variant(setup->samples, description_row(setup, place)->variant);
+}
+
+static bool is_set(const Section *section, const char *key)
+{
+    const Entry *entry = section_entry(section, key);
+    return entry && g_strcmp0(entry->value, "off") != 0;
+}
+
+/* True if one sentence can be right for a failure of two variants: they have the same kind, and set the same keys. */
+static bool have_same_form(const Description *setup, const char *title, guint a, guint b)
+{
+    const Section *of_a = settings_section(variant_settings(setup, a), title);
+    const Section *of_b = settings_section(variant_settings(setup, b), title);
+    if (!of_a || !of_b)
+        return false;
+
+    g_autoptr(GArray) differences =
+        section_differences(variant_settings(setup, a), of_a, variant_settings(setup, b), of_b);
+    for (guint i = 0; i < differences->len; i++) {
+        const char *key = g_array_index(differences, SettingDifference, i).key;
+        if (g_str_equal(key, "kind") || !is_set(of_a, key) || !is_set(of_b, key))
+            return false;
+    }
+    return true;
+}
+
+/* Returns the distinct sentences (char *) of a section, each for all variants in which it has the same form. */
+static GPtrArray *merged_sentences(const Description *setup, const char *title)
+{
+    GPtrArray *sentences = g_ptr_array_new_with_free_func(g_free);
+    g_autofree bool *is_taken = g_new0(bool, setup->variants);
+    for (guint first = 0; first < setup->variants; first++) {
+        const Section *section = settings_section(variant_settings(setup, first), title);
+        if (is_taken[first] || !section)
+            continue;
+
+        g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(guint));
+        for (guint place = first; place < setup->variants; place++) {
+            if (!is_taken[place] && have_same_form(setup, title, first, place)) {
+                is_taken[place] = true;
+                g_array_append_val(places, place);
+            }
+        }
+
+        g_auto(Description) alike = description_of_variants(setup, places);
+        alike.is_terse = true;
+        g_autofree char *sentence = failure_sentence(&alike, section);
+        if (sentence && !g_ptr_array_find_with_equal_func(sentences, sentence, g_str_equal, NULL))
+            g_ptr_array_add(sentences, g_steal_pointer(&sentence));
+    }
+    return sentences;
+}
+
+/* Describes each section of a failure for several variants at once, as in "10-30 % of the nodes crash". */
 static void add_differing(Description *setup, const GArray *distinct)
 {
     g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
     guint count = 0;
     for (guint place = 0; place < setup->variants; place++) {
-        g_auto(Description) own = description_of_variant(setup, place);
-        for (guint i = 0; i < own.sections->len; i++) {
-            const Section *section = own.sections->pdata[i];
-            if (!g_hash_table_add(titles, (gpointer)g_intern_string(section->title)))
+        const GPtrArray *sections = variant_settings(setup, place)->sections;
+        for (guint i = 0; i < sections->len; i++) {
+            const Section *section = sections->pdata[i];
+            if (!g_str_equal(section->kind, "failure") || !g_hash_table_add(titles, (gpointer)section->title))
                 continue;
 
-            g_autofree char *sentence = failure_sentence(setup, section);
-            if (sentence && !is_in_all(setup, distinct, sentence) && count++ < MAX_SHARED)
-                phrase_value(setup, count == 1 ? "; depending on the variant, " : "; ", sentence);
+            g_autoptr(GPtrArray) sentences = merged_sentences(setup, section->title);
+            for (guint s = 0, before = count; s < sentences->len; s++) {
+                const char *words = !count ? "; depending on the variant, " : count > before ? "; or " : "; ";
+                if (!is_in_all(setup, distinct, sentences->pdata[s]) && count++ < MAX_SHARED)
+                    phrase_value(setup, words, sentences->pdata[s]);
+            }
         }
     }
     if (count > MAX_SHARED)
@@ -142,16 +255,18 @@ static bool losses_are_shares(const Description *setup)
 static void add_loss(Description *setup)
 {
     KeyValues loss = description_values(setup, "network", "loss");
-    if (!loss.text || loss.percent.max == 0)
+    bool are_shares = losses_are_shares(setup);
+    if (!loss.text || (are_shares && loss.percent.max == 0))
         return;
 
     gsize start = setup->text->len;
-    phrase_amount(setup, "; loss ", "network", "loss");
+    if (!are_shares || !loss.base) /* the common value would hide how far a variant changes it */
+        phrase_amount(setup, "; loss ", "network", "loss");
     if (setup->text->len > start)
         return;
 
     char most[G_ASCII_DTOSTR_BUF_SIZE];
-    if (losses_are_shares(setup))
+    if (are_shares)
         g_string_append_printf(setup->text, "; loss up to %s" NO_BREAK "%%",
                                g_ascii_formatd(most, sizeof most, "%.6g", loss.percent.max));
     else

@@ -35,16 +35,6 @@ static guint add_definition(GArray *definitions, const char *label, const char *
     return (label ? count_words(label) : 0) + count_words(definition.text);
 }
 
-/* True if variants have their own failures, which setup_caption() describes. */
-static bool failures_differ(const Description *setup)
-{
-    g_autoptr(GPtrArray) own = failures_of_variants(setup);
-    for (guint v = 0; v < own->len; v++)
-        if (((const GPtrArray *)own->pdata[v])->len)
-            return true;
-    return false;
-}
-
 /* Returns the number of words; more than MAX_WORDS if a variant needs several lines. */
 static guint add_variants(GArray *definitions, const Samples *samples, const GArray *variants, const GPtrArray *lines)
 {
@@ -78,7 +68,7 @@ GArray *setup_definitions(const Samples *samples, const GArray *variants)
     setup.is_terse = true;
     g_auto(VariantLines) lines = variant_lines_new(&setup);
 
-    guint words = failures_differ(&setup) ? 0 : add_variants(definitions, samples, variants, lines.own);
+    guint words = add_variants(definitions, samples, variants, lines.own);
     if (words > MAX_WORDS)
         g_array_set_size(definitions, 0);
 

@@ -171,6 +171,8 @@ static bool add_common_value(Description *setup, const Section *section, const P
     }
 
     g_autofree char *swept = description_swept_values(setup, section->title, param->name);
+    if (!swept && setup->is_terse) /* a caption has no lines of the variants that would give the values */
+        swept = description_numbers(setup, section->title, param->name);
     if (swept && param->type != PARAM_NODES) {
         phrase_value(setup, "", swept);
         return true;

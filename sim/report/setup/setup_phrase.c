@@ -2,6 +2,7 @@
 /* Reads what the described rows have in common, and writes it as phrases. */
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/phrase.h"
 #include "registry.h"
 #include "report/format/layout.h"
@@ -36,17 +37,25 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     return setup;
 }
 
-Description description_of_variant(const Description *setup, guint place)
+Description description_of_variants(const Description *setup, const GArray *places)
 {
-    g_autoptr(GArray) variant = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) variants = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_array_append_val(variant, description_row(setup, place)->variant);
-    for (guint i = place; i < setup->rows->len; i += setup->variants)
+    for (guint i = 0; i < places->len; i++)
+        g_array_append_val(variants, description_row(setup, g_array_index(places, guint, i))->variant);
+    for (guint i = 0; i < setup->rows->len; i += setup->variants)
         g_array_append_val(points, description_row(setup, i)->point);
 
-    Description own = description_new(setup->samples, variant, points);
+    Description own = description_new(setup->samples, variants, points);
     own.is_brief = setup->is_brief;
     return own;
+}
+
+Description description_of_variant(const Description *setup, guint place)
+{
+    g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_array_append_val(places, place);
+    return description_of_variants(setup, places);
 }
 
 void description_clear(Description *setup)
@@ -138,15 +147,10 @@ static GPtrArray *swept_words(const Description *setup, const SweepKey *swept, c
     return values;
 }
 
-char *description_swept_values(const Description *setup, const char *section, const char *key)
+/* `values` (char *) are ascending.  Returns NULL unless there are several. */
+static char *alternatives_text(const GPtrArray *values)
 {
     enum { MAX_LISTED = 3 };
-    g_autofree char *name = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
-    int swept = sweep_find(setup->samples, name);
-    if (swept < 0 || !sweep_key(setup->samples, (guint)swept)->numeric)
-        return NULL;
-
-    g_autoptr(GPtrArray) values = swept_words(setup, sweep_key(setup->samples, (guint)swept), section, key);
     if (values->len < 2)
         return NULL;
     if (values->len > MAX_LISTED)
@@ -156,6 +160,42 @@ char *description_swept_values(const Description *setup, const char *section, co
     for (guint i = 1; i < values->len; i++)
         g_string_append_printf(text, "%s%s", i + 1 < values->len ? ", " : " or ", (char *)values->pdata[i]);
     return g_string_free(text, FALSE);
+}
+
+char *description_swept_values(const Description *setup, const char *section, const char *key)
+{
+    g_autofree char *name = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
+    int swept = sweep_find(setup->samples, name);
+    if (swept < 0 || !sweep_key(setup->samples, (guint)swept)->numeric)
+        return NULL;
+
+    g_autoptr(GPtrArray) values = swept_words(setup, sweep_key(setup->samples, (guint)swept), section, key);
+    return alternatives_text(values);
+}
+
+typedef struct {
+    double number;
+    const char *text;
+} WrittenNumber;
+
+char *description_numbers(const Description *setup, const char *section, const char *key)
+{
+    g_autoptr(GArray) numbers = g_array_new(FALSE, FALSE, sizeof(WrittenNumber));
+    for (guint i = 0; i < setup->rows->len; i++) {
+        WrittenNumber value = { .text = settings_value(description_settings(setup, i), section, key) };
+        if (!value.text || !look_value(value.text, &value.number, &(Unit){ UNIT_NONE }))
+            return NULL;
+        g_array_append_val(numbers, value);
+    }
+    g_array_sort(numbers, compare_doubles); /* by `number`, the first member */
+
+    g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < numbers->len; i++) {
+        const WrittenNumber *value = &g_array_index(numbers, WrittenNumber, i);
+        if (!i || value[-1].number < value->number)
+            g_ptr_array_add(values, value_words(value->text));
+    }
+    return alternatives_text(values);
 }
 
 const char *description_shared(const Description *setup, const char *section, const char *key)

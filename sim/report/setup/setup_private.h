@@ -57,6 +57,9 @@ Description description_new(const Samples *samples, const GArray *variants, cons
 /* Describes only the variant of row number `place`, at the same sweep points. */
 Description description_of_variant(const Description *setup, guint place);
 
+/* The same for several (guint). */
+Description description_of_variants(const Description *setup, const GArray *places);
+
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
 
@@ -76,6 +79,9 @@ KeyValues description_values(const Description *setup, const char *section, cons
 
 /* Returns, for example, "2, 4 or 8" or "1-9 s"; NULL unless the key is swept over numbers.  Free the text. */
 char *description_swept_values(const Description *setup, const char *section, const char *key);
+
+/* The same for any key that each row sets to a number, also through its variant. */
+char *description_numbers(const Description *setup, const char *section, const char *key);
 
 /* The value that all rows with the section give to a key; NULL if it varies or is not set. */
 const char *description_shared(const Description *setup, const char *section, const char *key);

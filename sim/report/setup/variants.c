@@ -414,10 +414,20 @@ static char *join_own(const Description *setup, const GArray *items, GHashTable 
     return g_string_free(text, FALSE);
 }
 
+/* Like settings_differing(), but a caption leaves the failures to setup_caption(). */
+static GArray *differing_keys(const Description *setup, const GArray *variants)
+{
+    GArray *differing = settings_differing(setup->samples, variants);
+    for (guint i = differing->len; setup->is_terse && i-- > 0;)
+        if (g_str_equal(g_array_index(differing, SettingDifference, i).section->kind, "failure"))
+            g_array_remove_index(differing, i);
+    return differing;
+}
+
 /* Appends to the items of each of these variants (guint) its values of the keys in which they differ. */
 static void add_differences(const Description *setup, const GArray *variants, const GPtrArray *all)
 {
-    g_autoptr(GArray) differing = settings_differing(setup->samples, variants);
+    g_autoptr(GArray) differing = differing_keys(setup, variants);
     for (guint d = 0; d < differing->len; d++) {
         SettingDifference difference = g_array_index(differing, SettingDifference, d);
         const Section *section = difference.section;
@@ -491,7 +501,7 @@ static void refer_to_earlier(const Description *setup, const GPtrArray *all, GHa
 
 VariantLines variant_lines_new(const Description *setup)
 {
-    g_autoptr(GArray) differing = settings_differing(setup->samples, NULL);
+    g_autoptr(GArray) differing = differing_keys(setup, NULL);
     g_autoptr(GHashTable) slots = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < differing->len; i++) {
         const SettingDifference *difference = &g_array_index(differing, SettingDifference, i);
@@ -506,7 +516,8 @@ VariantLines variant_lines_new(const Description *setup)
     for (guint v = 0; v < setup->variants; v++) {
         GArray *items = items_of(setup, &usage, slots, v);
         add_entries(items, sections.own->pdata[v]);
-        add_entries(items, own_failures->pdata[v]);
+        if (!setup->is_terse)
+            add_entries(items, own_failures->pdata[v]);
         g_ptr_array_add(all, items);
         for (guint i = 0; i < items->len; i++)
             count_one(counts, g_strdup(g_array_index(items, Item, i).identity));
@@ -517,7 +528,8 @@ VariantLines variant_lines_new(const Description *setup)
         lines.shared[topic] = join_shared(setup, all->len ? all->pdata[0] : NULL, counts, topic);
 
     tell_apart(setup, all, counts);
-    for (guint v = 0; all->len > 1 && v < all->len; v++)
+    bool has_lines = all->len > 1 && (differing->len || !setup->is_terse);
+    for (guint v = 0; has_lines && v < all->len; v++)
         g_ptr_array_add(lines.own, join_own(setup, all->pdata[v], counts, NULL));
 
     refer_to_earlier(setup, all, counts, lines.own);
