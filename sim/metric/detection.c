@@ -52,7 +52,7 @@ METRIC_TEXTS(names,
 
 METRIC_TEXTS(names,
     { "detection_ms detection_min_ms detection_max_ms detection_first_ms detected_share", METRIC_ONLY_IF,
-      "the scenario has failures and nodes can detect failures" },
+      "a failure takes nodes down and nodes can detect failures" },
     { "detections false_suspicions false_victims", METRIC_ONLY_IF, "nodes can detect failures" },
     { "repairs", METRIC_ONLY_IF, "overlay.detector is not set and nodes detect failures without a detector" },
     { "repair_ms repair_max_ms", METRIC_ONLY_IF, "the scenario has failures and nodes can detect failures" },

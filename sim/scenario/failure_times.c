@@ -5,9 +5,6 @@
 
 #include "failure/failure.h"
 #include "registry/plugins.h"
-#include "workload/publish.h"
-
-#define ROUNDING SIM_MS /* more than the rounded intervals of a stream differ from its schedule */
 
 static SimTime upper_limit(const Distribution *law)
 {
@@ -46,32 +43,6 @@ bool failure_replays_file(const Part *failure)
 }
 
 /* ---- failures and the stream ---- */
-
-/* Of a plug-in's workload, only the end can be known. */
-static WrittenTimes workload_times(const Part *workload)
-{
-    const Workload *kind = (const Workload *)workload->variant;
-    SimTime last = kind->last ? kind->last(workload->config) : -1;
-    PublishSchedule schedule;
-    bool has_start = publish_schedule(workload->variant, workload->config, &schedule);
-    return (WrittenTimes){ has_start ? (SimTime)schedule.first : 0, last < 0 ? SIM_NEVER : failure_later(last, ROUNDING) };
-}
-
-/* All publications are within these times. */
-static WrittenTimes stream_times(const Scenario *scenario)
-{
-    bool is_any_time = scenario_protocol(scenario)->publishes;
-    WrittenTimes times = { is_any_time ? 0 : SIM_NEVER, is_any_time ? SIM_NEVER : 0 };
-    for (guint i = 0; i < scenario->workloads->len; i++) {
-        WrittenTimes own = workload_times(scenario->workloads->pdata[i]);
-        times.earliest = MIN(times.earliest, own.earliest);
-        times.latest = MAX(times.latest, own.latest);
-    }
-
-    if (scenario->end >= 0 && !scenario->settings.drain_is_auto)
-        times.latest = MIN(times.latest, failure_later(scenario->end, ROUNDING));
-    return times;
-}
 
 /* `failure` is the subject of a built-in failure. */
 typedef bool FailureTest(const Subject *failure, WrittenTimes stream);

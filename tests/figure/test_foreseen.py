@@ -232,6 +232,10 @@ check_no_false_note("late joins", f"{STREAM}[variant v]\noverlay.join = uniform(
                                   "protocol.repair = grandparent\n")
 check_no_false_note("a restart", f"{STREAM}{CRASH}recover-after = 1 s\n[variant v]\nprotocol.recover = yes\n")
 check_no_false_note("calls", CALLS + CRASH)
+check_no_false_note("two servers", CALLS.replace("server = server", "server = server, client"))
+check_no_false_note("a short stream", STREAM.replace("= 6", "= 2") + f"[variant v]\n{VARIED['limits']}\n")
+check_no_false_note("a detector without a crash", f"{STREAM}[failure f]\nkind = pause\nnodes = 1\nat = 1 s\n"
+                                                  "[variant v]\noverlay.detector = heartbeat\n")
 check_no_false_note("a pruned tree", f"{STREAM}group = g\n[group g]\nmembers = 3..6\n"
                                      "[variant v]\nprotocol.prune = yes\n")
 check_no_false_note("spam", f"{IDLE}[failure f]\nkind = spammer\nnodes = 1\nrate = 5 /s\n")

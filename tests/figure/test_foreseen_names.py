@@ -61,8 +61,8 @@ def in_brackets(metrics, objects):
 
 ENDINGS = """nodes downs down_share weight_share domains arrivals_per_s refused up_at_begin session_mean_ms fallen
 trace_nodes trace_departures downtime_mean_ms interval_ms common shocks largest_shock crashed crashed_share delayers
-links up_mean_ms down_mean_ms free_riders cut_share mute_nodes trace_cuts largest_part links_between sources_apart paused
-region_share slow_nodes spammers spikes lasting_mean_ms""".split()
+links up_mean_ms down_mean_ms free_riders cut_share mute_nodes trace_cuts largest_part links_between sources_apart
+paused region_share slow_nodes spammers spikes lasting_mean_ms""".split()
 FAILURES = [
     "arrivals\nrate = 2 /s\nsession = 1 s", "arrivals\nrate = 2 /s\nsession = 1 s\nbegin = down",
     "attack\ncount = 2", "attack\nbudget = 50 %",
@@ -112,8 +112,9 @@ def crash(at):
 check_names("a crash after the stream", STREAM + crash("5500 ms"), RECOVERY + ["delivery_ratio_before"])
 check_names("a crash just before the last publication", STREAM + crash("4800 ms"), RECOVERY[:3])
 check_names("a crash at the last publication", STREAM + crash("5 s"), RECOVERY[1:3])
-check_names("a crash in the warm-up", STREAM.replace("\n\n", "\nwarmup = 2 s\n") + crash("1500 ms"), RECOVERY)
-check_names("a crash at the end of the warm-up", STREAM.replace("\n\n", "\nwarmup = 2 s\n") + crash("2 s"), RECOVERY[1:3])
+WARM = STREAM.replace("\n\n", "\nwarmup = 2 s\n")
+check_names("a crash in the warm-up", WARM + crash("1500 ms"), RECOVERY)
+check_names("a crash at the end of the warm-up", WARM + crash("2 s"), RECOVERY[1:3])
 check_names("endless churn, and a crash after the stream", STREAM + crash("5500 ms") +
             "[failure g]\nkind = churn\nsession = 2 s\ndowntime = 1 s\nat = 1500 ms\n", RECOVERY[:3])
 check_names("random intervals, and a crash after the run",
@@ -125,6 +126,28 @@ subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"
 for at in ("19950 ms", "40500 ms"):
     check_names(f"a plug-in publishes until 40 s, and a node crashes at {at}",
                 TREE.format("") + "kind = metronome\n" + crash(at), RECOVERY, "--plugin", "./metronome.so")
+
+# ---- groups, detection and utilization ----
+
+OF_GROUPS = ["all_topics_ratio", "all_topics_p50_ms", "first_delivery_share", "first_delivery_mean_ms"]
+for keys in ("", "topics = 2", "join = 2500 ms"):
+    check_names(f"a group with '{keys}'", f"{STREAM}group = g\n[group g]\nmembers = 3..6\n{keys}\n", OF_GROUPS)
+
+DETECTOR = STREAM.replace("nodes = 7", "nodes = 7\ndetector = heartbeat") + "duration = 20 s\n"
+for failure in ("crash\nnodes = 1", "pause\nnodes = 1", "link-cut\nlinks = 0-1", "region\nbelow = 1\neffect = isolate"):
+    check_names(f"a detector and {failure.split()[0]}",
+                DETECTOR.replace("publications = 6\n", "") + f"[failure f]\nat = 1 s\nkind = {failure}\n",
+                ["detection_ms", "detected_share", "detections"])
+
+for overlay in ("cyclon", "hyparview"):
+    check_names(f"the dynamic overlay {overlay}",
+                STREAM.replace("kary-tree\narity = 2", overlay).replace("= tree", "= flood"),
+                ["detections", "false_suspicions"])
+
+LIMITED = TREE.format("").replace("[overlay]", "upload = 1 Mbit/s\n[overlay]") + "kind = publish\n"
+for count, interval in ((4, "1 s"), (5, "500 ms"), (5, "490 ms"), (1, "1 s")):
+    check_names(f"{count} publications, every {interval}", f"{LIMITED}publications = {count}\ninterval = {interval}\n",
+                ["upload_use_max", "overloaded_nodes", "download_use_max"])
 
 # ---- communication models ----
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "failure/keep_state.h"
+#include "failure/metric_names.h"
 #include "graph/spare_links.h"
 #include "model/route.h"
 #include "overlay/file.h"
@@ -10,6 +11,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/effect/root.h"
 #include "scenario/failure_times.h"
+#include "scenario/groups.h"
 #include "scenario/nodes/domains.h"
 #include "scenario/own/recorded.h"
 #include "scenario/sites.h"
@@ -52,6 +54,34 @@ static bool has_groups(const Subject *subject)
     return subject->scenario->groups->len > 0;
 }
 
+static bool any_group(const Subject *subject, bool (*passes)(const Group *group))
+{
+    for (guint i = 0; i < subject->scenario->groups->len; i++)
+        if (passes(subject->scenario->groups->pdata[i]))
+            return true;
+    return false;
+}
+
+static bool is_divided(const Group *group)
+{
+    return group->topics != PARAM_NO_COUNT;
+}
+
+static bool has_any_topics(const Subject *subject)
+{
+    return any_group(subject, is_divided);
+}
+
+static bool members_change(const Subject *subject)
+{
+    return any_group(subject, group_changes);
+}
+
+static bool has_long_stream(const Subject *subject)
+{
+    return stream_can_be_long(subject->scenario);
+}
+
 static bool has_models(const Subject *subject)
 {
     return subject->scenario->models->len || condition_holds(subject, "protocol.over != datagram|connection");
@@ -87,11 +117,17 @@ static bool counts_own_verdicts(const Subject *subject)
            registry_is_added(scenario->protocol.variant);
 }
 
+static bool overlay_connects(const Scenario *scenario)
+{
+    const LiveOverlay *live = scenario_overlay(scenario)->live;
+    return live && (live->connected || (live->connects && live->connects(scenario->overlay.config)));
+}
+
 /* By a detector, by their own messages, or by a connection that breaks. */
 static bool nodes_detect(const Subject *subject)
 {
-    return is_live(subject) || subject->scenario->overlay_settings.detector.kind || counts_own_verdicts(subject) ||
-           condition_holds(subject, "protocol.over = connection");
+    return overlay_connects(subject->scenario) || subject->scenario->overlay_settings.detector.kind ||
+           counts_own_verdicts(subject) || condition_holds(subject, "protocol.over = connection");
 }
 
 static bool has_zeromq(const Subject *subject)
@@ -227,6 +263,21 @@ static bool failures_delay(const Subject *subject)
 static bool has_failures(const Subject *subject)
 {
     return subject->scenario->failures->len > 0;
+}
+
+static bool nodes_go_down(const Subject *subject)
+{
+    const GPtrArray *parts = subject->scenario->failures;
+    for (guint i = 0; i < parts->len; i++) {
+        Subject failure = { .scenario = subject->scenario, .part = parts->pdata[i] };
+        if (registry_is_added(failure.part->variant))
+            return true;
+
+        const FailureMetrics *downs = failure_metrics_row(failure.part->variant, "downs", 0);
+        if (downs && (!downs->when || condition_holds(&failure, downs->when)))
+            return true;
+    }
+    return false;
 }
 
 static bool nodes_restart(const Subject *subject)
@@ -457,7 +508,7 @@ static bool has_topics(const Subject *subject)
     for (guint i = 0; i < subject->scenario->groups->len; i++) {
         const Group *group = subject->scenario->groups->pdata[i];
         if (g_strcmp0(group->name, name) == 0)
-            return group->topics != PARAM_NO_COUNT;
+            return is_divided(group);
     }
     return false;
 }
@@ -477,6 +528,9 @@ static const struct {
     { "the scenario has publications", NULL, has_publications, { NULL } },
     { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
+    { "a group has topics", NULL, has_any_topics, { NULL } },
+    { "members of a group change", NULL, members_change, { NULL } },
+    { "the stream can be long enough for a utilization", NULL, has_long_stream, { NULL } },
     { "the scenario has a communication model", NULL, has_models, { NULL } },
     { "the scenario has a [link] section", NULL, has_link_rules, { NULL } },
     { "the warm-up is automatic", NULL, finds_warmup, { NULL } },
@@ -510,6 +564,7 @@ static const struct {
     { "it may find no node", NULL, may_find_no_node, { NULL } },
     { "the protocol can detect failures", NULL, protocol_detects, { NULL } },
     { "repair keeps the arity of the tree", NULL, keeps_arity, { NULL } },
+    { "a failure takes nodes down", NULL, nodes_go_down, { NULL } },
     { "nodes restart", NULL, nodes_restart, { NULL } },
     { "some nodes keep their state", "no node keeps its state", nodes_keep_state, { NULL } },
     { "messages can wait in queues", NULL, has_queues, { NULL } },

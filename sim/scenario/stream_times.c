@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/stream_times.h"
+
+#include "failure/failure.h"
+#include "workload/publish.h"
+
+#define ROUNDING SIM_MS /* more than the rounded intervals of a stream differ from its schedule */
+
+/* Of a plug-in's workload, only the end can be known. */
+static WrittenTimes workload_times(const Part *workload)
+{
+    const Workload *kind = (const Workload *)workload->variant;
+    SimTime last = kind->last ? kind->last(workload->config) : -1;
+    PublishSchedule schedule;
+    bool has_start = publish_schedule(workload->variant, workload->config, &schedule);
+    return (WrittenTimes){ has_start ? (SimTime)schedule.first : 0,
+                           last < 0 ? SIM_NEVER : failure_later(last, ROUNDING) };
+}
+
+WrittenTimes stream_times(const Scenario *scenario)
+{
+    bool is_any_time = scenario_protocol(scenario)->publishes;
+    WrittenTimes times = { is_any_time ? 0 : SIM_NEVER, is_any_time ? SIM_NEVER : 0 };
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        WrittenTimes own = workload_times(scenario->workloads->pdata[i]);
+        times.earliest = MIN(times.earliest, own.earliest);
+        times.latest = MAX(times.latest, own.latest);
+    }
+
+    if (scenario->end >= 0 && !scenario->settings.drain_is_auto)
+        times.latest = MIN(times.latest, failure_later(scenario->end, ROUNDING));
+    return times;
+}
+
+/* An upper bound of the number of instants with a publication.  Bursts are measured by their periods instead. */
+static uint64_t most_instants(const Scenario *scenario)
+{
+    uint64_t count = 0;
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        PublishSchedule schedule;
+        if (!publish_schedule(workload->variant, workload->config, &schedule) || schedule.burst ||
+            schedule.has_duration)
+            return UINT64_MAX;
+        count += schedule.publications;
+    }
+    return count;
+}
+
+bool stream_can_be_long(const Scenario *scenario)
+{
+    if (scenario_protocol(scenario)->publishes)
+        return true;
+
+    WrittenTimes times = stream_times(scenario);
+    return most_instants(scenario) >= LONG_STREAM_PUBLICATIONS && times.latest - times.earliest >= LONG_STREAM_TIME;
+}
