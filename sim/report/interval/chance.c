@@ -208,7 +208,11 @@ static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
         return CHANCE_FAILURE | chance;
 
     chance = CHANCE_FAILURE | CHANCE_DAMAGE | chance_of_random_failure(written_kind(failure));
-    return draws_targets_once(failure) ? chance | CHANCE_TARGETS : chance;
+    if (!draws_targets_once(failure))
+        return chance;
+
+    bool delays = kind_always_has(written_kind(failure), TRAIT_DELAYS);
+    return chance | CHANCE_TARGETS | (delays ? CHANCE_DELAYS : CHANCE_NONE);
 }
 
 /* ---- node sets ---- */

@@ -38,6 +38,7 @@ typedef enum {
     CHANCE_IGNORED = 1 << 14, /* a limit or a node set was ignored, because it has changed no run */
     CHANCE_TARGETS = 1 << 15, /* a failure draws once which nodes or links it hits */
     CHANCE_RELAYS = 1 << 16,  /* calls or messages pass through other nodes of the overlay */
+    CHANCE_DELAYS = 1 << 17,  /* a failure draws once which nodes it delays */
 } Chance;
 
 unsigned chance_of_setting(const RunSet *runs);

@@ -267,6 +267,12 @@ static bool is_deterministic_otherwise(const RunSet *runs)
 
 /* ---- the exposure ---- */
 
+/* True if copies travel over several paths, so that they overtake a slow node. */
+static bool takes_fastest_path(const Ini *setting)
+{
+    return follows_overlay(written_kind(settings_section(setting, "protocol"))) && !overlay_is_one_tree(setting);
+}
+
 Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
 {
     unsigned chance = chance_of_setting(runs);
@@ -295,6 +301,7 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
         .draw_decides_run = decides || (draws_paths && has_hazard),
         .may_hit_relay = chance & CHANCE_TARGETS || (may_lose_site && of_runs.behind >= 1) ||
                          (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths)),
+        .may_delay_relay = chance & CHANCE_DELAYS && !takes_fastest_path(runs->setting),
         .is_sampled = is_sampled(runs, chance),
         .may_have_bottleneck = !kind_always_has(overlay, TRAIT_ONE_COMPONENT),
         .loses_all = loses_all(runs->setting),

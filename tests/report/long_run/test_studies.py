@@ -67,7 +67,7 @@ def judge(name, scenario, is_given):
     missed = {goal.name for goal in [*read_goals(scenario), *added] if truth_of_goal(goal) == "wrong"}
     clear = {goal.name for goal in added if goal.name.startswith("clear-")}
 
-    # No interval of a time allows for an outage that the runs lack.  The note on too few runs says so.
+    # No interval of a time allows for an outage or a slow path that the runs lack.  The note on too few runs says so.
     times = {goal.name for goal in [*read_goals(scenario), *added] if goal.metric == TIME}
 
     wrong = collections.Counter()
