@@ -185,6 +185,29 @@ static void lost_publications(gconstpointer protocol)
     }
 }
 
+/* Nodes restart often, and ask the next candidate before an answer can arrive.  So requests cross, and close loops. */
+static void restless_trees(gconstpointer protocol)
+{
+    for (uint32_t i = 0; i < 5 * scenarios_per_kind; i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, 0, 0);
+        draft_set_all(&draft, "network.latency=10 ms;network.jitter=uniform(0 s, 500 ms);network.reorder=yes;"
+                              "overlay.kind=kary-tree;overlay.arity=2;overlay.nodes=9;workload.w.kind=publish;"
+                              "workload.w.publications=3;protocol.repair=grandparent;protocol.retry=20 ms;"
+                              "scenario.duration=60 s;failure.f.kind=churn;failure.f.session=exponential(2 s);"
+                              "failure.f.downtime=exponential(10 ms)");
+        draft_set(&draft, "protocol.kind=%s", (const char *)protocol);
+        draft_set(&draft, "scenario.seed=%u", i);
+        draw_step(&draft, 0.7, "protocol.new-root=yes");
+        draw_step(&draft, 0.5, "protocol.repair=root|protocol.repair=backup");
+        draw_step(&draft, 0.5, "protocol.max-degree=1|protocol.max-degree=2");
+        draw_step(&draft, 0.5, "protocol.join=latency|protocol.failback=1 s|failure.f.keep-state=yes");
+        culprit_set(&draft);
+        g_autoptr(Plan) plan = draft_plan(&draft);
+        g_autoptr(RunResult) result = run_with(plan, 1);
+        g_assert_nonnull(result);
+    }
+}
+
 /* The source restarts less than one latency before it publishes, and its neighbors announce the publication to it. */
 static void restart_before_publishing(void)
 {
@@ -233,6 +256,8 @@ int main(int argc, char **argv)
     g_test_add_data_func("/random/lost-publications/mesh-pull", "mesh-pull", lost_publications);
     g_test_add_data_func("/random/lost-publications/plumtree", "plumtree", lost_publications);
     g_test_add_data_func("/random/lost-publications/gossipsub", "gossipsub", lost_publications);
+    g_test_add_data_func("/random/restless-trees/tree", "tree", restless_trees);
+    g_test_add_data_func("/random/restless-trees/tree-mesh", "tree-mesh", restless_trees);
     g_test_add_func("/random/restart-before-publishing", restart_before_publishing);
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
