@@ -34,12 +34,17 @@ USUAL = {
 def run(*options, **changes):
     """Returns the notes, and whether the goal is proven."""
     write("slow.ini", SCENARIO.format(**{**USUAL, **changes}))
-    done = banyan("run", "slow.ini", "--fresh", "-o", "results", "--format", "json", *options)
+    done = banyan("run", "slow.ini", "--fresh", "--format", "json", *options)
     return " ".join(done.stderr.split()), json.loads(done.stdout)["expectations"][0]["proven"]
 
 
 notes, is_proven = run()
 check(is_proven and "[expect goal] has too few runs" in notes and "use 50 replications" in notes, "a tree", notes)
+
+write("swept.ini", SCENARIO.format(**USUAL) + "[sweep]\noverlay.arity = 2, 3\n")
+for source in "swept.ini", "results/swept":
+    notes = banyan("compare", source).stderr
+    check(notes.count("[expect goal] has too few runs") == 1, f"compare {source}", notes)
 
 WITHOUT_NOTE = {
     "enough runs": run("--replications", "50"),
