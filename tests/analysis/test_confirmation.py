@@ -92,6 +92,15 @@ def workers_and_interruption():
     equal(text(*words, "-o", "whole"), whole, "a finished search repeats its answer")
 
 
+def further_stored_runs():
+    """Each run has another tree, so more runs would change what an interval allows for."""
+    trees = ("[scenario] replications-max = 30; [overlay] kind = random-regular; degree = 12; [protocol] kind = tree; "
+             "[workload w] publications = 1; [failure f] kind = crash; count = 1; [sweep] overlay.nodes = 20, 30, 40; ")
+    alone = tune(trees + GOAL.format(50))
+    text("run", "s.ini", "-o", "out", "--fresh", "-j", 1, "--replications", 30)
+    equal(ask("tune", "s.ini", "-o", "out", "-j", 1), alone, "runs that the search has not asked for change nothing")
+
+
 def budget():
     """A flood on 1,000 nodes with all links has nearly a million copies."""
     winner = winner_of(tune("[network] latency = uniform(10 ms, 20 ms); [overlay] kind = complete; nodes = 1000; "
@@ -105,6 +114,7 @@ def budget():
 length()
 rare_loss_of_a_site()
 workers_and_interruption()
+further_stored_runs()
 if SLOW:
     budget()
 end()
