@@ -92,6 +92,8 @@ for width in 2, 3, 4:
 write("servers.csv", "".join(",".join(row) + "\n" for row in SERVERS).replace("hostname", "box"))
 says(2, "node-table = table(FILE, name = COLUMN)", "another title gets the advice", "topology", "servers.csv")
 says(0, "3 nodes", "which works", "topology", "table(servers.csv, name = box)")
+says(0, "2 nodes", "nor do objects with two members need a repeated value", "topology",
+     write("servers.json", '[{"hostname": "web1", "cpu": 40}, {"hostname": "db", "cpu": 90}]'))
 
 for name, lines, place in [("g.edgelist", "a b|b c|...|c d|d a", 3), ("g.edgelist", "0 1|1 2|2 3|3 0|...", 5),
                            ("g.edges", "a b|b c d e|c d", 2), ("g.txt", "a b|b c|...|c d|d a", 3),

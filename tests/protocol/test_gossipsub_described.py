@@ -43,7 +43,8 @@ for preset, lazy, other in ("spec", 10, 6), ("go", 6, 10):
 # gossipsub-v1.1.md: D_out < D_lo and D_out <= D / 2.  Go's library: D_out < D / 2, rounded down.  The presets have 2.
 for keys, advised in (("preset=spec", None), ("preset=go", None), ("preset=ethereum", None), ("d=1 d-low=0", None),
                       ("preset=spec d=4 d-low=3", None), ("preset=spec d=3 d-low=3", "1"), ("preset=spec d-low=2", "1"),
-                      ("preset=go d=5 d-low=3", "1"), ("preset=go d=3 d-low=2", "0"), ("d-out=4", "3")):
+                      ("preset=go d=5 d-low=3", "1"), ("preset=go d=3 d-low=2", "0"), ("d-out=4", "3"),
+                      ("preset=spec d=2 d-low=2", "1")):
     done = banyan("check", FILE, "--strict", *options(keys))
     found = re.search(r"set d-out = (\d+)", " ".join((done.stdout + done.stderr).split()))
     equal((done.returncode, found and found[1]), (0, advised), f"{keys}: the advice on d-out")

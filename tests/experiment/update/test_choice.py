@@ -135,6 +135,11 @@ def stored_options():
           "with -o, the next command has the same runs")
     check("40 nodes" in paste(r"'banyan (run [^']*)' drops", done.stderr).stdout, "and the way back works")
 
+    text("run", "s.ini", *SMALLER)
+    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
+    check("40 nodes" in paste(r"'banyan (run [^']*)' drops", banyan(*PLOT, "s.ini").stderr).stdout,
+          "also from the results of another version")
+
 
 def options_of_another_file():
     text("run", write("s.ini", STAR), *SMALLER)
