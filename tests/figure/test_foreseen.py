@@ -113,6 +113,11 @@ check_against_plot("a point without the data", STREAM + CRASH + "[sweep]\nfailur
 ], ["x = variant\ny = interruption_ms\nat = 2500 ms", "y = interruption_ms\nat = 0 s",
     "x = failure.f.at\ny = interruption_ms\nat = 0 s"])
 
+check_against_plot("a value of two keys",
+                   STREAM + CRASH + "[sweep]\nfailure.f.at = 0 s, 2500 ms\nnetwork.access = 0 s, 1 ms\n",
+                   ["x = time\ny = missed_share\ncurves = network.access\nat = 0 s"],
+                   [f"x = time\ny = missed_share\n{role} = failure.f.at\nat = 0 s" for role in ("curves", "panels")])
+
 DYNAMIC = "[variant v]\noverlay.kind = hyparview\nprotocol.kind = plumtree\n"
 check_against_plot("a dynamic overlay", STREAM + DYNAMIC, ["y = retransmissions", "y = repairs"], ["y = detections"])
 
@@ -167,6 +172,11 @@ server = sink
 check_against_plot("nothing to deliver", IDLE, ["x = variant", "x = time"], ["y = events"])
 
 check_against_plot("many nodes", STREAM.replace("= 7", "= 10001").replace("= 6", "= 1"), ["y = stretch_mean"], [])
+
+for nodes, is_recorded in (10000, True), (10001, False):
+    write("s.ini", STREAM.replace("= 7", f"= {nodes}").replace("= 6", "= 1") + sections(["x = overlay"]))
+    has_links = bool(run("s.ini", "-j", 1)("SELECT 1 FROM link LIMIT 1"))
+    equal((has_links, not named(banyan("check", "s.ini"))), (is_recorded, is_recorded), f"an overlay of {nodes} nodes")
 
 BYTES = "0 B .. 9 kB"
 VARIANTS = "[variant a]\n[variant b]\noverlay.arity = 3\n"

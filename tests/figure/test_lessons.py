@@ -101,6 +101,13 @@ def each_sender_has_its_chart():
         equal(set(re.findall(r"PUSH|PUB", " ".join(texts(chart)))), kinds, f"{chart} shows one kind of socket")
 
 
+def a_late_subscriber_is_shown():
+    """It connects at 6 s, and its subscription arrives after 2.5 round trips of 20 ms."""
+    lesson("zeromq-pub-sub")
+    check("readers[2]" in texts(), "the late subscriber has a lifeline", texts())
+    in_order(["dropped", "6.05", "PUB weather"], texts(), "the chart goes on from the first loss to its messages")
+
+
 def layers_do_not_grow_with_the_calls():
     """For PNG, PDF and TeX, gnuplot reads the whole table once per layer.  The outage spans 500 calls."""
     draw(write("s.ini", BUSY))
@@ -119,6 +126,7 @@ accept_waits_for_the_handshake()
 the_channel_delivers_again()
 unrecorded_messages_are_not_counted()
 each_sender_has_its_chart()
+a_late_subscriber_is_shown()
 layers_do_not_grow_with_the_calls()
 the_live_page_is_named()
 end()
