@@ -183,7 +183,7 @@ def conditions():
 
     trees = "[protocol] kind = tree; [variant plain] [variant repaired] protocol.repair = grandparent; "
     crash = "[failure f] kind = crash; nodes = 1; at = "
-    has(lines_of(by_hand(f"{trees}{crash}0 s"))["Timing"], "^for repaired, .* first publication",
+    has(lines_of(by_hand(f"{trees}{crash}0 s"))["Timing"], "^for repaired, [a-z].* first publication",
         "a crash comes too early")
     has(lines_of(by_hand(f"{trees}{crash}8.5 s"))["Timing"], "^for repaired, .* end before", "or too late")
     check("Timing" not in lines_of(by_hand(f"{trees}{crash}1.5 s")), "or in time for a repair")

@@ -164,6 +164,8 @@ static const struct {
     { GOAL(atomic_ratio, ge, 0.95), "row b; atomic_ratio: 95/100 96/100 97/100", true, "not proven" },
     { GOAL(atomic_ratio, ge, 0.99) SWEEP, AT(b, 5) "atomic_ratio: 20/20*5" AT(b, 4) "atomic_ratio: 50/50*5", true,
       "for nodes = 5" },
+    { GOAL(atomic_ratio, ge, 0.99) SWEEP, AT(b, 5) "atomic_ratio: 50/50*5" AT(b, 4) "atomic_ratio: 20/20*5", true,
+      "for nodes = 4" },
     { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "support 99.9963 %" },
     /* Wilson's limit reaches the goal if n >= 1.11 t^2, and t is 2.45 for seven runs. */
     { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "at least 7 runs" },

@@ -247,6 +247,19 @@ static void a_merged_key_keeps_both_names(void)
     g_assert_cmpint(sweep_find(samples, "rpc-client.c.arrivals"), ==, 0);
 }
 
+#define PARTIAL_ZIP "[sweep]; " LOSS " = 0, 1; " NODES " = 4, 5; overlay.arity = 2, 3; zip = " LOSS ", " NODES
+#define TRIPLE(loss, nodes, arity) \
+    "; row a {\"" LOSS "\": " #loss ", \"" NODES "\": " #nodes ", \"overlay.arity\": " #arity "}; messages: 1"
+
+/* The results are incomplete, so each key determines both others. */
+static void a_key_follows_only_the_keys_of_its_zip(void)
+{
+    g_autoptr(Samples) samples = invent(PARTIAL_ZIP TRIPLE(0, 4, 2) TRIPLE(1, 5, 3));
+    g_assert_true(sweep_follows(samples, 0, (bool[]){ false, true, false }));
+    g_assert_false(sweep_follows(samples, 0, (bool[]){ false, false, true }));
+    g_assert_false(sweep_follows(samples, 2, (bool[]){ true, true, false }));
+}
+
 #define CASE(name) g_test_add_func("/sweep/" #name, name)
 
 int main(int argc, char **argv)
@@ -260,5 +273,6 @@ int main(int argc, char **argv)
     CASE(supplied_values_name_their_variants);
     CASE(comments_have_a_question_and_captions);
     CASE(a_merged_key_keeps_both_names);
+    CASE(a_key_follows_only_the_keys_of_its_zip);
     return g_test_run();
 }
