@@ -454,10 +454,35 @@ static bool is_among(guint column, const guint *columns, guint count)
     return false;
 }
 
+/* True if the first value is a date with a time of day. */
+static bool has_timestamps(Sheet *table, guint column)
+{
+    guint first = first_filled_row(table, column);
+    SimTime time;
+    return first < table->rows && !cell_is_quantity(sheet_cell(table, first, column)) &&
+           sheet_date(table, first, column, &time, NULL) && time >= TRACE_UNIX_TIME && time % TRACE_DAY != 0;
+}
+
 static bool may_have_dates(Sheet *table, guint column)
 {
     bool is_filled = first_filled_row(table, column) < table->rows;
-    return is_filled && (title_match(table->titles[column], TRACE_DATE_TITLES) || has_dates(table, column));
+    return is_filled && (title_match(table->titles[column], TRACE_DATE_TITLES) || has_dates(table, column) ||
+                         has_timestamps(table, column));
+}
+
+static void note_dates(const TimeColumn *times, guint column)
+{
+    Sheet *table = times->table;
+    const char *title = table->titles[column];
+    if (!times->is_end && title_match(title, END_DATE_TITLES) > TITLE_PART) {
+        sheet_note(table, "the column '%s' is not used without the dates of '%s'; write them in a column 'date'", title,
+                   title_of(times));
+        return;
+    }
+
+    sheet_note(table, "the column '%s' is not used; if it has the dates of '%s', %schange its title to %s", title,
+               title_of(times), has_timestamps(table, column) ? "remove its times of day and " : "",
+               times->is_end ? "end_date" : "date");
 }
 
 void time_column_note_dates(const TimeColumn *times, const guint *used, guint count)
@@ -465,8 +490,7 @@ void time_column_note_dates(const TimeColumn *times, const guint *used, guint co
     Sheet *table = times->table;
     for (guint column = 0; times->clock && table->titles && column < table->width; column++)
         if (!is_among(column, used, count) && may_have_dates(table, column))
-            sheet_note(table, "the column '%s' is not used; if it has the dates of '%s', change its title to %s",
-                       table->titles[column], title_of(times), times->is_end ? "end_date" : "date");
+            note_dates(times, column);
 }
 
 void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count)

@@ -71,6 +71,12 @@ for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45
         says(0, f"'{title}' is not used; if it has the dates", f"{lines[0]} with {dates} runs, with a note", "check",
              "--strict", churn(lines, "node = node"))
 
+for first, second in ("2025-03-01 02:05", "2025-03-10 09:05"), ("2025-03-01T02:05:00Z", "2025-03-10T09:05:00Z"):
+    for lines in (("node,logged,start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
+                  ("node,logged,time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
+        says(0, "remove its times of day and change its title to date", f"{lines[0]} with {first} gets a note", "check",
+             "--strict", churn(lines, "node = node"))
+
 for title, rows in (("start_hour", ("a,2025-03-01,2,1", "b,2025-03-10,9,2", "a,2025-03-20,14.5,3")),
                     ("start_time", ("a,45717,0.0833,1", "b,45726,0.375,2"))):
     says(0, f"write table(FILE, start = outage_date, hour = {title})", f"dates beside the numbers in {title} are named",
@@ -95,6 +101,8 @@ BOTH = "node,outage_date,start_time,end_date,end_time"
 says(0, "lasts 1126800 s", "an end shows that the month is first", "check",
      churn((BOTH, "a,3/1/2025,2:00,3/14/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
 says(0, "'outage_date' is not used", "a day is not taken for a month", "check",
+     churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
+says(0, "'end_date' is not used without the dates of 'start_time'", "and end_date keeps its title", "check",
      churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
 says(0, "read as uptimes", "the choice 'start' declares uptimes, also beside crash_date", "check",
      churn(("node,crash_date,start,end", "a,2025-03-01,02:00,03:00", "b,2025-03-01,02:30,04:00"), "start = start"))
