@@ -230,6 +230,23 @@ static void only_discarded_messages_are_drawn_as_lost(Made *made, gconstpointer 
     g_assert_cmpint(chart_row(chart, 1)->fate, ==, CHART_LOST);
 }
 
+static void equal_messages_are_split_by_their_fate(Made *made, gconstpointer unused)
+{
+    made_scenario(made, "");
+    made_runs(made, one, once);
+    for (int i = 0; i < 3; i++)
+        packet(made, 1, 1.5, "arrived", 1, 0, "data", "deliver");
+    made_exec(made, "INSERT INTO step VALUES(0, 1.5, 'stream.discard', 0, NULL, 'o', 0, 1, NULL)");
+
+    g_autoptr(Chart) chart = read_chart(made, &(ChartPart){ -1, -1, false, NULL });
+    g_assert_cmpstr(chart_row(chart, 0)->text, ==, "deliver ×2");
+    g_assert_cmpint(chart_row(chart, 0)->fate, ==, CHART_ARRIVED);
+    g_assert_false(chart_row(chart, 0)->bad);
+    g_assert_cmpstr(chart_row(chart, 1)->text, ==, "deliver");
+    g_assert_cmpint(chart_row(chart, 1)->fate, ==, CHART_LOST);
+    g_assert_true(chart_row(chart, 1)->bad);
+}
+
 static void failures_of_other_nodes_are_counted(Made *made, gconstpointer unused)
 {
     made_scenario(made, "");
@@ -310,6 +327,7 @@ int main(int argc, char **argv)
     CASE(a_long_run_shows_its_failure);
     CASE(other_traffic_does_not_hide_the_recovery);
     CASE(only_discarded_messages_are_drawn_as_lost);
+    CASE(equal_messages_are_split_by_their_fate);
     CASE(failures_of_other_nodes_are_counted);
     CASE(no_text_touches_another);
     CASE(it_is_a_default_figure);

@@ -111,6 +111,9 @@ static inline ChartColumn *chart_column_at(const Chart *chart, guint i) { return
 static inline ChartMark *chart_mark(const Chart *chart, guint i) { return &g_array_index(chart->marks, ChartMark, i); }
 static inline ChartRow *chart_row(const Chart *chart, guint i) { return &g_array_index(chart->rows, ChartRow, i); }
 
+/* Sets the number of equal packets that share the arrow of a row, and its text, such as "deliver ×3". */
+void chart_set_packets(ChartRow *row, guint packets);
+
 /* Adds to each lifeline: the names of its processes, brokers or queues, its marks, and its notes. */
 void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until);
 

@@ -132,6 +132,13 @@ static char *short_label(const char *label)
 
 static const char payload[] = "data";           /* text that the chart shows for a data packet without a label */
 
+void chart_set_packets(ChartRow *row, guint packets)
+{
+    row->packets = packets;
+    g_free(row->text);
+    row->text = packets > 1 ? g_strdup_printf("%s ×%u", row->plain, packets) : g_strdup(row->plain);
+}
+
 /* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".  A
  * packet without a label is a later part of a long message, so it does not increase that count. */
 static void add_packet(Chart *chart, ChartRow *row)
@@ -149,11 +156,8 @@ static void add_packet(Chart *chart, ChartRow *row)
             return;
         }
         if (!continues && strcmp(earlier->plain, row->plain) != 0) continue;
-        if (continued == continues) {
-            earlier->packets++;
-            g_free(earlier->text);
-            earlier->text = g_strdup_printf("%s ×%u", row->plain, earlier->packets);
-        }
+        if (continued == continues)
+            chart_set_packets(earlier, earlier->packets + 1);
         row_clear(row);
         return;
     }

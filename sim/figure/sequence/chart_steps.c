@@ -199,9 +199,40 @@ static void mark_discarded(Chart *chart, SimTime time, guint column, guint sende
 
         row->discarded++;
         row->fate = CHART_LOST;
-        row->bad = true;
-        row->setup = false;
         return;
+    }
+}
+
+/* Moves the discarded packets of a row to a new row below it.  The notes stay with the packets that were accepted. */
+static void split_row(Chart *chart, guint index)
+{
+    ChartRow *accepted = chart_row(chart, index);
+    ChartRow lost = *accepted;
+    lost.text = NULL;
+    lost.plain = g_strdup(accepted->plain);
+    lost.notes = NULL;
+    chart_set_packets(&lost, accepted->discarded);
+
+    chart_set_packets(accepted, accepted->packets - accepted->discarded);
+    accepted->discarded = 0;
+    accepted->fate = CHART_ARRIVED;
+    g_array_insert_val(chart->rows, index + 1, lost);
+}
+
+/* Gives the discarded packets their own arrows. */
+static void separate_discarded(Chart *chart)
+{
+    for (guint i = 0; i < chart->rows->len; i++) {
+        ChartRow *row = chart_row(chart, i);
+        if (!row->discarded)
+            continue;
+
+        if (row->discarded < row->packets) {
+            split_row(chart, i);
+        } else {
+            row->bad = true;
+            row->setup = false;
+        }
     }
 }
 
@@ -447,6 +478,7 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
                  (column = chart_column(chart, node, false)) != G_MAXUINT)
             take_step(&reader, time, column, rows);
     }
+    separate_discarded(chart);
     note_slow_readers(chart, samples, run, from, until);
     for (guint i = 0; i < chart->columns->len; i++) {
         g_hash_table_unref(hosts[i].actors);
