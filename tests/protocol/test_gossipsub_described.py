@@ -48,4 +48,13 @@ for keys, advised in (("preset=spec", None), ("preset=go", None), ("preset=ether
     done = banyan("check", FILE, "--strict", *options(keys))
     found = re.search(r"set d-out = (\d+)", " ".join((done.stdout + done.stderr).split()))
     equal((done.returncode, found and found[1]), (0, advised), f"{keys}: the advice on d-out")
+
+# With these values, not even d-out = 0 meets the rule.
+for keys, advised in (("preset=spec d-low=0", "d-low = 1 and d-out = 0"),
+                      ("preset=spec d=1 d-low=0 d-out=1", "d-low = 1 and d-out = 0"),
+                      ("preset=go d=1 d-low=1 d-out=1", "d = 2 and d-out = 0"),
+                      ("preset=go d=1 d-low=0 d-out=1", "d = 2 and d-low = 1 and d-out = 0")):
+    done = banyan("check", FILE, "--strict", *options(keys))
+    said = " ".join((done.stdout + done.stderr).split())
+    check(done.returncode == 0 and f"; set {advised}" in said, f"{keys}: the advice meets the rule", said)
 end()

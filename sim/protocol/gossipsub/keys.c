@@ -330,9 +330,14 @@ static void note_outbound_quota(const Config *config, const Keys *keys)
     if (config->d_out == 0 || config->d_out < bound || is_refused)
         return;
 
+    /* If the rule does not even allow d-out = 0, the other keys must grow too. */
+    const char *larger_d = is_go && config->d < 2 ? "d = 2 and " : "";
+    const char *larger_d_low = config->d_low == 0 ? "d-low = 1 and " : "";
+
     const char *key = keys_given(keys, "d-out") ? "d-out" : config->d_out >= config->d_low ? "d-low" : "d";
-    keys_note(keys, key, "%s does not allow d-out = %u with d = %u and d-low = %u; set d-out = %u",
-              is_go ? "Go's library" : "the specification", config->d_out, config->d, config->d_low, MAX(bound, 1) - 1);
+    keys_note(keys, key, "%s does not allow d-out = %u with d = %u and d-low = %u; set %s%sd-out = %u",
+              is_go ? "Go's library" : "the specification", config->d_out, config->d, config->d_low, larger_d,
+              larger_d_low, MAX(bound, 1) - 1);
 }
 
 /* Accepts only a list of nodes or a node set.  Sorts and merges the ranges of a list, as peers_listed() requires. */
