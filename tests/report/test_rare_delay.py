@@ -41,6 +41,13 @@ def run(*options, **changes):
 notes, is_proven = run()
 check(is_proven and "[expect goal] has too few runs" in notes and "use 50 replications" in notes, "a tree", notes)
 
+OF_SET = "kind = slow\nnodes = nodes(weak)\nfactor = 5\n[nodes weak]\nmembers = "
+notes, is_proven = run(failure=OF_SET + "random(2)")
+check(is_proven and "[expect goal] has too few runs" in notes, "a node set with random members", notes)
+
+notes, is_proven = run(overlay="kind = random-regular\ndegree = 4")
+check(is_proven and "[expect goal] has too few runs" in notes, "a tree that is taken from a mesh", notes)
+
 write("swept.ini", SCENARIO.format(**USUAL) + "[sweep]\noverlay.arity = 2, 3\n")
 for source in "swept.ini", "results/swept":
     notes = banyan("compare", source).stderr
@@ -50,6 +57,7 @@ WITHOUT_NOTE = {
     "enough runs": run("--replications", "50"),
     "a flood overtakes slow nodes": run(overlay="kind = random-regular\ndegree = 4", protocol="flood"),
     "named nodes": run(failure="kind = slow\nnodes = 1, 3\nfactor = 5"),
+    "a set of named nodes": run(failure=OF_SET + "1, 3"),
     "no slow node": run(failure="kind = slow\ncount = 0\nfactor = 5"),
     "a crash delays nothing": run(failure="kind = crash\ncount = 1"),
     "a lower limit": run(goal="metric = latency_p99_ms\nop = ge\nvalue = 1"),

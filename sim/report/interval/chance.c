@@ -238,6 +238,14 @@ static bool selects_set(const char *value, const Section *set)
     return selects;
 }
 
+static bool section_selects_set(const Section *section, const Section *set)
+{
+    for (guint k = 0; k < section->entries->len; k++)
+        if (selects_set(g_array_index(section->entries, Entry, k).value, set))
+            return true;
+    return false;
+}
+
 /* True if a section of this kind (NULL: any) selects the nodes of the set. */
 static bool is_named_in(const Ini *setting, const char *kind, const Section *set)
 {
@@ -246,9 +254,20 @@ static bool is_named_in(const Ini *setting, const char *kind, const Section *set
         if (!section->type || !section->type->affects_runs || (kind && !is_section(section, kind)))
             continue;
 
-        for (guint k = 0; k < section->entries->len; k++)
-            if (selects_set(g_array_index(section->entries, Entry, k).value, set))
-                return true;
+        if (section_selects_set(section, set))
+            return true;
+    }
+    return false;
+}
+
+/* True if a failure that delays selects the nodes of the set. */
+static bool is_delayed(const Ini *setting, const Section *set)
+{
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (is_section(section, "failure") && kind_always_has(written_kind(section), TRAIT_DELAYS) &&
+            section_selects_set(section, set))
+            return true;
     }
     return false;
 }
@@ -273,6 +292,8 @@ static unsigned chance_of_set(const RunSet *runs, const Section *set)
     bool may_vary = chance & CHANCE_DECIDES || (strchr(members, '(') && !value_is_looked_up(members));
     if (may_vary && is_named_in(runs->setting, "failure", set))
         chance |= CHANCE_DAMAGE | CHANCE_TARGETS;
+    if (may_vary && is_delayed(runs->setting, set))
+        chance |= CHANCE_DELAYS;
 
     if (has_own_keys(runs, set) || (may_vary && is_named_in(runs->setting, NULL, set)))
         return chance | CHANCE_HAZARD;

@@ -270,7 +270,13 @@ static bool is_deterministic_otherwise(const RunSet *runs)
 /* True if copies travel over several paths, so that they overtake a slow node. */
 static bool takes_fastest_path(const Ini *setting)
 {
-    return follows_overlay(written_kind(settings_section(setting, "protocol"))) && !overlay_is_one_tree(setting);
+    const Variant *protocol = written_kind(settings_section(setting, "protocol"));
+    if (!follows_overlay(protocol) || overlay_is_one_tree(setting))
+        return false;
+
+    /* A protocol that needs a tree uses only one path of a mesh, but all trees that the overlay gives. */
+    return kind_always_has(protocol, TRAIT_KEEPS_TO_LINKS) ||
+           kind_always_has(setting_overlay(setting), TRAIT_NO_CHOICE_OF_TREE);
 }
 
 Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
