@@ -13,6 +13,7 @@
 #include "scenario/failure_times.h"
 #include "scenario/groups.h"
 #include "scenario/nodes/domains.h"
+#include "scenario/overlay_connections.h"
 #include "scenario/own/recorded.h"
 #include "scenario/sites.h"
 
@@ -117,16 +118,10 @@ static bool counts_own_verdicts(const Subject *subject)
            registry_is_added(scenario->protocol.variant);
 }
 
-static bool overlay_connects(const Scenario *scenario)
-{
-    const LiveOverlay *live = scenario_overlay(scenario)->live;
-    return live && (live->connected || (live->connects && live->connects(scenario->overlay.config)));
-}
-
 /* By a detector, by their own messages, or by a connection that breaks. */
 static bool nodes_detect(const Subject *subject)
 {
-    return overlay_connects(subject->scenario) || subject->scenario->overlay_settings.detector.kind ||
+    return overlay_has_connections(&subject->scenario->overlay) || subject->scenario->overlay_settings.detector.kind ||
            counts_own_verdicts(subject) || condition_holds(subject, "protocol.over = connection");
 }
 
