@@ -25,7 +25,8 @@ typedef struct {
 /* clang-format off */
 /* The rows of a kind that takes nodes down.  The world stores these metrics. */
 #define FAILURE_DOWNTIME_METRICS(when) \
-    { "nodes downs down_share weight_share", when }, { "weight_share", "overlay.weights is set" }
+    { "nodes downs down_share weight_share", when }, { "weight_share", "overlay.weights is set" }, \
+    { "nodes downs down_share weight_share", "it can hit something before the end of the run" }
 /* clang-format on */
 
 /* A complete overlay keeps no list of its links. */

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Order: deliveries that a later publication of the same source has overtaken. */
+#include "core/facts.h"
+#include "core/metric_text.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -7,6 +9,9 @@ static const MetricName names[] = {
       "share of the deliveries that arrive after a later publication from the same source" },
     METRIC_END
 };
+
+METRIC_TEXTS(names,
+    { "out_of_order_ratio", METRIC_ONLY_IF, "a publication is made and the loss is below 100 %" })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

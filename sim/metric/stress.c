@@ -17,7 +17,7 @@ METRIC_TEXTS(names,
       "a network of routers, such as latency = waxman(…), and stress = yes in [record] for transit-stub or more "
       "than 10,000 nodes" })
 
-METRIC_TEXTS(names, { "stress_mean stress_max", METRIC_ONLY_IF, "stress is recorded and the scenario has publications" })
+METRIC_TEXTS(names, { "stress_mean stress_max", METRIC_ONLY_IF, "stress is recorded and a publication is made" })
 
 METRIC_TEXTS(names,
     { "stress_mean", METRIC_FILE_NAME, "copies-per-physical-link" },

@@ -42,6 +42,30 @@ bool failure_replays_file(const Part *failure)
     return false;
 }
 
+/* NaN if the key has no value. */
+static double amount_of(const Part *failure, const Param *param)
+{
+    if (param->type == PARAM_SHARE)
+        return G_STRUCT_MEMBER(double, failure->config, param->offset);
+    if (param->type != PARAM_COUNT)
+        return NAN;
+
+    uint32_t count = G_STRUCT_MEMBER(uint32_t, failure->config, param->offset);
+    return count == PARAM_NO_COUNT ? NAN : (double)count;
+}
+
+WrittenAmounts failure_written_amounts(const Part *failure)
+{
+    WrittenAmounts amounts = { NAN, NAN };
+    for (const Param *param = failure->variant->params; param && param->type; param++) {
+        if (!key_is(param, KEY_AMOUNT) && !key_is(param, KEY_ROUGH_AMOUNT))
+            continue;
+        amounts.least = fmin(amounts.least, amount_of(failure, param));
+        amounts.most = fmax(amounts.most, amount_of(failure, param));
+    }
+    return amounts;
+}
+
 /* ---- failures and the stream ---- */
 
 /* `failure` is the subject of a built-in failure. */
@@ -78,6 +102,12 @@ static SimTime written_end(const Subject *failure)
     return failure_written_times(failure->part, "until", SIM_NEVER).latest;
 }
 
+/* Of two amounts, either may win. */
+static bool has_no_amount(const Subject *failure)
+{
+    return failure_written_amounts(failure->part).most == 0;
+}
+
 static bool begins_late(const Subject *failure, WrittenTimes stream)
 {
     SimTime first_counted = MAX(stream.earliest, failure->scenario->settings.warmup);
@@ -89,11 +119,16 @@ static bool begins_in_stream(const Subject *failure, WrittenTimes stream)
     return begins_late(failure, stream) && failure_written_times(failure->part, "at", 0).earliest <= stream.latest;
 }
 
+static bool hits_in_stream(const Subject *failure, WrittenTimes stream)
+{
+    return begins_in_stream(failure, stream) && !has_no_amount(failure);
+}
+
 static bool passes_in_stream(const Subject *failure, WrittenTimes stream)
 {
     bool ends_in_time = written_end(failure) < SIM_NEVER && written_end(failure) <= stream.latest;
     bool may_end_sooner = !recurs(failure) && (has_own_times(failure) || condition_holds(failure, "nodes restart"));
-    return begins_in_stream(failure, stream) && (ends_in_time || may_end_sooner);
+    return hits_in_stream(failure, stream) && (ends_in_time || may_end_sooner);
 }
 
 /* A command to a `target` also counts as a failure if it ends one. */
@@ -107,11 +142,14 @@ static bool strikes_late(const Subject *failure, WrittenTimes stream)
     return strikes_again(failure) || failure_written_times(failure->part, "at", 0).latest > stream.earliest;
 }
 
-/* Recovery is measured from the first strike of a section, unless that lies in the warm-up. */
+/* Recovery is measured from the first strike of a section, unless that lies in the warm-up.  Some kinds
+ * strike once per node or link; the others also strike if they select none. */
 static bool precedes_publication(const Subject *failure, WrittenTimes stream)
 {
     if (failure_replays_file(failure->part))
         return true;
+    if (has_no_amount(failure) && condition_holds(failure, "kind = attack|crash|flap|link-cut|spammer"))
+        return false;
 
     WrittenTimes at = failure_written_times(failure->part, "at", 0);
     return at.earliest <= stream.latest && (strikes_again(failure) || at.latest >= failure->scenario->settings.warmup);
@@ -121,6 +159,21 @@ static bool stops_striking(const Subject *failure, WrittenTimes stream)
 {
     bool stops = !recurs(failure) || failure_replays_file(failure->part) || written_end(failure) < stream.latest;
     return stops && precedes_publication(failure, stream);
+}
+
+bool failure_can_hit(const Subject *subject)
+{
+    if (!subject->part || registry_is_added(subject->part->variant))
+        return true;
+
+    SimTime start = failure_written_times(subject->part, "at", 0).earliest;
+    bool acts_from_start = !recurs(subject) && !failure_replays_file(subject->part);
+    return !has_no_amount(subject) && !(acts_from_start && start > scenario_fixed_end(subject->scenario));
+}
+
+bool failures_can_hit_in_stream(const Subject *subject)
+{
+    return any_failure(subject->scenario, hits_in_stream);
 }
 
 bool failures_can_begin_late(const Subject *subject)

@@ -21,6 +21,7 @@
 #include "scenario/quantity.h"
 
 #define NEEDS_PUBLICATIONS "it needs publications, from a section [workload NAME] with kind = publish"
+#define NEEDS_STREAM "it needs a workload with at least one publication before the end of the run"
 #define NEEDS_SERIES "it needs series = yes in [record]"
 
 /* Says why a scenario has no values of `name`, in a text that is never freed; NULL if it may have some. */
@@ -55,7 +56,9 @@ static const char *only_if(const char *condition)
 
 static const char *lack_of_publications(const Scenario *scenario, const char *name)
 {
-    return fails(scenario, "the scenario has publications") ? NEEDS_PUBLICATIONS : NULL;
+    if (fails(scenario, "the scenario has publications"))
+        return NEEDS_PUBLICATIONS;
+    return fails(scenario, "a publication is made") ? NEEDS_STREAM : NULL;
 }
 
 static bool declares(const MetricName *table, const char *name)
@@ -169,7 +172,7 @@ static const char *lack_of_part(const Scenario *scenario, const char *name)
     for (guint i = 0; i < parts->len; i++) {
         const char *own = of_group ? ((const Group *)parts->pdata[i])->name : ((const Part *)parts->pdata[i])->name;
         if (g_strcmp0(own, words[2]) == 0)
-            return NULL;
+            return lack_of_publications(scenario, name);
     }
 
     g_autofree char *section = g_strdup_printf("it needs a section [%s %s]", words[1], words[2]);
@@ -202,11 +205,14 @@ static const char *lack_of_general(const Scenario *scenario, const MetricName *m
 {
     const char *condition = metric_text(metric, METRIC_ONLY_IF);
     const char *needs = metric_text(metric, METRIC_NEEDS);
-    if (fails(scenario, condition))
-        return needs ? joined("it needs ", needs) : only_if(condition);
+    if (condition && !fails(scenario, condition))
+        return NULL;
 
-    bool is_of_deliveries = !condition && quantity_series(metric->name).kind == SERIES_BY_SENDING;
-    return is_of_deliveries ? lack_of_publications(scenario, metric->name) : NULL;
+    bool is_of_deliveries = quantity_series(metric->name).kind == SERIES_BY_SENDING;
+    const char *lack = is_of_deliveries ? lack_of_publications(scenario, metric->name) : NULL;
+    if (lack || !condition)
+        return lack;
+    return needs ? joined("it needs ", needs) : only_if(condition);
 }
 
 static const char *lack_of_values(const Scenario *scenario, const char *name, bool over_time)
@@ -274,8 +280,12 @@ static const char *lack_of_series(const Scenario *scenario, const char *name)
         return NEEDS_SERIES;
     if (quantity_is_of_interruption(name) && !quantity_is_only_series(name) && !quantity_has_interruption_series())
         return "your own metric replaces one of its series, so rename that metric";
-    if (series.is_of_publications)
+    if (series.is_of_publications && series.kind != SERIES_BY_SENDING)
+        return fails(scenario, "the scenario has publications") ? NEEDS_PUBLICATIONS : NULL;
+    if (series.is_of_publications && (lack_of_publications(scenario, name) || !general_metric(base)))
         return lack_of_publications(scenario, name);
+    if (series.is_of_publications)
+        return lack_of_metric(scenario, base);
     if (series.only_if)
         return fails(scenario, series.only_if) ? only_if(series.only_if) : NULL;
     return lack_of_values(scenario, metric_find(base) ? name : series.like, true);

@@ -2,9 +2,16 @@
 #include "scenario/stream_times.h"
 
 #include "failure/failure.h"
+#include "registry/plugins.h"
+#include "scenario/effect/effects.h"
 #include "workload/publish.h"
 
 #define ROUNDING SIM_MS /* more than the rounded intervals of a stream differ from its schedule */
+
+SimTime scenario_fixed_end(const Scenario *scenario)
+{
+    return scenario->end >= 0 && !scenario->settings.drain_is_auto ? scenario->end : SIM_NEVER;
+}
 
 /* Of a plug-in's workload, only the end can be known. */
 static WrittenTimes workload_times(const Part *workload)
@@ -27,8 +34,7 @@ WrittenTimes stream_times(const Scenario *scenario)
         times.latest = MAX(times.latest, own.latest);
     }
 
-    if (scenario->end >= 0 && !scenario->settings.drain_is_auto)
-        times.latest = MIN(times.latest, failure_later(scenario->end, ROUNDING));
+    times.latest = MIN(times.latest, failure_later(scenario_fixed_end(scenario), ROUNDING));
     return times;
 }
 
@@ -54,4 +60,35 @@ bool stream_can_be_long(const Scenario *scenario)
 
     WrittenTimes times = stream_times(scenario);
     return most_instants(scenario) >= LONG_STREAM_PUBLICATIONS && times.latest - times.earliest >= LONG_STREAM_TIME;
+}
+
+static bool can_publish(const Scenario *scenario, const Part *workload)
+{
+    PublishSchedule schedule;
+    if (!publish_schedule(workload->variant, workload->config, &schedule))
+        return true;
+
+    bool starts_too_late = schedule.first > (double)scenario_fixed_end(scenario);
+    return !starts_too_late && (schedule.has_duration || schedule.publications > 0);
+}
+
+static bool can_begin(const Scenario *scenario, bool needs_group)
+{
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        Subject workload = { .scenario = scenario, .part = scenario->workloads->pdata[i] };
+        bool may_have_group = registry_is_added(workload.part->variant) || condition_holds(&workload, "group is set");
+        if (can_publish(scenario, workload.part) && (may_have_group || !needs_group))
+            return true;
+    }
+    return scenario_protocol(scenario)->publishes;
+}
+
+bool stream_can_begin(const Scenario *scenario)
+{
+    return can_begin(scenario, false);
+}
+
+bool stream_can_begin_in_group(const Scenario *scenario)
+{
+    return scenario->groups->len > 0 && can_begin(scenario, true);
 }

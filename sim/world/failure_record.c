@@ -11,19 +11,6 @@
 
 /* ---- the keys of a section ---- */
 
-static bool has_amount_zero(const Part *section)
-{
-    for (const Param *param = section->variant->params; param && param->type; param++) {
-        if (!key_is(param, KEY_AMOUNT) && !key_is(param, KEY_ROUGH_AMOUNT))
-            continue;
-        if (param->type == PARAM_SHARE && G_STRUCT_MEMBER(double, section->config, param->offset) == 0)
-            return true;
-        if (param->type == PARAM_COUNT && G_STRUCT_MEMBER(uint32_t, section->config, param->offset) == 0)
-            return true;
-    }
-    return false;
-}
-
 static void read_keys(const World *world, const Part *section, FailureRecord *record)
 {
     WrittenTimes at = failure_written_times(section, "at", 0);
@@ -32,7 +19,7 @@ static void read_keys(const World *world, const Part *section, FailureRecord *re
     record->latest = engine_time(world, at.latest);
     record->until = engine_time(world, failure_written_times(section, "until", SIM_NEVER).latest);
     record->recurs = part_has_trait(world->scenario, section, TRAIT_KEEPS_STRIKING);
-    record->is_off = has_amount_zero(section);
+    record->is_off = failure_written_amounts(section).least == 0;
 }
 
 /* ---- sections that change nothing ---- */

@@ -83,6 +83,35 @@ static bool has_long_stream(const Subject *subject)
     return stream_can_be_long(subject->scenario);
 }
 
+static bool can_publish(const Subject *subject)
+{
+    return stream_can_begin(subject->scenario);
+}
+
+static bool can_publish_to_group(const Subject *subject)
+{
+    return stream_can_begin_in_group(subject->scenario);
+}
+
+static bool is_total(const Loss *loss)
+{
+    return loss->good >= 1 && (!loss_bursts(loss) || loss->bad >= 1);
+}
+
+/* The protocol of a plug-in may deliver without a message, and real sockets have their own loss. */
+static bool messages_can_arrive(const Subject *subject)
+{
+    const Scenario *scenario = subject->scenario;
+    if (registry_is_added(scenario->protocol.variant) || scenario->settings.run_on != RUN_ON_SIMULATOR)
+        return true;
+
+    const NetworkSettings *network = &scenario->network;
+    for (uint32_t i = 0; i < network->link_count; i++)
+        if (network->links[i].loses && !is_total(&network->links[i].loss))
+            return true;
+    return !is_total(&network->loss);
+}
+
 static bool has_models(const Subject *subject)
 {
     return subject->scenario->models->len || condition_holds(subject, "protocol.over != datagram|connection");
@@ -269,7 +298,7 @@ static bool nodes_go_down(const Subject *subject)
             return true;
 
         const FailureMetrics *downs = failure_metrics_row(failure.part->variant, "downs", 0);
-        if (downs && (!downs->when || condition_holds(&failure, downs->when)))
+        if (downs && failure_can_hit(&failure) && (!downs->when || condition_holds(&failure, downs->when)))
             return true;
     }
     return false;
@@ -521,6 +550,9 @@ static const struct {
     { "the overlay is a mesh that is not complete", NULL, is_mesh, { NULL } },
     { "several sources share a graph file without cycles", NULL, sources_share_tree_file, { NULL } },
     { "the scenario has publications", NULL, has_publications, { NULL } },
+    { "a publication is made", NULL, can_publish, { NULL } },
+    { "a publication is made to a group", NULL, can_publish_to_group, { NULL } },
+    { "the loss is below 100 %", NULL, messages_can_arrive, { NULL } },
     { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
     { "a group has topics", NULL, has_any_topics, { NULL } },
@@ -551,6 +583,8 @@ static const struct {
     { "the scenario has failures", NULL, has_failures, { NULL } },
     { "a failure can begin after the first measured publication", NULL, failures_can_begin_late, { NULL } },
     { "a failure can begin during the measured stream", NULL, failures_can_begin_in_stream, { NULL } },
+    { "a failure can hit something during the measured stream", NULL, failures_can_hit_in_stream, { NULL } },
+    { "it can hit something before the end of the run", NULL, failure_can_hit, { NULL } },
     { "a failure can lie within the measured stream", NULL, failures_can_pass_in_stream, { NULL } },
     { "a failure can strike after the first publication", NULL, failures_can_strike_late, { NULL } },
     { "a publication can follow a measured failure", NULL, failures_can_precede_publication, { NULL } },
