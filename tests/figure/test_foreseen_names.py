@@ -149,6 +149,78 @@ for count, interval in ((4, "1 s"), (5, "500 ms"), (5, "490 ms"), (1, "1 s")):
     check_names(f"{count} publications, every {interval}", f"{LIMITED}publications = {count}\ninterval = {interval}\n",
                 ["upload_use_max", "overloaded_nodes", "download_use_max"])
 
+# ---- amounts of 0, and total loss ----
+
+AFTER_HIT = RECOVERY + "failure_f_downs failure_f_nodes failure_f_down_share delivery_ratio_before".split()
+for failure in ("crash\ncount = 0", "crash\nfraction = 0 %", "crash\nprobability = 0 %", "crash\nweight = 0 %",
+                "attack\ncount = 0", "attack\nbudget = 0 %", "link-cut\nfraction = 0 %", "link-cut\nprobability = 0 %",
+                "flap\nfraction = 0 %\nup = 1 s\ndown = 1 s", "mute\ncount = 0", "pause\ncount = 0",
+                "partition\nfraction = 0 %", "slow\ncount = 0\nfactor = 2", "spike\ncount = 0\nfactor = 2",
+                "loss\ncount = 0\nloss = 50 %", "free-rider\ncount = 0", "delayer\ncount = 0\ndelay = 1 s",
+                "spammer\ncount = 0\nrate = 5 /s"):
+    check_names(failure.replace("\n", ", "),
+                DETECTOR.replace("publications = 6\n", "") + f"[failure f]\nat = 1500 ms\nkind = {failure}\n",
+                AFTER_HIT + ["detection_ms", "detected_share", "interruption_ms"])
+
+check_names("of two amounts, the one that is not 0 wins",
+            STREAM + "[failure f]\nkind = attack\nat = 1500 ms\nfraction = 0 %\ncount = 1\n", ["failure_f_downs"])
+
+FIXED = STREAM.replace("\n\n", "\nduration = 9 s\n")
+for at in ("9 s", "10 s"):
+    for failure in ("crash\nnodes = 1", "attack\ncount = 1", "region\nbelow = 1", "host-crash\ntarget = n1"):
+        check_names(f"{failure.split()[0]} at {at} of 9 s", f"{FIXED}[failure f]\nat = {at}\nkind = {failure}\n",
+                    ["failure_f_downs", "failure_f_nodes"])
+
+OF_DELIVERIES = """delivery_ratio atomic_ratio deliveries publications messages latency_mean_ms latency_p50_ms
+latency_max_ms latency_failure_p99_ms hops_mean hops_max reach_50_ms reach_99_ms reach_50_share reach_all_max_ms
+reach_all_share out_of_order_ratio redundancy stretch_mean bytes_per_byte copies_per_delivery messages_per_delivery
+all_messages_per_delivery out_degree_max delivery_ratio_failure messages[workload.news]
+latency_p50_ms[workload.news]""".split()
+SILENT = STREAM.replace("publications = 6", "publications = 0")
+LOSSY = STREAM.replace("[overlay]", "loss = 100 %\n[overlay]")
+check_names("no publication", SILENT, OF_DELIVERIES)
+check_names("no publication, but heartbeats", SILENT.replace("nodes = 7", "nodes = 7\ndetector = heartbeat"),
+            ["useful_ratio", "redundancy"])
+check_names("random intervals that start after the run", FIXED + "start = 10 s\ninterval = exponential(1 s)\n",
+            OF_DELIVERIES[:-2])
+check_names("no publication in one of two workloads", SILENT + "[workload more]\nkind = publish\n", OF_DELIVERIES[:-2])
+check_names("total loss", LOSSY, OF_DELIVERIES)
+check_names("total loss on connections", LOSSY.replace("= tree", "= tree\nover = connection"), OF_DELIVERIES)
+check_names("total loss, but not on one link", LOSSY + "[link 0-1]\nloss = 0\n", ["latency_p50_ms", "hops_max"])
+check_names("total loss in one state", LOSSY.replace("100 %", "gilbert-elliott(50 %, 50 %, 100 %, 0 %)"), ["hops_max"])
+
+GROUP = "[group g]\nmembers = 3..6\njoin = 2500 ms\n"
+for what, scenario in (("all nodes", STREAM), ("a group", STREAM + "group = g\n"), ("nobody", SILENT + "group = g\n"),
+                       ("a group, with total loss", LOSSY + "group = g\n")):
+    check_names(f"publications to {what}", scenario + GROUP, ["non_member_share", *OF_GROUPS[2:]])
+
+check_names("a copy in flight reaches a restarted node, although the protocol does not catch up",
+            STREAM.replace("10 ms", "400 ms") + crash("1100 ms"), ["catch_up_mean_ms"])
+check_names("no member is ever away", STREAM + "group = g\n[group g]\nmembers = 3..6\n", ["catch_up_mean_ms"])
+
+# ---- figures that are more than a metric ----
+
+
+def check_figures(what, scenario, figures):
+    """`check` notes just the figures that `plot` does not draw."""
+    notes = noted(scenario, figures)
+    run("plots.ini", "-j", 1, "--replications", 1)
+    banyan("plot", "out", "--format", "svg")
+    equal(notes, {keys for i, keys in enumerate(figures) if not os.path.exists(f"out/plots/p{i}.svg")}, what)
+
+
+CHARTED = "[record]\nsequence = yes\n"
+FORMS = ["x = time\ny = latency_p50_ms", "x = cdf(hops)", "x = overlay\ny = latency", "x = depth", "x = time",
+         "x = time\ny = deliveries", "x = sequence"]
+check_figures("figures without a publication", SILENT + CHARTED, FORMS)
+check_figures("figures of total loss", LOSSY + CHARTED, FORMS)
+check_figures("the window of a chart", FIXED + "start = 2 s\n" + CHARTED,
+              [f"x = sequence\n{keys}" for keys in ("until = 0 s", "until = 1999 ms", "until = 2 s", "from = 10 s")])
+equal(noted(FIXED + CHARTED + "[sweep]\nscenario.duration = 20 s, 9 s\n", ["x = sequence\nfrom = 10 s"]), set(),
+      "the window of a chart lies within the run at one sweep point")
+check_figures("without publish/subscribe, a section has its count of unwanted messages",
+              HOSTS + "[queue jobs]\nnode = 1\n[producer p]\nprocesses = a\nto = jobs\n", ["y = work_unwanted"])
+
 # ---- communication models ----
 
 check_names("a broker", HOSTS + """[broker hub]
