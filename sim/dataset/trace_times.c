@@ -454,9 +454,30 @@ static bool is_among(guint column, const guint *columns, guint count)
     return false;
 }
 
-/* True if the first value is a date with a time of day. */
+/* True if all values can be the day numbers of a spreadsheet, and some have a fraction, such as 45717.25. */
+static bool has_fractional_days(const Sheet *table, guint column)
+{
+    bool has_fraction = false;
+    for (guint row = 0; row < table->rows; row++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (cell_is_missing(cell))
+            continue;
+
+        char *rest;
+        guint64 day = g_ascii_strtoull(cell, &rest, 10);
+        if (day <= FIRST_LIKELY_DAY || day >= LAST_LIKELY_DAY || rest[strspn(rest, ".,0123456789")])
+            return false;
+        has_fraction |= strpbrk(rest, "123456789") != NULL;
+    }
+    return has_fraction;
+}
+
+/* True if the values are dates with times of day. */
 static bool has_timestamps(Sheet *table, guint column)
 {
+    if (has_fractional_days(table, column))
+        return true;
+
     guint first = first_filled_row(table, column);
     SimTime time;
     return first < table->rows && !cell_is_quantity(sheet_cell(table, first, column)) &&

@@ -71,7 +71,8 @@ for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45
         says(0, f"'{title}' is not used; if it has the dates", f"{lines[0]} with {dates} runs, with a note", "check",
              "--strict", churn(lines, "node = node"))
 
-for first, second in ("2025-03-01 02:05", "2025-03-10 09:05"), ("2025-03-01T02:05:00Z", "2025-03-10T09:05:00Z"):
+for first, second in (("2025-03-01 02:05", "2025-03-10 09:05"), ("2025-03-01T02:05:00Z", "2025-03-10T09:05:00Z"),
+                      ("45717.0868", "45726.3785")):
     for lines in (("node,logged,start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
                   ("node,logged,time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
         says(0, "remove its times of day and change its title to date", f"{lines[0]} with {first} gets a note", "check",
@@ -91,6 +92,7 @@ says(0, "the column 'month' is not used", "days of two months", "check",
 says(0, "are added to those in 'start'", "a date that repeats the time", "check",
      churn(("node,date,start,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
 for lines in (("node,port,start,duration", "a,45717,02:00,1 h", "b,45726,09:00,1 h"),
+              ("node,cost,start,duration", "a,45717.5,02:00,1 h", "b,12.5,09:00,1 h"),
               ("node,bytes,start,duration", "a,45717,2,1 h", "b,45726,9,1 h"),
               ("node,bought,start,duration", "a,2025-03-01,2,1 h", "b,2025-03-01,9,1 h")):
     equal("not used" in " ".join(text("topology", write("log.csv", "\n".join(lines))).split()), False,
