@@ -46,6 +46,12 @@ def length():
     for key, runs in ("replications-max = 100", 100), ("replications = 450", 450):
         equal(winner_of(tune(f"{GOSSIP}{GOAL.format(95)} [scenario] {key}"))["confirming_runs"], runs, f"with {key}")
 
+    # A run has 3,500 events, so the budget allows 57,000 runs.
+    winner = winner_of(tune(f"{GOSSIP}{GOAL.format(95)} [workload w] publications = 10; "
+                            "[scenario] replications-max = 100000"))
+    equal((winner["confirming_runs"], "budget" in text("tune", "s.ini", "-o", "out")), (400, False),
+          "a budget that was not used up gets no note")
+
     exact = tune("[sweep] overlay.nodes = 3, 4; " + GOAL.format(90))
     equal((winner_of(exact)["confirming_runs"], exact["proven"]), (0, True), "an exact winner needs none")
 
@@ -95,10 +101,12 @@ def workers_and_interruption():
 def further_stored_runs():
     """Each run has another tree, so more runs would change what an interval allows for."""
     trees = ("[scenario] replications-max = 30; [overlay] kind = random-regular; degree = 12; [protocol] kind = tree; "
-             "[workload w] publications = 1; [failure f] kind = crash; count = 1; [sweep] overlay.nodes = 20, 30, 40; ")
-    alone = tune(trees + GOAL.format(50))
-    text("run", "s.ini", "-o", "out", "--fresh", "-j", 1, "--replications", 30)
-    equal(ask("tune", "s.ini", "-o", "out", "-j", 1), alone, "runs that the search has not asked for change nothing")
+             "[workload w] publications = 1; [failure f] kind = crash; count = 1; " + GOAL.format(50))
+    for sizes in "20, 30, 40", "40, 30, 20":
+        alone = tune(f"{trees}[sweep] overlay.nodes = {sizes}")
+        text("run", "s.ini", "-o", "out", "--fresh", "-j", 1, "--replications", 30)
+        equal(ask("tune", "s.ini", "-o", "out", "-j", 1), alone,
+              f"runs that the search has not asked for change nothing, with {sizes} nodes")
 
 
 def budget():
