@@ -2,6 +2,7 @@
 """`banyan worst --domains` against an exhaustive search."""
 import itertools
 import math
+from pathlib import Path
 
 from by_hand import scenario
 from lab import ask, check, end, equal, run, says, text, write
@@ -70,6 +71,12 @@ for setting in ("[overlay] kind = hyparview; [protocol] kind = plumtree; [worklo
 
 equal(worst(TREE, "--crash", 1, "--domains", "off"), worst(TREE, "--crash", 1), "--domains off searches for nodes")
 check("site 0" in text("worst", scenario(TREE), "--crash", 1, "--domains", "sites"), "the screen names the domain")
+
+for size in 1, 2, 3:
+    names = worst(TREE, "--crash", size, "--domains", "sites")["domains"]
+    text("worst", "s.ini", "--crash", size, "--domains", "sites", "-j", 1, "-o", "drawn")
+    picture = Path("drawn/worst.svg").read_text(encoding="utf-8").replace("\xa0", " ")
+    equal(f"the worst ({', '.join(names)})" in picture, size <= 2, f"the title has room for two names, of {size}")
 
 for words, part in ((("--crash", 1, "--domains", "column(rak)"), "'rack'"),
                     (("--crash", 1, "--domains", "rack"), "column("),

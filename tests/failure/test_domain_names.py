@@ -39,6 +39,14 @@ for keys, *parts in ((f"{CRASH}{RACKS}count = 2; spare = none", "2 racks (4 node
     said = printed(TREE + keys)
     check(all(part in said for part in parts), f"the set-up says: {parts[0]}", said)
 
+for column, plural in ("facility", "facilities"), ("bay", "bays"), ("switch", "switches"):
+    write("nouns.csv", f"name,{column}\na,x\nb,y\nc,z\n")
+    said = printed(f"[overlay] node-table = nouns.csv; {CRASH}domains = column({column}); count = 2")
+    check(f"2 {plural} " in said, f"the plural of {column}", said)
+
+said = printed(f"{TREE}{CRASH}{RACKS}count = 7")
+check("asks for 7 racks, but could hit only 6" in said, "a warning says that there are too few racks", said)
+
 # ---- figures ----
 
 OUTAGE = ("[network] sites = 4; [overlay] kind = kary-tree; arity = 4; nodes = 100; [protocol] kind = tree; "
