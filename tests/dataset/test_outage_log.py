@@ -93,6 +93,7 @@ says(0, "are added to those in 'start'", "a date that repeats the time", "check"
      churn(("node,date,start,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
 for lines in (("node,port,start,duration", "a,45717,02:00,1 h", "b,45726,09:00,1 h"),
               ("node,cost,start,duration", "a,45717.5,02:00,1 h", "b,12.5,09:00,1 h"),
+              ("node,repair_date,start,duration", "a,,02:00,1 h", "b,,09:00,1 h"),
               ("node,bytes,start,duration", "a,45717,2,1 h", "b,45726,9,1 h"),
               ("node,bought,start,duration", "a,2025-03-01,2,1 h", "b,2025-03-01,9,1 h")):
     equal("not used" in " ".join(text("topology", write("log.csv", "\n".join(lines))).split()), False,

@@ -113,6 +113,8 @@ for pad in "", "x":
 
 # ---- names that are right ----
 check(NOTE not in read_back(write("net.csv", LINKS + "e,a,,\n"))[1], "a leaf with empty fields gets no note")
+check(NOTE not in read_back(write("net.csv", LINKS + "d,e,,\ne,f,,\nleft,right,,\n"))[1],
+      "nor does a short last row among many")
 for links in "1,1-1 1,1-2 1-1,1-1-1", "lb,web web,db db,a db,b db,c lb,web-1 lb,web-2", \
         "gateway,eu gateway,us eu,us us,asia gateway,eu-backup gateway,us-backup", \
         "node,edge edge,core", "edge,a edge,b":
