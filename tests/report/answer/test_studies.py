@@ -129,6 +129,7 @@ def swept_values():
         check(not re.search("best first|The order|too few", answer.text), "and has no rank", answer.text)
 
     has(study("sweep-only")["Delivery"], "^fraction = 0 %.* = 10 %.* = 30 %", "so does the size of a failure")
+    has(study("idle-workers")["Completed"], r"(?<![\w.])clerk\.count = 4", "the key of a process has its name")
     line = lines_of(by_hand("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"))["Speed"]
     has(line, r"^upload = 6 kbit/s needs at least .*growing.; upload = 1 Mbit/s reaches", "a bound keeps its place")
 
@@ -263,6 +264,11 @@ def pending():
     has(longer["Cost"], r"^both .* 1\.00 ", "and that each receiver gets one copy in both")
     has(lines_of(by_hand(lines + "16 s"))["Tail"], r"^star .*\. Not ranked .*chain ends the run",
         "a share that is still rising is not placed behind another")
+
+    answer = by_hand("[scenario] duration = 10 s; [variant ring] overlay.kind = ring; "
+                     "[variant star] overlay.kind = star; network.latency = 5.5 s")
+    has(lines_of(answer)["Cost"], r"^ring \D*2\.00 .*Not ranked .*star 2\.00",
+        "a ring of three sends two copies to each receiver, but shares no rank with such a star")
 
 
 def columns():

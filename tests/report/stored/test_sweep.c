@@ -260,6 +260,15 @@ static void a_key_follows_only_the_keys_of_its_zip(void)
     g_assert_false(sweep_follows(samples, 2, (bool[]){ true, true, false }));
 }
 
+static void a_label_leaves_out_the_chosen_keys(void)
+{
+    g_autoptr(Samples) samples = invent(PAIR(NODES, 3, "overlay.arity", 2) PAIR(NODES, 4, "overlay.arity", 5));
+    g_autofree char *without_first = sweep_label(samples, 1, 0, G_MAXUINT);
+    g_autofree char *without_second = sweep_label(samples, 1, G_MAXUINT, 1);
+    g_assert_cmpstr(without_first, ==, "children: 5");
+    g_assert_cmpstr(without_second, ==, "nodes: 4");
+}
+
 #define CASE(name) g_test_add_func("/sweep/" #name, name)
 
 int main(int argc, char **argv)
@@ -268,6 +277,7 @@ int main(int argc, char **argv)
     g_test_set_nonfatal_assertions();
     CASE(an_axis_has_the_unit_and_scale_of_its_values);
     CASE(a_point_has_words_that_are_true_of_it);
+    CASE(a_label_leaves_out_the_chosen_keys);
     CASE(a_row_with_equal_runs_can_ignore_a_key);
     CASE(a_command_repeats_the_stored_runs);
     CASE(supplied_values_name_their_variants);
