@@ -135,6 +135,8 @@ static const struct {
     { GOAL(messages, gt, 1), WIDE, true, "not proven" },
     { GOAL(messages, ne, 44), WIDE, true, "not proven" },
     { GOAL(messages, ne, 45), WIDE, true, NULL },
+    { GOAL(messages, ne, -4), WIDE, true, "not proven" },
+    { GOAL(messages, ne, -5), WIDE, true, NULL },
     { GOAL(messages, within, -5..44), WIDE, true, "not proven" },
     { GOAL(messages, within, -5..45), WIDE, true, NULL },
     { GOAL(messages, eq, 20), WIDE, true, NULL },
