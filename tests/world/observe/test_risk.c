@@ -187,6 +187,23 @@ static void a_draw_from_a_set_can_isolate_the_source(void)
     }
 }
 
+/* The neighbors 1 and 3 of the corner lie in the first of the 6 blocks. */
+static void a_draw_of_domains_can_isolate_the_source(void)
+{
+    static const struct {
+        const char *keys;
+        double chance;
+    } rows[] = { { "count = 1", 1.0 / 6 }, { "count = 2", 2.0 / 6 }, { "count = 3", 3.0 / 6 } };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text =
+            g_strconcat(NETWORK NEWS "[overlay]\nkind = grid\nwidth = 3\nheight = 12\n[protocol]\nkind = flood",
+                        FAILURE "crash\nspare = source\ndomains = 6\n", rows[i].keys, NULL);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_test_message("%s", rows[i].keys);
+        g_assert_cmpfloat_with_epsilon(risk_of(result)->cut_off, rows[i].chance, 1e-12);
+    }
+}
+
 #define LEAVE \
     "[failure f];kind = churn;nodes = random(1);begin = up;spare = source;session = 0.5 s;downtime = 1 h;graceful = 1"
 #define DRAW(name, keys) "[failure " #name "];kind = crash;spare = source;" keys ";"
@@ -308,6 +325,7 @@ int main(int argc, char **argv)
     g_test_add_func("/risk/threads_give_the_same_row", threads_give_the_same_row);
     g_test_add_func("/risk/a_source_that_chance_has_spared_is_a_risk", a_source_that_chance_has_spared_is_a_risk);
     g_test_add_func("/risk/a_draw_from_a_set_can_isolate_the_source", a_draw_from_a_set_can_isolate_the_source);
+    g_test_add_func("/risk/a_draw_of_domains_can_isolate_the_source", a_draw_of_domains_can_isolate_the_source);
     g_test_add_func("/risk/each_relay_has_its_chance_to_crash", each_relay_has_its_chance_to_crash);
     g_test_add_func("/risk/crashes_and_losses_together_cut_off_the_source",
                     crashes_and_losses_together_cut_off_the_source);
