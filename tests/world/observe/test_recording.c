@@ -54,6 +54,17 @@ static void few_details_are_recorded_by_default(void)
     }
 }
 
+static void details_are_recorded_up_to_10000_nodes(void)
+{
+    for (unsigned nodes = 10000; nodes <= 10001; nodes++) {
+        g_autofree char *text = g_strdup_printf("[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = %u\n"
+                                                "[protocol]\nkind = flood\n[workload news]\nkind = publish\n",
+                                                nodes);
+        g_autoptr(Plan) plan = plan_text(text);
+        g_assert_cmpint(world_recording(plan->scenarios[0], 0, true).overlay, ==, nodes == 10000);
+    }
+}
+
 static void one_publication_is_recorded(void)
 {
     static const struct { const char *failures; uint32_t publication, deliveries; } rows[] = {
@@ -112,6 +123,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/recording/few_details_are_recorded_by_default", few_details_are_recorded_by_default);
+    g_test_add_func("/recording/details_are_recorded_up_to_10000_nodes", details_are_recorded_up_to_10000_nodes);
     g_test_add_func("/recording/one_publication_is_recorded", one_publication_is_recorded);
     g_test_add_func("/recording/the_live_overlay_at_the_publication", the_live_overlay_at_the_publication);
     g_test_add_func("/recording/each_delivery_has_its_sender", each_delivery_has_its_sender);
