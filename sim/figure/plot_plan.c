@@ -10,6 +10,7 @@
 #include "figure/plot_roles.h"
 #include "report/stored/planned.h"
 #include "report/stored/settings.h"
+#include "report/stored/work.h"
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
@@ -218,9 +219,44 @@ static void check_metrics(const Keys *keys, Samples *samples)
         check_values(keys, of_values, names, !has_y || (!bars && (key || of_variants)));
 }
 
-/* The runs choose the panels of the summary.  They also choose its x axis if it has none, and several keys are swept. */
-static void check_summary(const Keys *keys, Samples *samples)
+static bool has_models(const Plan *plan)
 {
+    for (size_t i = 0; i < (size_t)plan->variant_count * plan->point_count; i++)
+        if (plan->scenarios[i]->models->len)
+            return true;
+    return false;
+}
+
+/* The panels show a share, a time and a cost.  The runs of a communication model may choose a rate instead, and those
+ * without a share choose the answer.  In both cases, only a single range is judged. */
+static void check_summary_range(const Plan *plan, const Keys *keys, const Samples *samples)
+{
+    const char *usual[] = { "delivery_ratio", "latency_p99_ms", "bytes_per_byte", NULL };
+    g_auto(GStrv) defaults = default_metrics(samples);
+    bool has_answer = defaults[1] != NULL;
+    if (!has_answer && !has_models(plan)) {
+        check_values(keys, "y-range", (char **)usual, true);
+        return;
+    }
+
+    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
+    strv_builder_add_all(all, (char **)usual);
+    strv_builder_add_all(all, defaults);
+    if (has_models(plan))
+        g_strv_builder_add(all, WORK_RATE);
+
+    g_auto(GStrv) names = g_strv_builder_end(all);
+    g_auto(GStrv) ranges = look_ranges(text_of(keys, "y-range"));
+    if (!ranges[1])
+        check_any_metric(keys, "y-range", names);
+}
+
+/* The runs choose the x axis of the summary if it has none, and several keys are swept. */
+static void check_summary(const Plan *plan, const Keys *keys, Samples *samples)
+{
+    if (keys_given(keys, "y-range"))
+        check_summary_range(plan, keys, samples);
+
     const SweepKey *key = key_on_x(keys, samples);
     if (key && !plot_key_is_names(key) && (keys_given(keys, "x") || samples->keys->len == 1))
         check_x_axis(keys, key);
@@ -245,7 +281,7 @@ static void check_section(const Plan *plan, const Section *section, Samples *sam
     if (function)
         check_distribution(keys, function, inner);
     else if (is_summary(section, keys, samples))
-        check_summary(keys, samples);
+        check_summary(plan, keys, samples);
     else
         check_metrics(keys, samples);
     keys_free(keys);
