@@ -131,10 +131,12 @@ static bool passes_in_stream(const Subject *failure, WrittenTimes stream)
     return hits_in_stream(failure, stream) && (ends_in_time || may_end_sooner);
 }
 
-/* A command to a `target` also counts as a failure if it ends one. */
+/* A command to a section of a communication model also counts as a failure if it ends one. */
 static bool strikes_again(const Subject *failure)
 {
-    return recurs(failure) || has_own_times(failure) || ((const Failure *)failure->part->variant)->target;
+    bool may_end_by_command = ((const Failure *)failure->part->variant)->target && written_end(failure) < SIM_NEVER &&
+                              condition_holds(failure, "the scenario has a communication model");
+    return recurs(failure) || has_own_times(failure) || may_end_by_command;
 }
 
 static bool strikes_late(const Subject *failure, WrittenTimes stream)
