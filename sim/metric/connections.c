@@ -35,7 +35,8 @@ METRIC_TEXTS(names,
                "protocol.over = connection or the overlay is dynamic and the scenario has failures or "
                "the overlay is dynamic and network.loss is set or the overlay is dynamic and network.crashed-nodes is "
                "set or the overlay is dynamic and the scenario has a [link] section" },
-             { "connection_share", METRIC_ONLY_IF, "a publication is made and protocol.over = datagram|connection" })
+             { "connection_share", METRIC_ONLY_IF,
+               "a publication is made and there are several nodes and protocol.over = datagram|connection" })
 
 METRIC_FACTS(names, { "connection_share", METRIC_SINCE_0_8 })
 

@@ -18,7 +18,7 @@ METRIC_TEXTS(names, { "hops_max", METRIC_TAIL, TAIL_MAXIMUM })
 
 METRIC_TEXTS(names,
     { "hops_mean hops_max", METRIC_ONLY_IF,
-      "a publication is made and the loss is below 100 %" })
+      "a publication is made and there are several nodes with a loss below 100 %" })
 
 METRIC_CASES(names,
     { "hops_mean hops_max", "delivery_ratio", 0.9, "Hops cover successful deliveries only." })

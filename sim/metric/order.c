@@ -11,7 +11,8 @@ static const MetricName names[] = {
 };
 
 METRIC_TEXTS(names,
-    { "out_of_order_ratio", METRIC_ONLY_IF, "a publication is made and the loss is below 100 %" })
+    { "out_of_order_ratio", METRIC_ONLY_IF,
+      "a publication is made and there are several nodes with a loss below 100 %" })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -91,6 +91,8 @@ static void check_chart(const Keys *keys, const Scenario *scenario)
         keys_note(keys, "x", "runs on sockets record no messages; use run-on = simulator for this chart");
     else if (sequence == RECORD_NEVER || (sequence == RECORD_SMALL && !scenario->models->len))
         keys_note(keys, "x", "no messages are recorded for this chart; set sequence = yes in [record]");
+    else if (!scenario->models->len && !condition_holds(&(Subject){ .scenario = scenario }, "there are several nodes"))
+        keys_note(keys, "x", "a single node sends no message for this chart; add nodes in [overlay]");
 }
 
 void plot_check_charts(const Plan *plan, Faults *faults)

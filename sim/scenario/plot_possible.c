@@ -19,6 +19,7 @@
 #include "scenario/own/own.h"
 #include "scenario/plot_functions.h"
 #include "scenario/quantity.h"
+#include "scenario/stream_times.h"
 
 #define NEEDS_PUBLICATIONS "it needs publications, from a section [workload NAME] with kind = publish"
 #define NEEDS_STREAM "it needs a workload with at least one publication before the end of the run"
@@ -171,8 +172,12 @@ static const char *lack_of_part(const Scenario *scenario, const char *name)
     const GPtrArray *parts = of_group ? scenario->groups : scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
         const char *own = of_group ? ((const Group *)parts->pdata[i])->name : ((const Part *)parts->pdata[i])->name;
-        if (g_strcmp0(own, words[2]) == 0)
-            return lack_of_publications(scenario, name);
+        if (g_strcmp0(own, words[2]) != 0)
+            continue;
+
+        if (!of_group && !workload_can_publish(scenario, parts->pdata[i]))
+            return "this workload needs at least one publication before the end of the run";
+        return lack_of_publications(scenario, name);
     }
 
     g_autofree char *section = g_strdup_printf("it needs a section [%s %s]", words[1], words[2]);
@@ -264,7 +269,7 @@ static const char *lack_of_one_value(const Scenario *scenario, const char *name)
 /* A figure without `y` shows the delivery ratio, or else the share of the calls or messages that complete. */
 static const char *lack_of_default(const Scenario *scenario, const char *name)
 {
-    return model_metric_lack(scenario, "completed_ratio", false) ? lack_of_publications(scenario, name) : NULL;
+    return model_metric_lack(scenario, "completed_ratio", false) ? lack_of_metric(scenario, name) : NULL;
 }
 
 static const char *lack_of_steps(const Scenario *scenario, const char *name)
@@ -309,6 +314,8 @@ static const char *lack_of_depths(const Scenario *scenario, const char *name)
     if (scenario_overlay(scenario)->live || part_has_trait(scenario, &scenario->overlay, TRAIT_ALL_LINKED) ||
         scenario->settings.deadline >= 0)
         return "it needs " DEPTH_NEEDS;
+    if (fails(scenario, "there are several nodes"))
+        return only_if("there are several nodes");
     return lack_of_publications(scenario, name);
 }
 

@@ -62,7 +62,7 @@ bool stream_can_be_long(const Scenario *scenario)
     return most_instants(scenario) >= LONG_STREAM_PUBLICATIONS && times.latest - times.earliest >= LONG_STREAM_TIME;
 }
 
-static bool can_publish(const Scenario *scenario, const Part *workload)
+bool workload_can_publish(const Scenario *scenario, const Part *workload)
 {
     PublishSchedule schedule;
     if (!publish_schedule(workload->variant, workload->config, &schedule))
@@ -77,7 +77,7 @@ static bool can_begin(const Scenario *scenario, bool needs_group)
     for (guint i = 0; i < scenario->workloads->len; i++) {
         Subject workload = { .scenario = scenario, .part = scenario->workloads->pdata[i] };
         bool may_have_group = registry_is_added(workload.part->variant) || condition_holds(&workload, "group is set");
-        if (can_publish(scenario, workload.part) && (may_have_group || !needs_group))
+        if (workload_can_publish(scenario, workload.part) && (may_have_group || !needs_group))
             return true;
     }
     return scenario_protocol(scenario)->publishes;

@@ -23,3 +23,6 @@ bool stream_can_be_long(const Scenario *scenario);
 /* Each is false only if no run can do this. */
 bool stream_can_begin(const Scenario *scenario);          /* make a publication */
 bool stream_can_begin_in_group(const Scenario *scenario); /* make one to a [group NAME] */
+
+/* False only if this workload makes no publication in any run. */
+bool workload_can_publish(const Scenario *scenario, const Part *workload);

@@ -15,6 +15,7 @@
 #include "scenario/nodes/domains.h"
 #include "scenario/overlay_connections.h"
 #include "scenario/own/recorded.h"
+#include "scenario/sets/sets.h"
 #include "scenario/sites.h"
 
 static bool is_live(const Subject *subject)
@@ -93,6 +94,12 @@ static bool can_publish_to_group(const Subject *subject)
     return stream_can_begin_in_group(subject->scenario);
 }
 
+/* The protocol of a plug-in may send to the node itself. */
+static bool has_several_nodes(const Subject *subject)
+{
+    return subject->scenario->nodes != 1 || registry_is_added(subject->scenario->protocol.variant);
+}
+
 static bool is_total(const Loss *loss)
 {
     return loss->good >= 1 && (!loss_bursts(loss) || loss->bad >= 1);
@@ -110,6 +117,11 @@ static bool messages_can_arrive(const Subject *subject)
         if (network->links[i].loses && !is_total(&network->links[i].loss))
             return true;
     return !is_total(&network->loss);
+}
+
+static bool can_deliver(const Subject *subject)
+{
+    return has_several_nodes(subject) && messages_can_arrive(subject);
 }
 
 static bool has_models(const Subject *subject)
@@ -335,6 +347,17 @@ static bool has_domains(const Subject *subject)
     return subject->part && failure_domains_text(subject->part);
 }
 
+/* 0 if only a run can tell. */
+static uint32_t fewest_in_set(const Scenario *scenario, const char *name)
+{
+    int index = node_set_index(scenario->sets, name);
+    if (index < 0 || (uint32_t)index == scenario->sets->count)
+        return 0;
+
+    uint32_t size = node_set_size(&scenario->sets->list[index], scenario->nodes);
+    return size == SET_SIZE_UNKNOWN ? 0 : size;
+}
+
 /* A lower bound of the number of nodes that the key `nodes` of a failure offers. */
 static uint32_t fewest_offered(const Scenario *scenario, const Nodes *nodes)
 {
@@ -346,6 +369,8 @@ static uint32_t fewest_offered(const Scenario *scenario, const Nodes *nodes)
         return nodes->count ? nodes->ranges[0].last - nodes->ranges[0].first + nodes->count : 0;
     case NODES_RANDOM:
         return nodes->count;
+    case NODES_SET:
+        return fewest_in_set(scenario, nodes->group);
     default:
         return 0;
     }
@@ -552,7 +577,8 @@ static const struct {
     { "the scenario has publications", NULL, has_publications, { NULL } },
     { "a publication is made", NULL, can_publish, { NULL } },
     { "a publication is made to a group", NULL, can_publish_to_group, { NULL } },
-    { "the loss is below 100 %", NULL, messages_can_arrive, { NULL } },
+    { "there are several nodes", NULL, has_several_nodes, { NULL } },
+    { "there are several nodes with a loss below 100 %", NULL, can_deliver, { NULL } },
     { "the scenario has workloads", NULL, has_workloads, { NULL } },
     { "the scenario has groups", NULL, has_groups, { NULL } },
     { "a group has topics", NULL, has_any_topics, { NULL } },
