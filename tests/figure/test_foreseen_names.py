@@ -198,6 +198,38 @@ check_names("a copy in flight reaches a restarted node, although the protocol do
             STREAM.replace("10 ms", "400 ms") + crash("1100 ms"), ["catch_up_mean_ms"])
 check_names("no member is ever away", STREAM + "group = g\n[group g]\nmembers = 3..6\n", ["catch_up_mean_ms"])
 
+# ---- one node, one empty workload, and failures at the start ----
+
+ALONE = STREAM.replace("nodes = 7", "nodes = 1")
+check_names("one node", ALONE, OF_DELIVERIES + """delivery_ratio_all delivery_ratio_stayed load_gini load_max
+useful_ratio connection_share""".split())
+check_names("one node that restarts", ALONE + crash("1500 ms").replace("nodes = 6", "nodes = 0"), RECOVERY +
+            "delivery_gap_max_ms delivery_ratio_before delivery_ratio_end interruption_ms failure_f_downs".split())
+check_names("two nodes", STREAM.replace("nodes = 7", "nodes = 2"), OF_DELIVERIES)
+
+MORE = "[workload more]\nkind = publish\npublications = 3\n"
+OF_WORKLOADS = in_brackets("delivery_ratio messages publications hops_max", "workload.news workload.more")
+check_names("an empty workload beside another", SILENT + MORE, OF_WORKLOADS)
+check_names("a workload that starts after the run, beside another",
+            FIXED + "start = 10 s\ninterval = exponential(1 s)\n" + MORE, OF_WORKLOADS)
+
+GAPS = ["delivery_gap_max_ms", "delivery_gap_open"]
+for failure in ("host-crash\ntarget = n1", "link-down\ntarget = 0-1", "link-loss\ntarget = 0-1\nvalue = 50 %",
+                "link-cut\nlinks = 0-1", "region\nbelow = 1"):
+    for times in ("at = 0 s", "at = 0 s\nuntil = 2500 ms", "at = 1500 ms"):
+        section = f"[failure f]\nkind = {failure}\n{times}\n"
+        check_names(f"{failure.split()[0]}, {times}".replace("\n", ", "), STREAM + section, GAPS)
+    check_names(f"{failure.split()[0]} in the warm-up", WARM + section, RECOVERY[:3])
+
+for times in ("at = 0 s", "at = 1500 ms\nuntil = 2500 ms"):
+    check_names(f"a process crashes, {times}".replace("\n", ", "),
+                f"{FIXED}[process a]\nnode = 1\n[queue jobs]\nnode = 2\n[producer p]\nprocesses = a\nto = jobs\n"
+                f"[failure f]\nkind = process-crash\ntarget = a\n{times}\n", GAPS)
+
+for members in ("1..4", "random(3)", "0"):
+    check_names(f"a share of the set {members} crashes", f"{STREAM}[nodes s]\nmembers = {members}\n"
+                "[failure f]\nkind = crash\nnodes = nodes(s)\nfraction = 50 %\nspare = source\n", ["failure_f_crashed"])
+
 # ---- figures that are more than a metric ----
 
 
@@ -214,12 +246,33 @@ FORMS = ["x = time\ny = latency_p50_ms", "x = cdf(hops)", "x = overlay\ny = late
          "x = time\ny = deliveries", "x = sequence"]
 check_figures("figures without a publication", SILENT + CHARTED, FORMS)
 check_figures("figures of total loss", LOSSY + CHARTED, FORMS)
+check_figures("figures of one node", ALONE + CHARTED, FORMS + ["x = variant", "x = overlay"])
 check_figures("the window of a chart", FIXED + "start = 2 s\n" + CHARTED,
               [f"x = sequence\n{keys}" for keys in ("until = 0 s", "until = 1999 ms", "until = 2 s", "from = 10 s")])
 equal(noted(FIXED + CHARTED + "[sweep]\nscenario.duration = 20 s, 9 s\n", ["x = sequence\nfrom = 10 s"]), set(),
       "the window of a chart lies within the run at one sweep point")
 check_figures("without publish/subscribe, a section has its count of unwanted messages",
               HOSTS + "[queue jobs]\nnode = 1\n[producer p]\nprocesses = a\nto = jobs\n", ["y = work_unwanted"])
+
+QUEUE = HOSTS + "[queue jobs]\nnode = 1\n[producer p]\nprocesses = a\nto = jobs\n"
+QUEUE += "[consumer q]\nprocesses = c\nfrom = jobs\n"
+BYTES = "0 B .. 5 B"
+for what, scenario, ranges in (
+        ("a stream", STREAM, (BYTES, "0 ms .. 50 ms", "0 .. 5", "0 /s .. 5 /s", "auto, 0 % .. 5 %, auto",
+                              "0 % .. 100 %, 0 s .. 1 s, 0 .. 5", "auto, auto, 0 s .. 1 s")),
+        ("a crash", STREAM + crash("1500 ms"), ("auto, 0 s .. 1 s, auto", "auto, 0 % .. 100 %, auto")),
+        ("total loss", LOSSY, (BYTES, "auto, 0 s .. 1 s, auto", "auto, 0 % .. 5 %, auto", "auto, auto, 0 s .. 1 s")),
+        ("an answer", STREAM.replace("\n\n", "\nanswer = bytes\n"), ("0 /s .. 5 /s", "0 s .. 1 s")),
+        ("an answer without a share", SILENT.replace("\n\n", "\nanswer = bytes\n"), (BYTES,)),
+        ("a sweep", STREAM + "[sweep]\nnetwork.latency = 10 ms, 20 ms\n",
+         ("auto, 0 s .. 1 s, auto", "0 s .. 1 s, auto, auto")),
+        ("a queue", QUEUE, (BYTES, "0 /s .. 5 /s"))):
+    for limits in ranges:
+        done = banyan("check", write("s.ini", f"{scenario}[plot summary]\ny-range = {limits}\n"))
+        assert done.returncode == 0, done.stderr
+        run("s.ini", "-j", 1, "--replications", 1)
+        is_refused = banyan("plot", "out", "--format", "svg").returncode != 0
+        equal("does not suit" in " ".join(done.stdout.split()), is_refused, f"the summary of {what}: {limits}")
 
 # ---- communication models ----
 
