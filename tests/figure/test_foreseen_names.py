@@ -95,7 +95,8 @@ check_endings("complete overlay: ", COMPLETE, "flap\nup = 1 s\ndown = 1 s")
 check_endings("complete overlay: ", COMPLETE, "partition\nfraction = 30 %")
 check_endings("weights: ", STREAM.replace("nodes = 7", "nodes = 7\nweights = uniform(1, 2)"), "crash\ncount = 2")
 
-for failure in ("fraction = 0 %", "nodes = 0\nfraction = 50 %\nspare = source"):
+for failure in ("fraction = 0 %", "nodes = 0\nfraction = 50 %\nspare = source",
+                "nodes = 0, 0\nfraction = 50 %\nspare = source"):
     scenario = f"{STREAM}[failure f]\nkind = crash\n{failure}\n"
     ending = "crashed" if "spare" in failure else "crashed_share"
     check_names(f"a crash of no node has {ending}", scenario, [f"failure_f_{ending}"])

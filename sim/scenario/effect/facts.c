@@ -366,7 +366,7 @@ static uint32_t fewest_offered(const Scenario *scenario, const Nodes *nodes)
     case NODES_ALL:
         return scenario->nodes;
     case NODES_LISTED:
-        return nodes->count ? nodes->ranges[0].last - nodes->ranges[0].first + nodes->count : 0;
+        return node_set_size(&(NodeSet){ .members = *nodes }, scenario->nodes);
     case NODES_RANDOM:
         return nodes->count;
     case NODES_SET:
