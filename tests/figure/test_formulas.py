@@ -54,7 +54,7 @@ def expression(depth):
 
 def value(python, x):
     try:
-        result = eval(python, {"x": x, **NAMES})  # pylint: disable=eval-used
+        result = eval(python, {"x": float(x), **NAMES})  # pylint: disable=eval-used
     except (ArithmeticError, ValueError, TypeError):
         return math.nan
     return result if isinstance(result, float) else math.nan
