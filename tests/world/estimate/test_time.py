@@ -22,7 +22,7 @@ def seconds(scenario: str, *words: str) -> float:
     return float(found[1])
 
 
-# CPU seconds of tests/bench/peers/ordinary/run, on the machine of sim/docs/speed.md.
+# CPU seconds of tests/bench/peers/ordinary/run, on an Intel Xeon at 2 GHz.
 for name, keys, measured in [("repaired tree", TREE, 0.33), ("flood", MESH + "kind = flood\n", 0.47),
                              ("mesh-pull", MESH + "kind = mesh-pull\n", 2.5),
                              ("Plumtree", "kind = hyparview\n[protocol]\nkind = plumtree\n", 2.8)]:
