@@ -77,7 +77,7 @@ sed '/^## 1\.3\.0 /,$d' .github/RELEASES.md | grep -xE '### (New|Upgrading)' | s
 outcome $? "saved links to the upgrade steps of 1.3.0 and earlier keep their targets"
 
 # Former sections that are now in the archive.
-for link in sim/docs/details/corrections.md#{1{0..5}0,0{2..9}0,supplied-defaults} \
+for link in sim/docs/details/corrections.md#{1{0..6}0,0{2..9}0,supplied-defaults} \
     .github/RELEASES.md#{supplied-defaults,sources-of-01,090-2026-12-30,010-2026-11-22}; do
     grep -F "<a id=\"${link#*#}\">" "${link%#*}" | grep -qE "ARCHIVE.md#(corrected-in-)?${link#*#}\)"
     outcome $? "a saved link to $link leads to the archive"
