@@ -66,5 +66,8 @@ bool failure_keeps_state(const Part *failure);
 /* facts.c: sets *holds for a phrase such as "the overlay is live".  Returns false if the phrase is unknown. */
 bool fact_test(const Subject *subject, const char *phrase, bool *holds);
 
+/* facts.c: true for a phrase that is accepted only for released plug-ins.  It always holds. */
+bool fact_is_assumed(const char *phrase);
+
 /* facts.c: returns the phrases that a condition of a key in this table may use.  Free the array. */
 GPtrArray *fact_phrases(const Param *params);
