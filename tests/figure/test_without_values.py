@@ -34,4 +34,13 @@ check("source down" in texts("summary") and any(row["metric"] == "latency_p99_ms
 
 table = Path("out/plots/summary.table.md").read_text(encoding="utf-8")
 check("| source down |" in table, "the table for a paper has the reason too", table)
+
+plot(SOURCE_DOWN + "[nodes leaves]\nmembers = 1..2\n[plot calls]\ny = rpc_calls\n[plot fine]\ny = messages\n"
+     "[plot part]\nx = time\ny = messages[nodes.leaves]\n", 2, "a figure of a metric that no run has is an error")
+drawn = {path.stem for path in Path("out/plots").glob("*.svg")} & {"calls", "fine", "part"}
+check(drawn == {"fine"}, "the other figures are drawn", drawn)
+
+said = " ".join(banyan("plot", "out").stderr.split())
+check("[plot calls]" in said and "'rpc_calls'" in said, "the error names the section and the metric", said)
+check("or write messages" in said and "--update" not in said, "it advises no run for a series that none records", said)
 end()

@@ -47,8 +47,6 @@ done
 shows 0 ',hits,error_mean,.*,each' "their columns come last" head -1 results/ring/runs.csv
 shows 0 '^error_mean: mean error' "the answer has the measure" ring --format table --metric error_mean
 shows 0 'error_p50: distance from the truth; median' "explain describes it" "$BANYAN" explain mine --plugin mine.py
-noted() { "$BANYAN" check ring.ini --plugin mine.py "$@" | grep -c '\[plot .*no run will'; }
-same "check notes the figures only if another protocol runs" "$(noted) $(noted --set protocol.kind=flood)" "0 5"
 if command -v gnuplot > /dev/null; then
     shows 0 'errors.svg' "a measure over time" "$BANYAN" plot ring.ini --plugin mine.py
     shows 0 'hits' "a counter over time" ls results/ring/plots
