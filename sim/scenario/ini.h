@@ -9,7 +9,16 @@
 
 /* The sources of a value.  A later layer replaces the values of earlier ones.  LAYER_EDIT is that of edit.h.
  * LAYER_SUPPLIED marks the values of `defaults` in the settings of stored results (report/stored/settings.h). */
-typedef enum { LAYER_FILE, LAYER_VARIANT, LAYER_SWEEP, LAYER_SET, LAYERS, LAYER_EDIT = LAYERS, LAYER_SUPPLIED } Layer;
+typedef enum {
+    LAYER_FILE,
+    LAYER_VARIANT,
+    LAYER_CASE,
+    LAYER_SWEEP,
+    LAYER_SET,
+    LAYERS,
+    LAYER_EDIT = LAYERS,
+    LAYER_SUPPLIED
+} Layer;
 
 /* A line `key = value` of a section. */
 typedef struct IniEntry {

@@ -7,9 +7,11 @@
 
 #include "analysis/tune/candidate.h"
 #include "core/error.h"
+#include "core/fault.h"
 #include "experiment/numbering.h"
 #include "report/judge/expectation.h"
 #include "report/stored/query.h"
+#include "scenario/cases.h"
 #include "scenario/hint/metrics.h"
 #include "scenario/metrics.h"
 
@@ -275,9 +277,18 @@ bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
     return true;
 }
 
+/* Among several cases, the search would choose the mildest. */
+static bool check_cases(const Plan *plan, GError **error)
+{
+    g_autoptr(Faults) faults = faults_new(plan->path);
+    cases_refuse_several(plan->layers, "tune", faults);
+    g_autofree char *text = faults_text(faults);
+    return !faults_count(faults) || error_set(error, SIM_ERROR_SCENARIO, "%s", text);
+}
+
 static bool can_search(const Plan *plan, const char *metric, GError **error)
 {
-    if (!tuning_check_cost(plan, metric, error))
+    if (!tuning_check_cost(plan, metric, error) || !check_cases(plan, error))
         return false;
     if (!plan->expects->len)
         return error_set(error, SIM_ERROR_RESULT,

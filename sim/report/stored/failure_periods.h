@@ -3,8 +3,8 @@
 #pragma once
 #include "report/stored/samples.h"
 
-/* True if two rows differ in the written times of a failure, so that "during the failure" means other publications in
- * each.  Drawn times do not count, because they differ between the runs of every row. */
+/* True if two rows of one case differ in the written times of a failure, so that "during the failure" means other
+ * publications in each.  Drawn times do not count, because they differ between the runs of every row. */
 bool failure_periods_differ(const Samples *samples);
 
 /* The same, but only these keys count as times.  The list ends with NULL. */

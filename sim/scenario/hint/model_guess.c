@@ -88,6 +88,8 @@ char *model_guess_error(const Layers *layers, const char *path)
     search_layer(layers->file, faults);
     for (guint i = 0; i < layers->of_variants->len; i++)
         search_layer(layers->of_variants->pdata[i], faults);
+    for (guint i = 0; i < layers->of_cases->len; i++)
+        search_layer(layers->of_cases->pdata[i], faults);
     search_layer(layers->sets, faults);
 
     for (guint i = 0; i < layers->swept->sections->len; i++) {

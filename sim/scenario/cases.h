@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sections [case NAME].  A case is a condition in which every variant runs.
+ *
+ * The cases are the first swept key.  Its values are their names, in the order of the file. */
+#pragma once
+#include "scenario/layers.h"
+
+#define CASE_KEY "case"
+
+extern const Param case_params[]; /* the keys of [case NAME] that change only its look */
+
+/* Returns the name of the case at a sweep point with these values; NULL if the scenario has no cases. */
+const char *case_at(const Layers *layers, char *const *values);
+
+/* Returns the lines of a case, each as a section with one entry; NULL if there is no such case.  `name` may be NULL. */
+const Ini *case_lines(const Layers *layers, const char *name);
+
+/* Returns the key `label` of a case, or else its name. */
+const char *case_label(const Layers *layers, const char *name);
+
+/* True if one of these layers (Ini *), such as Layers.of_cases, sets a key of the section.  `key` NULL: any key. */
+bool any_layer_sets(const GPtrArray *layers, const char *title, const char *key);
+
+/* True if a line of a case belongs to a section that other variants add, but `setting` lacks. */
+bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *setting, const Section *line);
+
+/* Keeps only one case, for --set case=NAME. */
+void cases_keep(Layers *layers, const char *name, Faults *faults);
+
+/* True if --set has left out this case. */
+bool case_is_left_out(const Layers *layers, const char *name);
+
+/* Reports each key that both a case and a variant set, and a metric with the name of the column of the cases. */
+void cases_check(const Layers *layers, Faults *faults);
+
+/* Reports an error if several cases would run.  `command` can judge only one. */
+void cases_refuse_several(const Layers *layers, const char *command, Faults *faults);
