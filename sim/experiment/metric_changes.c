@@ -37,7 +37,7 @@ static void compare_rows(GArray *changes, const MetricRow *then, const MetricRow
 /* True if this version would record the metric wherever it has a value.  The user may have stored others. */
 static bool is_still_measured(const char *name)
 {
-    return metric_find(name) && !metric_is_of_machine(name);
+    return metric_find(name) && !metric_is_of_effort(name);
 }
 
 GArray *metric_changes_find(const RunResult *then, const RunResult *now)
@@ -52,7 +52,7 @@ GArray *metric_changes_find(const RunResult *then, const RunResult *now)
     for (guint i = 0; i < now->metrics->len; i++) {
         const MetricRow *row = &g_array_index(now->metrics, MetricRow, i);
         const MetricRow *old = g_hash_table_lookup(unmatched, row->name);
-        if (old && !metric_is_of_machine(row->name))
+        if (old && !metric_is_of_effort(row->name))
             compare_rows(changes, old, row);
         g_hash_table_remove(unmatched, row->name);
     }

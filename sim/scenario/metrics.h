@@ -29,6 +29,9 @@ bool metric_is_added(const char *name);
 /* True for a metric of the speed of the simulator, such as wall_s. */
 bool metric_is_of_machine(const char *name);
 
+/* True for these, and for `events_total`.  They can differ between two runs with the same results. */
+bool metric_is_of_effort(const char *name);
+
 /* Finds a metric that a communication model declares, but not a message counter such as zmq_dropped; NULL if none. */
 const MetricName *metric_of_model(const char *name);
 

@@ -8,6 +8,7 @@
 #include "core/declared.h"
 #include "report/stored/settings.h"
 #include "scenario/ini.h"
+#include "scenario/metrics.h"
 
 enum { MAX_KEYS = 64 }; /* further keys concern all rows */
 
@@ -32,7 +33,7 @@ static bool have_equal_values(const Sample *a, const Sample *b, guint count)
 static bool have_equal_runs(const Samples *samples, guint variant, guint point, guint other)
 {
     for (guint m = 0; point != other && m < samples->metrics->len; m++) {
-        if (samples_measures_machine(samples_metric(samples, m)))
+        if (metric_is_of_effort(samples_metric(samples, m)))
             continue;
 
         guint count, other_count;

@@ -175,6 +175,9 @@ static void check_operand(const Scenario *scenario, const Keys *keys, const char
     if (metric_is_of_machine(name))
         keys_fault(keys, key, "'%s' differs from machine to machine; use a metric of the simulation, such as events",
                    name);
+    else if (metric_is_of_effort(name))
+        keys_fault(keys, key, "'%s' is not supported in [metric], because it also counts other tries; use events",
+                   name);
 }
 
 /* True for what people write in place of `second`. */
