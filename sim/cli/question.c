@@ -9,6 +9,7 @@
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "scenario/place.h"
+#include "scenario/replications.h"
 
 QuestionOptions question_options;
 
@@ -70,7 +71,10 @@ Plan *question_plan_of_files(Experiment *experiment, char *const *paths, GError 
 
 Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
 {
-    return read_plan(experiment, (char *const[]){ (char *)path, NULL }, key, error);
+    Plan *plan = read_plan(experiment, (char *const[]){ (char *)path, NULL }, key, error);
+    if (plan)
+        replications_replace_auto(plan, REPLICATIONS_DEFAULT);
+    return plan;
 }
 
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error)

@@ -11,6 +11,7 @@
 #include "core/error.h"
 #include "core/path.h"
 #include "experiment/numbering.h"
+#include "scenario/replications.h"
 #include "experiment/workers/ranks.h"
 #include "report/stored/settings.h"
 
@@ -103,7 +104,8 @@ static char *next_arguments(char *const *arguments, const ResultsSource *source)
     if (*source->overrides && !leaves_out) return NULL;
 
     g_autofree char *typed = source_arguments(arguments);
-    if (!leaves_out || source_options.replications) return g_steal_pointer(&typed);
+    if (!leaves_out || source_options.replications || replications_are_auto(source->plan))
+        return g_steal_pointer(&typed);
     return g_strdup_printf("%s --replications %u", typed, source->plan->replications);
 }
 

@@ -3,13 +3,16 @@
 
 #include <math.h>
 
-#include "core/error.h"
+#include "cli/stored.h"
+#include "core/temporary.h"
 #include "experiment/meta.h"
+#include "experiment/numbering.h"
 #include "experiment/outputs.h"
 #include "report/export.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
 #include "scenario/place.h"
+#include "scenario/replications.h"
 
 static double printed_imprecision(sqlite3 *db, const Plan *plan)
 {
@@ -107,6 +110,35 @@ bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error)
 
     g_propagate_error(error, g_steal_pointer(&outcome->problem));
     return false;
+}
+
+static bool run_first_replications(Experiment experiment, const char *directory, GError **error)
+{
+    const Plan *plan = experiment.plan;
+    g_autofree uint32_t *wanted = g_new(uint32_t, numbering_groups(plan));
+    for (uint64_t group = 0; group < numbering_groups(plan); group++)
+        wanted[group] = plan->replications;
+
+    g_auto(Outcome) outcome = { 0 };
+    experiment.directory = directory;
+    experiment.wanted = wanted;
+    return experiment_run(&experiment, &outcome, error);
+}
+
+bool simulate_replace_auto(Plan *plan, const Experiment *experiment, const char *results, GError **error)
+{
+    uint32_t count = replications_are_auto(plan) ? stored_replications(results, plan) : plan->replications;
+    if (!count) {
+        char *directory = temporary_directory_new(error);
+        bool has_run = directory && run_first_replications(*experiment, directory, error);
+        count = has_run ? stored_replications(directory, plan) : 0;
+        temporary_directory_free(directory);
+        if (!has_run)
+            return false;
+    }
+
+    replications_replace_auto(plan, MAX(count, plan->replications));
+    return true;
 }
 
 Samples *simulate_to_samples(const Experiment *experiment, GError **error)

@@ -23,5 +23,9 @@ void simulate_note_unused(uint64_t runs);
 /* Prints the notes on threads and precision.  Returns false and sets *error if runs have failed. */
 bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error);
 
+/* For a command that stores no runs: replaces `auto` in the experiment's plan by the number that `run` would choose.
+ * Does the first runs in a temporary directory, unless `results` have them. */
+bool simulate_replace_auto(Plan *plan, const Experiment *experiment, const char *results, GError **error);
+
 /* Returns only the samples.  If any run fails, returns NULL and sets *error. */
 Samples *simulate_to_samples(const Experiment *experiment, GError **error);

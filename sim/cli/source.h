@@ -20,7 +20,7 @@ extern SourceOptions source_options;
       "set a key of the scenario; may be repeated", "section.key=value" }, \
     { "seed", 0, 0, G_OPTION_ARG_STRING, &source_options.seed, "the same as --set scenario.seed=N", "N" }, \
     { "replications", 0, 0, G_OPTION_ARG_STRING, &source_options.replications, \
-      "number of runs of each variant and sweep point; sets scenario.replications", "N" }, \
+      "number of runs of each variant and sweep point, or auto; sets scenario.replications", "N" }, \
     { "jobs", 'j', 0, G_OPTION_ARG_STRING, &source_options.jobs, \
       "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
     { "threads", 0, 0, G_OPTION_ARG_STRING, &source_options.threads, \

@@ -9,6 +9,7 @@
 #include "cli/plugin.h"
 #include "core/error.h"
 #include "core/path.h"
+#include "experiment/affordable.h"
 #include "experiment/database/inventory.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
@@ -67,11 +68,12 @@ bool stored_can_go_on(const char *results, char *const *paths)
 
 static bool lacks_runs(sqlite3 *db, const Plan *plan)
 {
+    uint32_t replications = MAX(affordable_replications(db, plan), plan->replications);
     g_autoptr(sqlite3_stmt) count =
         sql_prepare(db, "SELECT count(*) FROM run WHERE replication >= ? AND replication < ?");
     sqlite3_bind_int64(count, 1, plan->first_replication);
-    sqlite3_bind_int64(count, 2, (int64_t)plan->first_replication + plan->replications);
-    return sql_next(count) && (uint64_t)sqlite3_column_int64(count, 0) < numbering_groups(plan) * plan->replications;
+    sqlite3_bind_int64(count, 2, (int64_t)plan->first_replication + replications);
+    return sql_next(count) && (uint64_t)sqlite3_column_int64(count, 0) < numbering_groups(plan) * replications;
 }
 
 bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides)
@@ -81,7 +83,7 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
 
     bool has_other_options = !has_options(db, overrides);
     if (!meta_has_value(db, "version", BANYAN_VERSION))
-        return has_other_options && lacks_runs(db, plan);
+        return has_other_options && (!affordable_replications(db, plan) || lacks_runs(db, plan));
     if (lacks_runs(db, plan))
         return true;
 
@@ -98,7 +100,17 @@ bool stored_has_further_runs(sqlite3 *db, const Plan *plan)
 {
     g_auto(Inventory) inventory = inventory_read(db);
     uint64_t end = (uint64_t)plan->first_replication + plan->replications;
-    return isnan(plan->precision) && (inventory.first < plan->first_replication || inventory.end > end);
+    bool is_fixed = isnan(plan->precision) && !replications_are_auto(plan);
+    return is_fixed && (inventory.first < plan->first_replication || inventory.end > end);
+}
+
+uint32_t stored_replications(const char *results, const Plan *plan)
+{
+    sqlite3 *db = database_read(results, NULL);
+    uint32_t count = db && meta_matches(db, plan) ? affordable_replications(db, plan) : 0;
+    sqlite3_close(db);
+    sql_forget(); /* whoever reads the runs reports what is wrong with them */
+    return count;
 }
 
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished)

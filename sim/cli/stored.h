@@ -22,8 +22,11 @@ bool stored_runs_all_failed(sqlite3 *db);
  * results of a search count as complete.  So do those of another version, unless an option asks for more runs. */
 bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, char *const *overrides);
 
-/* True if there are runs of other replications than those of a plan without `precision`. */
+/* True if there are runs of other replications than those of a plan with a fixed number. */
 bool stored_has_further_runs(sqlite3 *db, const Plan *plan);
+
+/* Like affordable_replications(); also 0 if the results are missing, or have other settings than the plan. */
+uint32_t stored_replications(const char *results, const Plan *plan);
 
 /* Returns the ids of the runs that are not in the range, for SampleRange.without, and counts the finished ones. */
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished);

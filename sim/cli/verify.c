@@ -173,7 +173,8 @@ static bool run(char **arguments, GError **error)
     if (!print_check(&order, error)) return false;
     if (address && !meeting_parse(address, true, &meeting, error)) return false;
     if (!plugins_load(error)) return false;
-    g_auto(GStrv) overrides = overrides_new("scenario.replications=5", sets, NULL, replications);
+    bool is_auto = replications && g_ascii_strcasecmp(replications, "auto") == 0;
+    g_auto(GStrv) overrides = overrides_new("scenario.replications=5", sets, NULL, is_auto ? NULL : replications);
     g_autoptr(Plan) plan = read_comparable_plan(arguments[0], &overrides, error);
     if (!plan) return false;
     g_autoptr(GArray) pairs = pairs_of(plan);

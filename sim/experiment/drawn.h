@@ -7,8 +7,10 @@
 bool drawn_is_cheap(const Plan *plan);
 
 /* Sets *drawn to the replication closest to the mean, or to the first one if the scenario sets deliveries = first; to
- * UINT32_MAX if no replication is complete.  Ignores the runs in `surplus` (see Outcome). */
-bool drawn_choose(Store *store, const Plan *plan, const char *surplus, uint32_t *drawn, GError **error);
+ * UINT32_MAX if no replication is complete.  The candidates are the first `replications`, without the runs in
+ * `surplus` (see Outcome). */
+bool drawn_choose(Store *store, const Plan *plan, uint32_t replications, const char *surplus, uint32_t *drawn,
+                  GError **error);
 
 /* Deletes the data of all other replications, unless the scenario asks for it.  `lacking` has an element for each
  * variant and point; it is set to true if the drawn run does not have its data yet. */

@@ -9,6 +9,7 @@
 #include "core/declared.h"
 #include "core/error.h"
 #include "core/file_write.h"
+#include "experiment/affordable.h"
 #include "experiment/reproducibility.h"
 #include "experiment/workers/budget.h"
 #include "experiment/drawn.h"
@@ -57,6 +58,8 @@ typedef struct {
     Progress progress;
     Replications *groups;
     uint64_t group_count;
+    uint32_t replications;      /* those of the plan, or those that `auto` has chosen */
+    bool is_pilot;              /* `auto` has yet to choose; `replications` and `total` are those of the first runs */
     uint64_t total;             /* largest possible number of runs */
     uint64_t next, end;         /* the runs with the numbers from `next` to `end` - 1 are not started yet */
     uint64_t details;           /* FOR_FIGURES and DONE_BEFORE, if they apply to the runs */
@@ -70,7 +73,10 @@ typedef struct {
     char *trace_buffer;         /* the file that the worker writes in place of that of --trace; NULL: none */
 } Course;
 
-static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
+static bool adaptive(const Course *course)
+{
+    return !isnan(course->plan->precision) && course->only == UINT64_MAX && !course->is_pilot;
+}
 
 /* Returns the name of a run's trace in the results directory, or NULL.  Free it. */
 static char *trace_of(const Course *course, uint64_t run)
@@ -200,7 +206,7 @@ static void judge_group(Course *course, uint64_t g)
     while (!group->enough && group->judged < most) {
         if (course->runs[group->judged * course->group_count + g].state == TO_DO) return;
         group->judged++;
-        group->enough = group->judged >= course->plan->replications && reached(course, g, group->judged);
+        group->enough = group->judged >= course->replications && reached(course, g, group->judged);
     }
 }
 
@@ -213,7 +219,7 @@ static PoolVerdict judge(Course *course, uint64_t group)
     for (uint64_t g = 0; g < course->group_count; g++) {
         enough &= course->groups[g].enough;
         expected += course->groups[g].enough ? course->groups[g].judged
-                                             : MAX(course->plan->replications, course->groups[g].judged + 1);
+                                             : MAX(course->replications, course->groups[g].judged + 1);
     }
     course->progress.total = MIN(expected, course->total);
     return enough ? POOL_ENOUGH : POOL_CONTINUE;
@@ -349,14 +355,40 @@ bool experiment_workers(const Experiment *experiment, unsigned *workers, GError 
 static Course course_of(const Experiment *experiment)
 {
     const Plan *plan = experiment->plan;
-    uint64_t groups = numbering_groups(plan), total = groups * numbering_replications(plan);
-    return (Course){ .experiment = experiment, .plan = plan, .group_count = groups, .total = total, .end = total,
-                     .only = UINT64_MAX };
+    bool is_pilot = replications_are_auto(plan) && !experiment->only && !experiment->wanted;
+    uint64_t groups = numbering_groups(plan);
+    uint64_t total = groups * (is_pilot ? plan->replications : numbering_replications(plan));
+    return (Course){ .experiment = experiment, .plan = plan, .group_count = groups, .replications = plan->replications,
+                     .is_pilot = is_pilot, .total = total, .end = total, .only = UINT64_MAX };
+}
+
+static double measure_affordable(struct sqlite3 *db, const Plan *plan)
+{
+    return affordable_replications(db, plan);
+}
+
+/* Lets `auto` choose the number of replications, if the first runs are stored.  `has_tried`: a missing one has failed,
+ * and then none is added. */
+static bool choose_replications(Course *course, bool has_tried, GError **error)
+{
+    double count = 0;
+    if (replications_are_auto(course->plan) && !store_measure(course->store, NULL, measure_affordable, &count, error))
+        return false;
+
+    course->replications = MAX(course->replications, (uint32_t)count);
+    if (!course->is_pilot || (!count && !has_tried))
+        return true;
+
+    uint32_t most = isnan(course->plan->precision) ? course->replications : numbering_replications(course->plan);
+    course->total = course->end = course->group_count * most;
+    course->is_pilot = false;
+    return true;
 }
 
 /* True if a run is needed that has not been tried before. */
 static bool adds_runs(const Course *course)
 {
+    if (course->is_pilot && store_earlier(course->store)) return true;
     for (uint64_t run = course->next; run < course->end; run++)
         if (course->runs[run].state == TO_DO && !course->runs[run].failed_before && is_needed(course, run)) return true;
     return false;
@@ -399,10 +431,10 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     if (experiment->only && !numbering_find(plan, experiment->only, &course->only, error)) return false;
     if (!experiment->work && !budget_check(plan, error)) return false;          /* before --fresh deletes anything */
     course->groups = g_new0(Replications, course->group_count);
-    course->runs = g_try_new0(Run, course->total);
+    uint64_t most = course->group_count * numbering_replications(plan);
+    course->runs = g_try_new0(Run, most);
     if (!course->runs)
-        return error_set(error, SIM_ERROR_MACHINE, "not enough memory to plan %" G_GUINT64_FORMAT " runs",
-                         course->total);
+        return error_set(error, SIM_ERROR_MACHINE, "not enough memory to plan %" G_GUINT64_FORMAT " runs", most);
     if (experiment->only) course->next = course->only, course->end = course->only + 1;
     /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
     if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
@@ -412,7 +444,7 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
     if (course->store && experiment->fresh) resume_without_fresh();
     if (!course->store || !store_finished(course->store, plan->precision_metric, add_finished, course, error))
         return false;
-    if (!store_earlier(course->store) && !find_failed(course, error))
+    if ((!store_earlier(course->store) && !find_failed(course, error)) || !choose_replications(course, false, error))
         return false;
 
     for (uint64_t g = 0; adaptive(course) && g < course->group_count; g++) judge_group(course, g);
@@ -434,11 +466,14 @@ static void explain_interrupt(const Course *course, GError **error)
     if (!g_error_matches(*error, SIM_ERROR, SIM_ERROR_INTERRUPTED)) return;
     uint64_t stored = count_states(course, DONE) + count_states(course, RESUMED);
     g_autofree char *path = g_build_filename(course->experiment->directory, "results.db", NULL);
+
+    /* A search does not know yet how many runs it will need. */
+    const char *bound = course->is_pilot ? "at least " : adaptive(course) ? "at most " : "";
+    g_autofree char *total =
+        course->experiment->wanted ? g_strdup("") : g_strdup_printf(" of %s%" G_GUINT64_FORMAT, bound, course->total);
     g_clear_error(error);
-    error_set(error, SIM_ERROR_INTERRUPTED,
-              "interrupted: %" G_GUINT64_FORMAT " of %s%" G_GUINT64_FORMAT
-              " runs are stored in %s; %s", stored, adaptive(course) ? "at most " : "",
-              course->total, path, resume_advice());
+    error_set(error, SIM_ERROR_INTERRUPTED, "interrupted: %" G_GUINT64_FORMAT "%s runs are stored in %s; %s", stored,
+              total, path, resume_advice());
 }
 
 /* Chooses the replication that figures show, and repeats those of its runs that lack the data for figures. */
@@ -452,7 +487,8 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
                store_set_drawn(store, numbering_key(course->plan, course->only).replication, error);
 
     g_autofree char *surplus = surplus_ids(course);
-    if (!drawn_choose(store, course->plan, surplus, &drawn, error)) return false;
+    uint32_t candidates = (uint32_t)(course->total / course->group_count);
+    if (!drawn_choose(store, course->plan, candidates, surplus, &drawn, error)) return false;
     if (drawn == UINT32_MAX || (drawn == earlier && !count_states(course, DONE))) return true;
 
     /* No replication counts as drawn until its data is complete, so that the next command continues here. */
@@ -472,7 +508,7 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
 static bool record_plan(const Course *course, GError **error)
 {
     uint64_t first = course->plan->first_replication;
-    uint64_t end = course->experiment->wanted ? first : first + course->plan->replications;
+    uint64_t end = course->experiment->wanted ? first : first + course->replications;
     g_autofree char *planned = inventory_plan_text(course->group_count, first, end);
     return store_set(course->store, META_PLANNED, planned, error) &&
            (course->only != UINT64_MAX || store_set(course->store, META_PRECISE_RUNS, NULL, error));
@@ -514,6 +550,29 @@ static bool take_over(Course *course, const Pool *pool, GError **error)
     return store_finished(course->store, course->plan->precision_metric, add_finished, course, error);
 }
 
+/* For `auto`: does the first runs, and chooses the number of replications by their cost. */
+static bool run_pilot(Course *course, const Pool *pool, GError **error)
+{
+    course->progress.may_grow = true;
+    if (!record_plan(course, error) || (skip_to_needed(course) && !run_jobs(course, pool, error)) ||
+        !choose_replications(course, true, error))
+        return false;
+
+    course->progress.may_grow = false;
+    course->progress.total = course->total;
+    course->progress.before = count_states(course, RESUMED);
+    course->progress.finished = course->total - count_states(course, TO_DO);
+    return !adds_runs(course) || archive_outputs(course, error);
+}
+
+/* Returns POOL_ENOUGH if the stored runs reach `precision`. */
+static PoolVerdict judge_all(Course *course)
+{
+    PoolVerdict verdict = POOL_CONTINUE;
+    for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
+    return verdict;
+}
+
 static bool run_all(Course *course, GError **error)
 {
     unsigned workers;
@@ -528,19 +587,18 @@ static bool run_all(Course *course, GError **error)
                   .under_way = course->progress.shown ? &course->progress.under_way : NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     budget_note_ranks(course->plan, ranks_working_here());
-    double least = (double)course->group_count * course->plan->replications - (double)course->progress.finished;
+    double least = (double)course->group_count * course->replications - (double)course->progress.finished;
     if (!course->experiment->work && !course->experiment->wanted)
         budget_announce(course->plan, all ? least : 1, pool.workers);
-    PoolVerdict verdict = POOL_CONTINUE;
-    for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {
-        if (verdict == POOL_ENOUGH || !skip_to_needed(course)) return true;
+        if (!course->is_pilot && (judge_all(course) == POOL_ENOUGH || !skip_to_needed(course))) return true;
         if (!take_over(course, &pool, error))
             return false;
-        for (uint64_t g = 0; g < course->group_count; g++)
-            verdict = judge(course, g);
     }
     if (records_figures_at_once(course)) course->details = FOR_FIGURES;
+    if (course->is_pilot && !run_pilot(course, &pool, error)) return false;
+
+    PoolVerdict verdict = judge_all(course);
     if (!record_plan(course, error) || (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error))) return false;
     trim_traces(course);
     if ((!course->experiment->wanted && !record_drawn(course, &pool, error)) || !store_commit(course->store, error))
@@ -637,7 +695,9 @@ static void sum_up(const Course *course, Outcome *outcome)
     if (adaptive(course) && !course->experiment->wanted) explain_imprecision(course, outcome);
     bool all = course->only == UINT64_MAX;
     outcome->first = course->plan->first_replication;
-    outcome->last = outcome->first + (all ? last : replications) - 1;
+    if (!all && replications_are_auto(course->plan))
+        last = MAX(course->replications, (uint32_t)(course->only / course->group_count) + 1);
+    outcome->last = outcome->first + last - 1;
     outcome->runs = all ? runs : 1;
     outcome->resumed = all ? count_states(course, RESUMED) : 0;
     outcome->unused = all ? course->found - outcome->resumed : 0;

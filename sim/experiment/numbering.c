@@ -7,11 +7,12 @@
 #include "core/error.h"
 #include "experiment/workers/budget.h"
 #include "scenario/place.h"
+#include "scenario/replications.h"
 #include "experiment/outputs.h"
 
 uint32_t numbering_replications(const Plan *plan)
 {
-    return isnan(plan->precision) ? plan->replications : MAX(plan->replications, plan->replications_max);
+    return isnan(plan->precision) ? replications_most(plan) : MAX(plan->replications, plan->replications_max);
 }
 
 RunKey numbering_key(const Plan *plan, uint64_t run)

@@ -332,9 +332,10 @@ bool store_measure(Store *store, const char *ids, double (*measure)(sqlite3 *db,
     /* A second connection would not see the last runs, and cannot read at all on a network file system. */
     sqlite3 *db = store->writer.db;
     if (!exec(store, error, "SAVEPOINT measuring")) return false;
-    bool done = upgrade_view(db, store->writer.path, error) &&
-                exec(store, error, "DROP VIEW IF EXISTS temp.run;"
-                     "CREATE TEMP VIEW run AS SELECT " SCHEMA_RUN_COLUMNS " FROM main.run WHERE id IN (%s)", ids);
+    bool done = upgrade_view(db, store->writer.path, error);
+    if (done && ids)
+        done = exec(store, error, "DROP VIEW IF EXISTS temp.run;"
+                    "CREATE TEMP VIEW run AS SELECT " SCHEMA_RUN_COLUMNS " FROM main.run WHERE id IN (%s)", ids);
     if (done) *value = measure(db, store->plan);
     done = done && sql_check(store->writer.path, error);
     return exec(store, done ? error : NULL, "ROLLBACK TO measuring; RELEASE measuring") && done;

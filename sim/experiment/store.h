@@ -88,7 +88,8 @@ bool store_tick(Store *store, GError **error);
 /* Stores that a run failed, and the reason (in table `problem`). */
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error);
 
-/* Calls measure() with the database as readers see it, but with only these runs (ids, separated by commas). */
+/* Calls measure() with the database as readers see it, but with only these runs (ids, separated by commas;
+ * NULL: all). */
 struct sqlite3;
 bool store_measure(Store *store, const char *ids, double (*measure)(struct sqlite3 *db, const Plan *plan), double *value,
                    GError **error);

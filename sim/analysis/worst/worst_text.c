@@ -196,7 +196,7 @@ static char *repeat_command(const WorstAnswer *answer, uint32_t variant)
     }
     if (answer->replication < plan->first_replication ||
         answer->replication - plan->first_replication >= plan->replications)
-        g_string_append_printf(text, " --set scenario.first-replication=%u", answer->replication);
+        g_string_append_printf(text, " --set scenario.first-replication=%u --replications 1", answer->replication);
     if (headline_differs_in_run(worst->result))
         g_string_append(text, " --metric delivery_ratio");
 

@@ -225,11 +225,18 @@ static bool check_key_of_sets(Findings *findings, const Subject *subject, const 
     return true;
 }
 
-/* The tasks of a job array switch `precision` off with --set, which cannot remove the keys that go with it. */
+/* The tasks of a job array switch `precision` or `auto` off with --set, which cannot remove the keys that go with them. */
 static bool is_switched_off(const Section *section, const Param *param)
 {
-    const Entry *precision = strcmp(section->kind, "scenario") == 0 ? section_entry(section, "precision") : NULL;
-    return precision && precision->layer == LAYER_SET && g_strcmp0(key_condition(param, 0), "precision is set") == 0;
+    if (!param || strcmp(section->kind, "scenario") != 0)
+        return false;
+
+    const Entry *precision = section_entry(section, "precision"),
+                *replications = section_entry(section, "replications");
+    bool lacks_precision = precision && precision->layer == LAYER_SET;
+    if (g_str_equal(param->name, "replications-max"))
+        return lacks_precision || (replications && replications->layer == LAYER_SET);
+    return lacks_precision && g_str_equal(param->name, "precision-metric");
 }
 
 static void check_keys(Findings *findings, const Subject *subject)

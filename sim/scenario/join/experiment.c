@@ -6,6 +6,7 @@
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 #include "scenario/point.h"
+#include "scenario/replications.h"
 
 /* A line of one file. */
 typedef struct {
@@ -107,12 +108,21 @@ static bool has_precision(const Join *join)
     return lines->len || is_overridden(join, "precision");
 }
 
+static const JoinFile *file_with_auto(const Join *join)
+{
+    for (const JoinFile *file = join->files; file < join->files + join->file_count; file++)
+        if (g_ascii_strcasecmp(value_in(file, "replications"), "auto") == 0)
+            return file;
+    return NULL;
+}
+
 /* Gives a note to each file that would have another value alone than it gets from `source`, which has the key, or from
  * `raiser` (may be NULL), whose replications raise it. */
 static void note_other_runs(const Join *join, const Param *param, const JoinFile *source, const JoinFile *raiser,
                             const char *value)
 {
-    bool needs_precision = g_str_equal(param->name, "precision-metric") || g_str_equal(param->name, "replications-max");
+    bool needs_precision = g_str_equal(param->name, "precision-metric") ||
+                           (g_str_equal(param->name, "replications-max") && !file_with_auto(join));
     if (is_overridden(join, param->name) || (needs_precision && !has_precision(join)))
         return;
 
@@ -141,6 +151,13 @@ static const JoinFile *file_with_most_replications(const Join *join)
 static void write_replications(Join *join, const Param *param)
 {
     Written largest = line_in(file_with_most_replications(join), param->name);
+    uint64_t count = count_in(largest.file, param->name);
+    const JoinFile *automatic = file_with_auto(join);
+    if (automatic && count < REPLICATIONS_AUTO_MOST) {
+        join->replications = largest.entry && !is_overridden(join, param->name) ? (uint32_t)count : 0;
+        largest = line_in(automatic, param->name);
+    }
+
     if (largest.entry)
         write_as_typed(join, &largest);
     note_other_runs(join, param, largest.file, NULL, value_in(largest.file, param->name));

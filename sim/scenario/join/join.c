@@ -9,6 +9,7 @@
 #include "scenario/hint/hint.h"
 #include "scenario/join/join_private.h"
 #include "scenario/place.h"
+#include "scenario/replications.h"
 
 /* ---- reading ---- */
 
@@ -238,8 +239,8 @@ bool join_files(Joined *joined, char *const *paths, const char *const *overrides
     if (!has_no_errors(&join, error))
         return false;
 
-    *joined = (Joined){ join_path(paths), g_strdup(join.text->str), line_map_ref(join.map), origins_of(&join),
-                        notes_of(&join) };
+    *joined = (Joined){ join_path(paths),  g_strdup(join.text->str), line_map_ref(join.map),
+                        origins_of(&join), notes_of(&join),          join.replications };
     return true;
 }
 
@@ -266,7 +267,11 @@ Plan *join_plan(char *const *paths, const char *const *overrides, GPtrArray *not
     Faults *faults = faults_new(joined.path);
     faults_set_line_map(faults, joined.map);
     Plan *plan = plan_parse_with(faults, joined.text, strlen(joined.text), joined.path, overrides, error);
-    if (plan)
-        layers_set_origins(plan->layers, joined.origins);
+    if (!plan)
+        return NULL;
+
+    layers_set_origins(plan->layers, joined.origins);
+    if (replications_are_auto(plan))
+        plan->replications = MAX(plan->replications, joined.replications);
     return plan;
 }

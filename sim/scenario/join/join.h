@@ -22,8 +22,9 @@ typedef struct {
     char *path; /* as described above */
     char *text;
     LineMap *map;
-    char *origins;    /* for layers_set_origins() */
-    GPtrArray *notes; /* of char *: how joining changes what a file says */
+    char *origins;         /* for layers_set_origins() */
+    GPtrArray *notes;      /* of char *: how joining changes what a file says */
+    uint32_t replications; /* the largest number that a file has; `auto` chooses no fewer */
 } Joined;
 
 /* Joins two or more files.  `overrides` are the values of --set, and may be NULL; the text does not contain them.  Its

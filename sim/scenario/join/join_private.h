@@ -35,6 +35,7 @@ typedef struct {
     int line;      /* the number of its last line */
     char *section; /* the title of its last section */
     LineMap *map;
+    uint32_t replications; /* for Joined */
 } Join;
 
 static inline const Entry *entry_at(const Section *section, guint i)

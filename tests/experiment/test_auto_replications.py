@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`replications = auto`: the rule, computed by hand, and the commands, which must equal those with its number."""
+import os
+import shutil
+from pathlib import Path
+
+from lab import ask, banyan, check, end, equal, query, run, says, text, write
+
+TIMINGS = ("wall_s", "events_per_s")
+AUTO = "[scenario]\ndefaults = 3\nreplications = auto\n"
+CRASHES = """[network]
+latency = uniform(10 ms, 100 ms)
+[overlay]
+nodes = 70
+[workload news]
+kind = publish
+publications = 2
+[failure crashes]
+kind = crash
+fraction = 30 %
+"""
+TREE = "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
+MESH = "[variant mesh]\noverlay.kind = random-regular\noverlay.degree = 4\nprotocol.kind = flood\n"
+SMALL = AUTO + "replications-max = 30\n" + CRASHES + TREE + MESH
+FIXED = SMALL.replace("auto\nreplications-max = 30", "30")
+
+
+def star(publications, settings="", latency="uniform(10 ms, 20 ms)"):
+    """Each publication is one event at the source, and one at each of its 999 leaves."""
+    return (f"{AUTO}{settings}[network]\nlatency = {latency}\n[overlay]\nkind = star\nnodes = 1000\n[protocol]\n"
+            f"kind = flood\n[workload news]\nkind = publish\npublications = {publications}\ninterval = 1 s\n")
+
+
+def counts(rows):
+    return [count for count, in rows("SELECT count(*) FROM run GROUP BY variant, point")]
+
+
+def chosen(*words):
+    return ask("run", *words)["replications"]
+
+
+def mean(rows, metric):
+    return rows("SELECT avg(value) FROM metric WHERE name = ?", metric)[0][0]
+
+
+def exports(directory):
+    return {name: [line for line in Path(directory, name).read_text().splitlines()
+                   if not any(timing in line for timing in TIMINGS)] for name in ("summary.csv", "runs.csv")}
+
+
+def figures(scenario, *words):
+    shutil.rmtree("drawn", ignore_errors=True)
+    text("plot", scenario, "-o", "drawn", "--format", "svg", *words)
+    return {path.name: path.read_bytes() for path in Path("drawn").glob("*.svg")}
+
+
+def test_budget():
+    # 50 runs fit 60 million events if each has at most 1,200,000 - 20,000.
+    rows = run(write("s.ini", star(1181, "warmup = 1179.5 s\n")))
+    equal((mean(rows, "events"), mean(rows, "events_total")), (1000, 1181000), "events_total includes the warm-up")
+    equal(counts(rows), [20], "the runs of a long warm-up keep to the budget")
+
+    equal(counts(run(write("s.ini", star(1)))), [400], "cheap runs get the largest number")
+    equal(counts(run(write("s.ini", star(1, "replications-max = 30\n")))), [30], "replications-max caps the number")
+    equal(counts(run(write("s.ini", star(1, "replications-max = 3\n")))), [3], "even below the first ten runs")
+    equal(counts(run(write("s.ini", star(1, latency="10 ms")))), [10], "an exact result needs no further runs")
+
+
+def test_events_that_results_omit():
+    settling = ("[scenario]\ndefaults = 3\nreplications = 2\n" + CRASHES.replace("70", "130") +
+                "[protocol]\nkind = plumtree\n[variant views]\noverlay.kind = hyparview\n")
+    rows = run(write("s.ini", settling))
+    total = mean(rows, "events_total")
+    check(total > 2 * mean(rows, "events"), "events_total includes the minute in which an overlay settles")
+    equal(mean(run("s.ini", "--threads", 2), "events_total"), total, "and is the same with two threads")
+
+    # The first try ends after 10 s, with the publication as its only event.
+    late = star(1, "drain = auto\n", "uniform(15 s, 16 s)").replace("auto", "1", 1).replace("defaults = 3", "seed = 1")
+    rows = run(write("s.ini", late))
+    tries = rows("SELECT tries FROM run_length")[0][0]
+    equal((tries, mean(rows, "events"), mean(rows, "events_total")), (2, 1000, 1001), "it includes a discarded try")
+
+
+def test_equals_its_number():
+    os.mkdir("fixed")
+    write("fixed/s.ini", FIXED)
+    write("s.ini", SMALL)
+    os.chdir("fixed")
+    expected = [text("compare", "s.ini"), exports("results/s"), figures("s.ini"), ask("why", "s.ini")]
+    os.chdir("..")
+
+    equal(ask("why", "s.ini"), expected[3], "`why` finds the number without stored results")
+    equal(figures("s.ini"), expected[2], "`plot` simulates and draws the chosen runs")
+    equal([text("compare", "s.ini"), exports("results/s")], expected[:2], "`compare` and the exports are the same")
+    equal(ask("why", "s.ini"), expected[3], "`why` takes the number from stored results")
+
+    for options in (["-j", 1], ["-j", 3], ["--threads", 2]):
+        run("s.ini", *options)
+        equal(exports("out"), expected[1], f"the same with {options[0]} {options[1]}")
+
+    for kept in (4, 10, 17):
+        run("s.ini", "--replications", kept)
+        text("run", "s.ini", "-o", "out")
+        equal(exports("out"), expected[1], f"the same if {kept} replications are stored")
+
+    text("run", "s.ini", "--replications", 45)
+    equal(chosen("s.ini"), 30, "further stored runs do not change the number")
+    equal(figures("s.ini"), expected[2], "and are not drawn")
+    text("report", "s.ini", "--format", "md", "-o", "report.md")
+    check("--replications 30" in Path("report.md").read_text(), "the report repeats the chosen runs")
+
+
+def test_edit_changes_the_number():
+    light = star(1).replace("[protocol]\nkind = flood\n", "[variant light]\nprotocol.kind = flood\n")
+    heavy = "[variant heavy]\nprotocol.kind = flood\nworkload.news.publications = 1200\n"
+    equal(chosen(write("s.ini", light)), 400, "one cheap variant")
+    first = query("results/s")("SELECT sum(wall_s) FROM run")
+
+    answer = ask("compare", write("s.ini", light + heavy))
+    equal(answer["replications"], 20, "an expensive variant lowers the number of all")
+    equal(chosen(write("s.ini", light)), 400, "without it, the number is back")
+    equal(query("results/s")("SELECT sum(wall_s) FROM run"), first, "and no run is repeated")
+
+
+def test_with_other_keys():
+    write("s.ini", SMALL)
+    says(0, "10 to 400 runs, chosen by their cost", "`check` names the range", "check", write("star.ini", star(1)))
+    equal(banyan("check", "s.ini", "--strict").returncode, 0, "replications-max has an effect")
+    says(2, "set replications to a number", "first-replication is refused",
+         "run", "s.ini", "--set", "scenario.first-replication=10")
+    equal(counts(run("s.ini", "--replications", 4)), [4, 4], "a typed number wins")
+    equal(counts(run(write("fixed.ini", star(1).replace("auto", "2")), "--replications", "auto")), [400],
+          "--replications auto wins")
+    equal(counts(run("s.ini", "--set", "scenario.precision=50 %")), [30, 30], "precision starts from the number")
+    equal(run("s.ini", "--only", "mesh:0:25")("SELECT replication FROM run"), [(25,)], "--only repeats a later run")
+
+    goal = "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 50 %\n[sweep]\noverlay.degree = 4, 6\n"
+    answers = []
+    for name, head in (("auto", AUTO), ("unwritten", "[scenario]\ndefaults = 3\n")):
+        write("t.ini", head + CRASHES + MESH.replace("overlay.degree = 4\n", "") + goal)
+        answers.append(text("tune", "t.ini", "-o", "tuned"))
+        shutil.rmtree("tuned")
+    equal(answers[0], answers[1], "`tune` treats it as not written")
+
+
+def test_joined_files():
+    write("a.ini", AUTO + "replications-max = 30\n" + CRASHES + TREE)
+    for written, expected in ((20, 30), (35, 35)):
+        write("b.ini", f"[scenario]\ndefaults = 3\nreplications = {written}\n" + CRASHES + MESH)
+        equal([chosen(*files, "-o", "out", "--fresh") for files in (["a.ini", "b.ini"], ["b.ini", "a.ini"])],
+              [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
+
+
+for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_edit_changes_the_number,
+             test_with_other_keys, test_joined_files):
+    os.mkdir(test.__name__)
+    os.chdir(test.__name__)
+    test()
+    os.chdir("..")
+end()
