@@ -7,6 +7,8 @@
 
 #define META_PHRASES "phrases" /* their key in the table `meta` */
 
+#define WHERE_IT_APPLIES " (where it applies)" /* follows a value that only some rows use */
+
 /* All texts are interned. */
 typedef struct {
     const char *section;  /* "overlay", "protocol", "network", or a title such as "producer seller" */
