@@ -367,29 +367,51 @@ static char *phrase_of(const Description *setup, const Section *section, PhraseF
     return g_string_free(phrase.text, FALSE);
 }
 
+static const char *value_in_row(const Description *setup, guint i, const Section *section, const char *key)
+{
+    return settings_value(description_settings(setup, i), section->title, key);
+}
+
+/* One sentence cannot describe rows with different kinds, or rows with and without failure domains.  Returns a text
+ * that is equal for rows of the same form; NULL if the row lacks the section. */
+static const char *form_in_row(const Description *setup, guint i, const Section *section)
+{
+    const char *kind = value_in_row(setup, i, section, "kind");
+    const char *domains = value_in_row(setup, i, section, DOMAINS_KEY);
+    g_autofree char *form = g_strconcat(kind, domains && !g_str_equal(domains, "off") ? " of domains" : "", NULL);
+    return g_intern_string(form);
+}
+
+static bool has_one_form(const Description *setup, const Section *section)
+{
+    const char *common = NULL;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const char *form = form_in_row(setup, i, section);
+        if (common && form && form != common)
+            return false;
+        common = form ? form : common;
+    }
+    return common != NULL;
+}
+
 char *setup_failure_name(const Samples *samples, const GArray *variants, const GArray *points, const char *title)
 {
     enum { MAX_LENGTH = 72 }; /* characters; about one line of a figure in one column */
     g_auto(Description) setup = description_new(samples, variants, points);
     const Section *section = settings_section(settings_shared(samples, NULL), title);
-    if (!section || !description_shared(&setup, title, "kind"))
+    if (!section || !has_one_form(&setup, section))
         return NULL;
 
     g_autofree char *event = phrase_of(&setup, section, FORM_EVENT);
     return g_utf8_strlen(event, -1) <= MAX_LENGTH ? g_steal_pointer(&event) : phrase_of(&setup, section, FORM_NAME);
 }
 
-static const char *kind_in_row(const Description *setup, guint i, const Section *section)
-{
-    return settings_value(description_settings(setup, i), section->title, "kind");
-}
-
-/* Describes the failure of the rows that have the same kind as the row `first`. */
-static void add_swept_kind(const Description *setup, const Section *section, guint first, bool with_keys)
+/* Describes the failure of the rows that have the same form as the row `first`. */
+static void add_form(const Description *setup, const Section *section, guint first, bool with_keys)
 {
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
     for (guint i = first; i < setup->rows->len; i++)
-        if (g_strcmp0(kind_in_row(setup, i, section), kind_in_row(setup, first, section)) == 0)
+        if (form_in_row(setup, i, section) == form_in_row(setup, first, section))
             g_array_append_vals(rows, description_row(setup, i), 1);
 
     g_autoptr(GHashTable) told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -405,18 +427,18 @@ static void add_swept_kind(const Description *setup, const Section *section, gui
         phrase_other_keys(&own, keys);
 }
 
-static void add_swept_kinds(Description *setup, const Section *section, bool with_keys)
+static void add_forms(Description *setup, const Section *section, bool with_keys)
 {
     g_autoptr(GHashTable) named = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < setup->rows->len; i++) {
-        const char *kind = kind_in_row(setup, i, section);
-        if (!kind || !g_hash_table_add(named, (gpointer)kind))
+        const char *form = form_in_row(setup, i, section);
+        if (!form || !g_hash_table_add(named, (gpointer)form))
             continue;
 
         if (with_keys && g_hash_table_size(named) > 1)
             phrase_new_line(setup);
         g_string_append(setup->text, g_hash_table_size(named) > 1 ? "; or " : "either ");
-        add_swept_kind(setup, section, i, with_keys);
+        add_form(setup, section, i, with_keys);
     }
 }
 
@@ -424,13 +446,13 @@ char *failure_sentence(const Description *setup, const Section *section)
 {
     if (!g_str_equal(section->kind, "failure") || !description_values(setup, section->title, "kind").text)
         return NULL;
-    if (description_shared(setup, section->title, "kind"))
+    if (has_one_form(setup, section))
         return phrase_of(setup, section, FORM_SENTENCE);
 
-    Description kinds = *setup;
-    kinds.text = g_string_new("");
-    add_swept_kinds(&kinds, section, false);
-    return g_string_free(kinds.text, FALSE);
+    Description forms = *setup;
+    forms.text = g_string_new("");
+    add_forms(&forms, section, false);
+    return g_string_free(forms.text, FALSE);
 }
 
 /* ---- the set-up ---- */
@@ -545,17 +567,14 @@ static void add_spared_source(Description *setup, const Section *section)
 
 static void add_failure(Description *setup, const Section *section)
 {
-    if (!description_values(setup, section->title, "kind").text) /* only other sweep points have the section */
-        return;
-
     g_autoptr(GHashTable) differing = differing_failures(setup);
     if (g_hash_table_contains(differing, section->title))
         return;
 
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
-    if (!description_shared(setup, section->title, "kind")) {
-        add_swept_kinds(setup, section, true);
+    if (!has_one_form(setup, section)) {
+        add_forms(setup, section, true);
         return;
     }
 
