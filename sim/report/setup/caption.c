@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The part of the set-up that a caption needs: the number of nodes, what fails, and the deadline. */
+#include <string.h>
+
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/setup/setup_private.h"
@@ -9,6 +11,7 @@ enum {
     MAX_SHARED = 4,    /* further failures of all variants are only counted */
     MAX_DIFFERING = 2, /* more failures of only some variants are given as ranges */
     MAX_NAMED = 3,     /* more variants with such a failure are only counted */
+    MAX_CASES = 6,     /* further cases are only counted */
 };
 
 typedef struct {
@@ -273,6 +276,28 @@ static void add_loss(Description *setup)
         phrase_key(setup, "; loss ", "network", "loss");
 }
 
+static void add_conditions(Description *setup)
+{
+    add_loss(setup);
+    add_failures(setup);
+    phrase_key(setup, "; deadline ", "scenario", "deadline");
+}
+
+/* `cases` is an array of DescribedCase.  Their failures do not happen together, so each gets a sentence. */
+static void add_cases(Description *setup, const GArray *cases)
+{
+    for (guint i = 0; i < MIN(cases->len, MAX_CASES); i++) {
+        DescribedCase *one = &g_array_index(cases, DescribedCase, i);
+        add_conditions(&one->setup);
+        one->setup.is_brief = true;
+        setup_add_case_keys(&one->setup);
+        phrase_value(setup, ". Case \"", one->label);
+        g_string_append_printf(setup->text, "\": %s", one->setup.text->str + strlen("; "));
+    }
+    if (cases->len > MAX_CASES)
+        g_string_append_printf(setup->text, ". The set-up describes all %u cases", cases->len);
+}
+
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
 {
     g_auto(Description) setup = description_new(samples, variants, points);
@@ -285,8 +310,10 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     if (!setup.text->len)
         g_string_append(setup.text, "The number of nodes is not recorded");
 
-    add_loss(&setup);
-    add_failures(&setup);
-    phrase_key(&setup, "; deadline ", "scenario", "deadline");
+    g_autoptr(GArray) cases = description_cases(&setup);
+    if (cases->len)
+        add_cases(&setup, cases);
+    else
+        add_conditions(&setup);
     return g_strconcat(setup.text->str, ".", NULL);
 }

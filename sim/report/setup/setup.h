@@ -6,6 +6,7 @@
 typedef struct {
     const char *label; /* such as "Network"; several fields in a row can have the same */
     int variant;       /* the variant that it describes, or -1 */
+    const char *name;  /* the label of the case that it describes, or NULL */
     char *text;
 } SetupField;
 
@@ -15,7 +16,7 @@ GPtrArray *setup_fields(const Samples *samples, bool is_brief);
 /* The fields from Network to Variants, without Sweep, for samples_of_plan(). */
 GPtrArray *setup_planned_fields(const Samples *samples, bool is_brief);
 
-/* Returns one sentence with the number of nodes and the failures.  It covers only these variants and sweep points
+/* Returns the number of nodes and the failures, with a sentence for each case.  It covers only these variants and sweep points
  * (arrays of guint; NULL or empty: all). */
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points);
 

@@ -319,6 +319,9 @@ void setup_add_planned_workloads(Description *setup)
 
 static bool is_in_all_variants(const Samples *samples, const Section *section)
 {
+    if (section_belongs_to_cases(samples, section))
+        return false;
+
     for (guint v = 0; v < samples->variants->len; v++)
         if (!settings_section(settings_of_variant(samples, v), section->title))
             return false;
@@ -335,7 +338,7 @@ static void own_workload_clause(Description *setup, const Section *section, cons
     add_publications(setup, section, kind);
 }
 
-/* A workload that another variant lacks gets one whole sentence. */
+/* A workload that another variant or case lacks gets one whole sentence. */
 const SectionWording own_workload_wording = {
     "workload", NULL,
     (const Clause[]){ { "kind publications size source group interval rate burst burst-every start duration packets "

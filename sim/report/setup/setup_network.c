@@ -117,6 +117,10 @@ static void add_loss(Description *setup, const Section *section, const char *key
         return;
     }
 
+    KeyValues loss = description_values(setup, "network", "loss");
+    if (loss.varies && !loss.base && description_is_set_in(setup, "network", "loss", LAYER_CASE))
+        return; /* the lines of the cases have it */
+
     const char *shared = description_shared(setup, "network", "loss");
     g_autofree char *shares = shared ? value_words(shared) : description_swept_values(setup, "network", "loss");
     if (!shares || !g_str_has_suffix(shares, "%")) {

@@ -12,7 +12,28 @@
 #include "report/format/table.h"
 #include "scenario/look.h"
 
-#define UNLESS_CHANGED " (unless a variant changes it)"
+static bool any_row_has(const Description *setup, const Section *section)
+{
+    for (guint i = 0; i < setup->rows->len; i++)
+        if (settings_section(description_settings(setup, i), section->title))
+            return true;
+    return false;
+}
+
+/* Takes `rows`, of which each sweep point has `variants`.  Selects their sections from `candidates`. */
+static Description description_of_rows(const Samples *samples, GArray *rows, guint variants,
+                                       const GPtrArray *candidates)
+{
+    Description setup = { .samples = samples, .rows = rows, .sections = g_ptr_array_new(), .text = g_string_new("") };
+    setup.told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    setup.variants = rows->len ? variants : 0;
+    for (guint i = 0; i < candidates->len; i++)
+        if (any_row_has(&setup, candidates->pdata[i]))
+            g_ptr_array_add(setup.sections, candidates->pdata[i]);
+
+    setup.transports = description_transports(&setup);
+    return setup;
+}
 
 Description description_new(const Samples *samples, const GArray *variants, const GArray *points)
 {
@@ -29,12 +50,19 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     }
 
     const Ini *shared = settings_shared(samples, all_variants ? NULL : variants);
-    Description setup = { .samples = samples, .rows = rows, .sections = shared->sections, .text = g_string_new("") };
-    setup.told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    if (rows->len)
-        setup.variants = all_variants ? samples->variants->len : variants->len;
-    setup.transports = description_transports(&setup);
-    return setup;
+    return description_of_rows(samples, rows, all_variants ? samples->variants->len : variants->len, shared->sections);
+}
+
+Description description_at_value(const Description *setup, const SweepKey *key, guint place)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
+    for (guint i = 0; i < setup->rows->len; i++)
+        if (key->places[description_row(setup, i)->point] == place)
+            g_array_append_vals(rows, description_row(setup, i), 1);
+
+    Description own = description_of_rows(setup->samples, rows, setup->variants, setup->sections);
+    own.is_brief = setup->is_brief;
+    return own;
 }
 
 Description description_of_variants(const Description *setup, const GArray *places)
@@ -61,6 +89,7 @@ Description description_of_variant(const Description *setup, guint place)
 void description_clear(Description *setup)
 {
     g_array_unref(setup->rows);
+    g_ptr_array_unref(setup->sections);
     g_hash_table_unref(setup->told);
     g_string_free(setup->text, TRUE);
 }
@@ -72,13 +101,13 @@ const Ini *description_settings(const Description *setup, guint i)
     return settings_of(setup->samples, description_row(setup, i)->variant, description_row(setup, i)->point);
 }
 
-/* The value that the rows have unless their variants set another; NULL if there is none, or several. */
+/* The value that the rows have unless their variants or cases set another; NULL if there is none, or several. */
 static const char *base_value(const Description *setup, const char *section, const char *key)
 {
     const char *base = NULL;
     for (guint i = 0; i < setup->rows->len; i++) {
         const Entry *entry = settings_entry(description_settings(setup, i), section, key);
-        if (!entry || entry->layer == LAYER_VARIANT || strcmp(entry->value, "off") == 0)
+        if (!entry || entry->layer == LAYER_VARIANT || entry->layer == LAYER_CASE || strcmp(entry->value, "off") == 0)
             continue;
         if (entry->layer == LAYER_SWEEP || (base && strcmp(base, entry->value) != 0))
             return NULL;
@@ -352,15 +381,22 @@ static const Ini *settings_with(const Description *setup, const char *section, c
     return description_settings(setup, i);
 }
 
-/* A value also varies if some variants have a kind without this key. */
-static bool is_set_by_variant(const Description *setup, const char *section, const char *key)
+bool description_is_set_in(const Description *setup, const char *section, const char *key, Layer layer)
 {
     for (guint i = 0; i < setup->rows->len; i++) {
         const Entry *entry = settings_entry(description_settings(setup, i), section, key);
-        if (entry && entry->layer == LAYER_VARIANT)
+        if (entry && entry->layer == layer)
             return true;
     }
     return false;
+}
+
+/* The words after a value that only some rows have.  It also varies if some have a kind without this key. */
+static const char *exception_words(const Description *setup, const char *section, const char *key)
+{
+    if (description_is_set_in(setup, section, key, LAYER_CASE))
+        return " (unless a case changes it)";
+    return description_is_set_in(setup, section, key, LAYER_VARIANT) ? " (unless a variant changes it)" : WHERE_IT_APPLIES;
 }
 
 static void phrase_setting(Description *setup, const char *title, const char *key)
@@ -382,7 +418,7 @@ static void phrase_setting(Description *setup, const char *title, const char *ke
     g_autofree char *words = description_setting(setup, settings, section, key, text, value);
     phrase_value(setup, "; ", words);
     if (values.base)
-        g_string_append(setup->text, is_set_by_variant(setup, title, key) ? UNLESS_CHANGED : " (where it applies)");
+        g_string_append(setup->text, exception_words(setup, title, key));
 }
 
 void phrase_other_keys(Description *setup, const Section *section)
@@ -404,7 +440,7 @@ bool phrase_known(Description *setup, const char *words, const char *section, co
     description_tell(setup, section, key);
     phrase_distribution(setup, words, text);
     if (values.base)
-        g_string_append(setup->text, UNLESS_CHANGED);
+        g_string_append(setup->text, exception_words(setup, section, key));
     return text != NULL;
 }
 
@@ -422,7 +458,7 @@ void phrase_key(Description *setup, const char *words, const char *section, cons
     gsize start = setup->text->len;
     phrase_amount(setup, words, section, key);
     if (setup->text->len == start && description_values(setup, section, key).varies)
-        phrase_value(setup, words, "varies");
+        phrase_value(setup, words, description_is_set_in(setup, section, key, LAYER_CASE) ? "depends on the case" : "varies");
 }
 
 void phrase_shared(Description *setup, const char *words, const char *section, const char *key)
@@ -515,12 +551,14 @@ static bool all_rows_have(const Description *setup, const Section *section)
     return true;
 }
 
-/* True for a section that only some variants add.  Their lines describe it. */
+/* True for a section that only some variants or cases add.  Their lines describe it. */
 static bool is_added_by_some(const Description *setup, const Section *section)
 {
     if (!section->name || g_str_equal(section->kind, "failure") ||
         settings_section(settings_file(setup->samples), section->title))
         return false;
+    if (section_belongs_to_cases(setup->samples, section))
+        return true;
 
     for (guint i = 0; i < setup->variants; i++)
         if (!settings_section(settings_of_variant(setup->samples, description_row(setup, i)->variant), section->title))

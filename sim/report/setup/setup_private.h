@@ -21,7 +21,7 @@ typedef struct {
     GArray *rows;              /* the RowId that are described, by sweep point */
     guint variants;            /* the number of rows of each sweep point */
     guint transports;          /* the result of description_transports() */
-    const GPtrArray *sections; /* the Section * that any of their variants has */
+    GPtrArray *sections;       /* the Section * that any of the rows has */
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
     bool is_singular; /* the latest nodes in the text are a single one */
@@ -45,7 +45,7 @@ static inline void range_add(Range *range, double value)
 typedef struct {
     const char *text; /* as written; NULL if no row sets it, or only to "off" */
     bool varies;
-    const char *base; /* if it varies: the one value of the rows whose variants do not set it, or NULL */
+    const char *base; /* if it varies: the one value of the rows whose variants and cases do not set it, or NULL */
     Range percent;    /* of the values that are numbers */
 } KeyValues;
 
@@ -59,6 +59,9 @@ Description description_of_variant(const Description *setup, guint place);
 
 /* The same for several (guint). */
 Description description_of_variants(const Description *setup, const GArray *places);
+
+/* Describes only the rows in which a swept key has its value number `place`; there may be none. */
+Description description_at_value(const Description *setup, const SweepKey *key, guint place);
 
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
@@ -88,6 +91,9 @@ const char *description_shared(const Description *setup, const char *section, co
 
 /* The same, but the default if no row sets the key.  `param` may be NULL. */
 const char *description_effective(const Description *setup, const char *section, const Param *param);
+
+/* True if some row has a key from this layer. */
+bool description_is_set_in(const Description *setup, const char *section, const char *key, Layer layer);
 
 /* True if a key is written, but has no effect in any of the variants. */
 bool description_ignores(const Description *setup, const char *section, const char *key);
@@ -180,6 +186,25 @@ void setup_tell_stored_phrases(Description *setup);
 
 /* True if the pace is a constant time between publications. */
 bool setup_has_constant_interval(const Description *setup);
+
+/* ---- setup_cases.c ---- */
+
+typedef struct {
+    Description setup;
+    const char *label;
+} DescribedCase;
+
+/* Returns a DescribedCase for each case of the rows.  Free the array. */
+GArray *description_cases(const Description *setup);
+
+/* True if the lines of the cases describe this section: a failure that one changes, or a section that only they add. */
+bool section_belongs_to_cases(const Samples *samples, const Section *section);
+
+/* Appends the keys that the case of these rows sets, apart from those of failures. */
+void setup_add_case_keys(Description *own);
+
+/* Returns the line of a case in the set-up.  Uses up `own`.  Free the text. */
+char *case_line(Description *own);
 
 /* ---- variants.c ---- */
 

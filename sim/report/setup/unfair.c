@@ -67,7 +67,7 @@ static char *network_key_advice(const Description *setup, const Param *param)
     Edit edit = { .section = "network", .key = param->name };
     Layer layer = advice_layer(settings_layers(setup->samples), &edit);
     g_autofree char *place = advice_place(layer == LAYER_VARIANT ? LAYER_FILE : layer, NULL, &edit);
-    g_autofree char *path = layer == LAYER_SWEEP || layer == LAYER_SET ? advice_path(&edit) : g_strdup(param->name);
+    g_autofree char *path = layer >= LAYER_CASE ? advice_path(&edit) : g_strdup(param->name);
     if (!param->fallback || !*param->fallback)
         return g_strdup_printf("To compare without it, remove %s, which is set %s.", path, place);
 

@@ -21,7 +21,9 @@ static void add_fields(Document *document, const Samples *samples, const GPtrArr
 {
     for (guint i = 0; i < fields->len; i++) {
         const SetupField *field = fields->pdata[i];
-        if (field->variant < 0) {
+        if (field->name) {
+            document_named_field(document, field->label, field->name, field->text);
+        } else if (field->variant < 0) {
             document_field(document, field->label, "%s", field->text);
         } else {
             guint variant = (guint)field->variant;

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes each case by itself.  The other fields of the set-up leave out what a case adds. */
+#include <string.h>
+
+#include "report/setup/sentences.h"
+#include "report/setup/setup_sections.h"
+#include "scenario/cases.h"
+
+GArray *description_cases(const Description *setup)
+{
+    GArray *cases = g_array_new(FALSE, FALSE, sizeof(DescribedCase));
+    int index = sweep_find(setup->samples, CASE_KEY);
+    const SweepKey *key = index < 0 ? NULL : sweep_key(setup->samples, (guint)index);
+    for (guint place = 0; key && place < key->count; place++) {
+        DescribedCase one = { .label = key->values[place].text, .setup = description_at_value(setup, key, place) };
+        if (one.setup.rows->len)
+            g_array_append_val(cases, one);
+        else
+            description_clear(&one.setup);
+    }
+    g_array_set_clear_func(cases, (GDestroyNotify)description_clear); /* of the first member */
+    return cases;
+}
+
+bool section_belongs_to_cases(const Samples *samples, const Section *section)
+{
+    const Layers *layers = settings_layers(samples);
+    if (!section->name || !any_layer_sets(layers->of_cases, section->title, NULL))
+        return false;
+
+    bool is_added = !settings_section(layers->file, section->title) &&
+                    !any_layer_sets(layers->of_variants, section->title, NULL);
+    return is_added || g_str_equal(section->kind, "failure");
+}
+
+/* Returns the settings of the first row in which the case has set a key; NULL if there is none.  The phrases of a
+ * communication model leave out a key that varies, so the other cases tell their values too. */
+static const Ini *settings_with_own_key(const Description *own, const Section *section, const char *key)
+{
+    bool is_told_by_all =
+        section_role(section->kind) && any_layer_sets(settings_layers(own->samples)->of_cases, section->title, key);
+    for (guint i = 0; i < own->rows->len; i++) {
+        const Entry *entry = settings_entry(description_settings(own, i), section->title, key);
+        if (entry && (entry->layer == LAYER_CASE || (is_told_by_all && entry->layer == LAYER_FILE)))
+            return description_settings(own, i);
+    }
+    return NULL;
+}
+
+/* Appends the keys (const char *) for which the set-up has no sentence. */
+static void add_plain_keys(Description *own, const Section *section, const GPtrArray *keys)
+{
+    for (guint i = 0; i < keys->len; i++) {
+        const Ini *settings = settings_with_own_key(own, section, keys->pdata[i]);
+        const Section *written = settings_section(settings, section->title);
+        const char *value = section_entry(written, keys->pdata[i])->value;
+        g_autofree char *words = value_words(value);
+        g_autofree char *text = description_setting(own, settings, written, keys->pdata[i], value, words);
+
+        if (i == 0)
+            phrase_value(own, "; ", section->title);
+        phrase_value(own, i ? ", " : ": ", text);
+    }
+}
+
+static void add_section(Description *own, const Section *section)
+{
+    const Ini *settings = NULL;
+    g_autoptr(GPtrArray) keys = g_ptr_array_new();
+    for (guint i = 0; i < section->entries->len; i++) {
+        const char *key = g_array_index(section->entries, Entry, i).key;
+        const Ini *with_key = settings_with_own_key(own, section, key);
+        settings = settings ? settings : with_key;
+        if (with_key)
+            g_ptr_array_add(keys, (gpointer)key);
+    }
+    if (!settings)
+        return;
+
+    g_autofree char *before = g_strdup(own->text->str); /* the sentences use the text as their buffer */
+    g_autoptr(GPtrArray) sentences = sentences_take_keys(own, settings_section(settings, section->title), keys);
+    g_string_assign(own->text, before);
+    for (guint i = 0; i < sentences->len; i++)
+        g_string_append_printf(own->text, "; %s", ((const Sentence *)sentences->pdata[i])->text);
+    add_plain_keys(own, section, keys);
+}
+
+void setup_add_case_keys(Description *own)
+{
+    for (guint i = 0; i < own->sections->len; i++) {
+        const Section *section = own->sections->pdata[i];
+        if (!g_str_equal(section->kind, "failure"))
+            add_section(own, section);
+    }
+}
+
+char *case_line(Description *own)
+{
+    setup_add_case_keys(own);
+
+    bool has_failures = false;
+    for (guint i = own->sections->len; i-- > 0;) {
+        const Section *section = own->sections->pdata[i];
+        if (g_str_equal(section->kind, "failure") && !section_belongs_to_cases(own->samples, section))
+            g_ptr_array_remove_index(own->sections, i);
+        else
+            has_failures |= g_str_equal(section->kind, "failure");
+    }
+    if (has_failures)
+        setup_add_failures(own);
+
+    g_string_replace(own->text, "\n", "", 0);
+    return g_strdup(own->text->len ? own->text->str + strlen("; ") : "no change");
+}
