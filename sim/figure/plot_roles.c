@@ -3,6 +3,7 @@
 #include "failure/targets.h"
 #include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
+#include "scenario/cases.h"
 #include "scenario/quantity.h"
 
 #include <string.h>
@@ -311,6 +312,8 @@ static void assign_defaults(RoleAssignment *assignment)
             assignment->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all)
             assignment->of_keys[k] = curves_free && !has_curves(assignment) ? ROLE_CURVES : ROLE_PANELS;
+        else if (!rules->table && sweep_find(assignment->samples, CASE_KEY) == (int)k)
+            assignment->of_keys[k] = ROLE_PANELS; /* a picture of single runs has room for only one case */
     }
 
     if (!rules->all && curves_free)
@@ -640,17 +643,17 @@ static void make_cells(const RoleAssignment *assignment)
     g_autoptr(GHashTable) curves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GHashTable) panels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GHashTable) cells = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    guint metrics = MAX(g_strv_length(assignment->roles->metrics), 1);
+    guint metric_count = MAX(g_strv_length(assignment->roles->metrics), 1);
 
     for (guint v = 0; v < assignment->variants->len; v++) {
         int own_axis = x_of_variant(assignment, index_at(assignment->variants, v));
         int own_metric = only_metric_of(assignment, index_at(assignment->variants, v));
         for (guint p = 0; p < assignment->points->len; p++)
-            for (guint i = 0; i < assignment->sets->len * metrics; i++) {
+            for (guint i = 0; i < assignment->sets->len * metric_count; i++) {
                 PlotCell cell = { .variant = index_at(assignment->variants, v),
                                   .point = index_at(assignment->points, p),
-                                  .y = i % metrics,
-                                  .set = assignment->sets->pdata[i / metrics] };
+                                  .y = i % metric_count,
+                                  .set = assignment->sets->pdata[i / metric_count] };
                 if (assignment->of_metrics == ROLE_FOLLOWS && cell.y != (guint)own_metric)
                     continue;
 
@@ -761,10 +764,10 @@ static int by_place(gconstpointer a, gconstpointer b, gpointer data)
 }
 
 /* True if several metrics are the same one for different sections, such as two consumers. */
-static bool are_of_sections(char **metrics)
+static bool are_of_sections(char **names)
 {
-    const MetricName *first = measure_find(*metrics);
-    for (char **metric = metrics; *metric; metric++)
+    const MetricName *first = measure_find(*names);
+    for (char **metric = names; *metric; metric++)
         if (!strchr(*metric, '[') || measure_find(*metric) != first)
             return false;
     return first != NULL;

@@ -280,6 +280,8 @@ static double write_head(const GridLayout *layout)
     for (guint i = 0; i < grid->failures->len; i++) {
         const GridFailure *failure = &g_array_index(grid->failures, GridFailure, i);
         const char *separator = i && all_shared && failure->from > failure[-1].from ? ", then " : "; ";
+        if (i && !failure->is_shared && !failure[-1].is_shared && failure->curve != failure[-1].curve)
+            separator = "; or ";
         if (g_hash_table_add(listed, (gpointer)failure->text) || all_shared)
             g_string_append_printf(list, "%s%s", i ? separator : "", failure->text);
     }

@@ -7,7 +7,7 @@
 #include "core/condition.h"
 #include "core/declared.h"
 #include "report/stored/settings.h"
-#include "scenario/ini.h"
+#include "scenario/cases.h"
 #include "scenario/metrics.h"
 
 enum { MAX_KEYS = 64 }; /* further keys concern all rows */
@@ -16,6 +16,12 @@ typedef struct RowScope {
     guint64 ignored; /* a bit for each swept key */
     guint original;
 } RowScope;
+
+guint sweep_case(const Samples *samples, guint point)
+{
+    int key = sweep_find(samples, CASE_KEY);
+    return key < 0 ? 0 : sweep_key(samples, (guint)key)->places[point];
+}
 
 static guint64 bit_of(guint key)
 {

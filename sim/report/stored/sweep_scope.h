@@ -15,5 +15,8 @@ bool sweep_concerns_variant(const Samples *samples, guint variant, guint key);
  * is `point` itself unless the row repeats another. */
 guint sweep_original(const Samples *samples, guint variant, guint point);
 
+/* Returns the number of the case at a sweep point; 0 if the results have no cases. */
+guint sweep_case(const Samples *samples, guint point);
+
 /* What tables and figures write in place of the value of an ignored key. */
 #define SWEEP_ANY_VALUE "any"

@@ -3,14 +3,16 @@
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/summary/summary_private.h"
+#include "scenario/cases.h"
 
-/* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends. */
+/* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends.  All cases
+ * stay. */
 static bool is_on_grid(const Samples *samples, guint point, guint kept)
 {
     bool zip_is_thinned = false;
     for (guint k = 0; k < samples->keys->len; k++) {
         const SweepKey *key = sweep_key(samples, k);
-        if (key->count <= kept || (key->zipped && zip_is_thinned))
+        if (key->count <= kept || (key->zipped && zip_is_thinned) || g_str_equal(key->key, CASE_KEY))
             continue;
 
         guint last = key->count - 1;
@@ -41,11 +43,14 @@ const char *summary_all_rows(const Samples *samples)
     return has_sweep ? "for all variants at all points of the sweep" : "for all variants";
 }
 
-/* Brings together the rows that the same keys concern.  The sort is stable. */
+/* Brings together the rows of a case that the same keys concern.  The sort is stable. */
 static int by_concerning_keys(gconstpointer a, gconstpointer b, gpointer data)
 {
     const Samples *samples = data;
     const SummaryRow *x = a, *y = b;
+    if (sweep_case(samples, x->point) != sweep_case(samples, y->point))
+        return sweep_case(samples, x->point) < sweep_case(samples, y->point) ? -1 : 1;
+
     for (guint k = 0; k < samples->keys->len; k++) {
         int order =
             sweep_concerns_row(samples, y->variant, y->point, k) - sweep_concerns_row(samples, x->variant, x->point, k);
