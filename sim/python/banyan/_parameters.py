@@ -41,8 +41,12 @@ def swept_values(points: pandas.Series, all_points: Iterable[str]) -> dict[str, 
     """Return a column for each swept key.  Points are JSON objects."""
     parsed = {point: json.loads(point) for point in all_points}
     keys = dict.fromkeys(key for values in parsed.values() for key in values)
-    return {key: points.map(dict(zip(parsed, as_numbers(values.get(key) for values in parsed.values()))))
-            for key in keys}
+    columns = {}
+    for key in keys:
+        values = [point.get(key) for point in parsed.values()]
+        is_name = key == "case"  # even if it looks like a number
+        columns[key] = points.map(dict(zip(parsed, values if is_name else as_numbers(values))))
+    return columns
 
 
 def with_parameters(table: pandas.DataFrame, runs: pandas.DataFrame) -> pandas.DataFrame:

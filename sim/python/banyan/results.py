@@ -121,7 +121,7 @@ def run(scenario: Scenario | Iterable[Scenario] | Mapping[str, Scenario],
 
     if table == "runs" or parameters and "variant" in found:
         for key, value in settings.single_values().items():
-            found[key] = as_numbers([value])[0] if parameters else value
+            found[key] = as_numbers([value])[0] if parameters and key != "case" else value
     return found
 
 
