@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenario/layers.h"
+#include "scenario/cases.h"
 #include "scenario/place.h"
 
 bool edits_have_same_key(const Edit *one, const Edit *other)
@@ -40,12 +40,29 @@ static bool needs_kind_of(const Ini *file, const Ini *layer, const Edit *edit)
     return (index_in(layer, &kind) >= 0 || index_in(layer, &mesh) >= 0) && kind_lacks_key(file, edit);
 }
 
+/* True if a case sets the key, so that no variant may, or if the key needs a section or a kind that a case adds. */
+static bool belongs_to_case(const Layers *layers, const Edit *edit)
+{
+    g_autofree char *title = g_strjoin(" ", edit->section, edit->name, NULL);
+    if (any_layer_sets(layers->of_variants, title, edit->key))
+        return false;
+
+    for (guint i = 0; i < layers->of_cases->len; i++)
+        if (needs_kind_of(layers->file, layers->of_cases->pdata[i], edit))
+            return true;
+
+    bool is_added = edit->name && !ini_section(layers->file, section_kind(edit->section), edit->name);
+    return any_layer_sets(layers->of_cases, title, is_added ? NULL : edit->key);
+}
+
 Layer advice_layer(const Layers *layers, const Edit *edit)
 {
     if (index_in(layers->sets, edit) >= 0)
         return LAYER_SET;
     if (index_in(layers->swept, edit) >= 0)
         return LAYER_SWEEP;
+    if (belongs_to_case(layers, edit))
+        return LAYER_CASE;
     if (ini_section(layers->file, section_kind("variant"), layers->variants[0]))
         return LAYER_VARIANT;
 
@@ -82,6 +99,8 @@ char *advice_place(Layer layer, const char *variant, const Edit *edit)
         return g_strdup("with --set");
     if (layer == LAYER_SWEEP)
         return g_strdup("in [sweep]");
+    if (layer == LAYER_CASE)
+        return g_strdup("in the [case] sections");
     if (layer == LAYER_VARIANT)
         return g_strdup_printf("in [variant %s]", variant);
 
@@ -96,7 +115,7 @@ char *advice_written_place(const Layers *layers, uint32_t variant, const Edit *e
     g_autofree char *place = advice_place(layer, origin.variant, edit);
     if (!origin.file || layer == LAYER_SET)
         return g_steal_pointer(&place);
-    return g_strconcat(place, " of ", layer == LAYER_SWEEP ? "each file" : origin.file, NULL);
+    return g_strconcat(place, " of ", layer >= LAYER_CASE ? "each file" : origin.file, NULL);
 }
 
 char *advice_path(const Edit *edit)
@@ -201,6 +220,9 @@ char *advice_text(const Plan *plan, uint32_t variant, uint32_t point, const Edit
 
     Layer layer = advice_written_layer(plan->layers, variant, edit);
     g_autofree char *line = advice_line(plan, variant, point, edit);
+    if (layer == LAYER_CASE)
+        return g_strdup_printf("%s in [case %s]", line, case_at(plan->layers, plan->points[point].values));
+
     g_autofree char *place = layer == LAYER_SET ? NULL : advice_written_place(plan->layers, variant, edit);
     return g_strjoin(" ", line, place, NULL);
 }
@@ -231,6 +253,8 @@ static bool line_reaches(const Plan *plan, uint32_t variant, uint32_t point, con
     uint32_t other_variant = other / plan->point_count;
     char *const *values = plan->points[other % plan->point_count].values;
     if (advice_layer(plan->layers, line) == LAYER_VARIANT && other_variant != variant)
+        return false;
+    if (advice_layer(plan->layers, line) == LAYER_CASE && values[0] != plan->points[point].values[0])
         return false;
 
     int axis = index_in(plan->layers->swept, line);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Says where the user must write an edit, so that it takes effect as it does in plan_edit().
  *
- * That is --set or [sweep] if one of them has the key, because they override the file.  Otherwise it is the section of the
+ * That is --set or [sweep] if one of them has the key, because they override the file.  Next comes the case, if
+ * cases set the key or add its section.  Otherwise it is the section of the
  * variant, which leaves the other variants alone.  Only a file without variants gets it in the key's own section,
  * or with --set if the kind that is written there lacks the key. */
 #pragma once

@@ -7,6 +7,7 @@
 #include "report/format/layout.h"
 #include "report/stored/headline.h"
 #include "report/summary/cell_text.h"
+#include "scenario/cases.h"
 #include "scenario/place.h"
 
 enum { PRICES = 2 }; /* the latency and the cost */
@@ -26,6 +27,8 @@ static char *line_text(const MissTable *table, uint32_t variant, const Edit *edi
     GString *text = g_string_new("");
     if (layer == LAYER_FILE || layer == LAYER_SWEEP)
         g_string_printf(text, "%s ", layer == LAYER_SWEEP ? "[sweep]" : section);
+    if (layer == LAYER_CASE)
+        g_string_printf(text, "[case %s] ", case_at(table->plan->layers, table->plan->points[table->point].values));
     g_string_append(text, line);
     g_string_replace(text, " ", NO_BREAK, 0);
     return g_string_free(text, FALSE);
