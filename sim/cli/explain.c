@@ -123,6 +123,10 @@ static void print_example(const char *section)
         g_print("  example: compare two protocols; the second also has more publications in [workload news]\n"
                 "    [variant tree]\n    protocol.kind = tree\n"
                 "    [variant mesh]\n    protocol.kind = flood\n    workload.news.publications = 20\n");
+    if (strcmp(section, "case") == 0)
+        g_print("  example: each variant runs once with crashes, and once with a lossy network\n"
+                "    [case crashes]\n    failure.storm.kind = crash\n    failure.storm.fraction = 30 %%\n"
+                "    [case lossy]\n    network.loss = 5 %%\n");
     if (strcmp(section, "sweep") == 0)
         g_print("  example: 2 sizes and 3 values of the key `fraction` in [failure crashes] give 6 points\n"
                 "    [sweep]\n    overlay.nodes = 100, 1000\n"
