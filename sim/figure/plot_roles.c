@@ -3,7 +3,6 @@
 #include "failure/targets.h"
 #include "report/stored/sweep_domains.h"
 #include "report/stored/sweep_scope.h"
-#include "scenario/cases.h"
 #include "scenario/quantity.h"
 
 #include <string.h>
@@ -312,7 +311,7 @@ static void assign_defaults(RoleAssignment *assignment)
             assignment->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all)
             assignment->of_keys[k] = curves_free && !has_curves(assignment) ? ROLE_CURVES : ROLE_PANELS;
-        else if (!rules->table && sweep_find(assignment->samples, CASE_KEY) == (int)k)
+        else if (!rules->table && sweep_key(assignment->samples, k) == sweep_cases(assignment->samples))
             assignment->of_keys[k] = ROLE_PANELS; /* a picture of single runs has room for only one case */
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/summary/keys.h"
 
-#include "scenario/cases.h"
+#include "report/stored/sweep_scope.h"
 
 enum { MAX_LINES = 4 };   /* of panels; more would not fit on a page */
 enum { MAX_NUMBERS = 4 }; /* more curves hide each other's bands */
@@ -38,8 +38,8 @@ SummaryKeys summary_first_keys(const Samples *samples)
         return (SummaryKeys){ names, -1, -1 };
 
     /* Variants are compared within a case. */
-    bool names_cases = names >= 0 && names == sweep_find(samples, CASE_KEY);
-    if (names_cases && samples->variants->len > 1 && sweep_key(samples, (guint)names)->count <= MAX_LINES)
+    const SweepKey *cases = sweep_cases(samples);
+    if (cases && cases->count > 1 && cases->count <= MAX_LINES && samples->variants->len > 1)
         return (SummaryKeys){ numbers, -1, names };
 
     int second = names >= 0 || samples->variants->len == 1 ? first_varying_key(samples, numbers, names >= 0) : -1;

@@ -4,13 +4,13 @@
 
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
+#include "report/stored/sweep_scope.h"
 #include "scenario/cases.h"
 
 GArray *description_cases(const Description *setup)
 {
     GArray *cases = g_array_new(FALSE, FALSE, sizeof(DescribedCase));
-    int index = sweep_find(setup->samples, CASE_KEY);
-    const SweepKey *key = index < 0 ? NULL : sweep_key(setup->samples, (guint)index);
+    const SweepKey *key = sweep_cases(setup->samples);
     for (guint place = 0; key && place < key->count; place++) {
         DescribedCase one = { .label = key->values[place].text, .setup = description_at_value(setup, key, place) };
         if (one.setup.rows->len)

@@ -17,10 +17,16 @@ typedef struct RowScope {
     guint original;
 } RowScope;
 
-guint sweep_case(const Samples *samples, guint point)
+const SweepKey *sweep_cases(const Samples *samples)
 {
     int key = sweep_find(samples, CASE_KEY);
-    return key < 0 ? 0 : sweep_key(samples, (guint)key)->places[point];
+    return key < 0 ? NULL : sweep_key(samples, (guint)key);
+}
+
+guint sweep_case(const Samples *samples, guint point)
+{
+    const SweepKey *cases = sweep_cases(samples);
+    return cases ? cases->places[point] : 0;
 }
 
 static guint64 bit_of(guint key)

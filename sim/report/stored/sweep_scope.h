@@ -15,6 +15,9 @@ bool sweep_concerns_variant(const Samples *samples, guint variant, guint key);
  * is `point` itself unless the row repeats another. */
 guint sweep_original(const Samples *samples, guint variant, guint point);
 
+/* Returns the key whose values are the cases; NULL if the results have none. */
+const SweepKey *sweep_cases(const Samples *samples);
+
 /* Returns the number of the case at a sweep point; 0 if the results have no cases. */
 guint sweep_case(const Samples *samples, guint point);
 

@@ -3,7 +3,6 @@
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
 #include "report/summary/summary_private.h"
-#include "scenario/cases.h"
 
 /* True if each parameter of the point has one of `kept` evenly spaced values, which include both ends.  All cases
  * stay. */
@@ -12,7 +11,7 @@ static bool is_on_grid(const Samples *samples, guint point, guint kept)
     bool zip_is_thinned = false;
     for (guint k = 0; k < samples->keys->len; k++) {
         const SweepKey *key = sweep_key(samples, k);
-        if (key->count <= kept || (key->zipped && zip_is_thinned) || g_str_equal(key->key, CASE_KEY))
+        if (key->count <= kept || (key->zipped && zip_is_thinned) || key == sweep_cases(samples))
             continue;
 
         guint last = key->count - 1;
