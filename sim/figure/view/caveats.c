@@ -8,7 +8,10 @@
 
 #define LATENCY "latency_p99_ms"
 
-enum { MAX_NAMED = 24 }; /* a caveat names so many rows, and counts the others */
+enum {
+    MAX_NAMED = 24, /* a list names so many rows, and counts the others */
+    MAX_PLACES = 3, /* a caption spells out so many "at KEY = …"; for more, it only counts the rows */
+};
 
 bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *metric)
 {
@@ -58,11 +61,17 @@ static GArray *varying_keys(const Samples *samples, const GPtrArray *rows)
     return keys;
 }
 
+/* True if a row adds only one more value to a list.  `previous` may be NULL. */
+static bool continues_list(const GArray *keys, const MarkedRow *row, const MarkedRow *previous)
+{
+    return keys->len == 1 && previous && previous->variant == row->variant;
+}
+
 /* Extends a list such as "tree at size = 1 MB; mesh at size = 100 kB, 1 MB".  `previous` is NULL for the first row. */
 static void append_row(GString *list, const Samples *samples, const GArray *keys, const MarkedRow *row,
                        const MarkedRow *previous)
 {
-    if (keys->len == 1 && previous && previous->variant == row->variant) {
+    if (continues_list(keys, row, previous)) {
         g_string_append_printf(list, ", %s", sweep_value(samples, row->point, g_array_index(keys, guint, 0))->mark);
         return;
     }
@@ -84,6 +93,11 @@ static void append_row(GString *list, const Samples *samples, const GArray *keys
     }
 }
 
+static bool is_concerned(const MarkedRow *row, SummaryMark mark, const char *missing)
+{
+    return missing ? row->missing == missing : row->marks & 1U << mark;
+}
+
 /* Returns the rows with a mark, or else with these words in place of a value, as "tree; mesh"; "" if these are all, and
  * NULL if there are none.  Free the text. */
 static char *rows_text(const Samples *samples, const GPtrArray *rows, SummaryMark mark, const char *missing)
@@ -94,8 +108,7 @@ static char *rows_text(const Samples *samples, const GPtrArray *rows, SummaryMar
     guint count = 0;
     for (guint i = 0; i < rows->len; i++) {
         const MarkedRow *row = rows->pdata[i];
-        bool applies = missing ? row->missing == missing : row->marks & 1U << mark;
-        if (!applies || ++count > MAX_NAMED)
+        if (!is_concerned(row, mark, missing) || ++count > MAX_NAMED)
             continue;
 
         append_row(list, samples, keys, row, previous);
@@ -109,7 +122,29 @@ static char *rows_text(const Samples *samples, const GPtrArray *rows, SummaryMar
     return g_strdup(count == rows->len ? "" : list->str);
 }
 
-/* Adds a sentence with the rows that it concerns, if there are any.  Frees `rows`, which comes from rows_text(). */
+/* The same for a caption, in which "8 of the 12 points" replaces a long list of sweep points. */
+static char *rows_in_caption(const Samples *samples, const GPtrArray *rows, SummaryMark mark, const char *missing)
+{
+    g_autoptr(GArray) keys = varying_keys(samples, rows);
+    const MarkedRow *previous = NULL;
+    guint count = 0;
+    guint places = 0;
+    for (guint i = 0; i < rows->len; i++) {
+        const MarkedRow *row = rows->pdata[i];
+        if (!is_concerned(row, mark, missing))
+            continue;
+
+        count++;
+        places += continues_list(keys, row, previous) ? 0 : keys->len;
+        previous = row;
+    }
+
+    if (places > MAX_PLACES && count < rows->len)
+        return g_strdup_printf("%u of the %u points", count, rows->len);
+    return rows_text(samples, rows, mark, missing);
+}
+
+/* Adds a sentence with the rows that it concerns, if there are any.  Frees `rows`, a result of rows_in_caption(). */
 static void add_caveat(PlotSheet *sheet, const char *sentence, char *rows)
 {
     if (rows && *rows)
@@ -152,7 +187,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
             continue;
 
         g_autofree char *sentence = g_strdup_printf("%c%s: %s.", g_ascii_toupper(*name), name + 1, row->missing);
-        add_caveat(sheet, sentence, rows_text(samples, rows, MARK_NO_VALUE, row->missing));
+        add_caveat(sheet, sentence, rows_in_caption(samples, rows, MARK_NO_VALUE, row->missing));
     }
 
     const char *omits = marks & MARKS_PARTIAL ? caveat_sentence(metric) : caveat_of(samples, metric);
@@ -173,7 +208,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         const char *meaning = mark_meaning(mark);
         g_autofree char *sentence = g_strdup_printf("For \"%s\", %c%s", name, g_ascii_tolower(*meaning), meaning + 1);
         if (marks & 1U << mark)
-            add_caveat(sheet, sentence, rows_text(samples, rows, mark, NULL));
+            add_caveat(sheet, sentence, rows_in_caption(samples, rows, mark, NULL));
     }
 }
 
@@ -196,7 +231,7 @@ static const char *early_end_metric(const char *const *shown)
 /* A mark without a warning or symbol is a doubt about the study, and not about a value in the figure. */
 static void explain_row_mark(PlotSheet *sheet, const Samples *samples, const GPtrArray *rows, SummaryMark mark)
 {
-    g_autofree char *named = rows_text(samples, rows, mark, NULL);
+    g_autofree char *named = rows_in_caption(samples, rows, mark, NULL);
     if (named && mark_warning(mark) && *named)
         plot_sheet_warn(sheet, "%s This concerns: %s.", mark_warning(mark), named);
     else if (named && mark_warning(mark))
@@ -211,7 +246,7 @@ void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *cons
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         explain_row_mark(sheet, roles->samples, rows, mark);
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
-               rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
+               rows_in_caption(roles->samples, ends, MARK_CUT_OFF, NULL));
 }
 
 void view_row_warnings(PlotSheet *sheet, const Samples *samples, const GArray *variants)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The part of the set-up that a caption needs: the number of nodes, what fails, and the deadline. */
+/* The part of the set-up that a caption needs: the number of nodes, their limits, what fails, and the deadline. */
 #include <string.h>
 
 #include "report/format/layout.h"
@@ -309,6 +309,8 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
     phrase_count(&setup, "The network has ", nodes, "node");
     if (!setup.text->len)
         g_string_append(setup.text, "The number of nodes is not recorded");
+
+    caption_add_limits(&setup);
 
     g_autoptr(GArray) cases = description_cases(&setup);
     if (cases->len)

@@ -230,6 +230,11 @@ bool contrast_is_written(const Ini *settings, const Phrase *phrase);
 /* True if a written key has no effect in a variant.  Results before 1.3.0 have not stored this. */
 bool variant_ignores(const Samples *samples, guint variant, const char *section, const char *key);
 
+/* ---- caption_limits.c ---- */
+
+/* Appends the bandwidths, service times and heartbeats that the scenario has written. */
+void caption_add_limits(Description *setup);
+
 /* ---- unchanged.c ---- */
 
 /* Replaces each empty line (char *) of a variant by its values of the keys in settings_differing(). */
@@ -270,6 +275,9 @@ char *value_excerpt(const char *value, const GPtrArray *others);
 
 typedef enum { DOMAINS_ONE, DOMAINS_MANY, DOMAINS_COUNTED } DomainPhrase; /* "rack", "racks" and "2 racks" */
 bool phrase_domains(Description *setup, const Section *section, DomainPhrase form);
+
+/* "5 equal blocks", if the key `nodes` limits the candidates; phrase_domains() then omits this number. */
+bool phrase_blocks(Description *setup, const Section *section);
 
 /* "site 2", for the name 2 or the selector place(2); both may be NULL. */
 bool phrase_site(Description *setup, const char *name);
