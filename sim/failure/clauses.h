@@ -20,6 +20,7 @@
  *     {#plural}     ""; the verb is then in the plural
  *     {#size}       like {#nodes}, but the verb still agrees with what precedes it; not if `domains` varies
  *     {#domain}, {#domains}, {#counted}   with the key `domains`: "rack", "racks", and with `count` "2 racks"
+ *     {#blocks}     "5 equal blocks", if `nodes` limits the candidates; {#domains} and {#counted} then omit this number
  *     {#site}       "site 2", if the key `place` or `nodes` names one site
  *     {#between}    "between site 0 and site 1", if the key `links` has sets
  *
@@ -52,6 +53,7 @@
 /* The same with `recover-after` (span.h). */
 #define CLAUSE_LASTING(word) CLAUSE_SPAN(word) "[ for {recover-after?}]"
 
+#define CLAUSE_BLOCKS "[; the network has {#blocks}]"
 #define CLAUSE_TIME "[ at {at}| at varying times]"
 #define CLAUSE_AND_RESTART \
     "[ and restart{#s} {recover-after} later| and stay{#s} down for {recover-after?}| and stay{#s} down{#permanent}]"

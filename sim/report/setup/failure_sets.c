@@ -55,6 +55,24 @@ static bool add_mixed_counts(Description *setup, const Section *section)
     return true;
 }
 
+/* True if only some nodes can fail, so that some blocks may have no candidate. */
+static bool limits_candidates(const Description *setup, const Section *section)
+{
+    KeyValues nodes = description_values(setup, section->title, "nodes");
+    return nodes.varies || (nodes.text && written_nodes_kind(nodes.text) != NODES_ALL);
+}
+
+bool phrase_blocks(Description *setup, const Section *section)
+{
+    uint32_t blocks;
+    g_autofree char *noun = domain_noun(setup, section, &blocks);
+    if (!noun || !blocks || !limits_candidates(setup, section))
+        return false;
+
+    phrase_count(setup, "", (Range){ blocks, blocks }, "equal block");
+    return true;
+}
+
 bool phrase_domains(Description *setup, const Section *section, DomainPhrase form)
 {
     if (form == DOMAINS_COUNTED && add_mixed_counts(setup, section))
@@ -71,6 +89,9 @@ bool phrase_domains(Description *setup, const Section *section, DomainPhrase for
         phrase_value(setup, "", noun);
         return true;
     }
+
+    if (limits_candidates(setup, section))
+        blocks = 0;
 
     setup->is_singular = form == DOMAINS_COUNTED && g_str_equal(count, "1");
     if (form == DOMAINS_COUNTED) {

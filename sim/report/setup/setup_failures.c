@@ -242,6 +242,8 @@ static const char *add_sets(Description *setup, const Section *section, const ch
         return DOMAINS_KEY;
     if (strcmp(name, "#counted") == 0 && phrase_domains(setup, section, DOMAINS_COUNTED))
         return DOMAINS_KEY " count";
+    if (strcmp(name, "#blocks") == 0 && phrase_blocks(setup, section))
+        return DOMAINS_KEY;
     if (strcmp(name, "#site") == 0 && phrase_site(setup, description_shared(setup, section->title, "place")))
         return "place";
     if (strcmp(name, "#site") == 0 &&
