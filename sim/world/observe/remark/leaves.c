@@ -17,6 +17,21 @@ static bool forwards_along_tree(const World *world)
            !part_has_trait(scenario, &scenario->protocol, TRAIT_SOURCE_SENDS_ALL);
 }
 
+/* True if a protocol may leave the overlay's tree even without a failure. */
+static bool builds_own_tree(const Scenario *scenario)
+{
+    const Part *protocol = &scenario->protocol;
+    return part_has_trait(scenario, protocol, TRAIT_OWN_LINKS) &&
+           !part_has_trait(scenario, protocol, TRAIT_KEEPS_TO_LINKS) &&
+           !part_has_trait(scenario, protocol, TRAIT_STARTS_FORMED);
+}
+
+/* A root with one child has the degree of a leaf, but publications can pass through it. */
+static bool is_root(const World *world, NodeId node)
+{
+    return world->topology->trees && world->topology->parents[0][node] == NODE_NONE;
+}
+
 static bool is_source(const World *world, NodeId node)
 {
     for (uint32_t i = 0; i < world->publishing->source_count; i++)
@@ -49,7 +64,7 @@ static bool spares_inner_nodes(const World *world, const uint64_t *victims)
 
     bool has_inner_node = false;
     for (NodeId v = 0; v < world->nodes; v++) {
-        if (graph_degree(world->graph, v) < 2)
+        if (graph_degree(world->graph, v) < 2 && !is_root(world, v))
             continue;
         if (bit_get(victims, v))
             return false;
@@ -62,6 +77,11 @@ void remark_only_leaves(World *world, guint section)
 {
     const FailureRecord *record = failure_record(world, section);
     if (!record->hits || !record->hits_overlay || record->recurs || !forwards_along_tree(world))
+        return;
+
+    /* The degrees in the overlay show the leaves only as long as the protocol keeps its tree.  A miss at a node that
+     * stayed up can mean that a victim had children. */
+    if (builds_own_tree(world->scenario) || world->seen.all.delivered_stayed < world->seen.all.expected_stayed)
         return;
 
     g_autofree uint64_t *victims = g_new0(uint64_t, world->words + 1);
