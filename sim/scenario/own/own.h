@@ -29,6 +29,9 @@ void fits_measures(const Making *making);
 
 /* ---- ratios.c ---- */
 
+/* True if the metric is that of a section [metric]. */
+bool ratio_is_declared(const char *name);
+
 /* A section [metric NAME]. */
 typedef struct {
     const char *name;

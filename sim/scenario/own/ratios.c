@@ -63,6 +63,29 @@ static MetricBetter better_of(const char *of, const char *per)
     return dividend && divisor && dividend->better != divisor->better ? dividend->better : BETTER_NEITHER;
 }
 
+static bool is_size_or_time(const char *unit)
+{
+    static const char *const units[] = { "B", "B/s", "ms", "s", NULL };
+    return g_strv_contains(units, unit);
+}
+
+/* Bytes and times keep their unit if they are divided by a count or a share.  Bytes per second are a bandwidth.  All
+ * other ratios are plain numbers. */
+static const char *unit_of(const char *of, const char *per)
+{
+    const MetricName *dividend = metric_find(of);
+    const MetricName *divisor = metric_find(per);
+    if (!dividend || !is_size_or_time(dividend->unit))
+        return "1";
+    if (is_second(per))
+        return g_str_equal(dividend->unit, "B") ? "B/s" : "1";
+
+    /* Another [metric] without a unit can still be a rate. */
+    bool is_count = divisor && !is_size_or_time(divisor->unit) && !strchr(divisor->unit, '/') &&
+                    !declared_find(per, strcspn(per, "["));
+    return is_count ? g_intern_string(dividend->unit) : "1";
+}
+
 static void declare(const Section *section)
 {
     const char *of = text_of(section, "of"), *per = text_of(section, "per");
@@ -75,8 +98,8 @@ static void declare(const Section *section)
         ratio = g_new(DeclaredRatio, 1);
 
     const DeclaredRatio *earlier = declared_find(of, strlen(of));
-    *ratio = (DeclaredRatio){ { g_intern_string(section->name), "1", g_intern_string(label), better_of(of, per),
-                                RATIO_RANK, g_intern_string(help) },
+    *ratio = (DeclaredRatio){ { g_intern_string(section->name), unit_of(of, per), g_intern_string(label),
+                                better_of(of, per), RATIO_RANK, g_intern_string(help) },
                               earlier ? earlier->root : g_intern_string(of) };
     g_hash_table_insert(known_ratios, key, ratio);
     g_ptr_array_add(current_ratios, ratio);
@@ -115,6 +138,11 @@ const MetricName *own_metric_find(const char *name)
         return NULL;
     g_autofree char *of_part = g_strconcat(ratio->root, part, NULL);
     return metric_find(of_part) ? &ratio->metric : NULL;
+}
+
+bool ratio_is_declared(const char *name)
+{
+    return declared_of(name) != NULL;
 }
 
 void ratios_list(GPtrArray *declared)
