@@ -505,14 +505,19 @@ static void add_follower(const RoleAssignment *assignment, guint key, GString *t
     g_string_append_c(text, ')');
 }
 
-/* The heading of the key that others follow. */
-static const char *leading_key(const RoleAssignment *assignment)
+/* Names the key that others follow, with its values if they label points and no axis.  Free the text. */
+static char *leading_key(const RoleAssignment *assignment)
 {
     const Samples *samples = assignment->samples;
     guint k = 0;
     while (k + 1 < samples->keys->len && (assignment->of_keys[k] >= ROLE_FIXED || !sweep_key(samples, k)->zipped))
         k++;
-    return heading_of(sweep_key(samples, k));
+    if (assignment->of_keys[k] != ROLE_X || assignment->ask->make != plot_tradeoff)
+        return g_strdup(heading_of(sweep_key(samples, k)));
+
+    GString *text = g_string_new("");
+    add_follower(assignment, k, text);
+    return g_string_free(text, FALSE);
 }
 
 /* True if the figure shows another key that has the same share at each point. */
@@ -581,9 +586,10 @@ static void describe(RoleAssignment *assignment)
             !is_told_by_count(assignment, k))
             add_follower(assignment, k, followers);
     }
-    if (followers->len)
-        g_string_append_printf(where, "%s%s and %s vary together", where->len ? "; " : "", leading_key(assignment),
-                               followers->str);
+    if (followers->len) {
+        g_autofree char *leader = leading_key(assignment);
+        g_string_append_printf(where, "%s%s and %s vary together", where->len ? "; " : "", leader, followers->str);
+    }
 
     if (seems_of_set(assignment))
         add_part(where, "; ", "values of all nodes", "");

@@ -85,6 +85,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
     const PlotCurves *chart = writer->chart;
     PlotSheet *sheet = writer->sheet;
     GridPoint drawn = { .block = sheet->blocks, .look = look, .colour = FRAME_SOFT };
+    int name_colour = chart->roles->names->len > 1 ? look : FRAME_SOFT;
     bool is_rounded = chart->kind == CURVES_TIME && !chart->x.wish.range_key;
     double near_end = NEAR_END * (is_rounded ? axis_share(&chart->x, chart->x.data.most) : 1);
     double last = NAN;
@@ -114,7 +115,7 @@ static double write_points(CurveWriter *writer, const PlotCurve *curve, int look
         drawn.text = point->name;
         drawn.is_value = point->is_value;
         drawn.ring = point->ring;
-        drawn.colour = point->ring ? FRAME_INK : FRAME_SOFT;
+        drawn.colour = point->ring ? FRAME_INK : name_colour;
         drawn.mark = point->mark ? look : 0;
         drawn.x_bound = point->x_bound ? look : 0;
         drawn.y_bound = point->y_bound ? look : 0;

@@ -129,21 +129,44 @@ static void name_curves(const Samples *samples, PlotRoles *roles)
 
 #define LOG_MARGIN 1.05 /* a logarithmic axis extends beyond the marks of the variants by this factor */
 
+/* Returns the key in which the marks of a curve differ, if its variant ignores the key along the curves; else -1. */
+static int other_key_of(const PlotRoles *roles, const PlotCell *cell)
+{
+    const Samples *samples = roles->samples;
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *other = plot_cell(roles, i);
+        for (guint k = 0; other->panel == cell->panel && other->curve == cell->curve && k < samples->keys->len; k++)
+            if (sweep_value(samples, cell->point, k) != sweep_value(samples, other->point, k) &&
+                sweep_concerns_row(samples, cell->variant, cell->point, k))
+                return (int)k;
+    }
+    return -1;
+}
+
 /* Names a point of a variant that ignores the key along the curves: by a key that changes with it, or by its curve. */
 static char *name_without_key(const PlotRoles *roles, const PlotCell *cell)
 {
+    int other = other_key_of(roles, cell);
+    if (other < 0)
+        return g_strdup(cell->label);
+
+    const SweepKey *key = sweep_key(roles->samples, (guint)other);
+    const SweepValue *value = sweep_value(roles->samples, cell->point, (guint)other);
+    return g_strconcat(key->heading, ": ", plot_value_name(key, value), NULL);
+}
+
+static void explain_marks(PlotSheet *sheet, const PlotRoles *roles, guint along)
+{
+    const Samples *samples = roles->samples;
+    plot_sheet_explain(sheet, "Each mark stands for one value of \"%s\".", sweep_key(samples, along)->heading);
+
     for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *other = plot_cell(roles, i);
-        for (guint k = 0; other->panel == cell->panel && other->curve == cell->curve && k < roles->samples->keys->len;
-             k++) {
-            const SweepKey *key = sweep_key(roles->samples, k);
-            const SweepValue *value = sweep_value(roles->samples, cell->point, k);
-            if (value != sweep_value(roles->samples, other->point, k) &&
-                sweep_concerns_row(roles->samples, cell->variant, cell->point, k))
-                return g_strconcat(key->heading, ": ", plot_value_name(key, value), NULL);
-        }
+        const PlotCell *cell = plot_cell(roles, i);
+        int other = sweep_concerns_row(samples, cell->variant, cell->point, along) ? -1 : other_key_of(roles, cell);
+        if (other >= 0)
+            plot_sheet_explain(sheet, "For %s, it is one of \"%s\" instead.", samples_label(samples, cell->variant),
+                               sweep_key(samples, (guint)other)->heading);
     }
-    return g_strdup(cell->label);
 }
 
 static void name_point(PlotCurvePoint *point, const PlotRoles *roles, const PlotCell *cell, guint along, bool with_key)
@@ -215,7 +238,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     view_describe(sheet, what, NULL, chart.roles, NULL);
     if (key)
-        plot_sheet_explain(sheet, "Each mark stands for one value of \"%s\".", key);
+        explain_marks(sheet, chart.roles, (guint)along);
     view_caveat(sheet, chart.roles, ask->x);
     mark_partial(&chart, sheet, ask->x);
     if (winner)
