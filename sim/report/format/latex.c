@@ -257,14 +257,26 @@ char *latex_named_table_label(const char *stem, const char *name)
     return latex_table_label(both, 0);
 }
 
-/* Returns the length of the first sentence.  A stop before a small letter or within quotation marks does not end it,
- * as in "tree vs. mesh". */
+/* True if `stop` points to the full stop of an abbreviation that rarely ends a sentence. */
+static bool ends_abbreviation(const char *text, const char *stop)
+{
+    static const char *const known[] = { "vs.", "e.g.", "i.e.", "cf.", "approx.", "fig.", "eq.", NULL };
+    const char *start = stop;
+    while (start > text && start[-1] != ' ' && start[-1] != '(')
+        start--;
+
+    g_autofree char *word = g_ascii_strdown(start, stop + 1 - start);
+    return g_strv_contains(known, word);
+}
+
+/* Returns the length of the first sentence.  A stop before a small letter, within quotation marks or after an
+ * abbreviation does not end it, as in "Tree vs. GossipSub". */
 static size_t first_sentence_length(const char *text)
 {
     bool is_quoted = false;
     for (const char *c = text; *c; c++) {
         is_quoted ^= *c == '"';
-        if (is_quoted || !strchr(".?!", *c) || c[1] != ' ')
+        if (is_quoted || !strchr(".?!", *c) || c[1] != ' ' || ends_abbreviation(text, c))
             continue;
 
         const char *next = c + 1 + strspn(c + 1, " ");
