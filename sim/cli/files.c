@@ -55,6 +55,10 @@ bool files_check_output(const char *directory, GError **error)
     int cause = errno;
     g_autofree char *absolute = path_absolute(directory, NULL);
     g_autofree char *parent = g_path_get_dirname(absolute);
+    if (cause == ENOENT && g_file_test(absolute, G_FILE_TEST_IS_SYMLINK))
+        return error_set(error, SIM_ERROR_FILE,
+                         "-o: %s is a link to a missing directory; create that one, or name another directory",
+                         directory);
     if (cause == ENOENT && strcmp(parent, absolute) != 0)
         return files_check_output(parent, error);
     return error_set(error, SIM_ERROR_FILE, "-o: cannot write into %s: %s; name another directory", directory,
