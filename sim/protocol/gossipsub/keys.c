@@ -320,14 +320,17 @@ static void check_order(const Keys *keys, const char *key, double value, const c
                    key);
 }
 
-/* Version 1.1 demands D_out < D_lo and D_out <= D / 2.  Go's library demands D_out < D / 2, rounded down. */
+/* Version 1.1 demands D_out < D_lo and D_out <= D / 2.  Go's library demands D_out < D / 2, rounded down.  Both
+ * exempt the bootstrappers, which have no mesh.  Without the key, there is no quota, as in version 1.0. */
 static void note_outbound_quota(const Config *config, const Keys *keys)
 {
     const char *preset = keys_value(keys, "preset");
     bool is_go = g_strcmp0(preset, "go") == 0 || g_strcmp0(preset, "ethereum") == 0;
     uint32_t bound = MIN(config->d_low, is_go ? config->d / 2 : config->d / 2 + 1);
     bool is_refused = config->d_out > config->d || config->d_low > config->d;
-    if (config->d_out == 0 || config->d_out < bound || is_refused)
+    bool is_bootstrapper = config->d == 0 && config->d_low == 0 && config->d_high == 0 && config->d_out == 0;
+    bool has_quota = config->d_out > 0 || keys_given(keys, "d-out");
+    if (!has_quota || is_bootstrapper || config->d_out < bound || is_refused)
         return;
 
     /* If the rule does not even allow d-out = 0, the other keys must grow too. */
