@@ -24,7 +24,8 @@
           NULL }, \
     { \
         "keepalive", PARAM_TEXT, offsetof(Config, text), "off", 0, 0, \
-            "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL \
+            "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9; unlike Linux, it gives up without a reset", \
+            NULL \
     }
 
 #define TCP_CONTRASTS(params) \
