@@ -112,8 +112,8 @@ static void impossible_keys_are_reported(void)
 {
     g_autofree void *other = NULL;
     g_autofree char *late = configure(kind_of("cyclon"), 10, "retry=yes timeout=10s", &other);
-    g_assert_cmpstr(late, ==, "test.ini:3: [overlay] timeout: with retry, 'timeout' must be shorter than 'period'; "
-                              "change one of them");
+    g_assert_cmpstr(late, ==, "test.ini:3: [overlay] timeout: with retry, 'timeout' (10 s) must be shorter than "
+                              "'period' (10 s); change one of them");
     g_autofree void *config = NULL;
     g_autofree char *told = configure(kind_of("cyclon"), 10, "cache=5 shuffle=6", &config);
     g_assert_cmpstr(told, ==, "test.ini:3: [overlay] shuffle: a cache of 5 entries is too small for a shuffle of 6; "

@@ -290,8 +290,9 @@ static void the_timeout_must_be_longer_than_a_heartbeat(void)
 {
     g_autofree void *config = NULL;
     g_autofree char *told = configure(kind_of("nice"), 10, "timeout=5s heartbeat=5s", &config);
-    g_assert_cmpstr(told, ==, "test.ini:2: [overlay] timeout: must be longer than 'heartbeat'; "
-                              "otherwise every member would be declared failed");
+    g_assert_cmpstr(told, ==, "test.ini:2: [overlay] timeout: 5 s must be longer than 'heartbeat', which is 5 s; "
+                              "otherwise every member would be declared failed.  Set a shorter 'heartbeat' or a "
+                              "longer 'timeout'");
 }
 
 int main(int argc, char **argv)

@@ -319,7 +319,7 @@ static void contradictory_windows_are_refused(void)
     g_assert_true(g_file_set_contents(path, text, -1, NULL));
     g_assert_null(plan_read(path, NULL, &error));
     g_assert_cmpint(unlink(path), ==, 0);
-    g_assert_nonnull(strstr(error->message, "[protocol] interest: larger than 'availability'; use a smaller value"));
+    g_assert_nonnull(strstr(error->message, "[protocol] interest: larger than 'availability', which is "));
 }
 
 int main(int argc, char **argv)

@@ -116,7 +116,7 @@ static void it_needs_an_overlay_that_routes_by_key(void)
                               "nodes = 9\n"
                               "[protocol]\nkind = scribe\ntimeout = 1 s\n", -1, NULL);
     g_assert_null(plan_read(path, NULL, &error));
-    g_assert_nonnull(strstr(error->message, ":10: [protocol] timeout: must be longer than 'heartbeat'"));
+    g_assert_nonnull(strstr(error->message, ":10: [protocol] timeout: 1 s must be longer than 'heartbeat'"));
     g_clear_error(&error);
     g_file_set_contents(path, "[scenario]\nduration = 1 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = ring\n"
                               "nodes = 9\n"

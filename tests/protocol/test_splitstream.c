@@ -135,7 +135,7 @@ static void impossible_keys_are_refused(void)
     static const struct { const char *keys, *fault; } rows[] = {
         { "stripes = 12", "stripes: 12 is not a power of two" },
         { "out-degree = 3", "out-degree: 3 children are not enough for 16 stripes" },
-        { "timeout = 1 s", "timeout: must be longer than 'heartbeat'" },
+        { "timeout = 1 s", "timeout: 1 s must be longer than 'heartbeat', which is 10 s by default" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = sixteen(rows[i].keys, ""), *path = NULL;

@@ -473,7 +473,7 @@ static void impossible_repairs_are_refused(void)
     g_assert_error(error, SIM_ERROR, SIM_ERROR_RANGE);
     g_assert_nonnull(strstr(error->message, "depths of all nodes add up to 4.5e+08"));
     static const struct { const char *keys, *said; } rows[] = {
-        { "repair = root\ntimeout = 1 s", "timeout: must be longer than 'heartbeat'" },
+        { "repair = root\ntimeout = 1 s", "timeout: 1 s must be longer than 'heartbeat', which is 1 s by default" },
         { "join = latency", "join: 'latency' needs repair" },
         { "repair = uncle", "repair" },
     };
