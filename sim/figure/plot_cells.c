@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "figure/plot_roles.h"
+#include "report/stored/account.h"
 #include "report/stored/sweep_scope.h"
 #include "scenario/quantity.h"
 
@@ -87,14 +88,17 @@ static char *take_common_start(char **labels, const char *fallback)
     return start;
 }
 
-char **plot_metric_names(const PlotAsk *ask, char **metrics, char **subject)
+char **plot_metric_names(const Samples *samples, const PlotAsk *ask, char **metrics, char **subject)
 {
     guint count = g_strv_length(metrics);
     g_assert(count > 1);
 
     g_auto(GStrv) labels = g_new0(char *, count + 1), rests = g_new0(char *, count + 1);
-    for (guint i = 0; i < count; i++)
-        labels[i] = noun_of(ask, metrics[i]);
+    for (guint i = 0; i < count; i++) {
+        g_autofree char *noun = noun_of(ask, metrics[i]);
+        labels[i] = g_strdup(account_words(samples, noun));
+    }
+
     g_autofree char *list = list_of_distinct(labels);
     name_namesakes(labels, metrics);
 

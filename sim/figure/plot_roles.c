@@ -806,7 +806,7 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_autoptr(GPtrArray) sets = g_ptr_array_new();
     g_ptr_array_add(sets, "");
     g_auto(GStrv) names =
-        g_strv_length(roles->metrics) > 1 ? plot_metric_names(ask, roles->metrics, &roles->subject) : NULL;
+        g_strv_length(roles->metrics) > 1 ? plot_metric_names(samples, ask, roles->metrics, &roles->subject) : NULL;
     if (names && !g_str_has_prefix(roles->subject, names[0]))
         roles->listed = g_strjoinv(", ", names);
 

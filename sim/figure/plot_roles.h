@@ -110,7 +110,7 @@ bool plot_has_sets(const Samples *samples, const char *metric);
 
 /* Returns short names for several metrics, and sets *subject to what they have in common: "p50" and "p99" of "latency".
  * Free both. */
-char **plot_metric_names(const PlotAsk *ask, char **metrics, char **subject);
+char **plot_metric_names(const Samples *samples, const PlotAsk *ask, char **metrics, char **subject);
 
 /* The swept key for the x axis if the scenario names none: a failure if there is one.  -1 if no key is left. */
 int plot_default_x(Samples *samples, const PlotAsk *ask);

@@ -43,8 +43,7 @@ static PlotSheet *plot_states(Samples *samples, const PlotAsk *ask)
         add_bar(&rows, i, states);
     rows.frame.heads[1] = "total";
 
-    const char *item = account_common_item(samples);
-    g_autofree char *items = item ? g_strconcat(item, "s", NULL) : g_strdup("calls or messages");
+    const char *items = account_words(samples, "calls or messages");
     AxisWish wish = rows_axis_options(&rows, false);
     rows.frame.axis = axis_of_metric(WORK_COMPLETED, 1, &wish);
     axis_rename(&rows.frame.axis, rows_keep(&rows, g_strconcat("share of the ", items, NULL)));

@@ -5,6 +5,7 @@
 #include "figure/view/rows.h"
 #include "figure/view/empirical.h"
 #include "figure/view/over_runs.h"
+#include "report/stored/account.h"
 
 #define OUTLIER_RATIO 3.0   /* a whisker becomes an arrow if it is so many times as long as all that remains */
 #define LOG_SCALE_RATIO 5.0 /* the axis is logarithmic if the medians differ by more than this factor */
@@ -119,7 +120,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     plot_sheet_explain(
         rows.sheet,
         "A box holds the middle half of the %s, and its black line is the median. Whiskers reach from the %s.",
-        quantity_population(&quantity), all ? "minimum to the maximum" : "1st to the 99th percentile");
+        account_words(samples, quantity_population(&quantity)),
+        all ? "minimum to the maximum" : "1st to the 99th percentile");
     empirical_explain(rows.sheet, samples, &quantity);
     empirical_remark_down(rows.sheet, rows.roles, &quantity);
     if (quantity.per == PER_DELIVERY || quantity.per == PER_ITEM) {

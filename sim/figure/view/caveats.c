@@ -3,6 +3,7 @@
 #include "figure/view/view.h"
 #include "report/judge/survivor_bias.h"
 #include "report/stored/absence.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_scope.h"
 
@@ -177,7 +178,8 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
     const Samples *samples = roles->samples;
     g_autoptr(GPtrArray) rows = rows_of(roles, metric);
     g_autoptr(GHashTable) told = g_hash_table_new(NULL, NULL);
-    g_autofree char *name = measure_noun(metric);
+    g_autofree char *noun = measure_noun(metric);
+    const char *name = account_words(samples, noun);
 
     guint marks = 0;
     for (guint i = 0; i < rows->len; i++) {

@@ -11,6 +11,7 @@
 #include "figure/view/curves.h"
 #include "figure/view/sparse_rate.h"
 #include "report/judge/survivor_bias.h"
+#include "report/stored/account.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/work.h"
 
@@ -651,7 +652,7 @@ static void set_y(PlotCurves *chart, const TimeSeries *series)
     }
 
     const char *of_work = series->kind == SERIES_RATE ? work_heading(chart->samples, chart->roles->metrics[0]) : NULL;
-    const char *label = of_work ? of_work : series->label;
+    const char *label = of_work ? of_work : account_words(chart->samples, series->label);
     g_autofree char *object = measure_object(chart->roles->metrics[0]);
     g_autofree char *noun = label && !chart->roles->subject && !chart->y.missed ? g_strjoin(", ", label, object, NULL)
                                                                                 : g_strdup(chart->y.noun);
@@ -689,7 +690,7 @@ static void describe(const PlotCurves *chart, PlotSheet *sheet, const Binning *b
         g_autofree char *base = measure_base(*name);
         TimeSeries own = quantity_series(base);
         if (own.about)
-            plot_sheet_explain(sheet, "%s", own.about);
+            plot_sheet_explain(sheet, "%s", account_words(chart->samples, own.about));
         if (counts_by_publication(chart->samples, *name))
             plot_sheet_explain(sheet, "Each counts at the time of its publication.");
         if (predates_sampling(chart->samples, &own))

@@ -230,11 +230,9 @@ static void name_items(PlotAxis *axis, const Samples *samples, const char *metri
     if (!metric_text(known, METRIC_PART_OF))
         return;
 
-    const char *item = account_common_item(samples);
     const char *qualifier = metric_text(known, METRIC_QUALIFIER);
     g_autofree char *object = measure_object(metric);
-    g_autofree char *counted =
-        g_strdup_printf("%ss %s", item ? item : "calls or message", qualifier ? qualifier : known->label);
+    g_autofree char *counted = g_strconcat("calls or messages ", qualifier ? qualifier : known->label, NULL);
     g_autofree char *noun = g_strjoin(", ", counted, object, NULL);
     axis_rename(axis, noun);
 }
@@ -247,6 +245,7 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
     if (work_heading(samples, metric) && !strchr(metric, '[') && !axis.missed)
         axis_rename(&axis, work_heading(samples, metric));
     name_items(&axis, samples, metric);
+    axis_rename(&axis, account_words(samples, axis.noun));
 
     g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);
     if (cell_is_median(samples, metric))
@@ -334,9 +333,10 @@ static char *definition_of(const char *metric)
 }
 
 /* Continues the first sentence of a caption.  The delivery ratio and the latency are standard terms. */
-static void define_metric(GString *sentence, const char *metric, bool follows_name)
+static void define_metric(GString *sentence, const Samples *samples, const char *metric, bool follows_name)
 {
-    g_autofree char *definition = definition_of(metric);
+    g_autofree char *declared = definition_of(metric);
+    const char *definition = account_words(samples, declared);
     if (!definition)
         return;
 
@@ -386,7 +386,7 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
         g_string_append_printf(text, ", by %s", roles->by);
     if (roles->has_sets)
         g_string_append(text, ", for each node set");
-    define_metric(text, metric, !by && !*roles->by && !roles->has_sets);
+    define_metric(text, roles->samples, metric, !by && !*roles->by && !roles->has_sets);
     append_fixed_parameters(text, roles);
 
     *text->str = g_ascii_toupper(*text->str);

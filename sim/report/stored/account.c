@@ -147,6 +147,19 @@ const char *account_common_item(const Samples *samples)
     return item_in(settings_shared(samples, NULL), NULL);
 }
 
+const char *account_words(const Samples *samples, const char *declared)
+{
+    const char *item = declared ? account_common_item(samples) : NULL;
+    if (!item)
+        return g_intern_string(declared);
+
+    g_autofree char *items = g_strconcat(item, "s", NULL);
+    g_autoptr(GString) words = g_string_new(declared);
+    g_string_replace(words, "calls or messages", items, 0);
+    g_string_replace(words, "call or message", item, 0);
+    return g_intern_string(words->str);
+}
+
 /* ---- copies ---- */
 
 /* A model with senders of its own counts bytes or packets, which the states of these senders already explain. */

@@ -36,6 +36,11 @@ const char *account_item(const Samples *samples, guint variant, guint point, con
 /* The same for all senders of all rows.  Returns NULL if they plan different things. */
 const char *account_common_item(const Samples *samples);
 
+/* The declared label or help of a metric, quantity or series says "call or message", or "calls or messages", where it
+ * means what a sender plans.  Returns it with the common item in that place, if there is one.  The text is interned, or
+ * NULL if `declared` is. */
+const char *account_words(const Samples *samples, const char *declared);
+
 /* Returns "metric[section]", or `metric` if `section` is NULL.  The text is interned. */
 const char *account_metric(const char *metric, const char *section);
 

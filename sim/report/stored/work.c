@@ -80,16 +80,14 @@ const char *work_heading(const Samples *samples, const char *metric)
     if (measure_is_built_in(base) && g_str_has_suffix(base, "_dropped_nonpersistent_restart"))
         return "lost in a crash (not persistent)";
 
-    bool is_time = g_str_equal(base, WORK_TIME);
-    if (!measure_is_built_in(base) || !(is_time || g_str_equal(base, WORK_COMPLETED) || g_str_equal(base, WORK_RATE)))
+    if (!measure_is_built_in(base) || !(g_str_equal(base, WORK_COMPLETED) || g_str_equal(base, WORK_RATE)))
         return NULL;
 
     const char *item = account_common_item(samples);
     if (!item)
         return NULL;
 
-    g_autofree char *heading = is_time ? g_strdup_printf("mean time per %s", item)
-                                       : g_strdup_printf("%ss %s", item, measure_find(base)->label);
+    g_autofree char *heading = g_strdup_printf("%ss %s", item, measure_find(base)->label);
     return g_intern_string(heading);
 }
 

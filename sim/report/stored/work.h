@@ -44,6 +44,6 @@ double work_active_time(const Samples *samples, guint variant, guint point, cons
  * is infinite if the work lasts until the last step of the run, or if nothing was completed. */
 double work_last_step(Samples *samples, gint64 run, const char *series);
 
-/* Returns a heading that names what the senders plan, such as "mean time per call"; NULL if the metric needs none, or
+/* Returns a heading that names what the senders plan, such as "calls completed"; NULL if the metric needs none, or
  * they plan different things.  The text is interned. */
 const char *work_heading(const Samples *samples, const char *metric);

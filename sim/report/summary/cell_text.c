@@ -6,6 +6,7 @@
 
 #include "core/metric_text.h"
 #include "registry.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/work.h"
 #include "scenario/rare_counts.h"
@@ -101,7 +102,7 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     g_autoptr(GString) heading = g_string_new("");
     if (object)
         g_string_printf(heading, "%s: ", object);
-    g_string_append(heading, own_heading ? own_heading : label);
+    g_string_append(heading, own_heading ? own_heading : account_words(samples, label));
     if (cell_is_median(samples, metric))
         g_string_append(heading, ", median");
     if (*scale.unit)

@@ -9,6 +9,7 @@
 #include "report/interval/delivery_interval.h"
 #include "report/judge/goal_rows.h"
 #include "report/judge/proof.h"
+#include "report/stored/account.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_mean.h"
 #include "report/stored/sweep_scope.h"
@@ -62,8 +63,9 @@ static bool takes_article(const char *metric)
 /* Returns a noun, or else the heading of the metric's column in quotes. */
 static char *metric_name(const Samples *samples, const char *metric)
 {
+    g_autofree char *noun = measure_noun(metric);
     if (takes_article(metric))
-        return measure_noun(metric);
+        return g_strdup(account_words(samples, noun));
 
     g_autofree char *heading = cell_heading(samples, metric, (Scale){ .unit = "" });
     return g_strdup_printf("\"%s\"", heading);

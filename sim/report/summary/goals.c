@@ -7,6 +7,7 @@
 #include "report/judge/flaw.h"
 #include "report/judge/goal_rows.h"
 #include "report/stored/absence.h"
+#include "report/stored/account.h"
 #include "report/stored/sweep.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/goal_sentence.h"
@@ -134,7 +135,7 @@ static void add_verdict(Table *table, const Samples *samples, const Verdict *ver
     g_autofree char *heading = measure_heading(expect->metric, named);
     g_autofree char *row = row_text(samples, verdict);
     table_add(table, expect->name);
-    table_take(table, g_strconcat(heading, *row ? ": " : "", row, NULL));
+    table_take(table, g_strconcat(account_words(samples, heading), *row ? ": " : "", row, NULL));
     guint marks = add_observed(table, samples, verdict, scale);
     table_take(table, limit_text(expect, scale));
     table_add(table, verdict->holds ? "holds" : "fails");
