@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`banyan why` counts no node and no time twice, and does not take chance for a cause."""
-from lab import HERE, NETWORK, ask, end, equal, run, write
+from pathlib import Path
+
+from lab import HERE, NETWORK, ask, check, end, equal, run, text, write
 
 PLUGIN = "--plugin", f"{HERE}/cases/delays.py"
 
@@ -17,6 +19,22 @@ def alternating_culprits():
     culprits = ask("why", chain(5, "flood", 4, crashes))["culprits"]
     equal([(c["node"], c["missed"], c["nodes_hit"]) for c in culprits], [(1, 6, 3), (2, 4, 2)],
           "a node counts once for each culprit")
+
+
+def cut_that_the_tree_has_noticed():
+    """Node 1 and its two children lose the ten publications from 5 s on, because node 1 asks only the root."""
+    for links in "0-1", "nodes(top)-nodes(left)":
+        file = write("s.ini", f"{NETWORK}[overlay]\nkind = kary-tree\narity = 2\nnodes = 5\n[protocol]\nkind = tree\n"
+                     "repair = root\nheartbeat = 100 ms\nretry = 100 ms\n[nodes top]\nmembers = 0..0\n"
+                     "[nodes left]\nmembers = 1..1\n[workload w]\nkind = publish\ninterval = 1 s\npublications = 15\n"
+                     f"[failure f]\nkind = link-cut\nlinks = {links}\nat = 4.5 s\n")
+        answer = ask("why", file)
+        equal([(c["cause"], c["missed"]) for c in answer["culprits"]], [("link_cut", 30)],
+              f"{links}: the link is the cause, also when no copy is sent over it")
+        check("no working path" not in text("why", file), "node 2 could still reach node 1")
+
+    write("s.ini", Path("s.ini").read_text(encoding="utf-8").replace(links, "0-1, 0-3, 0-4, 1-2, 2-3, 2-4"))
+    check("no working path" in text("why", "s.ini"), "unless all such links are cut")
 
 
 def pause_before_delivery():
@@ -68,6 +86,7 @@ def bad_luck():
 
 
 alternating_culprits()
+cut_that_the_tree_has_noticed()
 pause_before_delivery()
 queue_at_the_end()
 partition_at_the_end()

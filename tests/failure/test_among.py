@@ -6,7 +6,7 @@ import collections
 import math
 
 from by_hand import metrics, scenario
-from lab import banyan, check, end, equal, run, says
+from lab import banyan, check, end, equal, run, says, write
 
 TREE = ("[overlay] kind = kary-tree; nodes = 13; arity = 3; [protocol] kind = tree; [group viewers] members = 4..12; "
         "[workload w] publications = 1; group = viewers; start = 1 s; ")
@@ -112,4 +112,10 @@ kinds()
 risks()
 few_runs()
 messages()
+
+# In a chain, rack a takes the nodes 1 and 5, and with node 1 all between them.  Node 5 must count only once.
+write("chain.csv", "name,rack\n" + "".join(f"n{v},{rack}\n" for v, rack in enumerate("sabbca")))
+rows = run(scenario("[overlay] nodes = 6; node-table = chain.csv; "
+                    "[failure f] kind = crash; domains = column(rack); count = 1"), "-j", 1, "--replications", 10)
+equal(rows("SELECT max(behind) FROM risk"), [(4,)], "the heaviest rack takes four further nodes with it")
 end()

@@ -29,6 +29,13 @@ MIXED = "[sweep] failure.f.domains = off, column(rack); failure.f.count = 2, 1; 
 for keys, *parts in ((f"{CRASH}{RACKS}count = 2; spare = none", "2 racks (4 nodes)"),
                      (f"{CRASH}{RACKS}fraction = 50 %", "50 % of the racks"),
                      (f"{CRASH}domains = 3; count = 1", "1 of 3 equal blocks"),
+                     (f"{CRASH}domains = 3; nodes = 1, 9", "nodes 1, 9, grouped by block, crash"),
+                     (f"{CRASH}domains = 3; nodes = 4..11; fraction = 50 %", "50 % of the blocks among nodes 4 to 11",
+                      "the network has 3 equal blocks"),
+                     ("[failure f] kind = churn; domains = 3; nodes = 4..7; session = 5 s; downtime = 1 s",
+                      "nodes 4 to 7, grouped by block, leave"),
+                     ("[failure f] kind = pause; domains = 3; nodes = 4..11; count = 1; until = 2 s",
+                      "1 block among nodes 4 to 11", "the network has 3 equal blocks"),
                      (f"{CRASH}nodes = place(west)", "site west (4 nodes) crashes"),
                      (f"{CRASH}{RACKS}[sweep] failure.f.count = 1, 2", "1 or 2 racks", "racks hit"),
                      (CRASH + MIXED, "2 nodes or 1 rack"),
@@ -108,6 +115,11 @@ check("'f' hit only leaves" in said and "by-site = yes" in said, "a site of leav
 check("only leaves" in printed(TREE + "[failure f] kind = pause; nodes = 11; until = 2 s"), "so does a pause of a leaf")
 for why_not, keys in (("the site has inner nodes", OUTAGE + "[overlay] by-site = yes"),
                       ("other runs hit inner nodes", f"{TREE}[scenario] replications = 20; {CRASH}{RACKS}count = 1"),
+                      ("the protocol builds its own tree", f"{TREE}[protocol] kind = tree; join = latency; "
+                       f"repair = root; recover = yes; [workload w] start = 20 s; {CRASH}nodes = 6..11; at = 21 s"),
+                      ("the root has one child", "[overlay] nodes = 6; [protocol] kind = tree; via-root = yes; "
+                       f"repair = root; [workload w] source = 3; start = 30 s; {CRASH}nodes = 0"),
+                      ("a node that stayed up has missed something", f"{TREE}[network] loss = 30 %; {CRASH}nodes = 11"),
                       ("a mesh has no leaves", f"[overlay] kind = ring; nodes = 9; {CRASH}nodes = 4"),
                       ("a star has no inner node", f"[overlay] kind = star; nodes = 9; {CRASH}nodes = 4"),
                       ("nothing fails", f"{TREE}{CRASH}{RACKS}count = 0")):

@@ -69,6 +69,7 @@ static void ticks_are_round_and_apart(void)
         { { .low = 60, .high = 90, .data = { 0, 100, 1 }, .wish.range_key = "x-range" }, 10, "60,75,90," },
         { { .low = 0.75, .high = 3, .data = { 0.75, 3, 0.75 } }, 15, "0.75,1.5,2.25,3," },
         { { .high = 2, .scale.whole = true }, 60, "0,1,2," },
+        { { .low = 3, .high = 3.5, .scale.whole = true }, 60, "3,3.1,3.2,3.3,3.4,3.5," },
         { { .high = 80, .step = 40, .unit_at_tick = true, .scale.unit = "ms" }, 60, "0,40,80 ms," },
         { { .high = 90, .step = 30 }, 9, "0,90," },
         { { .low = 1, .high = 100, .log = true }, 60, "1,2,5,10,20,50,100," },

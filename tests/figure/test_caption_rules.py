@@ -72,8 +72,11 @@ draw(BASE + CRASH +
      "".join(f"[variant v{share}]\nfailure.f.fraction = {share} %\n" for share in (10, 30, 40, 50)) + BARS)
 has("p", ["10-50 % of the nodes crash"], "so does a failure that differs in many variants")
 
-draw(BASE + "".join(f"[variant v{count}]\nfailure.f{count}.kind = crash\nfailure.f{count}.count = {count}\n"
-                    for count in (2, 3, 4)) + BARS)
+OWN_FAILURES = "".join(f"[variant v{count}]\nfailure.f{count}.kind = crash\nfailure.f{count}.count = {count}\n"
+                       for count in (2, 3, 4))
+draw(BASE + CRASH + OWN_FAILURES + BARS)
+equal(caption("p").count("20 % of the nodes"), 1, "a shared failure is not repeated among those that differ")
+draw(BASE + OWN_FAILURES + BARS)
 has("p", [f"{count} nodes, chosen at random, crash" for count in (2, 3, 4)], "and each of their own failures")
 
 draw(BASE + "[variant sound]\n[variant lossy]\nnetwork.loss = 12.5 %\n" + BARS)
