@@ -314,8 +314,7 @@ const WordAdvice word_advice[] = {
     { "protocol", "tree", "a wait before a request is not simulated: with 'recover', a node asks as soon as it notices "
       "a gap", "nack-delay nack-wait request-delay request-wait recover-delay reorder-delay" },
 
-    { "rpc-client", NULL, "a choice of servers by load is not simulated; a client calls them in turn (spread = turns), "
-      "or all at once (spread = all)",
+    { "rpc-client", NULL, "to choose a server by load, set spread = least-request or two-choices",
       "least-request least-requests least-busy least-loaded least-connections least-conn least-outstanding p2c "
       "power-of-two two-choices load-balancing load-balancer balance balancer" },
     { "rpc-client", NULL, "hedged calls to another server are not simulated; to hedge at one server, set "

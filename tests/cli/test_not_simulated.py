@@ -12,8 +12,6 @@ def output(*words):
 
 
 for mechanism, names, keys in (
-        ("choice of servers by load", ("rpc-client", "spread", "least-request", "load balancing"),
-         CALLS + "spread = least-request"),
         ("hedged calls", ("rpc-client", "hedging", "hedge"), CALLS + "hedging-delay = 1 s"),
         ("semantics = at-least-once and threads = 0", ("hedging",), CALLS + "hedging-delay = 1 s"),
         ("nested calls", ("rpc",), CALLS + "[rpc r] calls = storage"),
@@ -33,4 +31,7 @@ for mechanism, names, keys in (
     if keys:
         shown = output("check", scenario(keys))
         check(mechanism in shown and "not simulated" in shown, f"the error names {mechanism}", shown)
+
+shown = output("explain", "load balancing")
+check("spread = least-request" in shown, "a choice of servers by load is simulated", shown)
 end()

@@ -41,6 +41,7 @@ static void future_free(RpcFuture *future)
 /* Stops the timers of the call, and removes the call from its channel. */
 static void detach(RpcFuture *future)
 {
+    future->channel->backing_off -= future->backoff != 0;
     ipc_cancel(future->rpc->ipc, &future->deadline);
     ipc_cancel(future->rpc->ipc, &future->timeout);
     ipc_cancel(future->rpc->ipc, &future->again);
@@ -146,11 +147,16 @@ bool call_can_fail_over(const RpcFuture *future)
     return future->channel->failover && is_retried_after(future, RPC_UNAVAILABLE);
 }
 
-static void move_to_next_server(RpcFuture *future)
+static void move_to(RpcFuture *future, RpcChannel *channel)
 {
     g_queue_unlink(&future->channel->calls, &future->link);
-    future->channel = future->channel->failover;
-    g_queue_push_tail_link(&future->channel->calls, &future->link);
+    future->channel = channel;
+    g_queue_push_tail_link(&channel->calls, &future->link);
+}
+
+static void move_to_next_server(RpcFuture *future)
+{
+    move_to(future, future->channel->failover);
     if (future->request.server) ++*future->request.server;
 }
 
@@ -193,12 +199,28 @@ void call_await_any_server(RpcFuture *future)
     transmit(future);
 }
 
+static void move_to_chosen_server(RpcFuture *future, const RpcBalancer *balancer, uint32_t server)
+{
+    if (balancer->channels[server] == future->channel)
+        return;
+
+    move_to(future, balancer->channels[server]);
+    future->abandoned = future->attempt;
+    if (future->request.server) *future->request.server = server;
+}
+
 static void retry(void *subject)
 {
     RpcFuture *future = subject;
+    RpcChannel *channel = future->channel;
+    const RpcBalancer *balancer = channel->balancer;
+    uint32_t server = balancer ? rpc_choose_server(balancer) : 0;       /* while this call counts at no server */
     future->backoff = 0;
-    future->channel->totals->calls.retries++;
-    if (future->channel->failover) fail_over(future);
+    channel->backing_off--;
+    channel->totals->calls.retries++;
+
+    if (balancer) move_to_chosen_server(future, balancer, server);
+    if (channel->failover) fail_over(future);
     attempt(future);
 }
 
@@ -209,11 +231,13 @@ static void back_off(RpcFuture *future)
     ipc_cancel(channel->rpc->ipc, &future->timeout);
     ipc_cancel(channel->rpc->ipc, &future->again);
     future->sent = false;
+    channel->backing_off++;
     future->backoff = ipc_after(channel->rpc->ipc, channel->host, backoff_of(channel, future->attempt), retry, future);
 }
 
 void call_attempt_failed(RpcFuture *future, RpcStatus status)
 {
+    balancer_attempt_failed(future->channel);
     if (is_retried_after(future, status)) back_off(future);
     else finish(future, status, NULL);
 }
@@ -222,6 +246,7 @@ static void attempt_timed_out(void *subject)
 {
     RpcFuture *future = subject;
     future->timeout = 0;
+    balancer_attempt_failed(future->channel);
     if (!has_attempts_left(future)) {
         finish(future, RPC_DEADLINE_EXCEEDED, NULL);
         return;
@@ -264,7 +289,12 @@ static void attempt(RpcFuture *future)
         send_when_connected(future);
 }
 
-static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, NULL); }
+static void deadline_over(void *subject)
+{
+    RpcFuture *future = subject;
+    if (!future->backoff) balancer_attempt_failed(future->channel);
+    finish(future, RPC_DEADLINE_EXCEEDED, NULL);
+}
 
 void call_abandon(RpcFuture *future)
 {

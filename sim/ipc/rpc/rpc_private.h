@@ -65,6 +65,7 @@ struct RpcChannel {
     uint64_t process;           /* id of `owner`: hash of its name (upper 32 bits), number of starts (lower 32 bits) */
     Totals *totals;
     RpcChannel *failover;       /* takes the next attempt of a call; NULL: this channel does */
+    RpcBalancer *balancer;      /* chooses the channel of the next attempt instead; may be NULL */
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
@@ -72,6 +73,7 @@ struct RpcChannel {
     bool was_broken;
     unsigned incarnation;       /* of the server that first answered on this channel; 0: unknown */
     GQueue calls;               /* pending calls */
+    uint32_t backing_off;       /* number of those that wait for their next attempt */
     WaitList restarts;          /* processes that wait in rpc_wait_restart() */
 };
 
@@ -150,6 +152,9 @@ void unread_add(Rpc *rpc, const Packet *packet);        /* keeps a datagram unti
 void unread_discard_port(Rpc *rpc, Address to);
 void unread_discard_host(Rpc *rpc, NodeId host);
 void unread_free(Rpc *rpc);                             /* at the end of the run, when they count as in flight */
+
+/* rpc_balancer.c */
+void balancer_attempt_failed(const RpcChannel *channel);
 
 /* rpc_channel.c */
 void channel_connect(RpcChannel *channel);

@@ -451,6 +451,12 @@ static bool blocks_at_random(const Section *client)
            !has_value(client, "jitter", "none");
 }
 
+static bool draws_servers(const Section *client)
+{
+    return has_value(client, "spread", "random") || has_value(client, "spread", "least-request") ||
+           has_value(client, "spread", "two-choices");
+}
+
 static unsigned chance_of_kind(const RunSet *runs, const Section *section)
 {
     if (is_section(section, "protocol"))
@@ -461,7 +467,7 @@ static unsigned chance_of_kind(const RunSet *runs, const Section *section)
         return is_built_in(written_kind(section)) ? CHANCE_NONE : CHANCE_DECIDES;
     if (is_section(section, "link"))
         return kind_always_has(setting_overlay(runs->setting), TRAIT_NOT_RANDOM) ? CHANCE_NONE : CHANCE_HAZARD;
-    if (is_section(section, "rpc-client") && blocks_at_random(section))
+    if (is_section(section, "rpc-client") && (blocks_at_random(section) || draws_servers(section)))
         return CHANCE_DECIDES;
 
     static const char *const without_hazard[] = { "scenario", "network", "group", NULL };

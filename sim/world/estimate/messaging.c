@@ -196,7 +196,8 @@ static Work calls_work(const Context *context, const Part *part, const Processes
     bool is_closed = holds(context, part, "loop = closed");
     if (is_closed) {
         double service = estimate_value(servers.last, "service-time");
-        double queued = service * requests / servers.threads - gap;
+        double threads = servers.threads / (holds(context, part, "spread = pick-first") ? servers.count : 1);
+        double queued = service * requests / threads - gap;
         gap += within_deadline(part, fmax(2 * remote * context->latency + service, queued));
     }
 
