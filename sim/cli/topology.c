@@ -292,6 +292,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *candidates = tables && figures.components > 1 ? topology_node_candidates(path) : NULL;
     if (candidates) row("note", "%s", candidates);
     if (tables && !has_other_uses && is_dense(topology, file)) topology_show_latencies(path, true);
+    if (tables && figures.links < topology->nodes && topology_show_racks(path)) return true;
     if (has_other_uses) topology_show_other_uses(path);
     else if (tables && figures.components > 1 && file && file->details.format == FORMAT_CSV)
         (void)topology_show_nodes(path, NODES_BESIDE_PAIRS);

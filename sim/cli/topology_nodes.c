@@ -15,7 +15,7 @@
 #include "graph/format/load_guess.h"
 #include "graph/format/nodes.h"
 
-#define SITE_TITLES "site|region|zone|rack|datacenter|dc|location|city|country|place|office|continent"
+#define SITE_TITLES "site|region|zone|rack|switch|datacenter|dc|location|city|country|place|office|continent"
 
 enum { COLUMNS_SHOWN = 20, VALUES_SHOWN = 4, MAX_VALUE_BYTES = 60 };
 
@@ -56,6 +56,15 @@ static bool has_labels(const NodeTable *table, guint column)
     return *first || !is_everywhere;
 }
 
+/* True if each cell is a path such as /east/rack1, as the racks of Hadoop are. */
+static bool has_rack_paths(const Sheet *sheet, guint column)
+{
+    for (guint row = 0; row < sheet->rows; row++)
+        if (*sheet_cell(sheet, row, column) != '/')
+            return false;
+    return true;
+}
+
 static ColumnUse likely_use(NodeTable *table, guint column)
 {
     const char *title = table->sheet.titles[column];
@@ -67,7 +76,7 @@ static ColumnUse likely_use(NodeTable *table, guint column)
         return has_labels(table, column) ? USE_SET : USE_NONE;
     if (strlen(values->pdata[0]) > MAX_VALUE_BYTES || strpbrk(values->pdata[0], "[{\";\n"))
         return USE_NONE; /* nested data or prose */
-    if (title_match(title, SITE_TITLES))
+    if (title_match(title, SITE_TITLES) || (table->sheet.width == 2 && has_rack_paths(&table->sheet, column)))
         return USE_SITES;
     if (!sheet_has_numbers(&table->sheet, 0, column))
         return values->len < table->sheet.rows || title_match(title, "role") ? USE_SET : USE_NONE;
@@ -222,11 +231,23 @@ bool topology_show_nodes(const char *path, NodeEvidence evidence)
     return true;
 }
 
+bool topology_show_racks(const char *path)
+{
+    g_autofree char *source = g_strdup_printf("table(%s, name = 1)", path);
+    g_autoptr(NodeTable) table = may_be_table(path) ? node_table_read(source, NULL) : NULL;
+    if (!table || table->sheet.width != 2 || !has_rack_paths(&table->sheet, 1) || has_rack_paths(&table->sheet, 0))
+        return false;
+
+    g_print("\n");
+    show_table(table, source, "as nodes");
+    return true;
+}
+
 bool topology_is_inventory(const char *path)
 {
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, path);
-    return table_source_value(&source, "rows") || table_source_value(&source, "name") || inventory_is_of_ansible(path);
+    return table_source_value(&source, "rows") || table_source_value(&source, "name") || inventory_is_evident(path);
 }
 
 bool topology_show_inventory(const char *path, GError **error)

@@ -14,6 +14,9 @@ typedef enum {
 /* Returns false and prints nothing if the file has other content. */
 bool topology_show_nodes(const char *path, NodeEvidence evidence);
 
+/* The same for Hadoop's list of hosts and racks, after it has been shown as links. */
+bool topology_show_racks(const char *path);
+
 /* Prints the columns of the table, and the lines that use them. */
 void topology_show_node_columns(NodeTable *table);
 

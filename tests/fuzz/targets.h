@@ -17,6 +17,7 @@
 #include "dataset/cities.h"
 #include "dataset/coordinates.h"
 #include "dataset/latencies.h"
+#include "dataset/node_table.h"
 #include "dataset/trace.h"
 #include "dataset/weights.h"
 #include "experiment/workers/wire.h"
@@ -109,13 +110,15 @@ static void feed_coordinates(const Input *input)
 /* The other loaders of tables. */
 static void feed_tables(const Input *input)
 {
-    GError *errors[5] = { NULL };
+    GError *errors[6] = { NULL };
     uint32_t count;
     Distribution law;
     g_autoptr(GArray) towns = cities_load(input->path, COORDINATES_REFUSE, &errors[0]);
     expect_answer(towns, errors[0]);
     g_autoptr(GArray) weights = weights_load(input->path, &errors[4]);
     expect_answer(weights, errors[4]);
+    g_autoptr(NodeTable) nodes = node_table_read(input->path, &errors[5]);
+    expect_answer(nodes, errors[5]);
     g_autofree NetworkClass *classes = network_classes_read(input->path, &count, &errors[1]);
     expect_answer(classes, errors[1]);
     g_free(network_overrides_read(input->path, 100, &count, &errors[2]));       /* an empty list is NULL */

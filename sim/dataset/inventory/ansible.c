@@ -8,11 +8,6 @@
 
 enum { MAX_DEPTH = 100 }; /* of groups; the searches are recursive */
 
-enum {
-    MAX_RANGE_HOSTS = 1000000, /* that all ranges of a file stand for, */
-    MAX_RANGE_BYTES = 1 << 26, /* and the bytes of their names and variables */
-};
-
 void ansible_clear(Ansible *ansible)
 {
     g_hash_table_unref(ansible->groups);
@@ -83,11 +78,7 @@ static bool afford_range(Ansible *ansible, const char *pattern, JsonNode *vars)
     g_autofree char *values = json_value_text(vars);
     ansible->range_hosts += count;
     ansible->range_bytes += count * (double)(strlen(pattern) + (values ? strlen(values) : 0));
-    if (ansible->range_hosts <= MAX_RANGE_HOSTS && ansible->range_bytes <= MAX_RANGE_BYTES)
-        return true;
-    return text_fault(inventory->text, SIM_ERROR_RANGE, inventory->error,
-                      "with '%s', the ranges stand for more than %d hosts or %d MiB of text; use shorter ranges",
-                      pattern, MAX_RANGE_HOSTS, MAX_RANGE_BYTES >> 20);
+    return host_ranges_fit(inventory->text, pattern, ansible->range_hosts, ansible->range_bytes, inventory->error);
 }
 
 bool ansible_add_hosts(Ansible *ansible, Scope *group, const char *name, JsonNode *vars, unsigned line)

@@ -6,7 +6,7 @@
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define WORD LETTERS "0123456789"
 
-enum { MAX_RANGES = 32 }; /* in one name; the expansion is recursive */
+enum { MAX_RANGE_HOSTS = 1000000, MAX_RANGE_BYTES = 1 << 26 };
 
 typedef struct {
     guint64 first, last, step; /* numbers, or positions in LETTERS */
@@ -14,6 +14,15 @@ typedef struct {
     int width; /* numbers are padded with zeros to this length */
     const char *rest;
 } HostRange;
+
+bool host_ranges_fit(const Text *text, const char *pattern, double hosts, double bytes, GError **error)
+{
+    if (hosts <= MAX_RANGE_HOSTS && bytes <= MAX_RANGE_BYTES)
+        return true;
+    return text_fault(text, SIM_ERROR_RANGE, error,
+                      "with '%s', the ranges stand for more than %d hosts or %d MiB of text; use shorter ranges",
+                      pattern, MAX_RANGE_HOSTS, MAX_RANGE_BYTES >> 20);
+}
 
 /* Returns the bracket that opens the first [FIRST:LAST] or [FIRST:LAST:STEP]; or NULL. */
 static const char *find_range(const char *pattern)
@@ -83,7 +92,7 @@ double host_range_count(const char *pattern, const char **problem)
     HostRange range = { .rest = pattern };
     unsigned ranges = 0;
     for (const char *open; (open = find_range(range.rest));) {
-        *problem = ++ranges > MAX_RANGES ? "the name has too many ranges" : read_range(open, &range);
+        *problem = ++ranges > MAX_RANGES_IN_NAME ? "the name has too many ranges" : read_range(open, &range);
         if (*problem)
             return 0;
 

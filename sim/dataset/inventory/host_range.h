@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Names that stand for several hosts, as Ansible writes them: web[01:20], db-[a:f], rack[1:4]-node[0:30:10]. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
+#include "core/text.h"
+
+enum { MAX_RANGES_IN_NAME = 32 }; /* the expansion is recursive */
+
+/* Fails if the ranges of a file, up to `pattern`, stand for too many hosts, or too many bytes of names and values. */
+bool host_ranges_fit(const Text *text, const char *pattern, double hosts, double bytes, GError **error);
 
 bool host_is_range(const char *pattern);
 bool host_begins_with_range(const char *pattern);

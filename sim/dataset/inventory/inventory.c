@@ -180,11 +180,15 @@ static unsigned skip_titles(Text *text)
     return text_skip_titles(text, ansible_is_ini(text) ? is_header_of_columns : is_header_of_any);
 }
 
-bool inventory_is_of_ansible(const char *path)
+bool inventory_is_evident(const char *path)
 {
     g_auto(Text) text = { 0 };
     g_autoptr(JsonNode) root = NULL;
-    if (!text_open(&text, path, NULL) || skip_titles(&text) || text_skip_titles(&text, pair_ends_are_among))
+    if (!text_open(&text, path, NULL))
+        return false;
+    if (rack_map_is(&text))
+        return true;
+    if (skip_titles(&text) || text_skip_titles(&text, pair_ends_are_among))
         return false;
     if (ansible_is_ini(&text))
         return true;
@@ -245,6 +249,8 @@ bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error)
     };
     if (!inventory.chosen && node_csv_read(sheet))
         return true;
+    if (!inventory.chosen && rack_map_is(text))
+        return rack_map_read(&inventory, sheet);
 
     unsigned header = inventory.chosen ? 0 : skip_titles(text);
     if (header) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Inventories: files that list hosts in nested JSON or YAML, or in the INI form of Ansible.
+/* Inventories: files that list hosts in nested JSON or YAML, in the INI form of Ansible, or as a rack map.
  *
  * A reader (rows.c or ansible.c) finds the listings of hosts and the scopes around them; columns.c makes the table. */
 #pragma once
@@ -25,5 +25,5 @@ void row_origin_clear(RowOrigin *origin);
  * table, and its header is not taken yet. */
 bool inventory_read_nodes(Sheet *sheet, RowOrigin *origin, GError **error);
 
-/* True if the file is an inventory of Ansible, in any of its forms. */
-bool inventory_is_of_ansible(const char *path);
+/* True if the file is a rack map, or an inventory of Ansible in any of its forms. */
+bool inventory_is_evident(const char *path);

@@ -65,6 +65,10 @@ bool ansible_is_ini(const Text *text);
 bool ansible_read_document(HostInventory *inventory, JsonNode *root);
 bool ansible_read_ini(HostInventory *inventory);
 
+/* The rack maps of Cassandra and Slurm need no listings. */
+bool rack_map_is(const Text *text);
+bool rack_map_read(HostInventory *inventory, Sheet *sheet);
+
 /* Like sheet_of_cells(), for a sheet that has opened its file. */
 void inventory_replace_text(Sheet *sheet, const GPtrArray *cells, guint width, const unsigned *lines);
 

@@ -61,7 +61,7 @@ static NodeTable *read_graph_nodes(const TableSource *source, GError **error)
     bool is_graph = format == FORMAT_GRAPHML || format == FORMAT_GML || format == FORMAT_GEXF || format == FORMAT_DOT ||
                     format == FORMAT_SNDLIB;
     bool has_rows = table_source_value(source, "rows") != NULL;
-    if (has_rows || (!is_graph && !may_be_table) || (may_be_table && inventory_is_of_ansible(source->path)))
+    if (has_rows || (!is_graph && !may_be_table) || (may_be_table && inventory_is_evident(source->path)))
         return NULL;
     if (!text_open(&text, source->path, error))
         return NULL;

@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Rack maps: the cassandra-topology.properties of Cassandra, and the topology.conf of Slurm. */
+#include <string.h>
+
+#include "core/spelling.h"
+#include "dataset/inventory/host_list.h"
+#include "dataset/inventory/host_range.h"
+#include "dataset/inventory/inventory_private.h"
+
+#define CASSANDRA_LINE "^([^ \t=,;\"]+)[ \t]*=[ \t]*\"?([^\t=:,;\"/]+):([^\t=:,;\"]+)\"?$"
+#define SLURM_LINE "^(SwitchName|BlockName)\\s*="
+#define SLURM_SETTING "\\G ?(SwitchName|Nodes|Switches|LinkSpeed) ?= ?(\"?)([^ \"=;]+)\\2(?= |$)"
+
+enum { SECOND = 1, THIRD, WIDTH }; /* the columns after that of the hosts: dc and rack, or switch and parent */
+
+typedef struct {
+    HostInventory *inventory;
+    GPtrArray *cells; /* the titles, then the rows; inventory->strings owns the texts */
+    GArray *lines;    /* unsigned: the line of each row */
+} RackMap;
+
+static GRegex *regex_new(const char *pattern)
+{
+    return g_regex_new(pattern, G_REGEX_RAW | G_REGEX_CASELESS, 0, NULL);
+}
+
+/* Returns the next line with data, without its comment, and without the empty cells and the quotes that a spreadsheet
+ * adds.  Changes the text. */
+static char *next_line(Text *text)
+{
+    for (char *line; (line = text_data_line(text));) {
+        size_t length = strlen(line);
+        while (length && strchr(",; \t", line[length - 1]))
+            line[--length] = '\0';
+        if (length > 1 && *line == '"' && line[length - 1] == '"') {
+            line[length - 1] = '\0';
+            line++;
+        }
+
+        line[strcspn(line, "#")] = '\0';
+        line = blanks_trim(line);
+        if (*line && *line != '!')
+            return line;
+    }
+    return NULL;
+}
+
+/* True if the first line with data has this form, or most of the first lines have. */
+static bool has_lines(const Text *text, const char *pattern)
+{
+    enum { SAMPLE_LINES = 20, SAMPLE_BYTES = 1 << 16 };
+    g_autofree char *start = g_strndup(text->data, MIN(text->size, SAMPLE_BYTES));
+    Text sample = { .data = start, .size = strlen(start), .next = start };
+    g_autoptr(GRegex) form = regex_new(pattern);
+
+    unsigned lines = 0;
+    unsigned matches = 0;
+    for (const char *line; lines < SAMPLE_LINES && (line = next_line(&sample)); lines++) {
+        matches += g_regex_match(form, line, 0, NULL);
+        if (matches && !lines)
+            return true;
+    }
+    return 2 * matches > lines;
+}
+
+/* The variables of Ansible can look like the lines of Cassandra. */
+bool rack_map_is(const Text *text)
+{
+    return has_lines(text, SLURM_LINE) || (has_lines(text, CASSANDRA_LINE) && !ansible_is_ini(text));
+}
+
+static char *keep(const RackMap *map, const char *text)
+{
+    return g_string_chunk_insert_const(map->inventory->strings, text);
+}
+
+static void add_row(RackMap *map, const char *host, const char *second, const char *third)
+{
+    g_ptr_array_add(map->cells, keep(map, host));
+    g_ptr_array_add(map->cells, keep(map, second));
+    g_ptr_array_add(map->cells, third ? keep(map, third) : NULL);
+    if (map->cells->len > WIDTH)
+        g_array_append_val(map->lines, map->inventory->text->line);
+}
+
+static char **row_at(const RackMap *map, guint row)
+{
+    return (char **)map->cells->pdata + (size_t)(row + 1) * WIDTH;
+}
+
+/* ---- Cassandra ---- */
+
+/* Each data centre names its own racks, so two racks with one name must not become one failure domain. */
+static void tell_racks_apart(RackMap *map)
+{
+    g_autoptr(GHashTable) centres = g_hash_table_new(g_str_hash, g_str_equal);
+    const char *shared = NULL;
+    for (guint row = 0; !shared && row < map->lines->len; row++) {
+        char **cells = row_at(map, row);
+        const char *centre = g_hash_table_lookup(centres, cells[THIRD]);
+        if (centre && !g_str_equal(centre, cells[SECOND]))
+            shared = cells[THIRD];
+        g_hash_table_insert(centres, cells[THIRD], cells[SECOND]);
+    }
+    if (!shared)
+        return;
+
+    for (guint row = 0; row < map->lines->len; row++) {
+        char **cells = row_at(map, row);
+        g_autofree char *rack = g_strconcat(cells[SECOND], ":", cells[THIRD], NULL);
+        cells[THIRD] = keep(map, rack);
+    }
+    inventory_note(map->inventory, "several data centres have a rack '%s', so the racks have names such as '%s'",
+                   shared, row_at(map, 0)[THIRD]);
+}
+
+static bool read_cassandra(RackMap *map)
+{
+    g_autoptr(GRegex) form = regex_new(CASSANDRA_LINE);
+    add_row(map, "host", "dc", "rack");
+    for (const char *line; (line = next_line(map->inventory->text));) {
+        g_autoptr(GMatchInfo) match = NULL;
+        if (!g_regex_match(form, line, 0, &match))
+            return inventory_fault(map->inventory,
+                                   "'%s' is not a line of Cassandra's rack map; write HOST=DC:RACK, or begin a comment "
+                                   "with #",
+                                   line);
+
+        g_auto(GStrv) parts = g_match_info_fetch_all(match);
+        g_autoptr(GString) host = g_string_new(blanks_trim(parts[1]));
+        g_string_replace(host, "\\:", ":", 0); /* in an address of IPv6 */
+        if (g_ascii_strcasecmp(host->str, "default") != 0)
+            add_row(map, host->str, blanks_trim(parts[2]), blanks_trim(parts[3]));
+    }
+
+    tell_racks_apart(map);
+    return true;
+}
+
+/* ---- Slurm ---- */
+
+/* A switch, where another first lists it. */
+typedef struct {
+    const char *name;
+    unsigned line;
+} Child;
+
+typedef struct {
+    RackMap *map;
+    GRegex *setting;
+    GHashTable *switches;  /* the set of those that have a line */
+    GHashTable *switch_of; /* maps a host to its first switch */
+    GHashTable *parent_of; /* maps a switch to the first that lists it */
+    GArray *children;      /* Child */
+    bool has_noted_repeat;
+    double names, bytes; /* what the lists have stood for so far */
+} SlurmReader;
+
+/* Places the hosts or switches of a list below the switch `above`. */
+static bool add_below(SlurmReader *reader, const char *above, const char *list, bool are_hosts)
+{
+    HostInventory *inventory = reader->map->inventory;
+    double bytes;
+    double count = host_list_count(list, &bytes);
+    if (count == 0)
+        return inventory_fault(inventory, "'%s' is not a valid list; write for example tux[0-3,12],login", list);
+
+    reader->names += count;
+    reader->bytes += bytes + count * (double)strlen(above);
+    if (!host_ranges_fit(inventory->text, list, reader->names, reader->bytes, inventory->error))
+        return false;
+
+    GHashTable *upper = are_hosts ? reader->switch_of : reader->parent_of;
+    g_autoptr(GPtrArray) names = host_list_expand(list);
+    for (guint i = 0; i < names->len; i++) {
+        char *name = keep(reader->map, names->pdata[i]);
+        const char *first = g_hash_table_lookup(upper, name);
+        if (first && first != above && !reader->has_noted_repeat) {
+            reader->has_noted_repeat = true;
+            inventory_note(inventory, "'%s' is below both '%s' and '%s'; only the first switch above a name counts",
+                           name, first, above);
+        }
+        if (first)
+            continue;
+
+        g_hash_table_insert(upper, name, (char *)above);
+        if (are_hosts)
+            add_row(reader->map, name, above, NULL);
+        else
+            g_array_append_vals(reader->children, &(Child){ name, inventory->text->line }, 1);
+    }
+    return true;
+}
+
+static bool read_switch(SlurmReader *reader, const char *line)
+{
+    HostInventory *inventory = reader->map->inventory;
+    char *name = NULL;
+    bool has_children = false;
+    int end = 0;
+    g_autoptr(GMatchInfo) match = NULL;
+    for (g_regex_match(reader->setting, line, 0, &match); g_match_info_matches(match); g_match_info_next(match, NULL)) {
+        g_auto(GStrv) parts = g_match_info_fetch_all(match);
+        bool is_name = key_is_among(parts[1], "switchname");
+        if (is_name == (name != NULL))
+            break;
+
+        g_match_info_fetch_pos(match, 0, NULL, &end);
+        if (is_name) {
+            name = keep(reader->map, parts[3]);
+        } else if (key_is_among(parts[1], "nodes|switches")) {
+            has_children = true;
+            if (!add_below(reader, name, parts[3], key_is_among(parts[1], "nodes")))
+                return false;
+        }
+    }
+
+    if (line[end] || !has_children)
+        return inventory_fault(
+            inventory,
+            "'%s' is not a switch of Slurm's tree topology; write SwitchName=NAME with Nodes=LIST or "
+            "Switches=LIST, or save a table with the columns host and switch",
+            line);
+    return g_hash_table_add(reader->switches, name) ||
+           inventory_fault(inventory, "the switch '%s' is repeated; give each switch one line", name);
+}
+
+static bool read_slurm(RackMap *map)
+{
+    Text *text = map->inventory->text;
+    g_autoptr(GRegex) setting = regex_new(SLURM_SETTING);
+    g_autoptr(GHashTable) switches = g_hash_table_new(NULL, NULL); /* keep() gives equal names one address */
+    g_autoptr(GHashTable) switch_of = g_hash_table_new(NULL, NULL);
+    g_autoptr(GHashTable) parent_of = g_hash_table_new(NULL, NULL);
+    g_autoptr(GArray) children = g_array_new(FALSE, FALSE, sizeof(Child));
+    SlurmReader reader = { map, setting, switches, switch_of, parent_of, children, .has_noted_repeat = false };
+
+    add_row(map, "host", "switch", "parent");
+    for (const char *line; (line = next_line(text));) {
+        g_autoptr(GString) whole = g_string_new(line);
+        while (whole->str[whole->len - 1] == '\\' && (line = next_line(text)))
+            g_string_append(g_string_truncate(whole, whole->len - 1), line);
+
+        g_autofree char *tidy = name_tidy(whole->str); /* with one plain blank between its words */
+        if (!read_switch(&reader, tidy ? tidy : whole->str))
+            return false;
+    }
+
+    for (guint i = 0; i < children->len; i++) {
+        const Child *child = &g_array_index(children, Child, i);
+        text->line = child->line;
+        if (!g_hash_table_contains(switches, child->name))
+            return inventory_fault(map->inventory, "unknown switch '%s'; correct the name, or add its line",
+                                   child->name);
+    }
+
+    for (guint row = 0; row < map->lines->len; row++)
+        row_at(map, row)[THIRD] = g_hash_table_lookup(parent_of, row_at(map, row)[SECOND]);
+    return true;
+}
+
+bool rack_map_read(HostInventory *inventory, Sheet *sheet)
+{
+    g_autoptr(GPtrArray) cells = g_ptr_array_new();
+    g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
+    RackMap map = { inventory, cells, lines };
+    bool is_slurm = has_lines(inventory->text, SLURM_LINE);
+    if (!(is_slurm ? read_slurm(&map) : read_cassandra(&map)))
+        return false;
+    if (!lines->len)
+        return inventory_fault(inventory, "the rack map has no hosts; add them");
+
+    inventory->origin->place = g_strdup(is_slurm ? "in a topology of Slurm" : "in a rack map of Cassandra");
+    inventory->origin->is_labelled = true;
+    inventory_replace_text(sheet, cells, WIDTH, &g_array_index(lines, unsigned, 0));
+    for (guint i = 0; i < inventory->notes->len; i++)
+        sheet_note(sheet, "%s", (char *)inventory->notes->pdata[i]);
+    return true;
+}
