@@ -432,26 +432,26 @@ static void pass_over_row_ids(List *list)
         sheet_role(table, of_sessions[i].what, list->at[i]);
 }
 
-/* True if the times have titles such as `started`, and table(…) does not declare them as uptimes. */
-static bool has_undeclared_periods(const List *list)
+/* True if table(…) declares the rows as uptimes. */
+static bool has_declared_uptimes(const List *list)
 {
-    const TableSource *source = &list->table.source;
-    return list->of_sessions == of_periods && !table_source_value(source, "start") &&
-           !table_source_value(source, "end");
+    return table_source_value(&list->table.source, "start") || table_source_value(&list->table.source, "end");
 }
 
 static bool are_resolved(const List *list)
 {
-    return has_undeclared_periods(list) && title_match(list->table.titles[list->at[END]], "resolved");
+    return list->of_sessions == of_periods && !has_declared_uptimes(list) &&
+           title_match(list->table.titles[list->at[END]], "resolved");
 }
 
-/* Both sessions and incidents have the titles `started` and `ended`, so the name of the file tells them apart. */
+/* Both sessions and incidents have titles such as `start` and `end`, so the name of the file tells them apart. */
 static bool file_says_outage(const List *list)
 {
     const Sheet *table = &list->table;
     g_autofree char *name = g_path_get_basename(table->text->file);
-    return has_undeclared_periods(list) && title_match(name, "outages|downtimes|incidents") &&
-           !title_match(name, "uptime|uptimes|sessions");
+    g_autofree char *words = title_words(name);
+    return !has_declared_uptimes(list) && title_match(name, "outage|outages|downtime|downtimes|incident|incidents") &&
+           !title_match(name, "uptime|uptimes|session|sessions|between|without") && !strstr(words, "|no|");
 }
 
 static bool title_says_outage(const List *list)
@@ -508,7 +508,9 @@ static void describe_states(const List *list, RowStates states)
     };
     TraceDraft *draft = list->draft;
     draft->reading = readings[states];
-    if (states == ROWS_DOWN && list->at[STATE] == SHEET_NONE && file_says_outage(list))
+    bool is_by_name = states == ROWS_DOWN && list->at[STATE] == SHEET_NONE && file_says_outage(list) &&
+                      !title_says_outage(list) && !table_source_value(&list->table.source, "outage_start");
+    if (is_by_name)
         draft->reading = "rows are read as outages, as the name of the file says";
 
     if (states == ROWS_UP && table_source_value(&list->table.source, "start"))
@@ -520,6 +522,9 @@ static void describe_states(const List *list, RowStates states)
                               : "for uptimes, write table(FILE, start = COLUMN, event = none)";
     else if (list->at[STATE] == SHEET_NONE && table_source_value(&list->table.source, "outage_start"))
         draft->opposite = "for uptimes, write 'start' in place of 'outage_start'";
+    else if (list->at[STATE] == SHEET_NONE && file_says_outage(list))
+        draft->opposite = is_by_name ? "for uptimes, write table(FILE, start = COLUMN)"
+                                     : "for uptimes, name the columns start and end, and write table(FILE, event = none)";
     else if (list->at[STATE] == SHEET_NONE) draft->opposite = "for uptimes, name the columns start and end";
     else draft->opposite = "if all are uptimes, write table(FILE, event = none)";
 }
@@ -836,15 +841,7 @@ static void note_choices(List *list, bool sessions)
     SheetColumn wanted[COLUMNS];
     main_columns(list, sessions, wanted);
     sheet_note_choices(&list->table, wanted, COLUMNS, used, G_N_ELEMENTS(used) - COLUMNS);
-
-    if (list->times.day == SHEET_NONE)
-        time_column_note_dates(&list->times, used, G_N_ELEMENTS(used));
-    else if (sessions && list->ends.day == list->times.day)
-        time_column_note_dates(&list->ends, used, G_N_ELEMENTS(used));
-
-    time_column_note_unused(&list->times, wanted[TIME].what, used, G_N_ELEMENTS(used));
-    if (sessions && !list->ends.is_duration)
-        time_column_note_unused(&list->ends, wanted[END].what, used, G_N_ELEMENTS(used));
+    time_column_note_unused(&list->times, used, G_N_ELEMENTS(used));
 }
 
 /* Notes the first name that consists of the names of other nodes, such as "a b". */

@@ -77,11 +77,9 @@ typedef struct {
     const char *assumed;        /* the name of that unit, if neither the file nor the user says it */
     bool has_dates;             /* its title says so */
     bool has_outage_dates;      /* the title of the column `day` says that the rows are outages */
+    bool has_written_dates;     /* it or its partner has dates, so a number such as 45377 among them is a day */
     bool days;                  /* the numbers are the days of a spreadsheet */
     bool clock;                 /* some time that has been read was a time of day */
-    bool splits_days;           /* some time that has been read was not a whole day */
-    bool splits_hours;          /* the same for an hour */
-    SimTime latest;             /* of the times that have been read */
     double latest_hour;         /* of the numbers that have been read in the column `hour` */
 } TimeColumn;
 
@@ -100,12 +98,8 @@ guint time_column_find_hours(const TimeColumn *times);
 /* Completes the description: `hour` is TimeColumn.hour, as the user has chosen it. */
 void time_column_add_hours(TimeColumn *times, guint hour);
 
-/* Call it after reading.  Notes the columns that seem to have another part of the times, such as the hours of dates, and
- * are not among the `count` ones in `used`.  `key` chooses the column of `times` in table(…). */
-void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count);
-
-/* The same for the columns that could have the dates of its times of day. */
-void time_column_note_dates(const TimeColumn *times, const guint *used, guint count);
+/* Call it after reading.  Notes the columns that are not among the `count` ones in `used`. */
+void time_column_note_unused(const TimeColumn *times, const guint *used, guint count);
 
 bool time_column_read(TimeColumn *times, guint row, SimTime *time);
 

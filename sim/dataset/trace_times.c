@@ -64,6 +64,11 @@ static void take_stated_unit(TimeColumn *times)
     times->days = false;
 }
 
+static bool is_likely_day(double number)
+{
+    return number > FIRST_LIKELY_DAY && number < LAST_LIKELY_DAY;
+}
+
 /* Recognises Unix times and the days of a spreadsheet by the size of the first number. */
 static void guess_unit(TimeColumn *times, double first)
 {
@@ -79,12 +84,12 @@ static void guess_unit(TimeColumn *times, double first)
             sheet_note(times->table, "the times are read as %s since 1970", times->assumed);
         }
 
-    bool may_be_day = first > FIRST_LIKELY_DAY && first < LAST_LIKELY_DAY;
+    bool may_be_day = is_likely_day(first);
     if (may_be_day && times->has_dates) {
         times->days = true;
         times->assumed = "days";
         sheet_note(times->table, "the dates are read as the day numbers of a spreadsheet");
-    } else if (may_be_day && first != floor(first)) {
+    } else if (may_be_day && first != floor(first) && !times->has_written_dates) {
         sheet_note(times->table,
                    "the times are read as seconds, so the first event is after %.0f hours; if they are the day "
                    "numbers of a spreadsheet, add the word 'date' to the column's title",
@@ -104,6 +109,22 @@ static SimTime earliest_before_midnight(Sheet *table, guint column)
             earliest = MIN(earliest, time);
     }
     return earliest;
+}
+
+/* True if the first cell that is no number is a date, such as 2024-03-25 or the ambiguous 01/03/2024. */
+static bool has_written_date(Sheet *table, guint column)
+{
+    guint row = 0;
+    while (row < table->rows &&
+           (cell_is_missing(sheet_cell(table, row, column)) || cell_is_quantity(sheet_cell(table, row, column))))
+        row++;
+
+    /* The first date that is read fixes the order of day and month, and this look must not do so. */
+    char order = table->date_order;
+    SimTime time;
+    bool is_date = row < table->rows && (!sheet_date(table, row, column, &time, NULL) || time >= TRACE_UNIX_TIME);
+    table->date_order = order;
+    return is_date;
 }
 
 static guint first_filled_row(const Sheet *table, guint column)
@@ -162,6 +183,7 @@ TimeColumn time_column_first(TraceDraft *draft, Sheet *table, guint column, guin
         times.day = find_outage_dates(&times);
         times.has_outage_dates = times.day != SHEET_NONE;
     }
+    times.has_written_dates = has_written_date(table, column) || has_written_date(table, spare);
     take_stated_unit(&times);
 
     SimTime earliest_start = earliest_before_midnight(table, column);
@@ -248,7 +270,7 @@ static bool add_day(const TimeColumn *times, guint row, SimTime *time)
     SimTime day;
     uint64_t number;
     if (cell_whole(cell, &number) && number < LAST_LIKELY_DAY)
-        day = (SimTime)number * TRACE_DAY;
+        day = (SimTime)(number > FIRST_LIKELY_DAY ? number - DAYS_TO_1970 : number) * TRACE_DAY;
     else if (!sheet_date(table, row, times->day, &day, times->draft->error))
         return false;
 
@@ -283,9 +305,10 @@ static bool read_number(const TimeColumn *times, guint row, SimTime *time)
                            cell);
 
     double unit = *rest ? unit_ns(rest) : times->unit;
-    if (!*rest && times->assumed)
+    bool is_day_among_dates = times->assumed && times->has_written_dates && is_likely_day(value);
+    if (!*rest && times->assumed && !is_day_among_dates)
         times->draft->assumed = times->assumed;
-    if (!*rest && times->days) {
+    if (!*rest && (times->days || is_day_among_dates)) {
         value = round((value - DAYS_TO_1970) * 86400e3);
         unit = SIM_MS;
     }
@@ -355,96 +378,10 @@ static bool add_hour(TimeColumn *times, guint row, SimTime *time)
 
 bool time_column_read(TimeColumn *times, guint row, SimTime *time)
 {
-    if (!read_cell(times, row, time) || (times->hour != SHEET_NONE && !add_hour(times, row, time)))
-        return false;
-
-    times->splits_days |= *time % TRACE_DAY != 0;
-    times->splits_hours |= *time % (TRACE_DAY / 24) != 0;
-    times->latest = MAX(times->latest, *time);
-    return true;
+    return read_cell(times, row, time) && (times->hour == SHEET_NONE || add_hour(times, row, time));
 }
 
-/* ---- parts of a time that are not used ---- */
-
-static bool has_digits(const Sheet *table, guint column)
-{
-    for (guint row = 0; row < table->rows; row++)
-        if (g_ascii_isdigit(*sheet_cell(table, row, column)))
-            return true;
-    return false;
-}
-
-static bool is_constant(const Sheet *table, guint column)
-{
-    for (guint row = 1; row < table->rows; row++)
-        if (strcmp(sheet_cell(table, row, column), sheet_cell(table, 0, column)) != 0)
-            return false;
-    return true;
-}
-
-/* True if the values are dates, also ambiguous ones, and those that a spreadsheet has shortened to 01-Mar. */
-static bool has_dates(Sheet *table, guint column)
-{
-    static const char without_year[] = "^\\d\\d?[-. ]+(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)$";
-    guint first = first_filled_row(table, column);
-    if (first == table->rows)
-        return false;
-
-    SimTime time;
-    const char *cell = sheet_cell(table, first, column);
-    if (g_regex_match_simple(without_year, cell, G_REGEX_RAW | G_REGEX_CASELESS, 0))
-        return true;
-    if (!cell_is_quantity(cell))
-        return !sheet_date(table, first, column, &time, NULL) || has_date_alone(table, first, column);
-
-    /* Other numbers can look like days, so all must, and ports must not count. */
-    for (guint row = first; row < table->rows; row++)
-        if (!cell_is_missing(sheet_cell(table, row, column)) && !has_date_alone(table, row, column))
-            return false;
-    return !title_match(table->titles[column], "port");
-}
-
-/* True if the times may be the hours of the dates in this column. */
-static bool may_be_hours_of(const TimeColumn *times, guint column)
-{
-    Sheet *table = times->table;
-    if (times->clock)
-        return times->day != SHEET_NONE && !times->is_end &&
-               title_match(table->titles[column], OUTAGE_DATE_TITLES) > TITLE_PART;
-    if (times->latest > TRACE_DAY)
-        return false;
-    if (column == times->day)
-        return true;
-
-    /* Beside other numbers, only a title makes a number a day. */
-    bool has_numbers = cell_is_quantity(sheet_cell(table, first_filled_row(table, column), column));
-    bool is_titled = title_match(table->titles[column], TRACE_DATE_TITLES "|" OUTAGE_DATE_TITLES);
-    return (is_titled || !has_numbers) && !is_constant(table, column) && has_dates(table, column);
-}
-
-static void note_unused(const TimeColumn *times, const char *key, guint column)
-{
-    Sheet *table = times->table;
-    const char *title = table->titles[column];
-    const char *hour_key = times->is_end ? "end_hour" : "hour";
-    g_autofree char *own = title_as_argument(title_of(times));
-    g_autofree char *other = title_as_argument(title);
-
-    bool is_decided = times->hour != SHEET_NONE || table_source_value(&table->source, hour_key);
-    bool lacks_hours = !is_decided && (!times->splits_days || has_day_numbers(times));
-    bool has_hours = title_match(title, "hour|hours|hr|hrs|hh|h|starthour|endhour|time|clock|stunde|uhrzeit");
-    bool counts_days = times->latest < TRACE_UNIX_TIME && (times->clock || has_day_numbers(times));
-    if (lacks_hours && has_hours)
-        sheet_note(table, "the column '%s' is not used; if it has the hours of '%s', add %s = %s in table(FILE, …)",
-                   title, title_of(times), hour_key, other);
-    else if (may_be_hours_of(times, column))
-        sheet_note(table, "the column '%s' is not used; if '%s' has its hours, write table(FILE, %s = %s, %s = %s)",
-                   title, title_of(times), key, other, hour_key, own);
-    else if (!times->splits_hours && title_match(title, "minute|min"))
-        sheet_note(table, "the column '%s' is not used; write hours and minutes in one column, such as 03:30", title);
-    else if (counts_days && title_match(title, "month|monat") > TITLE_PART && !is_constant(table, column))
-        sheet_note(table, "the column '%s' is not used; write whole dates in one column, such as 2024-03-25", title);
-}
+/* ---- columns that are not used ---- */
 
 static bool is_among(guint column, const guint *columns, guint count)
 {
@@ -454,76 +391,40 @@ static bool is_among(guint column, const guint *columns, guint count)
     return false;
 }
 
-/* True if all values can be the day numbers of a spreadsheet, and some have a fraction, such as 45717.25. */
-static bool has_fractional_days(const Sheet *table, guint column)
+static bool has_digits(const Sheet *table, guint column)
 {
-    bool has_fraction = false;
-    for (guint row = 0; row < table->rows; row++) {
-        const char *cell = sheet_cell(table, row, column);
-        if (cell_is_missing(cell))
-            continue;
-
-        char *rest;
-        guint64 day = g_ascii_strtoull(cell, &rest, 10);
-        if (day <= FIRST_LIKELY_DAY || day >= LAST_LIKELY_DAY || rest[strspn(rest, ".,0123456789")])
-            return false;
-        has_fraction |= strpbrk(rest, "123456789") != NULL;
-    }
-    return has_fraction;
+    for (guint row = 0; row < table->rows; row++)
+        if (strpbrk(sheet_cell(table, row, column), G_CSET_DIGITS))
+            return true;
+    return false;
 }
 
-/* True if the values are dates with times of day. */
-static bool has_timestamps(Sheet *table, guint column)
+void time_column_note_unused(const TimeColumn *times, const guint *used, guint count)
 {
-    if (has_fractional_days(table, column))
-        return true;
-
-    guint first = first_filled_row(table, column);
-    SimTime time;
-    return first < table->rows && !cell_is_quantity(sheet_cell(table, first, column)) &&
-           sheet_date(table, first, column, &time, NULL) && time >= TRACE_UNIX_TIME && time % TRACE_DAY != 0;
-}
-
-static bool may_have_dates(Sheet *table, guint column)
-{
-    bool is_filled = first_filled_row(table, column) < table->rows;
-    return is_filled && (title_match(table->titles[column], TRACE_DATE_TITLES) || has_dates(table, column) ||
-                         has_timestamps(table, column));
-}
-
-static void note_dates(const TimeColumn *times, guint column)
-{
-    Sheet *table = times->table;
-    const char *title = table->titles[column];
-    if (!times->is_end && title_match(title, END_DATE_TITLES) > TITLE_PART) {
-        sheet_note(table, "the column '%s' is not used without the dates of '%s'; write them in a column 'date'", title,
-                   title_of(times));
-        return;
-    }
-
-    sheet_note(table, "the column '%s' is not used; if it has the dates of '%s', %schange its title to %s", title,
-               title_of(times), has_timestamps(table, column) ? "remove its times of day and " : "",
-               times->is_end ? "end_date" : "date");
-}
-
-void time_column_note_dates(const TimeColumn *times, const guint *used, guint count)
-{
-    Sheet *table = times->table;
-    for (guint column = 0; times->clock && table->titles && column < table->width; column++)
-        if (!is_among(column, used, count) && may_have_dates(table, column))
-            note_dates(times, column);
-}
-
-void time_column_note_unused(const TimeColumn *times, const char *key, const guint *used, guint count)
-{
+    enum { TITLES_SHOWN = 10 };
     Sheet *table = times->table;
     if (times->latest_hour > 0 && times->latest_hour < 1)
         sheet_note(table, "all hours are below 1; if they are a spreadsheet's fractions of a day, save them as times "
                           "such as 03:30");
 
+    g_autoptr(GString) titles = g_string_new(NULL);
+    guint unused = 0;
+    bool may_have_times = false;
     for (guint column = 0; table->titles && column < table->width; column++) {
-        bool is_of_end = title_match(table->titles[column], "end|endhour|stop|until");
-        if (!is_among(column, used, count) && is_of_end == times->is_end && has_digits(table, column))
-            note_unused(times, key, column);
+        if (is_among(column, used, count) || !*table->titles[column] || first_filled_row(table, column) == table->rows)
+            continue;
+
+        may_have_times = may_have_times || has_digits(table, column);
+        if (++unused <= TITLES_SHOWN)
+            g_string_append_printf(titles, "%s'%s'", titles->len ? ", " : "", table->titles[column]);
     }
+
+    if (unused > TITLES_SHOWN)
+        g_string_append_printf(titles, " and %u more", unused - TITLES_SHOWN);
+    if (unused)
+        sheet_note(
+            table, "the column%s %s %s not used%s", unused > 1 ? "s" : "", titles->str, unused > 1 ? "are" : "is",
+            may_have_times ? " (dates for times of day need the title date or end_date, and hours for dates need "
+                             "table(FILE, hour = COLUMN) or end_hour)"
+                           : "");
 }

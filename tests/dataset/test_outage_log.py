@@ -39,14 +39,16 @@ for lines, choices in (
     equal(events(lines, choices), wanted, f"{lines[0]} with {choices}")
 
 for lines, choices, advice in (
-        (LOG, "start = date", "hour = hour"),
+        (LOG, "start = date", "'hour' is not used"),
+        (LOG, "start = date", "hour = COLUMN"),
         (LOG, "start = date", "outage_start"),
         (LOG, "outage_start = date, hour = none", "25 h"),
         ((LOG[0], "46023,0.125,a,60", "46024,0.75,b,60"), "start = date, hour = hour", "fractions of a day"),
-        (LOG, "start = hour", "start = date, hour = hour"),
-        (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host", "hour = hour"),
+        (LOG, "start = hour", "'date' is not used"),
+        (("date,hour,host,event", "2026-01-01,3,a,down", "2026-01-02,4,b,down"), "node = host",
+         "'hour' is not used"),
         (("start,end,end_hour,host", "2026-01-01,2026-01-02,5,a", "2026-01-01,2026-01-03,5,b"), "node = host",
-         "end_hour = end_hour"),
+         "'end_hour' is not used"),
         (("date,hour,minute,host,duration", "2026-01-01,3,30,a,60", "2026-01-01,4,0,b,60"), "start = date, hour = hour",
          "'minute' is not used")):
     says(0, advice, f"{lines[0]} with {choices} gets a note", "check", "--strict", churn(lines, choices))
@@ -62,50 +64,46 @@ for title, choices in (("outage_date", "node = node"), ("Incident Date", "outage
 SERIALS = DATED[0].format("outage_date"), "a,45717,02:00,1", "b,45726,09:00,2", "a,45736,14:30,3"
 equal(events(SERIALS, "node = node"), wanted, "also as the day numbers of a spreadsheet")
 
+# A spreadsheet can leave some dates as day numbers: 45717 is 2025-03-01.
+for lines in ((SERIALS[0], DATED[1], SERIALS[2], DATED[3]),
+              (SERIALS[0], SERIALS[1], *DATED[2:]),
+              ("node,outage_date,start,end_date,end", "a,2025-03-01,02:00,45717,03:00",
+               "b,2025-03-10,09:00,45726,11:00", "a,2025-03-20,14:30,45736,17:30"),
+              ("node,outage_start,outage_end", "a,2025-03-01 02:00,45717.125", "b,45726.375,2025-03-10 11:00",
+               "a,2025-03-20 14:30,2025-03-20 17:30"),
+              ("node,outage_start,outage_end", "a,45717.083333333,2025-03-01 03:00", "b,45726.375,2025-03-10 11:00",
+               "a,45736.604166667,2025-03-20 17:30")):
+    equal(events(lines, "node = node"), wanted, f"day numbers among dates: {lines[1]} and {lines[2]}")
+says(0, "lasts 45726 s", "without dates, such numbers are seconds", "check",
+     churn(("node,outage_start,outage_end", "a,45717,45720", "b,45721,45726"), "node = node"))
+
 for title, dates in (("logged", "2025-03-01 2025-03-10"), ("Date of outage", "45717 45726"),
                      ("outage_date", "01/03/2025 10/03/2025"), ("outage_date", "2025-03-01 unknown"),
-                     ("logged", "45717 45726"), ("logged", "20250301 20250310"), ("logged", "01-Mar 10-Mar")):
+                     ("logged", "01-Mar 10-Mar"), ("logged", "2025-03-01T02:05:00Z 2025-03-10T09:05:00Z")):
     first, second = dates.split()
     for lines in ((f"node,{title},start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
                   (f"node,{title},time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
-        says(0, f"'{title}' is not used; if it has the dates", f"{lines[0]} with {dates} runs, with a note", "check",
-             "--strict", churn(lines, "node = node"))
+        says(0, f"'{title}' is not used (dates", f"{lines[0]} with {dates} runs, with a note", "check", "--strict",
+             churn(lines, "node = node"))
 
-for first, second in (("2025-03-01 02:05", "2025-03-10 09:05"), ("2025-03-01T02:05:00Z", "2025-03-10T09:05:00Z"),
-                      ("45717.0868", "45726.3785")):
-    for lines in (("node,logged,start,duration", f"a,{first},02:00,1 h", f"b,{second},09:00,2 h"),
-                  ("node,logged,time,event", f"a,{first},02:00,down", f"a,{second},09:00,up")):
-        says(0, "remove its times of day and change its title to date", f"{lines[0]} with {first} gets a note", "check",
-             "--strict", churn(lines, "node = node"))
-
-for title, rows in (("start_hour", ("a,2025-03-01,2,1", "b,2025-03-10,9,2", "a,2025-03-20,14.5,3")),
-                    ("start_time", ("a,45717,0.0833,1", "b,45726,0.375,2"))):
-    says(0, f"write table(FILE, start = outage_date, hour = {title})", f"dates beside the numbers in {title} are named",
-         "check", "--strict", churn((f"node,outage_date,{title},duration_hours", *rows), "node = node"))
+says(0, "the columns 'logged', 'cause' are not used", "one note lists all columns that have values", "check",
+     churn(("node,logged,start,empty,duration,cause", "a,1 March,02:00,,1 h,power"), "node = node"))
+equal("not used" in text("topology", write("log.csv", "\n".join(DATED).format("date"))), False, "if all are used, none")
 TWO_DATES = "node,date,outage_date,start_time,duration_hours", *(row[:2] + "2025-04-01" + row[1:] for row in DATED[1:])
-says(0, "write table(FILE, start = outage_date, hour = start_time)", "so is outage_date beside another date", "check",
+says(0, "'outage_date' is not used", "outage_date beside another date is named", "check",
      churn(TWO_DATES, "node = node"))
-equal(events(TWO_DATES, "start = outage_date, hour = start_time"), wanted, "and that advice reads it")
+equal(events(TWO_DATES, "start = outage_date, hour = start_time"), wanted, "and a choice reads it")
 
 says(0, "the column 'month' is not used", "days of two months", "check",
      churn(("node,month,day,start,duration", "a,3,30,02:00,1 h", "b,4,2,09:00,1 h"), "node = node"))
 says(0, "are added to those in 'start'", "a date that repeats the time", "check",
      churn(("node,date,start,duration", "a,2025-03-01 02:00,02:00,1 h", "b,2025-03-10 09:00,09:00,1 h"), "node = node"))
-for lines in (("node,port,start,duration", "a,45717,02:00,1 h", "b,45726,09:00,1 h"),
-              ("node,cost,start,duration", "a,45717.5,02:00,1 h", "b,12.5,09:00,1 h"),
-              ("node,repair_date,start,duration", "a,,02:00,1 h", "b,,09:00,1 h"),
-              ("node,bytes,start,duration", "a,45717,2,1 h", "b,45726,9,1 h"),
-              ("node,bought,start,duration", "a,2025-03-01,2,1 h", "b,2025-03-01,9,1 h")):
-    equal("not used" in " ".join(text("topology", write("log.csv", "\n".join(lines))).split()), False,
-          f"{lines[0]} gets no note")
 
 # Day and month have one order in both columns of dates.
 BOTH = "node,outage_date,start_time,end_date,end_time"
 says(0, "lasts 1126800 s", "an end shows that the month is first", "check",
      churn((BOTH, "a,3/1/2025,2:00,3/14/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
-says(0, "'outage_date' is not used", "a day is not taken for a month", "check",
-     churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
-says(0, "'end_date' is not used without the dates of 'start_time'", "and end_date keeps its title", "check",
+says(0, "'outage_date', 'end_date' are not used", "a day is not taken for a month", "check",
      churn((BOTH, "a,3/1/2025,2:00,3/2/2025,3:00", "b,3/1/2025,4:00,3/1/2025,5:00"), "node = node"))
 says(0, "read as uptimes", "the choice 'start' declares uptimes, also beside crash_date", "check",
      churn(("node,crash_date,start,end", "a,2025-03-01,02:00,03:00", "b,2025-03-01,02:30,04:00"), "start = start"))
@@ -114,9 +112,9 @@ says(0, "a trace of 2 nodes", "one outage of all nodes is no time series", "topo
          f"{node},2025-03-01 02:00,2025-03-01 03:00,5\n" for node in "ab")))
 
 ENDED = "node,date,start,{},end", "a,2025-03-01,02:00,2025-03-03,04:00"
-says(0, "change its title to end_date", "the dates of the ends are named too", "check",
+says(0, "'repaired' is not used", "the dates of the ends are named too", "check",
      churn((ENDED[0].format("repaired"), ENDED[1]), "node = node"))
-says(0, "lasts 180000 s", "and that title reads them", "check",
+says(0, "lasts 180000 s", "and the title end_date reads them", "check",
      churn((ENDED[0].format("end_date"), ENDED[1]), "node = node"))
 says(0, "read as uptimes", "beside whole times, outage_date says nothing", "check",
      churn(("node,start,end,outage_date", "a,2025-03-01 02:00,2025-03-03 04:00,2025-03-03"), "node = node"))

@@ -43,7 +43,11 @@ for what, name, table, shown in [
      "node,status,category,start,end\na,up,outage,0,10\na,up,outage,90,100\n", "up 20 %"),
     ("periods in a file of outages", "outages.csv", DATES.format("started,ended"), "up 80 %"),
     ("periods in another file", "log.csv", DATES.format("started,ended"), "up 20 %"),
-    ("a start and an end are uptimes in any file", "outages.csv", DATES.format("start,end"), "up 20 %"),
+    ("also below start and end", "outages.csv", DATES.format("start,end"), "up 80 %"),
+    ("also if the name is a singular", "downtime.csv", DATES.format("started,ended"), "up 80 %"),
+    ("the note has the way back", "Outage Log.csv", DATES.format("start,end"), "table(FILE, start = COLUMN)"),
+    ("a name that denies outages", "no_downtime.csv", DATES.format("start,end"), "up 20 %"),
+    ("a title wins over the name", "outages.csv", DATES.format("session_start,end"), "up 20 %"),
     ("dates below from and to are no nodes", "log.csv", DATES.format("from,to"), "up 20 %"),
     ("nor in a log without gaps", "log.csv", DAYS.format("node", 7), "a trace of 1 node"),
     ("dates that name nodes", "days.csv", "from,to\n2020-01-01,2020-01-02\n2020-01-03,2020-01-04\n", "components"),
@@ -51,6 +55,7 @@ for what, name, table, shown in [
     ("also with labels", "days.csv", DAYS.format("label", "next"), "components"),
 ]:
     says(0, shown, what, "topology", write(name, table))
+says(0, "up 20 %", "a choice wins over the name", "topology", "table(downtime.csv, start = started)")
 says(2, "table(FILE,", "nor are dates below unknown titles", "topology", write("log.csv", DATES.format("alpha,omega")))
 
 for titles, choice, shown in [("started,stop,resolved", "outage_start = started", "up 80 %"),
