@@ -19,7 +19,9 @@ static const UnitName size_units[] = {
 };
 static const UnitName bandwidth_units[] = {
     { "bit/s", 1 }, { "kbit/s", 1e3 }, { "Mbit/s", 1e6 }, { "Gbit/s", 1e9 },
-    { "B/s", 8 }, { "kB/s", 8e3 }, { "MB/s", 8e6 }, { "GB/s", 8e9 }, { NULL, 0 }
+    { "B/s", 8 }, { "kB/s", 8e3 }, { "MB/s", 8e6 }, { "GB/s", 8e9 },
+    { "Kibit/s", 0x1p10 }, { "Mibit/s", 0x1p20 }, { "Gibit/s", 0x1p30 },
+    { "KiB/s", 0x1p13 }, { "MiB/s", 0x1p23 }, { "GiB/s", 0x1p33 }, { NULL, 0 }
 };
 static const UnitName rate_units[] = { { "/s", 1 }, { "/min", 1.0 / 60 }, { "/h", 1.0 / 3600 }, { NULL, 0 } };
 static const UnitName share_units[] = { { "%", 0.01 }, { "", 1 }, { NULL, 0 } };
