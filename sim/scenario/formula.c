@@ -244,16 +244,17 @@ static void formula_free(gpointer data)
     g_free(formula);
 }
 
-/* Returns the first comma outside brackets and quotes, or else the end of the text. */
+/* Returns the first comma outside brackets and a label in quotes, or else the end of the text.  Other quotes are inch
+ * marks. */
 static const char *entry_end(const char *at)
 {
-    int nesting = 0;
-    for (; *at && (*at != ',' || nesting > 0); at++) {
-        if (*at == '"' && strchr(at + 1, '"'))
-            at = strchr(at + 1, '"');
-        else
-            nesting += (*at == '(') - (*at == ')');
-    }
+    while (blank_length(at))
+        at += blank_length(at);
+    if (*at == '"' && strchr(at + 1, '"'))
+        at = strchr(at + 1, '"');
+
+    for (int nesting = 0; *at && (*at != ',' || nesting > 0); at++)
+        nesting += (*at == '(') - (*at == ')');
     return at;
 }
 
@@ -327,7 +328,7 @@ GPtrArray *formulas_parse(const char *text, gsize *offset, GError **error)
 /* The values of a subexpression at the two ends of an interval. */
 typedef struct {
     double a, b;
-    bool has_zero; /* it is known to be 0 between them */
+    bool has_zero; /* it is known to be 0 at them or between them */
 } Values;
 
 static const Values undefined = { NAN, NAN, false };
@@ -383,14 +384,14 @@ static Values evaluate(const Formula *formula, double a, double b)
             result = apply_binary(operation->code, stack[height], stack[height + 1]);
         }
 
-        if (!isfinite(result.a) || !isfinite(result.b))
+        if (isnan(result.a) || isnan(result.b))
             return undefined;
-        result.has_zero |= fmin(result.a, result.b) < 0 && fmax(result.a, result.b) > 0;
+        result.has_zero |= fmin(result.a, result.b) <= 0 && fmax(result.a, result.b) >= 0;
         stack[height++] = result;
     }
 
     g_assert(height == 1);
-    return stack[0];
+    return isfinite(stack[0].a) && isfinite(stack[0].b) ? stack[0] : undefined;
 }
 
 double formula_value(const Formula *formula, double x)

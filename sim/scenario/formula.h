@@ -20,7 +20,7 @@ typedef struct {
  * *offset, the number of bytes before the fault.  Both may be NULL. */
 GPtrArray *formulas_parse(const char *text, gsize *offset, GError **error);
 
-/* Returns NaN if a step of the computation has no finite result, as in ln(0) or 1 / (1 / 0). */
+/* Returns NaN if the result is not finite, or a step is undefined, as in ln(0) or 1 / (1 / 0).  A step may overflow. */
 double formula_value(const Formula *formula, double x);
 
 /* True if the formula has a value at `a` and at `b`, and no divisor changes its sign between them.  This finds the pole

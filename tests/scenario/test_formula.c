@@ -36,6 +36,7 @@ static void values_follow_the_usual_rules(void)
         { "1.5e3 + .5E-1", 1500.05 },
         { "log2(8) * log10(100)", 6 },
         { "ln(exp(x)) + sqrt(16)", 7 },
+        { "1 - 1 / (1 + exp(1000 * x))", 1 }, /* a step overflows */
         { "1\u00a0+\tx", 4 },
     };
 
@@ -55,6 +56,14 @@ static void each_entry_may_have_a_label(void)
     g_assert_null(formula[1]->label);
     g_assert_cmpstr(formula[1]->text, ==, "2 * x");
     g_assert_cmpstr(formula[2]->label, ==, "1, 2: go");
+}
+
+static void inch_marks_are_no_quotes(void)
+{
+    g_autoptr(GPtrArray) formulas = parsed("19\" rack: x, 21\" rack: 2 * x");
+    g_assert_cmpuint(formulas->len, ==, 2);
+    g_assert_cmpstr(((Formula *)formulas->pdata[0])->label, ==, "19\" rack");
+    g_assert_cmpstr(((Formula *)formulas->pdata[1])->label, ==, "21\" rack");
 }
 
 static void assert_refused(const char *text, gsize place, const char *words)
@@ -118,6 +127,7 @@ static void a_curve_does_not_cross_a_pole(void)
         { "sqrt(x - 2.5)", false },   { "1 / (1 / (x - 2))", false },
         { "(x - 2.5) / x", true },    { "(x - 2.5) ^ 2", true },
         { "1 / exp(x - 2.5)", true }, { "1 / ((x - 2.5) ^ 2 + 1)", true },
+        { "exp(300 * x)", false },    { "1 / exp(300 * x)", true },
     };
 
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -133,6 +143,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(values_follow_the_usual_rules);
     CASE(each_entry_may_have_a_label);
+    CASE(inch_marks_are_no_quotes);
     CASE(a_fault_has_its_place);
     CASE(the_limits_are_the_stated_ones);
     CASE(a_curve_does_not_cross_a_pole);
