@@ -8,6 +8,7 @@
 #include "core/declared.h"
 #include "core/spelling.h"
 #include "core/warning.h"
+#include "failure/link_cut.h"
 #include "scenario/normalize.h"
 
 Unit context_unit(const ValueContext *context)
@@ -392,7 +393,7 @@ char *normalize_value(const ValueContext *context, const char *text)
     if (context->kinds)
         return g_strdup(find_kind(context->kinds, plain) ? find_kind(context->kinds, plain)->name : plain);
 
-    if (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0)
+    if (link_cut_is_links(param) || (param->type == PARAM_TEXT && param->name && strcmp(param->name, "group") == 0))
         return quotes_removed(text);
     if (param == params_find(network_params, "sites"))
         return g_steal_pointer(&plain);

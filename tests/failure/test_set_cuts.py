@@ -29,6 +29,7 @@ SPAN = CUT + "at = 2 s; until = 6 s; "
 SETS = ("[nodes left] members = 0..3; [group right] members = 6..9; "
         "[workload g] kind = publish; group = right; source = 6; ")
 for links, first, second in (("0..3-4..7", range(4), range(4, 8)),
+                             ('"0..3-4..7"', range(4), range(4, 8)),
                              ("nodes(left) - members(right)", range(4), range(6, 10)),
                              ("nodes(others)-0", range(4, NODES), [0]),
                              ("where(rack = east-r0)-where(rack = west-*)", where(RACK, "east-r0"), WEST),
@@ -67,6 +68,7 @@ tells(2, f"{CUT}links = nodes(a)-2", "links", "unknown set of nodes 'a'")
 tells(2, f"{CUT}links = members(a)-2", "links", "unknown group 'a'")
 tells(2, f"{CUT}links = 0..1-2..3", "links", "unknown node 3")
 tells(2, f"{CUT}links = 0..1-", "links", "is not a link")
+same("a list can stand in quotes", f'{BASE}{SPAN}links = "0-1, 2..3-4"', f"{BASE}{SPAN}links = 0-1, 2..3-4")
 tells(2, f"{CUT}links = 1-1", "links", "is not a link")
 tells(2, f"{CUT}links = random(1)-2", "links", "is not a link")
 tells(2, "[failure f] kind = link-down; target = 0..1-2", "target", "use kind = link-cut")

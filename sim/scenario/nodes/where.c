@@ -20,7 +20,8 @@ char **split_unquoted(const char *text, char separator)
     unsigned depth = 0;
     bool quoted = false;
     for (const char *p = text, *start = text;; p++) {
-        quoted ^= *p == '"';
+        bool is_inch_mark = !quoted && p > text && g_ascii_isalnum(p[-1]);
+        quoted ^= *p == '"' && !is_inch_mark;
         depth += !quoted && *p == '(';
         depth -= !quoted && *p == ')' && depth;
         if (*p && (*p != separator || depth || quoted))
