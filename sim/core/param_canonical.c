@@ -9,6 +9,24 @@ typedef struct {
     bool is_exact;
 } Spelling;
 
+/* What an item of a list can be. */
+typedef enum {
+    ITEMS_NAMES,
+    ITEMS_NAMES_OR_QUANTITIES, /* a number that has no unit is a name */
+    ITEMS_QUANTITIES,
+} Items;
+
+/* The arguments of these functions name files, columns, cells or sections, so 1d is not 24h, and 1.10 is not 1.1. */
+static bool takes_names(const char *function)
+{
+    static const char *const functions[] = { "column", "where",     "place",  "nodes",  "members",     "table",
+                                             "link",   "empirical", "matrix", "cities", "coordinates", "graph" };
+    for (size_t i = 0; i < G_N_ELEMENTS(functions); i++)
+        if (g_ascii_strcasecmp(function, functions[i]) == 0)
+            return true;
+    return false;
+}
+
 /* The rounding lets 7 % equal 0.07. */
 static void append_number(Spelling *out, double value, Unit unit)
 {
@@ -18,19 +36,23 @@ static void append_number(Spelling *out, double value, Unit unit)
         g_string_append_printf(out->text, " unit %d", unit);
 }
 
-/* Returns false if the text is no number.  Without `takes_bare`, a number that has no unit is a name. */
-static bool append_quantity(Spelling *out, const char *text, bool takes_bare)
+/* Returns false if the text is a name. */
+static bool append_quantity(Spelling *out, const char *text, Items items)
 {
     double value;
+    if (items == ITEMS_NAMES)
+        return false;
+
     if (parse_number(text, &value, NULL)) {
-        takes_bare &= !out->is_exact;
-        if (takes_bare)
+        bool is_number = items == ITEMS_QUANTITIES && !out->is_exact;
+        if (is_number)
             append_number(out, value, UNIT_NONE);
-        return takes_bare;
+        return is_number;
     }
 
     for (Unit unit = UNIT_TIME; unit <= UNIT_SHARE; unit++) {
         if (parse_quantity(text, unit, &value, NULL)) {
+            g_string_append(out->text, items == ITEMS_QUANTITIES ? "" : "quantity "); /* 100 % is not the name 1 */
             append_number(out, value, unit);
             return true;
         }
@@ -38,9 +60,9 @@ static bool append_quantity(Spelling *out, const char *text, bool takes_bare)
     return false;
 }
 
-static void append_list(Spelling *out, const char *text, bool takes_bare, guint depth);
+static void append_list(Spelling *out, const char *text, Items items, guint depth);
 
-static void append_item(Spelling *out, const char *text, bool takes_bare, guint depth)
+static void append_item(Spelling *out, const char *text, Items items, guint depth)
 {
     const char *value;
     g_autofree char *name = depth ? params_argument_name(text, &value) : NULL;
@@ -51,18 +73,19 @@ static void append_item(Spelling *out, const char *text, bool takes_bare, guint 
 
     g_autofree char *inner = NULL;
     g_autofree char *function = parse_call(text, &inner);
-    if (!out->is_exact && g_strcmp0(function, "constant") == 0) {
-        append_list(out, inner, true, depth + 1);
+    if (!out->is_exact && items != ITEMS_NAMES && g_strcmp0(function, "constant") == 0) {
+        append_list(out, inner, items, depth + 1);
     } else if (function) {
         g_string_append_printf(out->text, "%s(", function);
-        append_list(out, inner, true, depth + 1);
+        append_list(out, inner, items == ITEMS_NAMES || takes_names(function) ? ITEMS_NAMES : ITEMS_QUANTITIES,
+                    depth + 1);
         g_string_append_c(out->text, ')');
-    } else if (!append_quantity(out, text, takes_bare)) {
+    } else if (!append_quantity(out, text, items)) {
         g_string_append(out->text, text);
     }
 }
 
-static void append_list(Spelling *out, const char *text, bool takes_bare, guint depth)
+static void append_list(Spelling *out, const char *text, Items items, guint depth)
 {
     enum { MAX_DEPTH = 8 };
     if (depth > MAX_DEPTH) {
@@ -70,10 +93,10 @@ static void append_list(Spelling *out, const char *text, bool takes_bare, guint 
         return;
     }
 
-    g_auto(GStrv) items = parse_list(text);
-    for (guint i = 0; items[i]; i++) {
+    g_auto(GStrv) list = parse_list(text);
+    for (guint i = 0; list[i]; i++) {
         g_string_append(out->text, i ? "," : "");
-        append_item(out, items[i], takes_bare, depth);
+        append_item(out, list[i], items, depth);
     }
 }
 
@@ -98,7 +121,7 @@ static void append_nodes(Spelling *out, ParamType type, const char *text)
         g_string_append(out->text, "share ");
         append_number(out, nodes.share, UNIT_SHARE);
     } else {
-        append_list(out, text, false, 0);
+        append_list(out, text, ITEMS_NAMES_OR_QUANTITIES, 0);
     }
 
     if (is_read)
@@ -118,7 +141,7 @@ static char *spell(const Param *param, const char *text, bool is_exact)
     if (type == PARAM_NODES || type == PARAM_MEMBERS)
         append_nodes(&out, type, text);
     else
-        append_list(&out, text, type != PARAM_TEXT, 0);
+        append_list(&out, text, type == PARAM_TEXT ? ITEMS_NAMES_OR_QUANTITIES : ITEMS_QUANTITIES, 0);
     return g_string_free(out.text, FALSE);
 }
 

@@ -8,6 +8,7 @@
 #include "core/path.h"
 #include "scenario/inputs.h"
 #include "scenario/layers.h"
+#include "scenario/normalize.h"
 
 enum { MOST_LINES = 40 };
 
@@ -23,7 +24,8 @@ static GPtrArray *settings_of(const char *scenario, const char *set, bool as_wri
         if (strcmp(section->kind, "plot") == 0 || strcmp(section->kind, "expect") == 0) continue;
         for (guint e = 0; e < section->entries->len; e++) {
             const Entry *entry = &g_array_index(section->entries, Entry, e);
-            g_autofree char *value = as_written ? g_strdup(entry->value) : param_canonical(NULL, entry->value);
+            const Param *param = typed_param(text, section, entry->key);
+            g_autofree char *value = as_written ? g_strdup(entry->value) : param_canonical(param, entry->value);
             if (settings_change_runs(section->kind, entry->key))
                 g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, value));
         }

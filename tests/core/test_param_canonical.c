@@ -34,6 +34,11 @@ static void spellings_are_equal(void)
         { PARAM_CHOICE, "after(1 s)", "after(1000ms)" },
         { PARAM_NODES, "1, 2, 3, 7", "1..3,7" },
         { PARAM_MEMBERS, "50 %", "0.5" },
+        { PARAM_MEMBERS, "where(rack=1d,up=yes)", "where(rack = 1d, up = yes)" },
+        { PARAM_BANDWIDTH_LAW, "1 Mibit", "1048576 bit/s" },
+        { PARAM_BANDWIDTH_LAW, "1 Gibit/s", "128 MiB/s" },
+        { PARAM_BANDWIDTH_LAW, "8 Kibit/s", "1 KiB/s" },
+        { PARAM_BANDWIDTH_LAW, "1 GiB/s", "1073741824 B/s" },
         { PARAM_FILE, "./a.csv", "a.csv" },
     };
     check_all(cases, G_N_ELEMENTS(cases), true);
@@ -54,9 +59,25 @@ static void values_differ(void)
         { PARAM_NODES, "random(2)", "random-up(2)" },
         { PARAM_MEMBERS, "1", "1.0" },
         { PARAM_MEMBERS, "1", "1..1" },
+        { PARAM_MEMBERS, "where(version = 1.10)", "where(version = 1.1)" },
+        { PARAM_NODES, "place(01)", "place(1)" },
+        { PARAM_BANDWIDTH_LAW, "column(1d)", "column(24h)" },
+        { PARAM_DURATION_LAW, "empirical(table(a.csv, value = 60s))", "empirical(table(a.csv, value = 1min))" },
+        { PARAM_TEXT, "link(1d, ms)", "link(24h, ms)" },
+        { PARAM_TEXT, "matrix(a.csv, value = 0.50)", "matrix(a.csv, value = 0.5)" },
+        { PARAM_TEXT, "1", "100 %" },
         { PARAM_FILE, "a, b.csv", "a,b.csv" },
     };
     check_all(cases, G_N_ELEMENTS(cases), false);
+}
+
+/* Stored runs are reused if these texts are equal. */
+static void titles_of_columns_stay_exact(void)
+{
+    Param param = { .name = "key", .type = PARAM_BANDWIDTH_LAW };
+    g_autofree char *day = param_exact(&param, "column(1d)");
+    g_autofree char *hours = param_exact(&param, "column(24h)");
+    g_assert_cmpstr(day, !=, hours);
 }
 
 int main(int argc, char **argv)
@@ -64,5 +85,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/canonical/spellings-are-equal", spellings_are_equal);
     g_test_add_func("/canonical/values-differ", values_differ);
+    g_test_add_func("/canonical/titles-of-columns-stay-exact", titles_of_columns_stay_exact);
     return g_test_run();
 }

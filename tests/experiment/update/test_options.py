@@ -84,6 +84,13 @@ def edits():
         ends(banyan(*PLOT, write("s.ini", edited)), 0, "no longer apply (overlay.nodes=20)", "an edit drops them")
         equal(receivers(), wanted, "also if they would hide it")
 
+    for line in "[group g]\nmembers = {}\n", "[group g]\nmembers = 2\n[variant a]\ngroup.g.members = {}\n":
+        text("run", write("s.ini", STAR + line.format("1")), *SMALLER, "--fresh")
+        ends(banyan(*PLOT, write("s.ini", STAR + line.format("100 %"))), 0, "no longer apply", "1 is not 100 %")
+    for line in "[link 0-1]\nloss = {}\n", "[variant a]\nnetwork.loss = {}\n":
+        text("run", write("s.ini", STAR + line.format("0.5")), *SMALLER, "--fresh")
+        ends(banyan(*PLOT, write("s.ini", STAR + line.format("50 %"))), 0, "still apply", "but 0.5 is 50 %")
+
     text("run", write("s.ini", STAR.replace("nodes = 11\n", "")), *SMALLER)
     ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a file that needs its options is drawn")
 

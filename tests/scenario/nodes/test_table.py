@@ -166,6 +166,23 @@ def memory(count):
     return usage.ru_maxrss
 
 
+# ---- cells are names, and have the units of their files ----
+VERSIONS = 'host,version,rack\na,1.1,19"\nb,1.10,21"\nc,1.10,19"\n'
+checks(0, "nodes s: c", 'nodes.s.members=where(rack = 19", version = 1.10)', table=VERSIONS)
+
+write("t.csv", VERSIONS)
+write("versions.ini", pathlib.Path(BASE).read_text() + "[failure f]\nkind = crash\nnodes = where(version = 1.1)\n"
+      "spare = none\n[variant old]\n[variant new]\nfailure.f.nodes = where(version = 1.10)\n")
+shown = words(text("run", "versions.ini", "-j", 1))
+check("new no changes" not in shown and "1.10" in shown, "the version 1.10 is not 1.1", shown)
+
+BINARY = "host,host_bandwidth_up\na,1 Mibit\nb,1 Mibit\n"
+equal(round(metric("latency_max_ms", "network.upload=column(host_bandwidth_up)", "workload.news.size=128 KiB",
+                   "network.header=0 B", table=BINARY)), 1010, "128 KiB take 1 s at 1 Mibit")
+says(0, "upload = column(host_bandwidth_up)", "topology suggests such a column of a graph", "topology",
+     write("net.gml", 'graph [ node [ id 0 host_bandwidth_up "10 Mibit" ] node [ id 1 host_bandwidth_up "2 Gibit" ] '
+           "edge [ source 0 target 1 ] ]"))
+
 if SLOW:
     small, large = memory(10**4), memory(10**5)
     check(large <= 15 * small, f"ten times the rows need at most 15 times the memory: {small}, {large}")
