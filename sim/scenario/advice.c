@@ -44,15 +44,10 @@ static bool needs_kind_of(const Ini *file, const Ini *layer, const Edit *edit)
 static bool belongs_to_case(const Layers *layers, const Edit *edit)
 {
     g_autofree char *title = g_strjoin(" ", edit->section, edit->name, NULL);
-    if (any_layer_sets(layers->of_variants, title, edit->key))
-        return false;
-
     for (guint i = 0; i < layers->of_cases->len; i++)
         if (needs_kind_of(layers->file, layers->of_cases->pdata[i], edit))
-            return true;
-
-    bool is_added = edit->name && !ini_section(layers->file, section_kind(edit->section), edit->name);
-    return any_layer_sets(layers->of_cases, title, is_added ? NULL : edit->key);
+            return !any_layer_sets(layers->of_variants, title, edit->key);
+    return cases_own_key(layers, title, edit->key);
 }
 
 Layer advice_layer(const Layers *layers, const Edit *edit)

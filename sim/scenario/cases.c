@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/cases.h"
 
+#include <string.h>
+
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
@@ -53,6 +55,22 @@ bool any_layer_sets(const GPtrArray *layers, const char *title, const char *key)
     return false;
 }
 
+bool cases_add_section(const Layers *layers, const char *title)
+{
+    if (!strchr(title, ' ') || !any_layer_sets(layers->of_cases, title, NULL))
+        return false;
+
+    for (guint i = 0; i < layers->of_runs->len; i++)
+        if (g_str_equal(((const Section *)layers->of_runs->pdata[i])->title, title))
+            return false;
+    return !any_layer_sets(layers->of_variants, title, NULL);
+}
+
+bool cases_own_key(const Layers *layers, const char *title, const char *key)
+{
+    return any_layer_sets(layers->of_cases, title, key) || cases_add_section(layers, title);
+}
+
 bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *setting, const Section *line)
 {
     bool is_optional = line->name || g_str_equal(line->kind, "protocol");
@@ -75,9 +93,27 @@ void cases_keep(Layers *layers, const char *name, Faults *faults)
     layers->axes[0].values = g_strdupv((char *[]){ (char *)name, NULL });
 }
 
-bool case_is_left_out(const Layers *layers, const char *name)
+static bool is_left_out(const Layers *layers, const char *name)
 {
     return case_lines(layers, name) && !g_strv_contains((const char *const *)layers->axes[0].values, name);
+}
+
+bool cases_leave_out(const Layers *layers, const Section *section)
+{
+    if (g_str_equal(section->kind, "case"))
+        return is_left_out(layers, section->name);
+
+    bool is_plot = g_str_equal(section->kind, "plot");
+    const Entry *entry =
+        is_plot || g_str_equal(section->kind, "expect") ? section_entry(section, is_plot ? "at" : "where") : NULL;
+    g_auto(GStrv) conditions = parse_list(entry ? entry->value : "");
+    for (char **condition = conditions; *condition; condition++) {
+        g_auto(GStrv) sides = g_strsplit(*condition, "=", 2);
+        bool may_name_case = sides[0] && (!sides[1] || g_str_equal(g_strstrip(sides[0]), CASE_KEY));
+        if (may_name_case && is_left_out(layers, g_strstrip(sides[1] ? sides[1] : sides[0])))
+            return true;
+    }
+    return false;
 }
 
 void cases_refuse_several(const Layers *layers, const char *command, Faults *faults)

@@ -21,14 +21,20 @@ const char *case_label(const Layers *layers, const char *name);
 /* True if one of these layers (Ini *), such as Layers.of_cases, sets a key of the section.  `key` NULL: any key. */
 bool any_layer_sets(const GPtrArray *layers, const char *title, const char *key);
 
+/* True for a named section, such as "failure storm", that only cases have. */
+bool cases_add_section(const Layers *layers, const char *title);
+
+/* True if only a case can set a key, because some case sets it or adds its section. */
+bool cases_own_key(const Layers *layers, const char *title, const char *key);
+
 /* True if a line of a case belongs to a section that other variants add, but `setting` lacks. */
 bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *setting, const Section *line);
 
 /* Keeps only one case, for --set case=NAME. */
 void cases_keep(Layers *layers, const char *name, Faults *faults);
 
-/* True if --set has left out this case. */
-bool case_is_left_out(const Layers *layers, const char *name);
+/* True for a section of the file that --set has left out: another case, or a goal or plot for it. */
+bool cases_leave_out(const Layers *layers, const Section *section);
 
 /* Reports each key that both a case and a variant set, and a metric with the name of the column of the cases. */
 void cases_check(const Layers *layers, Faults *faults);

@@ -25,12 +25,9 @@ GArray *description_cases(const Description *setup)
 bool section_belongs_to_cases(const Samples *samples, const Section *section)
 {
     const Layers *layers = settings_layers(samples);
-    if (!section->name || !any_layer_sets(layers->of_cases, section->title, NULL))
-        return false;
-
-    bool is_added = !settings_section(layers->file, section->title) &&
-                    !any_layer_sets(layers->of_variants, section->title, NULL);
-    return is_added || g_str_equal(section->kind, "failure");
+    if (g_str_equal(section->kind, "failure"))
+        return any_layer_sets(layers->of_cases, section->title, NULL);
+    return cases_add_section(layers, section->title);
 }
 
 /* Returns the settings of the first row in which the case has set a key; NULL if there is none.  The phrases of a

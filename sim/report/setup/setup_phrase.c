@@ -396,7 +396,8 @@ static const char *exception_words(const Description *setup, const char *section
 {
     if (description_is_set_in(setup, section, key, LAYER_CASE))
         return " (unless a case changes it)";
-    return description_is_set_in(setup, section, key, LAYER_VARIANT) ? " (unless a variant changes it)" : WHERE_IT_APPLIES;
+    return description_is_set_in(setup, section, key, LAYER_VARIANT) ? " (unless a variant changes it)"
+                                                                     : WHERE_IT_APPLIES;
 }
 
 static void phrase_setting(Description *setup, const char *title, const char *key)
@@ -458,7 +459,8 @@ void phrase_key(Description *setup, const char *words, const char *section, cons
     gsize start = setup->text->len;
     phrase_amount(setup, words, section, key);
     if (setup->text->len == start && description_values(setup, section, key).varies)
-        phrase_value(setup, words, description_is_set_in(setup, section, key, LAYER_CASE) ? "depends on the case" : "varies");
+        phrase_value(setup, words,
+                     description_is_set_in(setup, section, key, LAYER_CASE) ? "depends on the case" : "varies");
 }
 
 void phrase_shared(Description *setup, const char *words, const char *section, const char *key)

@@ -18,10 +18,10 @@ enum { MAX_SECTIONS = 6 };     /* further sections of a kind are only counted */
 
 typedef struct {
     const Samples *samples;
-    GArray *rows;              /* the RowId that are described, by sweep point */
-    guint variants;            /* the number of rows of each sweep point */
-    guint transports;          /* the result of description_transports() */
-    GPtrArray *sections;       /* the Section * that any of the rows has */
+    GArray *rows;        /* the RowId that are described, by sweep point */
+    guint variants;      /* the number of rows of each sweep point */
+    guint transports;    /* the result of description_transports() */
+    GPtrArray *sections; /* the Section * that any of the rows has */
     GString *text;
     GHashTable *told; /* the set of the keys that the text has covered; see phrase_other_keys() */
     bool is_singular; /* the latest nodes in the text are a single one */
