@@ -38,6 +38,17 @@ def places():
     check("[nodes slow]" in str(remedies(case("slow-set"), "node set")), "the line for a node set is printed")
 
 
+def cases():
+    s = case("variant-overrides")
+    lossy = {"case calm": {}, "case lossy": {"network.loss": "20 %"}}
+    equal(list(remedies(s | lossy, "case")), ["protocol.fanout = 4"], "with cases, a variant's key stays there")
+
+    s = changed(case("random-mesh"), {"scenario.replications": 3, "overlay.degree": 8, "protocol.kind": "gossip"})
+    s |= {"variant a": {}, "variant b": {"overlay.degree": 10},
+          "case wide": {"protocol.fanout": 6}, "case narrow": {"protocol.fanout": 2}}
+    check("[case narrow] protocol.fanout = 4" in remedies(s, "key of a case"), "a key of a case is changed in the case")
+
+
 def other_settings():
     s = changed(case("random-mesh"), {"scenario.replications": 3, "overlay.degree": 8, "network.loss": "30 %"})
     swept = {**s, "sweep": {"protocol.kind": "flood, gossip"}}
@@ -179,7 +190,7 @@ def notes():
     check("scenario.drain with --set" in run(s, options=["--set=scenario.drain=60 ms"]).said, "or --set")
 
 
-for test in (places, other_settings, prices, marks, marks_of_choose, released, causes, words, points, cut_costs, worst,
-             notes):
+for test in (places, cases, other_settings, prices, marks, marks_of_choose, released, causes, words, points, cut_costs,
+             worst, notes):
     test()
 end()

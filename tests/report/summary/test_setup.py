@@ -39,6 +39,12 @@ for failure, expected in (
 describes("of 1 kB from a random choice of 1 of the nodes", workload="source = random(1)")
 describes("scale 60 s", more="[failure f]; kind = churn; session = weibull(60 s, 0.34); downtime = 1 s")
 
+SWEPT_REPAIR = "[sweep]; protocol.repair = none, grandparent, root"
+describes("timeout 3.5 s (where it applies)", more=SWEPT_REPAIR)
+describes("limits the children of a node (where it applies)", more=SWEPT_REPAIR)
+check("3.5 s (where" not in screen(more=f"{SWEPT_REPAIR}; protocol.timeout = 3.5 s, 5 s"),
+      "a key that only some points use is told only if they agree on it")
+
 TWINS = screen(more="[variant a]; failure.one.kind = crash; failure.one.fraction = 30 %; "
                     "[variant b]; failure.two.kind = crash; failure.two.fraction = 30 %")
 check('"one"' in TWINS and '"two"' in TWINS, "variants that differ only in the name of a failure both name it", TWINS)
