@@ -42,6 +42,27 @@ static void equal_trials_are_not_certain(void)
     g_assert_cmpfloat(runs_needed_for("atomic_ratio", &varying, 50, &rows[0].exposure, 0.89), ==, ceil(wanted));
 }
 
+/* Ten perfect runs show 0.025^(1/10), or with independent trials 0.025^(1/3000). */
+static void a_miss_never_raises_the_lower_end(void)
+{
+    static const struct {
+        const char *runs;
+        Exposure exposure;
+        double most;
+    } rows[] = {
+        { "300/300*9 298/300", { .draw_decides_run = true }, 0.691504 },
+        { "299/300*10", { .draw_decides_run = true }, 0.691504 },
+        { "299/300*10", { .draw_decides_run = true, .may_hit_relay = true }, 0.691504 },
+        { "300/300*9 299/300", { .receivers = 1 }, 0.998772 },
+    };
+    EACH_ROW (row, rows) {
+        g_autoptr(GArray) runs = invent_values(row->runs);
+        Estimate found = runs_estimate("completed_ratio", runs, false, &row->exposure, 0.95);
+        g_assert_cmpfloat(found.low, <, row->most);
+        g_assert_cmpfloat(found.low, >, row->most - 0.01);
+    }
+}
+
 static void a_constant_ratio_leaves_the_other_its_interval(void)
 {
     g_autoptr(Samples) samples =
@@ -219,6 +240,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     CASE(equal_trials_are_not_certain);
+    CASE(a_miss_never_raises_the_lower_end);
     CASE(a_constant_ratio_leaves_the_other_its_interval);
     CASE(a_difference_uses_the_pairs);
     CASE(unpaired_runs_count_after_two_pairs);
