@@ -7,7 +7,7 @@ CHAIN = (f"[scenario]\nreplications = 2\nreplications-max = 6\n{NETWORK}[overlay
          "[expect all]\nmetric = delivery_ratio\nop = ge\nvalue = 100 %\n")
 CRASH = "[failure c]\nkind = crash\n"
 
-says(0, "Every seed gives the best setting the same result", "without chance, `tune` proves 100 %",
+says(0, "meets its goals with every seed", "without chance, `tune` proves 100 %",
      "tune", write("calm.ini", CHAIN))
 
 down = write("down.ini", CHAIN + CRASH + "nodes = 0\n")

@@ -411,7 +411,7 @@ static void add_confirmation(Document *document, const Tuning *tuning)
     if (!best)
         return;
     if (!best->unseen) {
-        document_note(document, "", "Every seed gives the best setting the same result, so it needs no further check.");
+        document_note(document, "", "The best setting meets its goals with every seed, so it needs no further check.");
         return;
     }
 
