@@ -162,6 +162,13 @@ static bool lead_may_lack_outage(const Overview *overview, const OverviewColumn 
            marks_of_row(overview->samples, ahead.variant, ahead.point) & 1U << MARK_FEW_RUNS;
 }
 
+/* True if the interval of a row's share reaches so far below a level that the row may never reach it. */
+static bool may_fall_short(const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    const double far_below = 0.05;
+    return samples_named(overview->samples, row.variant, row.point, column->metric).low < column->level - far_below;
+}
+
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
     OrderEvidence evidence = test_pair(overview, column, ahead, behind);
@@ -172,5 +179,9 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
 
     /* A row that does not reach the level is placed by its share. */
     bool falls_short = isinf(overview_cell(overview->samples, column, behind).estimate.value);
-    return falls_short ? test_pair(overview, column->share, ahead, behind) : ORDER_SHOWN;
+    if (falls_short)
+        return test_pair(overview, column->share, ahead, behind);
+
+    bool is_tail = column->level == OVERVIEW_NEARLY_ALL;
+    return is_tail && may_fall_short(overview, column, ahead) ? ORDER_MAY_BE_CHANCE : ORDER_SHOWN;
 }
