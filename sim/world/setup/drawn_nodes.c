@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Follows the nodes that a failure names back to the set, the group or the placement that may have drawn them. */
+#include "core/share.h"
+#include "scenario/effect/effects.h"
+#include "scenario/nodes/places.h"
+#include "world/features/sets.h"
+#include "world/setup/failure_scope.h"
+
+bool places_are_drawn(const World *world, const char *const *patterns)
+{
+    const Scenario *scenario = world->scenario;
+    const Network *network = world->network;
+    if (scenario->network.seed != UINT64_MAX || scenario->places || network->after_overlay)
+        return false;
+    if (!network->places)
+        return !patterns && condition_holds(&(Subject){ .scenario = scenario }, "the network is random");
+
+    /* A pattern can also mean a node or a site, which the placement does not change. */
+    return scenario->network.placement != PLACEMENT_IN_ORDER && (!patterns || network_has_place(scenario, patterns));
+}
+
+static bool set_is_drawn(const World *world, const NodeSet *set)
+{
+    const Scenario *scenario = world->scenario;
+    if (set->places)
+        return places_are_drawn(world, (const char *const *)set->places);
+    if (set->heaviest)
+        return !scenario->weights && scenario->overlay_settings.seed == UINT64_MAX;
+    return nodes_are_drawn(world, &set->members);
+}
+
+/* The nodes in no set depend on every set. */
+static bool named_set_is_drawn(const World *world, const char *name)
+{
+    const NodeSets *sets = world->scenario->sets;
+    uint32_t index = (uint32_t)node_set_index(sets, name);
+    for (uint32_t s = 0; s < sets->count; s++)
+        if ((s == index || index == sets->count) && set_is_drawn(world, &sets->list[s]))
+            return true;
+    return false;
+}
+
+static bool group_is_drawn(const World *world, const char *name)
+{
+    const GPtrArray *groups = world->scenario->groups;
+    for (guint i = 0; i < groups->len; i++) {
+        const Group *group = groups->pdata[i];
+        if (g_str_equal(group->name, name))
+            return nodes_are_drawn(world, &group->members);
+    }
+    return false;
+}
+
+bool nodes_are_drawn(const World *world, const Nodes *nodes)
+{
+    g_auto(GStrv) places = nodes_place_patterns(world->scenario, nodes);
+    if (places)
+        return places_are_drawn(world, (const char *const *)places);
+    if (nodes->kind == NODES_MEMBERS)
+        return group_is_drawn(world, nodes->group);
+    if (nodes->group) /* also after sets_substitute() */
+        return named_set_is_drawn(world, nodes->group);
+
+    uint64_t count = nodes->kind == NODES_SHARE ? share_count(nodes->share, world->nodes) : nodes->count;
+    bool is_sample = nodes->kind == NODES_RANDOM || nodes->kind == NODES_COUNT || nodes->kind == NODES_SHARE;
+    return nodes->kind == NODES_EACH || (is_sample && count > 0 && count < world->nodes);
+}
