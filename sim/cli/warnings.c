@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "core/error.h"
-#include "report/judge/rare_delay.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
 #include "report/stored/supplied.h"
@@ -59,16 +58,6 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples, const GA
     g_autoptr(GPtrArray) notices = notices_new();
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
-
-    print_notices(notices);
-}
-
-void warnings_of_goals(const Plan *plan, const Samples *samples, const GArray *verdicts)
-{
-    g_autofree char *note = rare_delay_note(plan, samples, verdicts);
-    g_autoptr(GPtrArray) notices = notices_new();
-    if (note)
-        notices_add(notices, NOTICE_NOTE, "%s", note);
 
     print_notices(notices);
 }

@@ -32,9 +32,6 @@ void warnings_of_summary(Summary *summary);
 /* Prints the notes on the [expect] sections. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts);
 
-/* Prints only the note on rare delays, which the sentence on goals lacks (report/judge/rare_delay.h). */
-void warnings_of_goals(const Plan *plan, const Samples *samples, const GArray *verdicts);
-
 /* Prints the note that suggests the newest defaults, if there is one. */
 void warnings_of_defaults(const Plan *plan, const Samples *samples);
 

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "failure/domains.h"
 #include "failure/link_cut.h"
 #include "model/route.h"
 #include "registry.h"
@@ -183,7 +184,7 @@ static Chance chance_of_random_failure(const Variant *kind)
     return crashes_once ? CHANCE_VICTIMS : CHANCE_DECIDES;
 }
 
-static bool draws_targets_once(const Section *failure)
+static bool draws_targets_once(const RunSet *runs, const Section *failure)
 {
     const Variant *kind = written_kind(failure);
     if (kind_always_has(kind, TRAIT_OWN_SESSIONS))
@@ -194,25 +195,40 @@ static bool draws_targets_once(const Section *failure)
         if (*text && (param->type == PARAM_NODES || is_amount(param)) && value_is_drawn(param, text))
             return true;
     }
-    return !has_given_victims(failure);
+    return runs->has_drawn_victims || !has_given_victims(failure);
 }
 
 static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
 {
-    bool nothing_was_hit = runs->count > 0 && runs->unharmed == runs->count;
+    bool nothing_was_hit = runs->count > 0 && runs->unharmed == runs->count && !runs->has_drawn_victims;
     if (is_switched_off(runs->setting, failure) || (nothing_was_hit && hits_always_or_never(failure)))
         return CHANCE_NONE;
 
-    unsigned chance = has_given_victims(failure) ? chance_of_keys(runs, failure) : CHANCE_DECIDES;
+    bool is_given = has_given_victims(failure) && !runs->has_drawn_victims;
+    unsigned chance = is_given ? chance_of_keys(runs, failure) : CHANCE_DECIDES;
     if (!(chance & CHANCE_DECIDES))
         return CHANCE_FAILURE | chance;
 
     chance = CHANCE_FAILURE | CHANCE_DAMAGE | chance_of_random_failure(written_kind(failure));
-    if (!draws_targets_once(failure))
+    if (!draws_targets_once(runs, failure))
         return chance;
 
-    bool delays = kind_always_has(written_kind(failure), TRAIT_DELAYS);
-    return chance | CHANCE_TARGETS | (delays ? CHANCE_DELAYS : CHANCE_NONE);
+    chance |= CHANCE_TARGETS;
+    if (!kind_always_has(written_kind(failure), TRAIT_DELAYS))
+        return chance;
+
+    bool has_domains = written_value(failure, DOMAINS_KEY) && !has_value(failure, DOMAINS_KEY, "off");
+    return chance | CHANCE_DELAYS | (has_domains || runs->has_drawn_victims ? CHANCE_EXTENT : CHANCE_NONE);
+}
+
+/* A pause without an end is like a crash. */
+static bool only_delays(const Section *section)
+{
+    const Variant *kind = is_section(section, "failure") ? written_kind(section) : NULL;
+    if (!is_built_in(kind) || !kind_always_has(kind, TRAIT_DELAYS))
+        return false;
+    return !g_str_equal(kind->name, "pause") || isfinite(value_constant(written_value(section, "until"))) ||
+           isfinite(value_constant(written_value(section, "recover-after")));
 }
 
 /* ---- node sets ---- */
@@ -238,36 +254,14 @@ static bool selects_set(const char *value, const Section *set)
     return selects;
 }
 
-static bool section_selects_set(const Section *section, const Section *set)
-{
-    for (guint k = 0; k < section->entries->len; k++)
-        if (selects_set(g_array_index(section->entries, Entry, k).value, set))
-            return true;
-    return false;
-}
-
-/* True if a section of this kind (NULL: any) selects the nodes of the set. */
-static bool is_named_in(const Ini *setting, const char *kind, const Section *set)
+/* True if a section selects the nodes of the set. */
+static bool is_used(const Ini *setting, const Section *set)
 {
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
-        if (!section->type || !section->type->affects_runs || (kind && !is_section(section, kind)))
-            continue;
-
-        if (section_selects_set(section, set))
-            return true;
-    }
-    return false;
-}
-
-/* True if a failure that delays selects the nodes of the set. */
-static bool is_delayed(const Ini *setting, const Section *set)
-{
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
-        if (is_section(section, "failure") && kind_always_has(written_kind(section), TRAIT_DELAYS) &&
-            section_selects_set(section, set))
-            return true;
+        for (guint k = 0; section->type && section->type->affects_runs && k < section->entries->len; k++)
+            if (selects_set(g_array_index(section->entries, Entry, k).value, set))
+                return true;
     }
     return false;
 }
@@ -290,12 +284,7 @@ static unsigned chance_of_set(const RunSet *runs, const Section *set)
     unsigned chance = chance_of_keys(runs, set);
     const char *members = written_or_default(set, "members");
     bool may_vary = chance & CHANCE_DECIDES || (strchr(members, '(') && !value_is_looked_up(members));
-    if (may_vary && is_named_in(runs->setting, "failure", set))
-        chance |= CHANCE_DAMAGE | CHANCE_TARGETS;
-    if (may_vary && is_delayed(runs->setting, set))
-        chance |= CHANCE_DELAYS;
-
-    if (has_own_keys(runs, set) || (may_vary && is_named_in(runs->setting, NULL, set)))
+    if (has_own_keys(runs, set) || (may_vary && is_used(runs->setting, set)))
         return chance | CHANCE_HAZARD;
     return may_vary ? CHANCE_IGNORED | CHANCE_SET : chance;
 }
@@ -510,8 +499,20 @@ unsigned chance_of_setting(const RunSet *runs)
 {
     const Ini *setting = runs->setting;
     unsigned chance = chance_of_ties(runs);
-    for (guint i = 0; i < setting->sections->len; i++)
-        chance |= chance_of_section(runs, setting->sections->pdata[i]);
+    unsigned of_delays = CHANCE_NONE;
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        if (only_delays(section))
+            of_delays |= chance_of_section(runs, section);
+        else
+            chance |= chance_of_section(runs, section);
+    }
+
+    /* A delay costs a delivery only with a deadline, a limit, a timeout or another failure, or if the run ends first. */
+    bool can_lose = chance & (CHANCE_HAZARD | CHANCE_FAILURE) || runs_send_control(runs) || !end_is_far(runs);
+    if (of_delays && !can_lose)
+        of_delays = CHANCE_PATHS | (of_delays & (CHANCE_DELAYS | CHANCE_EXTENT));
+    chance |= of_delays;
 
     for (guint i = 0; i < setting->sections->len; i++) {
         if (chance & CHANCE_LOSS)

@@ -39,6 +39,7 @@ typedef enum {
     CHANCE_TARGETS = 1 << 15, /* a failure draws once which nodes or links it hits */
     CHANCE_RELAYS = 1 << 16,  /* calls or messages pass through other nodes of the overlay */
     CHANCE_DELAYS = 1 << 17,  /* a failure draws once which nodes it delays */
+    CHANCE_EXTENT = 1 << 18,  /* and how many, because it hits whole domains or places */
 } Chance;
 
 unsigned chance_of_setting(const RunSet *runs);

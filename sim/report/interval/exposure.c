@@ -139,18 +139,12 @@ static double missed_while_up(const RunSet *runs)
 
 /* ---- what a far limit has changed in the stored tables ---- */
 
-/* True if a run without any damage has a row in `risk`, because chance has spared it (world/observe/risk.c). */
-static bool may_spare_run(const RunSet *runs, const Section *section)
+/* True if the section loses copies, which chance may spare a whole run. */
+static bool loses_copies(const RunSet *runs, const Section *section)
 {
-    if (is_section(section, "network") || is_section(section, "link"))
-        return value_constant(written_value(section, "loss")) != 0 && written_value(section, "loss") &&
-               !has_value(settings_section(runs->setting, "protocol"), "over", "connection");
-
-    const Variant *kind = is_section(section, "failure") ? written_kind(section) : NULL;
-    for (const Param *param = kind ? kind->params : NULL; param && param->type; param++)
-        if (key_is(param, KEY_ROUGH_AMOUNT) && written_value(section, param->name))
-            return true;
-    return false;
+    return (is_section(section, "network") || is_section(section, "link")) && written_value(section, "loss") &&
+           value_constant(written_value(section, "loss")) != 0 &&
+           !has_value(settings_section(runs->setting, "protocol"), "over", "connection");
 }
 
 /* True if a failure can cost a source its publications, other than by a delay. */
@@ -161,14 +155,15 @@ static bool may_silence_source(const Section *section)
            !kind_always_has(kind, TRAIT_STOPS_VICTIMS) && !kind_always_has(kind, TRAIT_OWN_SESSIONS);
 }
 
-/* A run records the risks of any deadline.  This leaves them out if the deadline has proved to be far. */
-static Risks risks_of_runs(const RunSet *runs, const GArray *rows)
+/* A run records the risks of any deadline, and of any drawn failure.  This leaves out those that can cost nothing. */
+static Risks risks_of_runs(const RunSet *runs, const GArray *rows, unsigned chance)
 {
-    bool keeps_all = !settings_value(runs->setting, "scenario", "deadline") || !deadline_is_far(runs);
-    bool keeps_spared = keeps_all;
-    bool keeps_source = keeps_all;
-    for (guint i = 0; !keeps_all && i < runs->setting->sections->len; i++) {
-        keeps_spared |= may_spare_run(runs, runs->setting->sections->pdata[i]);
+    bool has_deadline = settings_value(runs->setting, "scenario", "deadline") != NULL;
+    bool is_near = has_deadline && !deadline_is_far(runs);
+    bool keeps_spared = is_near || chance & (CHANCE_TARGETS | CHANCE_CHURN);
+    bool keeps_source = is_near || !has_deadline;
+    for (guint i = 0; i < runs->setting->sections->len; i++) {
+        keeps_spared |= loses_copies(runs, runs->setting->sections->pdata[i]);
         keeps_source |= may_silence_source(runs->setting->sections->pdata[i]);
     }
 
@@ -292,7 +287,7 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
     bool may_cut_off = decides || chance & (CHANCE_LAYOUT | CHANCE_HAZARD);
 
     /* A failure of named nodes is a risk only if chance decides which links of a site it hits. */
-    Risks of_runs = risks_of_runs(runs, risks);
+    Risks of_runs = risks_of_runs(runs, risks, chance);
     bool is_by_site = has_value(settings_section(runs->setting, "overlay"), "by-site", "yes");
     bool may_lose_site = is_by_site && has_failures && of_runs.runs > 0;
     return (Exposure){
@@ -307,7 +302,7 @@ Exposure exposure_of_runs(const RunSet *runs, const GArray *risks)
         .draw_decides_run = decides || (draws_paths && has_hazard),
         .may_hit_relay = chance & CHANCE_TARGETS || (may_lose_site && of_runs.behind >= 1) ||
                          (has_failures && chance & CHANCE_RELAYS && (decides || draws_paths)),
-        .may_delay_relay = chance & CHANCE_DELAYS && !takes_fastest_path(runs->setting),
+        .may_delay_many = chance & CHANCE_EXTENT || (chance & CHANCE_DELAYS && !takes_fastest_path(runs->setting)),
         .is_sampled = is_sampled(runs, chance),
         .may_have_bottleneck = !kind_always_has(overlay, TRAIT_ONE_COMPONENT),
         .loses_all = loses_all(runs->setting),

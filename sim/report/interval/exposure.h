@@ -11,6 +11,7 @@ typedef struct {
     guint count;
     guint harmed, unharmed; /* those in which a failure has hit something, or nothing; old results have neither */
     bool is_deterministic;  /* all runs have this fact in the table `run_facts` */
+    bool has_drawn_victims; /* a run has recorded this (world/drawn_victims.h) */
 
     /* Returns a new array of Sample, with the runs that have a value of the metric. */
     GArray *(*values_of)(const void *data, const char *metric);

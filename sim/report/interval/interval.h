@@ -61,7 +61,7 @@ typedef struct Exposure {
     bool repairs;             /* the nodes replace failed paths, so the first paths may differ between the runs */
     bool draw_decides_run;    /* a single random draw may harm a receiver for a whole run */
     bool may_hit_relay;       /* chance decides whether a failure hits a node that many deliveries or calls need */
-    bool may_delay_relay;     /* chance decides whether it delays such a node, and no other path may be faster */
+    bool may_delay_many;      /* chance decides whether it delays many receivers, or a relay that no copy overtakes */
     bool is_sampled;          /* all random damage recurs within a run, or is repaired, so the runs show its cost */
     bool may_have_bottleneck; /* a few links may be all that joins two parts of the overlay */
     bool loses_all;           /* the network has a loss of 100 %, and no link has its own */

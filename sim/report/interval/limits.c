@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "report/format/measure.h"
 #include "report/interval/chance.h"
 #include "report/stored/drawn_values.h"
 #include "report/stored/settings.h"
@@ -27,6 +28,27 @@ bool deadline_is_far(const RunSet *runs)
     bool may_have_expired =
         deadline < run_length && runs_mean(runs, "delivery_ratio") < 1 && first_copies_per_delivery(runs) > 1;
     return !may_have_expired && deadline >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
+}
+
+/* A mean or a percentile can rise to the time of the slowest delivery or call, if a failure hits more of them. */
+bool time_limit_is_far(const RunSet *runs, const char *metric, double limit)
+{
+    double slowest = runs_max(runs, metric);
+    if (g_str_equal(measure_find(metric)->unit, "ms"))
+        slowest = fmax(slowest, fmax(runs_max(runs, "latency_max_ms"), runs_max(runs, "completion_p99_ms")));
+    return limit >= SAFETY_FACTOR * slowest;
+}
+
+bool end_is_far(const RunSet *runs)
+{
+    if (settings_value(runs->setting, "scenario", "duration"))
+        return false;
+
+    /* With drain = auto, a run waits for its deliveries. */
+    const Section *scenario = settings_section(runs->setting, "scenario");
+    double drain = value_constant(written_or_default(scenario, "drain"));
+    bool is_far = drain >= SAFETY_FACTOR * runs_max(runs, "latency_max_ms") * SIM_MS;
+    return has_value(scenario, "drain", "auto") || (is_far && runs_mean(runs, "delivery_ratio") == 1);
 }
 
 /* ---- upper bounds of the demand, in the unit of the limit ---- */

@@ -9,19 +9,26 @@
 
 #include "core/declared.h"
 #include "failure/metric_names.h"
-#include "report/interval/exposure.h"
+#include "report/interval/chance.h"
+#include "report/interval/limits.h"
 #include "report/stored/estimator.h"
+#include "report/stored/final_losses.h"
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/row_pair.h"
 #include "report/stored/settings.h"
 #include "report/stored/sweep.h"
 #include "scenario/look.h"
+#include "world/drawn_victims.h"
 #include "world/features/note_topics.h"
 
 /* A smaller loss of the delivery ratio matters only to an [expect].  This is 0.5 points after rounding, because the
  * estimate for a tree is a lower bound. */
 #define NOTICEABLE_LOSS 0.0045
+
+/* In a binary tree of 60 nodes, 4 are 20 times as slow.  The interval alone then proves a limit that the mean
+ * misses by 5 % in 27 % of the samples of 10 runs, and in 8 % of those of 50. */
+enum { RUNS_FOR_DELAYS = 50 };
 
 /* The table of estimates depends on this file, so this file reads only the runs. */
 static Estimate observed(const Samples *samples, guint variant, guint point, const char *metric)
@@ -137,7 +144,7 @@ static RunSet runs_of(const StoredRow *row)
                      .data = row };
 }
 
-/* Returns an array of RiskRow for each row of the samples.  Free it. */
+/* Returns an array of RiskRow for each row of the samples, and sets `has_drawn_victims`.  Free it. */
 static GPtrArray *read_risks(const Samples *samples)
 {
     GPtrArray *risks = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
@@ -154,8 +161,14 @@ static GPtrArray *read_risks(const Samples *samples)
                          query_number(query, 4), (uint64_t)MAX(sqlite3_column_int64(query, 5), 0),
                          query_number(query, 6), query_number(query, 7) };
         RowId row;
-        if (find_row(samples, query, &row))
-            g_array_append_val(risks->pdata[row.variant * samples->points->len + row.point], risk);
+        if (!find_row(samples, query, &row))
+            continue;
+
+        guint index = row.variant * samples->points->len + row.point;
+        if (risk_is_of_drawn_victims(&risk))
+            samples->validities[index].has_drawn_victims = true;
+        else
+            g_array_append_val(risks->pdata[index], risk);
     }
     return risks;
 }
@@ -216,6 +229,7 @@ static void find_exposures(const Samples *samples)
         StoredRow row = { samples, i / samples->points->len, i % samples->points->len };
         RunSet runs = runs_of(&row);
         Validity *validity = &samples->validities[i];
+        runs.has_drawn_victims = validity->has_drawn_victims;
         validity->exposure = exposure_of_runs(&runs, risks->pdata[i]);
 
         validity->runs_needed = runs_for_rare_failure(samples, row.variant, row.point, &validity->exposure.risks);
@@ -290,6 +304,33 @@ double validity_runs_needed(const Samples *samples)
     return needed;
 }
 
+/* An outage then costs time instead of deliveries. */
+static bool may_recover(const RunSet *runs)
+{
+    return runs_send_control(runs) && !has_value(settings_section(runs->setting, "protocol"), "recover", "no");
+}
+
+double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit)
+{
+    StoredRow row = { samples, variant, point };
+    RunSet runs = runs_of(&row);
+    const Validity *validity = validity_of(samples, variant, point);
+    const Exposure *exposure = &validity->exposure;
+
+    /* The interval of the interruption allows for outages. */
+    bool outage_delays = may_recover(&runs) && !is_interruption(metric);
+    bool were_spared =
+        runs.unharmed == runs.count &&
+        (exposure->may_delay_many || (outage_delays && exposure->has_failures && exposure->has_random_damage));
+
+    double needed = outage_delays ? validity->runs_needed : 0;
+    if ((exposure->may_delay_many || were_spared) && runs.count < RUNS_FOR_DELAYS)
+        needed = fmax(needed, RUNS_FOR_DELAYS);
+
+    /* Runs that the failure has spared do not show how slow it makes a delivery. */
+    return !were_spared && time_limit_is_far(&runs, metric, limit) ? 0 : needed;
+}
+
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point)
 {
     const Validity *validity = validity_of(samples, variant, point);
@@ -297,7 +338,10 @@ bool validity_lacks_crashes(const Samples *samples, guint variant, guint point)
     if (has_crashes(samples, variant, point))
         return validity->runs_needed > 0;
 
-    /* A run without a failure has a row of risks only if chance has spared it. */
+    /* A run without a crash has a row of risks if chance has spared it, or if another drawn failure has hit it. */
+    const RowFacts *facts = row_facts(samples, variant, point);
+    if (facts->unharmed == 0 && facts->due_during > 0)
+        return false;
     return validity->exposure.has_failures && risks->rows > risks->runs && risks->source_loss == 0 &&
            !risks->source_was_hit;
 }

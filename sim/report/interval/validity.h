@@ -8,6 +8,7 @@
 typedef struct Validity {
     Exposure exposure;         /* without `receivers`; use samples_exposure() */
     double runs_needed;        /* the replications to use if rare failures could change the result noticeably; else 0 */
+    bool has_drawn_victims;    /* as in RunSet */
     bool ended_early;          /* a run ended while publications were in flight */
     bool lacks_rounds;         /* a run ended while nodes repeated publications */
     bool restart_cuts_cost;    /* a restart closed the cost window of a run while they did */
@@ -23,6 +24,10 @@ const Validity *validity_of(const Samples *samples, guint variant, guint point);
 
 /* The maximum of `runs_needed` over all variants and sweep points. */
 double validity_runs_needed(const Samples *samples);
+
+/* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time cannot
+ * allow for it.  Returns the replications that an upper limit on a time needs for this reason; 0 if the runs are enough. */
+double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit);
 
 /* True if the runs have sampled too few random crashes to show their cost. */
 bool validity_lacks_crashes(const Samples *samples, guint variant, guint point);

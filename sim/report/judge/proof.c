@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "report/format/layout.h"
+#include "report/interval/validity.h"
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
 #include "report/stored/estimator.h"
@@ -50,12 +51,12 @@ bool goal_is_proven(const Expect *goal, const Estimate *estimate, bool is_determ
 /* ---- stored results ---- */
 
 /* Why a row meets an expectation without proving it.  The note prefers the later reasons. */
-typedef enum { DOUBT_NONE, DOUBT_CHANCE, DOUBT_EQUAL_PAIRS, DOUBT_PENDING, DOUBT_BOUND } DoubtKind;
+typedef enum { DOUBT_NONE, DOUBT_SLOW_RUN, DOUBT_CHANCE, DOUBT_EQUAL_PAIRS, DOUBT_PENDING, DOUBT_BOUND } DoubtKind;
 
 typedef struct {
     DoubtKind kind;
     RowVerdict verdict;
-    double runs_needed; /* to prove a minimum share of trials; else 0 */
+    double runs_needed; /* to prove a minimum share of trials, or for DOUBT_SLOW_RUN; else 0 */
 } Doubt;
 
 static bool is_deterministic(const Expect *expect, const Samples *samples, RowId row)
@@ -80,6 +81,17 @@ static DoubtKind doubt_of_difference(const Expect *expect, const Samples *sample
     return are_few ? DOUBT_EQUAL_PAIRS : DOUBT_NONE;
 }
 
+/* Returns the runs that an upper limit on a time needs besides its interval, or 0. */
+static double runs_for_time(const Expect *expect, const Samples *samples, RowId row)
+{
+    bool has_maximum = expect->op == EXPECT_LT || expect->op == EXPECT_LE || expect->op == EXPECT_WITHIN;
+    if (!has_maximum || !measure_is_time(expect->metric) || goal_is_exact(expect))
+        return 0;
+
+    double limit = expect->op == EXPECT_WITHIN ? expect->high : expect->value;
+    return validity_runs_for_time(samples, row.variant, row.point, expect->metric, limit);
+}
+
 static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const RowVerdict *verdict)
 {
     RowId row = verdict->row;
@@ -90,7 +102,9 @@ static DoubtKind doubt_kind(const Expect *expect, const Samples *samples, const 
 
     bool needs_proof = expect->op != EXPECT_EQ;
     bool is_proven = goal_is_proven(expect, &verdict->observed, is_deterministic(expect, samples, row));
-    return needs_proof && !is_proven ? DOUBT_CHANCE : DOUBT_NONE;
+    if (needs_proof && !is_proven)
+        return DOUBT_CHANCE;
+    return runs_for_time(expect, samples, row) > 0 ? DOUBT_SLOW_RUN : DOUBT_NONE;
 }
 
 bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict *verdict)
@@ -155,6 +169,8 @@ static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples
             doubt.kind = doubt_kind(expect, samples, &doubt.verdict);
         if (doubt.kind == DOUBT_CHANCE)
             doubt.runs_needed = runs_to_prove(expect, samples, &doubt.verdict);
+        if (doubt.kind == DOUBT_SLOW_RUN)
+            doubt.runs_needed = runs_for_time(expect, samples, doubt.verdict.row);
         if (doubt.kind > gravest.kind || (doubt.kind == gravest.kind && doubt.runs_needed > gravest.runs_needed))
             gravest = doubt;
     }
@@ -178,6 +194,9 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
     if (doubt->kind == DOUBT_EQUAL_PAIRS)
         return g_strdup_printf("%zu equal differences may be chance; use at least %d replications", observed->count,
                                MIN_CONSTANT_PAIRS);
+    if (doubt->kind == DOUBT_SLOW_RUN)
+        return g_strdup_printf("a rare run can be far slower than the interval shows; use %.0f replications",
+                               doubt->runs_needed);
     if (observed->count < 2)
         return g_strdup("a single run gives no proof; use more replications");
     if (doubt->runs_needed > 0)
