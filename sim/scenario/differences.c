@@ -39,7 +39,21 @@ static const Param *param_of(const Section *section, const char *key)
 bool setting_is_of_environment(const Section *section, const char *key)
 {
     const Param *param = key ? param_of(section, key) : NULL;
-    return section->type->is_environment || (param && key_declares_environment(param));
+    const EnvironmentKeys *declared = param ? key_environment(param) : NULL;
+    if (declared)
+        return declared->is_environment;
+
+    /* A node set borrows keys from other sections. */
+    Vocabulary words = { .kind = section->type };
+    if (key && section_borrows(section->type))
+        (void)vocabulary_enter(&words, key);
+    return words.kind->is_environment;
+}
+
+bool setting_is_condition(const Section *section, const char *key)
+{
+    bool is_size = section->type == section_kind("overlay") && g_strcmp0(key, "nodes") == 0;
+    return is_size || setting_is_of_environment(section, key);
 }
 
 /* A node inherits the value of another set that it is in, or else that of the section which owns the key. */

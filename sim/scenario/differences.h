@@ -25,6 +25,9 @@ GArray *section_differences(const Ini *a, const Section *of_a, const Ini *b, con
 /* True if a key belongs to the environment (core/environment.h).  `key` may be NULL. */
 bool setting_is_of_environment(const Section *section, const char *key);
 
+/* The same, or the key is the number of nodes.  All other keys belong to the design. */
+bool setting_is_condition(const Section *section, const char *key);
+
 /* Returns the value that a key would have without its line; NULL if the settings do not tell. */
 const char *setting_default(const Ini *settings, const Section *section, const char *key);
 

@@ -1,40 +1,277 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Puts the answer together: for each quoted point a title, its conditions and its lines. */
+/* Puts the answer together: its subject over the whole sweep, then the other columns at one point. */
+#include <math.h>
+
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 
-static void add_title(Document *document, const Overview *overview, const GArray *group)
-{
-    g_autoptr(GPtrArray) phrases = g_ptr_array_new_with_free_func(g_free);
-    guint first = group_row(group, 0).point;
-    for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (!overview_compares_key(overview, key) && !sweep_value_is_filler(overview->samples, first, key))
-            g_ptr_array_add(phrases, sweep_phrase_of(overview->samples, first, key));
+#define NOTABLE_RATIO (4.0 / 3) /* by which a column must differ to be quoted beside a chosen subject */
 
-    g_autofree char *point = layout_list(phrases);
-    g_autofree char *headings = answer_headings(overview, true);
-    g_autofree char *order =
-        ranking_is_of_conditions(overview) ? g_strconcat("by ", headings, NULL) : g_strdup("the best first");
-    if (phrases->len)
-        document_lead_in(document, "With %s, %s:", point, order);
-    else
-        document_lead_in(document, "The answer, %s:", order);
+typedef struct {
+    Document *document;
+    const Overview *overview;
+    GPtrArray *told;     /* the columns (OverviewColumn *) that the answer has described */
+    bool has_begun;      /* lines on the subject stand above */
+    GPtrArray *untested; /* the labels of the lines whose order needs more runs for a test */
+} Answer;
+
+static bool is_subject(const Overview *overview, const OverviewColumn *column)
+{
+    return g_ptr_array_find(overview->subjects, column, NULL);
 }
 
-/* Each point has its own conditions, so that it can be copied alone. */
-static void add_point(Document *document, const Overview *overview, const GArray *group, GPtrArray *untested)
+static void note_untested(Answer *answer, const char *label)
 {
-    add_title(document, overview, group);
+    if (!g_ptr_array_find_with_equal_func(answer->untested, label, g_str_equal, NULL))
+        g_ptr_array_add(answer->untested, (gpointer)label);
+}
+
+static void add_conditions(const Answer *answer)
+{
     for (const AnswerCondition *condition = answer_conditions; condition->label; condition++) {
-        g_autofree char *text = condition->describe(overview, group);
+        g_autofree char *text = condition->describe(answer->overview);
         if (text)
-            document_field(document, condition->label, "%s", text);
+            document_field(answer->document, condition->label, "%s", text);
+    }
+}
+
+/* ---- the columns that are worth a line ---- */
+
+static bool repeats(const Overview *overview, const OverviewColumn *column, const OverviewColumn *told,
+                    const GArray *rows)
+{
+    if (g_strcmp0(column->scale.unit, told->scale.unit) != 0 || !*column->scale.unit)
+        return false;
+
+    for (guint i = 0; i < rows->len; i++)
+        if (overview_number(overview, column, group_row(rows, i)) !=
+            overview_number(overview, told, group_row(rows, i)))
+            return false;
+
+    /* Two times that are equal in all rows are two findings. */
+    return column->kind != OVERVIEW_TIME || told->kind != OVERVIEW_TIME;
+}
+
+typedef struct {
+    double least, most; /* infinite for a level that is not reached; NaN if no row has a value */
+} Extremes;
+
+static Extremes extremes_of(const Overview *overview, const OverviewColumn *column, const GArray *rows)
+{
+    Extremes found = { NAN, NAN };
+    for (guint i = 0; i < rows->len; i++) {
+        found.least = fmin(found.least, overview_number(overview, column, group_row(rows, i)));
+        found.most = fmax(found.most, overview_number(overview, column, group_row(rows, i)));
+    }
+    return found;
+}
+
+static bool says_something(const Answer *answer, const OverviewColumn *column, const GArray *rows)
+{
+    const Overview *overview = answer->overview;
+    for (guint i = 0; i < answer->told->len; i++)
+        if (answer->told->pdata[i] == column || repeats(overview, column, answer->told->pdata[i], rows))
+            return false;
+    if (is_subject(overview, column))
+        return true;
+
+    Extremes values = extremes_of(overview, column, rows);
+    if (column->kind == OVERVIEW_SHARE)
+        return !overview->is_subject_chosen || values.least != 1;
+    return !isinf(values.least) && values.most != 0;
+}
+
+static bool has_told(const Answer *answer, bool (*is_of_kind)(const OverviewColumn *column))
+{
+    for (guint i = 0; i < answer->told->len; i++)
+        if (is_of_kind(answer->told->pdata[i]))
+            return true;
+    return false;
+}
+
+/* A single row is compared with the rest of its series.  Misses always matter, because other values leave them out. */
+static bool matters(const Answer *answer, const OverviewColumn *column, QuotedPoint point)
+{
+    const Overview *overview = answer->overview;
+    if (!overview->is_subject_chosen || column->is_asked)
+        return true;
+    if (column->kind == OVERVIEW_SHARE)
+        return extremes_of(overview, column, point.rows).least < OVERVIEW_NEARLY_ALL &&
+               !has_told(answer, column_is_success);
+    if (column->kind == OVERVIEW_TIME && has_told(answer, column_is_latency))
+        return false;
+
+    const GArray *rows = point.rows->len > 1 ? point.rows : ((const Series *)point.rivals->pdata[0])->rows;
+    Extremes values = extremes_of(overview, column, rows);
+    return values.most > NOTABLE_RATIO * values.least;
+}
+
+/* Returns the subjects that have no line yet, and then the other columns. */
+static GPtrArray *select_columns(Answer *answer, QuotedPoint point)
+{
+    const Overview *overview = answer->overview;
+    g_autoptr(GPtrArray) candidates = g_ptr_array_copy(overview->subjects, NULL, NULL);
+    g_ptr_array_extend(candidates, overview->columns, NULL, NULL);
+
+    g_autoptr(GPtrArray) notable = g_ptr_array_new();
+    for (guint i = 0; i < candidates->len; i++)
+        if (!answer->has_begun || matters(answer, candidates->pdata[i], point))
+            g_ptr_array_add(notable, candidates->pdata[i]);
+
+    GPtrArray *selected = g_ptr_array_new();
+    for (guint i = 0; i < notable->len; i++) {
+        if (says_something(answer, notable->pdata[i], point.rows)) {
+            g_ptr_array_add(selected, notable->pdata[i]);
+            g_ptr_array_add(answer->told, notable->pdata[i]);
+        }
+    }
+    return selected;
+}
+
+/* ---- the variants at one point ---- */
+
+static bool has_variants_at_one_point(const Overview *overview, QuotedPoint point)
+{
+    for (guint i = 0; i < point.rows->len; i++)
+        if (group_row(point.rows, i).point != group_row(point.rows, 0).point)
+            return false;
+    return point.rows->len > 1 && point.rows->len == overview->samples->variants->len;
+}
+
+/* Returns the swept values of a row; "" if there is no sweep.  Free the text. */
+static char *point_phrase(const Samples *samples, RowId row)
+{
+    g_autofree bool *varies = g_new0(bool, samples->keys->len + 1);
+    for (guint key = 0; key < samples->keys->len; key++)
+        varies[key] = sweep_key(samples, key)->count > 1;
+    return study_phrase(samples, row.point, varies);
+}
+
+static void add_ranked_lines(Answer *answer, const GPtrArray *columns, const GArray *rows)
+{
+    const Overview *overview = answer->overview;
+    g_autofree char *phrase = point_phrase(overview->samples, group_row(rows, 0));
+    if (*phrase)
+        document_lead_in(answer->document, "With %s, the best first:", phrase);
+    else
+        document_lead_in(answer->document, "%s, the best first:", answer->has_begun ? "Other results" : "The answer");
+    add_conditions(answer);
+
+    for (guint c = 0; c < columns->len; c++) {
+        const OverviewColumn *column = columns->pdata[c];
+        Wording words =
+            answer_wording(overview->samples, column, rows, c > 0 && columns->pdata[c - 1] == column->share);
+        bool is_tested;
+        g_autofree char *text = answer_line(overview, column, words, rows, &is_tested);
+        document_field(answer->document, words.label, "%s", text);
+        if (!is_tested)
+            note_untested(answer, words.label);
+    }
+}
+
+/* Without an axis, the variants get one line for each sweep point. */
+static void add_cases(Answer *answer, const OverviewColumn *column)
+{
+    const Overview *overview = answer->overview;
+    g_autofree char *subject = answer_subject_name(overview, column);
+    document_lead_in(answer->document, "%s, the best first:", subject);
+
+    for (guint g = 0; g < overview->groups->len; g++) {
+        const GArray *group = overview->groups->pdata[g];
+        const Wording bare = { "", "", { "", "" }, "", "", "" };
+        bool is_tested;
+        g_autofree char *name = point_phrase(overview->samples, group_row(group, 0));
+        g_autofree char *text = answer_line(overview, column, bare, group, &is_tested);
+        document_item(answer->document, name, text);
+        if (!is_tested)
+            note_untested(answer, "each line");
+    }
+}
+
+/* ---- other rows ---- */
+
+/* Of two times, the later one suffices if it is reached. */
+static char *row_sentence(const Overview *overview, const GPtrArray *columns, RowId row)
+{
+    g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func(g_free);
+    for (guint c = 0; c < columns->len; c++) {
+        const OverviewColumn *column = columns->pdata[c];
+        const OverviewColumn *next = c + 1 < columns->len ? columns->pdata[c + 1] : NULL;
+        if (next && column->share && next->share == column->share && isfinite(overview_number(overview, next, row)))
+            continue;
+
+        g_autofree char *heading = overview_heading(overview->samples, column, false);
+        g_autofree char *value = answer_value(overview, column, row);
+        g_ptr_array_add(clauses, g_strconcat(heading, " is ", value, NULL));
+    }
+    return layout_list(clauses);
+}
+
+/* Returns "at 5, " for the row of a series; "" if there is no axis. */
+static char *place_of_row(const Study *study, const Series *series, RowId row)
+{
+    SeriesText out = { study, series, g_string_new(""), true };
+    for (guint i = 0; i < series->rows->len; i++)
+        if (series_row(series, i).point == row.point)
+            series_append_stretch(&out, i, i + 1);
+    return g_strchug(g_string_free(g_string_append(out.text, out.text->len ? ", " : ""), FALSE));
+}
+
+static void add_sentences(const Answer *answer, const GPtrArray *columns, QuotedPoint point)
+{
+    const Overview *overview = answer->overview;
+    const Study *study = overview->study;
+    if (point.rows->len == 1) {
+        g_autofree char *phrase = point_phrase(overview->samples, group_row(point.rows, 0));
+        g_autofree char *text = row_sentence(overview, columns, group_row(point.rows, 0));
+        document_paragraph(answer->document, "With %s, %s.", phrase, text);
+        return;
     }
 
-    for (guint c = 0; c < overview->columns->len; c++) {
-        const char *label = answer_add_line(document, overview, overview->columns->pdata[c], group);
-        if (label && !g_ptr_array_find_with_equal_func(untested, label, g_str_equal, NULL))
-            g_ptr_array_add(untested, (gpointer)label);
+    const char *condition = ((const Series *)point.rivals->pdata[0])->condition;
+    g_autofree char *axis = study->axis ? study_axis_heading(study) : g_strdup("");
+    document_lead_in(answer->document, "Other results%s%s%s%s:", *condition ? " with " : "", condition,
+                     *axis ? ", by " : "", axis);
+    for (guint i = 0; i < point.rows->len; i++) {
+        const Series *series = point.rivals->pdata[i];
+        g_autofree char *place = place_of_row(study, series, group_row(point.rows, i));
+        g_autofree char *values = row_sentence(overview, columns, group_row(point.rows, i));
+        g_autofree char *text = g_strconcat(place, values, NULL);
+        document_item(answer->document, series->design, text);
+    }
+}
+
+/* ---- the whole answer ---- */
+
+static bool is_level(const Overview *overview, const OverviewColumn *column)
+{
+    g_autoptr(GArray) rows = overview_rows(overview);
+    Extremes values = extremes_of(overview, column, rows);
+    return values.least == values.most;
+}
+
+/* The lines on the goals precede the answer.  Without a sweep, the subjects wait for the ranked lines. */
+static void add_subjects(Answer *answer)
+{
+    const Overview *overview = answer->overview;
+    const Samples *samples = overview->samples;
+    bool has_dip = !samples->goal_rows && dip_add(answer->document, overview);
+    answer->has_begun = samples->goal_rows || has_dip || samples->points->len > 1;
+
+    for (guint i = 0; i < overview->subjects->len; i++) {
+        OverviewColumn *column = overview->subjects->pdata[i];
+        if (column->is_goal && (!column->is_asked || samples->points->len == 1 || is_level(overview, column))) {
+            g_ptr_array_add(answer->told, column);
+            continue;
+        }
+        if (samples->points->len == 1 || (has_dip && !column->is_asked))
+            continue;
+
+        if (!overview->study->axis && samples->variants->len > 1)
+            add_cases(answer, column);
+        else
+            course_add(answer->document, overview, column);
+        g_ptr_array_add(answer->told, column);
     }
 }
 
@@ -43,14 +280,21 @@ void answer_add(Document *document, const Overview *overview)
     if (!overview->columns->len)
         return;
 
-    g_autofree char *lead = answer_lead_sentence(overview);
-    if (lead)
-        document_paragraph(document, "%s", lead);
-
-    g_autoptr(GPtrArray) groups = answer_select_groups(overview);
+    g_autoptr(GPtrArray) told = g_ptr_array_new();
     g_autoptr(GPtrArray) untested = g_ptr_array_new();
-    for (guint i = 0; i < groups->len; i++)
-        add_point(document, overview, groups->pdata[i], untested);
+    Answer answer = { document, overview, .told = told, .untested = untested };
+    add_subjects(&answer);
+
+    QuotedPoint point = answer_select_point(overview);
+    g_autoptr(GArray) rows = point.rows;
+    g_autoptr(GPtrArray) columns = select_columns(&answer, point);
+    if (columns->len && has_variants_at_one_point(overview, point)) {
+        add_ranked_lines(&answer, columns, rows);
+    } else {
+        if (columns->len && rows->len <= MAX_SERIES)
+            add_sentences(&answer, columns, point);
+        add_conditions(&answer);
+    }
 
     g_autofree char *lines = layout_list(untested);
     if (untested->len)

@@ -16,34 +16,74 @@
 
 #define RUN_SHOWS_EACH " \"banyan run\" shows each."
 
-typedef bool RowPredicate(const Samples *samples, RowId row);
+typedef struct {
+    RowPredicate *holds; /* NULL: the row has one of `marks` */
+    guint marks;
+} RowTest;
 
-/* Returns a sentence that names some rows of the group, unless these are all; NULL if there are none. */
-static char *sentence_on_names(const GPtrArray *names, const GArray *group, const char *statement)
+static bool passes(const Samples *samples, RowId row, RowTest test)
 {
+    return test.holds ? test.holds(samples, row) : marks_of_row(samples, row.variant, row.point) & test.marks;
+}
+
+/* Returns the places at which a series passes: "" for all; NULL for none. */
+static char *passing_places(const Study *study, const Series *series, RowTest test)
+{
+    g_autofree bool *chosen = g_new(bool, series->rows->len);
+    guint count = 0;
+    for (guint i = 0; i < series->rows->len; i++) {
+        chosen[i] = passes(study->samples, series_row(series, i), test);
+        count += chosen[i];
+    }
+    if (!count)
+        return NULL;
+
+    SeriesText out = { study, series, g_string_new(""), false };
+    if (count < series->rows->len)
+        series_append_places(&out, chosen);
+    return g_string_free(out.text, FALSE);
+}
+
+/* Rivals that pass at the same places are named together, by their condition.  Returns true if all their rows pass. */
+static bool name_passing_rivals(const Study *study, const GPtrArray *rivals, RowTest test, GPtrArray *names)
+{
+    const Series *first = rivals->pdata[0];
+    g_autofree char *common = passing_places(study, first, test);
+    guint earlier = names->len;
+    bool are_alike = common != NULL;
+    for (guint s = 0; s < rivals->len; s++) {
+        const Series *series = rivals->pdata[s];
+        g_autofree char *places = passing_places(study, series, test);
+        are_alike &= g_strcmp0(places, common) == 0;
+        if (places)
+            g_ptr_array_add(names, g_strconcat(series->name, places, NULL));
+    }
+    if (!are_alike)
+        return false;
+
+    g_ptr_array_set_size(names, (gint)earlier);
+    g_ptr_array_add(names, g_strconcat(*first->condition ? first->condition : "the rows", common, NULL));
+    return !*common;
+}
+
+/* Returns a sentence that names the rows which pass, unless these are all; NULL if there are none. */
+static char *sentence_on_test(const Overview *overview, RowTest test, const char *statement)
+{
+    const Study *study = overview->study;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    bool holds_everywhere = true;
+    for (guint c = 0; c < study->rivals->len; c++)
+        holds_everywhere &= name_passing_rivals(study, study->rivals->pdata[c], test, names);
     if (!names->len)
         return NULL;
 
     g_autofree char *list = answer_list(names);
-    return names->len == group->len ? g_strdup(statement) : g_strdup_printf("for %s, %s", list, statement);
+    return holds_everywhere ? g_strdup(statement) : g_strdup_printf("for %s, %s", list, statement);
 }
 
-static char *sentence_on_rows(const Overview *overview, const GArray *group, RowPredicate *holds, const char *statement)
+static char *sentence_on_rows(const Overview *overview, RowPredicate *holds, const char *statement)
 {
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < group->len; i++)
-        if (holds(overview->samples, group_row(group, i)))
-            g_ptr_array_add(names, answer_name(overview, group_row(group, i)));
-    return sentence_on_names(names, group, statement);
-}
-
-static char *sentence_on_marks(const Overview *overview, const GArray *group, guint marks, const char *statement)
-{
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < group->len; i++)
-        if (marks_of_row(overview->samples, group_row(group, i).variant, group_row(group, i).point) & marks)
-            g_ptr_array_add(names, answer_name(overview, group_row(group, i)));
-    return sentence_on_names(names, group, statement);
+    return sentence_on_test(overview, (RowTest){ .holds = holds }, statement);
 }
 
 /* ---- conditions of single rows ---- */
@@ -53,26 +93,34 @@ static bool source_was_down(const Samples *samples, RowId row)
     return samples_value(samples, row.variant, row.point, "publications_skipped") > 0;
 }
 
-static char *describe_source(const Overview *overview, const GArray *group)
+static char *describe_source(const Overview *overview)
 {
-    return sentence_on_rows(overview, group, source_was_down,
+    return sentence_on_rows(overview, source_was_down,
                             "the source is down when publications are due; the delivery ratio leaves these out.");
 }
 
-static char *describe_overload(const Overview *overview, const GArray *group)
+/* The line of each series does so. */
+static bool has_located_overload(const Overview *overview)
 {
-    return sentence_on_marks(overview, group, 1U << MARK_OVERLOADED | 1U << MARK_BRIEF_OVERLOAD,
-                             "a link or processor is overloaded.");
+    return overview->samples->goal_rows || (overview->study->axis && overview->study->series->len <= MAX_SERIES);
 }
 
-static char *describe_backlog(const Overview *overview, const GArray *group)
+static char *describe_overload(const Overview *overview)
 {
-    return sentence_on_rows(overview, group, work_keeps_growing,
-                            "calls or messages take ever longer while the stream lasts.");
+    if (has_located_overload(overview))
+        return NULL;
+    return sentence_on_rows(overview, row_is_overloaded, "a link or processor is overloaded.");
+}
+
+static char *describe_backlog(const Overview *overview)
+{
+    if (has_located_overload(overview))
+        return NULL;
+    return sentence_on_rows(overview, work_keeps_growing, "calls or messages take ever longer while the stream lasts.");
 }
 
 /* Quotes the notes which say that a design had no time to act. */
-static char *describe_timing(const Overview *overview, const GArray *group)
+static char *describe_timing(const Overview *overview)
 {
     g_autoptr(GString) text = g_string_new("");
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++) {
@@ -81,7 +129,7 @@ static char *describe_timing(const Overview *overview, const GArray *group)
 
         g_autofree char *note = g_strdup(mark_warning(mark));
         *note = g_ascii_tolower(*note);
-        g_autofree char *sentence = sentence_on_marks(overview, group, 1U << mark, note);
+        g_autofree char *sentence = sentence_on_test(overview, (RowTest){ .marks = 1U << mark }, note);
         if (sentence)
             g_string_append_printf(text, "%s%s", text->len ? " Also, " : "", sentence);
     }
@@ -93,14 +141,15 @@ static bool lacks_failure_period(const Samples *samples, RowId row)
     return row_facts(samples, row.variant, row.point)->due_during == 0;
 }
 
-static char *describe_period(const Overview *overview, const GArray *group)
+static char *describe_period(const Overview *overview)
 {
+    g_autoptr(GArray) group = overview_rows(overview);
     if (!group_count_periods(overview->samples, group))
         return NULL;
 
     g_autofree char *statement = g_strdup_printf("all publications count; for the rest, those sent %s.",
                                                  failure_period_words(overview->samples));
-    return sentence_on_rows(overview, group, lacks_failure_period, statement);
+    return sentence_on_rows(overview, lacks_failure_period, statement);
 }
 
 /* Returns the deliveries that all runs of a row expect of a section; 0 unless it is a workload. */
@@ -168,22 +217,23 @@ static bool has_several_senders(const Samples *samples, RowId row)
     return senders->len > 1;
 }
 
-static char *describe_workloads(const Overview *overview, const GArray *group)
+static char *describe_workloads(const Overview *overview)
 {
+    g_autoptr(GArray) group = overview_rows(overview);
     const OverviewColumn *first = overview->columns->pdata[0];
     if (g_str_equal(first->metric, WORK_COMPLETED))
-        return sentence_on_rows(overview, group, has_several_senders,
-                                "several senders are counted together." RUN_SHOWS_EACH);
+        return sentence_on_rows(overview, has_several_senders, "several senders are counted together." RUN_SHOWS_EACH);
 
     g_autofree char *weights = common_weights(overview->samples, group);
     g_autofree char *statement =
         g_strconcat("several workloads are counted together", weights ? ", with the weights " : "",
                     weights ? weights : "", "." RUN_SHOWS_EACH, NULL);
-    return sentence_on_rows(overview, group, has_several_workloads, statement);
+    return sentence_on_rows(overview, has_several_workloads, statement);
 }
 
-static char *describe_deadline(const Overview *overview, const GArray *group)
+static char *describe_deadline(const Overview *overview)
 {
+    g_autoptr(GArray) group = overview_rows(overview);
     const Samples *samples = overview->samples;
     g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
     SimTime first = row_deadline(samples, group_row(group, 0));
@@ -201,7 +251,7 @@ static char *describe_deadline(const Overview *overview, const GArray *group)
     if (!limits->len || !samples_has_value(samples, "delivery_ratio"))
         return NULL;
 
-    if (!are_equal && overview->baseline.is_swept)
+    if (!are_equal && samples->points->len > 1)
         return g_strdup("a delivery counts only within its deadline.");
 
     g_autofree char *list = are_equal ? decision_time_text(first) : answer_list(limits);
@@ -260,7 +310,34 @@ static bool counts_differ(const Samples *samples, const GArray *group, double (*
     return most > tolerated_factor * fewest;
 }
 
-static void list_unequal_settings(const Samples *samples, const GArray *group, GPtrArray *subjects)
+/* Returns the differences of all rows from the first. */
+static GArray *differences_in(const Samples *samples, const GArray *group)
+{
+    GArray *differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
+    for (guint i = 1; i < group->len; i++) {
+        g_autoptr(GArray) own = settings_differences(settings_in_group(samples, group, 0),
+                                                     settings_in_group(samples, group, i), MATCH_RENAMED);
+        g_array_append_vals(differences, own->data, own->len);
+    }
+    return differences;
+}
+
+/* Otherwise, the difference in a condition or in the transport is the question of the study. */
+static bool designs_differ(const GArray *differences)
+{
+    for (guint i = 0; i < differences->len; i++) {
+        SettingDifference difference = g_array_index(differences, SettingDifference, i);
+        const SectionKind *type = difference.section->type;
+        bool is_transport = type == section_kind("protocol") && g_strcmp0(difference.key, "over") == 0;
+        if (!is_transport && type != section_kind("record") &&
+            !setting_is_condition(difference.section, difference.key))
+            return true;
+    }
+    return false;
+}
+
+static void list_unequal_settings(const Samples *samples, const GArray *group, const GArray *differences,
+                                  GPtrArray *subjects)
 {
     const double random_variation = 1.1;
     if (counts_differ(samples, group, row_nodes, 1))
@@ -270,12 +347,6 @@ static void list_unequal_settings(const Samples *samples, const GArray *group, G
     if (counts_differ(samples, group, planned_work, random_variation))
         g_ptr_array_add(subjects, g_strdup("the number of calls or messages"));
 
-    g_autoptr(GArray) differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
-    for (guint i = 1; i < group->len; i++) {
-        g_autoptr(GArray) own = settings_differences(settings_in_group(samples, group, 0),
-                                                     settings_in_group(samples, group, i), MATCH_RENAMED);
-        g_array_append_vals(differences, own->data, own->len);
-    }
     for (const SectionKind *type = section_kinds(); type->name; type++)
         add_unequal_keys(subjects, differences, type);
 
@@ -283,12 +354,16 @@ static void list_unequal_settings(const Samples *samples, const GArray *group, G
         g_ptr_array_add(subjects, g_strdup("a setting that the notes of the table name"));
 }
 
-static char *describe_inequality(const Overview *overview, const GArray *group)
+static char *inequality_in(const Overview *overview, const GArray *group)
 {
     const Samples *samples = overview->samples;
+    g_autoptr(GArray) differences = differences_in(samples, group);
+    if (!designs_differ(differences))
+        return NULL;
+
     g_autoptr(GPtrArray) subjects = g_ptr_array_new_with_free_func(g_free);
     if (!overview->baseline.is_swept)
-        list_unequal_settings(samples, group, subjects);
+        list_unequal_settings(samples, group, differences, subjects);
 
     int over = sweep_find(samples, "protocol.over");
     if (!(over >= 0 && overview_compares_key(overview, (guint)over)) && setup_transports_differ(samples, group))
@@ -298,6 +373,14 @@ static char *describe_inequality(const Overview *overview, const GArray *group)
 
     g_autofree char *list = layout_list(subjects);
     return g_strdup_printf("the %s differ in %s.", overview->baseline.is_swept ? "rows" : "variants", list);
+}
+
+/* One end of a sweep can lack a difference, as when no node fails. */
+static char *describe_inequality(const Overview *overview)
+{
+    const GPtrArray *groups = overview->groups;
+    char *text = inequality_in(overview, groups->pdata[groups->len - 1]);
+    return text || groups->len == 1 ? text : inequality_in(overview, groups->pdata[0]);
 }
 
 const AnswerCondition answer_conditions[] = {

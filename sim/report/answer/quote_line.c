@@ -6,9 +6,10 @@
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
-#include "report/judge/goal_rows.h"
 #include "report/stored/account.h"
+#include "report/stored/settings.h"
 #include "report/stored/work.h"
+#include "report/stored/written.h"
 
 #define MIN_FACTOR 1.5
 
@@ -24,9 +25,7 @@ typedef struct {
     const OverviewColumn *column;
     Wording words;
     GArray *ranking;
-    bool is_ordered;
     AccountRest rest; /* the worst of its rows */
-    bool *is_quoted;  /* for each place of the ranking */
     GArray *ties;     /* only those with a quoted row */
     GString *text;
 } Line;
@@ -86,7 +85,7 @@ static AccountRest worst_rest(const Line *line)
 /* Says what neither the value nor the sentences around it tell. */
 static const char *remark_on(const Line *line, const Placing *placing)
 {
-    if (placing->marks & MARKS_GROWING && !(line->is_ordered && placing->reason))
+    if (placing->marks & MARKS_GROWING && !placing->reason)
         return STILL_GROWING;
 
     return line->rest == REST_FAILED ? words_of_rest[rest_of(line, placing)] : NULL;
@@ -94,27 +93,10 @@ static const char *remark_on(const Line *line, const Placing *placing)
 
 /* ---- the quoted rows ---- */
 
-static void quote_row(bool *is_quoted, const GArray *ranking, RowId row)
+/* Of many rows, a line names the first ones and the last. */
+static bool is_quoted(const Line *line, guint place)
 {
-    for (guint i = 0; i < ranking->len; i++)
-        is_quoted[i] |= row_pair_is_one_row((RowPair){ row, ranking_at(ranking, i)->row });
-}
-
-/* Of many rows, a line names the first ones, the last, and the swept values between which the verdict of a goal
- * changes.  Free the array. */
-static bool *select_quoted(const Overview *overview, const GArray *group, const GArray *ranking)
-{
-    bool *is_quoted = g_new(bool, ranking->len);
-    for (guint i = 0; i < ranking->len; i++)
-        is_quoted[i] = i + 1 < MAX_QUOTED || i + 1 == ranking->len;
-
-    for (guint i = 1; overview->baseline.is_swept && i < group->len; i++) {
-        if (goal_verdicts_differ(overview->samples, group_row(group, i - 1), group_row(group, i))) {
-            quote_row(is_quoted, ranking, group_row(group, i - 1));
-            quote_row(is_quoted, ranking, group_row(group, i));
-        }
-    }
-    return is_quoted;
+    return place + 1 < MAX_QUOTED || place + 1 == line->ranking->len;
 }
 
 static bool have_same_standing(const Placing *one, const Placing *other)
@@ -144,12 +126,12 @@ static void find_ties(const Line *line)
     for (guint first = 0; first < line->ranking->len;) {
         const Placing *placing = ranking_at(line->ranking, first);
         Tie tie = { first, first + 1, value_of(line, placing), remark_on(line, placing) };
-        bool is_quoted = line->is_quoted[first];
+        bool has_quoted = is_quoted(line, first);
         while (tie.end < line->ranking->len && joins_tie(line, &tie, ranking_at(line->ranking, tie.end)))
-            is_quoted |= line->is_quoted[tie.end++];
+            has_quoted |= is_quoted(line, tie.end++);
 
         first = tie.end;
-        if (is_quoted)
+        if (has_quoted)
             g_array_append_val(line->ties, tie);
         else
             tie_clear(&tie);
@@ -170,7 +152,7 @@ static char *names_of(const Line *line, const Tie *tie)
 
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (guint i = tie->first; i < tie->end; i++)
-        if (line->is_quoted[i])
+        if (is_quoted(line, i))
             g_ptr_array_add(names, answer_name(line->overview, ranking_at(line->ranking, i)->row));
 
     guint omitted = tie->end - tie->first - names->len;
@@ -183,15 +165,15 @@ static char *names_of(const Line *line, const Tie *tie)
 
 /* ---- the sentences ---- */
 
-/* In an order, the rows without a rank get a sentence for each reason. */
+/* The rows without a rank get a sentence for each reason. */
 static void append_separator(const Line *line, guint index)
 {
     const Placing *placing = placing_of_tie(line, tie_at(line, index));
     const Tie *previous = index ? tie_at(line, index - 1) : NULL;
     bool is_new = !previous || !have_same_standing(placing, placing_of_tie(line, previous));
-    bool lacks_rank = is_new && line->is_ordered && placing->reason;
+    bool lacks_rank = is_new && placing->reason;
     bool lacks_value = is_new && placing->standing == STANDING_NO_VALUE;
-    bool begins_sentence = previous && line->is_ordered && (lacks_rank || lacks_value);
+    bool begins_sentence = previous && (lacks_rank || lacks_value);
 
     if (previous && previous->end < tie_at(line, index)->first)
         g_string_append(line->text, "; …");
@@ -206,7 +188,8 @@ static void append_separator(const Line *line, guint index)
 
 static void append_verb(const Line *line, const Tie *tie, Verb verb)
 {
-    g_string_append_printf(line->text, " %s", tie->end - tie->first > 1 ? verb.plural : verb.singular);
+    if (*verb.singular)
+        g_string_append_printf(line->text, " %s", tie->end - tie->first > 1 ? verb.plural : verb.singular);
 }
 
 /* With pending deliveries, or messages in a queue, the share could still rise. */
@@ -226,8 +209,8 @@ static void append_value(const Line *line, const Tie *tie, const char *rest)
 static void append_result(const Line *line, const Tie *tie, bool is_first, bool has_rest)
 {
     const Wording *words = &line->words;
-    if (is_first || (line->overview->baseline.is_swept && !*words->preposition))
-        append_verb(line, tie, words->verb); /* without it, a swept value would run into the result */
+    if (is_first)
+        append_verb(line, tie, words->verb);
 
     g_string_append_printf(line->text, "%s%s", is_first ? words->object : "", words->preposition);
     append_value(line, tie, has_rest ? words->rest : "");
@@ -237,7 +220,7 @@ static void append_result(const Line *line, const Tie *tie, bool is_first, bool 
 static void append_shortfall(const Line *line, const Tie *tie, bool is_first)
 {
     bool may_rise = share_may_rise(line->overview->samples, line->column->metric, placing_of_tie(line, tie)->row);
-    if (!may_rise && is_first && line->column->level == OVERVIEW_HALF) {
+    if (!may_rise && is_first && *line->words.verb.singular && line->column->level == OVERVIEW_HALF) {
         g_string_append(line->text, " never");
         append_verb(line, tie, line->words.verb);
         g_string_append(line->text, " half, and");
@@ -251,7 +234,7 @@ static void append_least_time(const Line *line, const Tie *tie, bool is_first)
 {
     g_autofree char *level = g_strconcat(" for", line->words.object, NULL);
     append_verb(line, tie, (Verb){ "needs", "need" });
-    append_value(line, tie, is_first ? level : "");
+    append_value(line, tie, is_first && *line->words.object ? level : "");
 }
 
 /* Returns the tie whose value is followed by words such as "per receiver": the first that has a value, or the first
@@ -335,7 +318,7 @@ static bool test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPt
     bool is_tested = true;
     for (guint a = ahead->first; a < ahead->end; a++) {
         for (guint b = behind->first; b < behind->end; b++) {
-            if (!line->is_quoted[a] || !line->is_quoted[b])
+            if (!is_quoted(line, a) || !is_quoted(line, b))
                 continue;
 
             OrderEvidence evidence = ranking_test(line->overview, line->column, ranking_at(line->ranking, a)->row,
@@ -355,18 +338,15 @@ static bool test_ties(const Line *line, const Tie *ahead, const Tie *behind, GPt
     return is_tested;
 }
 
-/* Of swept values, only the first place is tested.  Returns false if some neighbors have too few runs for a test. */
+/* Returns false if some neighbors have too few runs for a test. */
 static bool append_doubts(const Line *line)
 {
     g_autoptr(GPtrArray) doubts = g_ptr_array_new_with_free_func(g_free);
     bool is_tested = true;
-    guint tested = line->overview->baseline.is_swept ? MIN(line->ties->len, 2) : line->ties->len;
-    for (guint i = 1; i < tested; i++) {
+    for (guint i = 1; i < line->ties->len; i++) {
         const Tie *ahead = tie_at(line, i - 1);
         const Tie *behind = tie_at(line, i);
-        const Placing *second = placing_of_tie(line, behind);
-        if (placing_of_tie(line, ahead)->standing == STANDING_RANKED && !second->reason &&
-            second->standing != STANDING_NO_VALUE)
+        if (placing_of_tie(line, behind)->standing == STANDING_RANKED)
             is_tested &= test_ties(line, ahead, behind, doubts);
     }
 
@@ -379,51 +359,65 @@ static bool append_doubts(const Line *line)
     return is_tested;
 }
 
-static bool none_reaches_level(const GArray *ranking)
+/* A row that does not reach the level is in no order.  Beside it, the others would seem to reach it for certain. */
+static void append_unproven_levels(const Line *line)
 {
-    for (guint i = 0; i < ranking->len; i++)
-        if (ranking_at(ranking, i)->standing != STANDING_NOT_REACHED)
-            return false;
-    return true;
-}
-
-static void append_shortfall_of_all(const Line *line)
-{
-    bool may_rise = false;
-    for (guint i = 0; i < line->ranking->len; i++)
-        may_rise |= share_may_rise(line->overview->samples, line->column->metric, ranking_at(line->ranking, i)->row);
-
-    const char *nobody = line->ranking->len == 2 ? "neither" : "none";
-    g_string_append_printf(line->text, "%s %s%s%s.",
-                           answer_word_is_name(line->overview, nobody) ? "no variant" : nobody,
-                           line->words.verb.singular, line->words.object, may_rise ? " before the run ends" : "");
-}
-
-const char *answer_add_line(Document *document, const Overview *overview, const OverviewColumn *column,
-                            const GArray *group)
-{
-    Wording words = answer_wording(overview->samples, column, group);
-    g_autoptr(GArray) ranking = ranking_new(overview, column, group);
-    g_autofree bool *is_quoted = select_quoted(overview, group, ranking);
-    g_autoptr(GString) text = g_string_new(words.topic);
-    g_autoptr(GArray) ties = g_array_new(FALSE, FALSE, sizeof(Tie));
-    g_array_set_clear_func(ties, tie_clear);
-    Line line = { overview, column, words, ranking, .is_quoted = is_quoted, .ties = ties, .text = text };
-    line.is_ordered = !ranking_is_of_conditions(overview);
-    line.rest = worst_rest(&line);
-
-    bool is_tested = true;
-    if (none_reaches_level(ranking)) {
-        append_shortfall_of_all(&line);
-    } else {
-        find_ties(&line);
-        append_ties(&line);
-        append_factor(&line);
-        g_string_append_c(text, '.');
-        append_rest(&line);
-        is_tested = !line.is_ordered || append_doubts(&line);
+    const Samples *samples = line->overview->samples;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    bool has_shortfall = false;
+    for (guint i = 0; i < line->ranking->len; i++) {
+        const Placing *placing = ranking_at(line->ranking, i);
+        Estimate share = cell_judge(samples, placing->row.variant, placing->row.point, line->column->metric).estimate;
+        has_shortfall |= placing->standing == STANDING_NOT_REACHED;
+        if (placing->standing == STANDING_RANKED && is_quoted(line, i) && !(share.low >= line->column->level))
+            g_ptr_array_add(names, answer_name(line->overview, placing->row));
     }
 
-    document_field(document, words.label, "%s", text->str);
-    return is_tested ? NULL : words.label;
+    g_autofree char *list = layout_list(names);
+    if (has_shortfall && names->len)
+        g_string_append_printf(line->text, " Reaching %.0f" NO_BREAK "%% is not proven for %s.",
+                               100 * line->column->level, list);
+}
+
+/* True if the source sends all copies itself, over paths of several links. */
+static bool sends_over_long_paths(const Samples *samples, RowId row)
+{
+    const Ini *settings = settings_of(samples, row.variant, row.point);
+    const char *latency = settings_value(settings, "network", "latency");
+    g_autofree char *arguments = NULL;
+    g_autofree char *network = latency ? parse_call(latency, &arguments) : NULL;
+    bool has_links =
+        g_strcmp0(network, "link") == 0 || samples_value(samples, row.variant, row.point, "stress_mean") > 0;
+
+    return has_links && kind_always_has(written_kind(settings_section(settings, "protocol")), TRAIT_SOURCE_SENDS_ALL);
+}
+
+static void append_cost_caveat(const Line *line)
+{
+    bool is_needed = false;
+    for (guint i = 0; measure_is_pooled(line->column->metric) && i < line->ranking->len; i++)
+        is_needed |= sends_over_long_paths(line->overview->samples, ranking_at(line->ranking, i)->row);
+    if (is_needed)
+        g_string_append(line->text, " A message counts once, however many links it crosses.");
+}
+
+char *answer_line(const Overview *overview, const OverviewColumn *column, Wording words, const GArray *group,
+                  bool *is_tested)
+{
+    g_autoptr(GArray) ranking = ranking_new(overview, column, group);
+    g_autoptr(GArray) ties = g_array_new(FALSE, FALSE, sizeof(Tie));
+    g_array_set_clear_func(ties, tie_clear);
+    Line line = { overview, column, words, ranking, .ties = ties, .text = g_string_new(words.topic) };
+    line.rest = worst_rest(&line);
+
+    find_ties(&line);
+    append_ties(&line);
+    append_factor(&line);
+    g_string_append_c(line.text, '.');
+
+    append_rest(&line);
+    *is_tested = append_doubts(&line);
+    append_unproven_levels(&line);
+    append_cost_caveat(&line);
+    return g_string_free(line.text, FALSE);
 }

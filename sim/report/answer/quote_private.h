@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The parts of the answer.  A group is one of Overview.groups.  Free all returned texts and arrays. */
+/* The parts of the answer.  A group is a GArray of RowId.  Free all returned texts and arrays. */
 #pragma once
 #include "report/answer/quote.h"
 
-enum { MAX_QUOTED = 6 }; /* variants in one line */
+enum { MAX_QUOTED = 6 };  /* variants in one line */
+enum { MAX_SERIES = 12 }; /* lines that a reader can still compare */
 enum { MARKS_GROWING = 1U << MARK_GROWING | 1U << MARK_BACKLOG | 1U << MARK_QUEUEING };
 
 #define STILL_GROWING "still growing"
-#define NOTABLE_FACTOR 0.05 /* by which two times or costs must differ to matter */
+#define OMITS_TRAFFIC "headers and retransmissions left out"
 
 /* ---- ranking.c ---- */
 
@@ -22,10 +23,10 @@ typedef struct {
     guint marks;        /* of its cell; a cost can also have MARK_PENDING_TIME */
 } Placing;
 
-/* True if the rows of a group are conditions, such as rates of loss, and no designs.  They get no order. */
-bool ranking_is_of_conditions(const Overview *overview);
+/* Returns 1 if lower values are better, -1 if higher ones are, and else 0. */
+int ranking_direction(const OverviewColumn *column);
 
-/* Returns a Placing for each row of the group, the best first.  Conditions keep their order. */
+/* Returns a Placing for each row of the group, the best first. */
 GArray *ranking_new(const Overview *overview, const OverviewColumn *column, const GArray *group);
 
 static inline Placing *ranking_at(const GArray *ranking, guint index)
@@ -33,9 +34,14 @@ static inline Placing *ranking_at(const GArray *ranking, guint index)
     return &g_array_index(ranking, Placing, index);
 }
 
+bool ranking_has_rank(const GArray *ranking, RowId row);
+
 typedef enum { ORDER_SHOWN, ORDER_UNTESTED, ORDER_MAY_BE_CHANCE } OrderEvidence;
 
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind);
+
+/* True if `ahead`, which has a rank, has a better printed value, and the test confirms this. */
+bool ranking_beats(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind);
 
 /* ---- quote_words.c ---- */
 
@@ -51,19 +57,26 @@ typedef struct {
     const char *object, *preposition, *rest;
 } Wording;
 
-Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group);
+/* With `follows_share`, the line above names the receivers or calls. */
+Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share);
+
+bool column_is_success(const OverviewColumn *column); /* a share of which more is better */
+bool column_is_latency(const OverviewColumn *column);
+
+/* The heading of a column at the start of a sentence, with the publications that it covers. */
+char *answer_subject_name(const Overview *overview, const OverviewColumn *column);
+
+/* The cell with its marks and its unit, or words that say why it has no number. */
+char *answer_value(const Overview *overview, const OverviewColumn *column, RowId row);
 
 /* The number of rows whose leading share covers only the publications of a failure. */
 guint group_count_periods(const Samples *samples, const GArray *group);
 
-/* The label of a variant, or else a swept value with its key: "fanout = 4". */
+/* The label of the variant. */
 char *answer_name(const Overview *overview, RowId row);
 
 /* True if a variant is called so.  A word such as "both" would then be taken for its name. */
 bool answer_word_is_name(const Overview *overview, const char *word);
-
-/* The headings of the swept keys that differ within a group, or else of those that tell the groups apart. */
-char *answer_headings(const Overview *overview, bool are_compared);
 
 void answer_sort(GPtrArray *texts);
 
@@ -72,23 +85,41 @@ char *answer_list(const GPtrArray *texts);
 
 /* ---- quote_line.c ---- */
 
-/* Adds the line of a column.  If its order needs more runs for a test, returns its static label; else NULL. */
-const char *answer_add_line(Document *document, const Overview *overview, const OverviewColumn *column,
-                            const GArray *group);
+/* Returns the line of a column for the variants at one point.  Clears *is_tested if its order needs more runs for a
+ * test, and else sets it. */
+char *answer_line(const Overview *overview, const OverviewColumn *column, Wording words, const GArray *group,
+                  bool *is_tested);
 
 /* ---- quote_conditions.c ---- */
 
 typedef struct {
     const char *label;
-    char *(*describe)(const Overview *overview, const GArray *group); /* returns NULL if it does not apply */
+    char *(*describe)(const Overview *overview); /* returns NULL if it does not apply */
 } AnswerCondition;
 
 extern const AnswerCondition answer_conditions[]; /* ended by a NULL label */
 
-/* ---- quote_sweep.c ---- */
+/* ---- quote_point.c ---- */
 
-/* Returns the one or two groups that the answer quotes. */
-GPtrArray *answer_select_groups(const Overview *overview);
+/* Returns the row of each Series * at one place of the axis. */
+GArray *rivals_rows(const GPtrArray *rivals, guint place);
 
-/* Says where which variant leads in the first column, or else in the second; NULL if the lead changes in neither. */
-char *answer_lead_sentence(const Overview *overview);
+typedef struct {
+    const GPtrArray *rivals; /* one of Study.rivals */
+    GArray *rows;            /* a RowId for each of them; free it */
+} QuotedPoint;
+
+QuotedPoint answer_select_point(const Overview *overview);
+
+/* ---- course.c, lead.c and dip.c ---- */
+
+void course_add(Document *document, const Overview *overview, const OverviewColumn *column);
+
+/* Returns the first place with the best value; -1 if no row has a rank, or all are equal. */
+int course_best(const Overview *overview, const OverviewColumn *column, const Series *series);
+
+/* Returns NULL if no design is proven to lead anywhere. */
+char *lead_sentence(const Overview *overview, const OverviewColumn *column);
+
+/* Returns false, and adds nothing, unless the scenario plots a curve over time that falls after a failure. */
+bool dip_add(Document *document, const Overview *overview);

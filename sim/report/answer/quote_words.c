@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The words of the answer for its columns and rows. */
+#include <math.h>
 #include <string.h>
 
 #include "core/declared.h"
-#include "model/role.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/setup/setup.h"
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
+#include "report/stored/model_use.h"
 #include "report/stored/row_facts.h"
-#include "report/stored/sweep_mean.h"
 #include "report/stored/work.h"
 
 /* ---- columns ---- */
@@ -55,6 +55,15 @@ static Wording wording_of_share(const Samples *samples, const char *metric, cons
     return words;
 }
 
+/* Beside the share of a failure, the reader must learn that a metric covers more. */
+static bool covers_whole_stream(const char *metric)
+{
+    static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    g_autofree char *share = measure_base(cases ? cases->share : metric);
+    return g_strv_contains(of_stream, share);
+}
+
 static Wording wording_of_metric(const Samples *samples, const char *metric, const GArray *group)
 {
     const Verb has = { "has", "have" };
@@ -67,11 +76,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
     if (account_counts_duplicates(metric))
         return (Wording){ "Duplicates", "", has, "", "", interned(" %s per run", heading) };
 
-    /* Beside the share of a failure, the reader must learn that a metric covers more. */
-    static const char *const of_stream[] = { "delivery_ratio", "delivery_ratio_stayed", "delivery_ratio_all", NULL };
-    const MetricCases *cases = metric_cases(measure_find(metric));
-    g_autofree char *share = measure_base(cases ? cases->share : metric);
-    bool is_of_stream = g_strv_contains(of_stream, share) && group_count_periods(samples, group) > 0;
+    bool is_of_stream = covers_whole_stream(metric) && group_count_periods(samples, group) > 0;
     const char *topic = interned("%s%s: ", heading, is_of_stream ? " (all publications)" : "");
 
     const char *label = "Result";
@@ -82,7 +87,7 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
     return (Wording){ label, topic, has, "", "", "" };
 }
 
-Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group)
+Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share)
 {
     if (column->kind == OVERVIEW_METRIC)
         return wording_of_metric(samples, column->metric, group);
@@ -91,61 +96,62 @@ Wording answer_wording(const Samples *samples, const OverviewColumn *column, con
     if (column->kind == OVERVIEW_SHARE)
         return share;
     if (column->level == OVERVIEW_HALF)
-        return (Wording){ "Speed", "", share.verb, " half of them", " within", "" };
+        return (Wording){ "Speed",   "", share.verb, follows_share ? " half of them" : interned(" half%s", share.rest),
+                          " within", "" };
     return (Wording){ "Tail", "", share.verb, " 99 %", " within", "" };
+}
+
+bool column_is_success(const OverviewColumn *column)
+{
+    return column->kind != OVERVIEW_TIME && measure_is_share(column->metric) && ranking_direction(column) < 0;
+}
+
+bool column_is_latency(const OverviewColumn *column)
+{
+    return column->kind == OVERVIEW_TIME || (measure_is_time(column->metric) && !is_interruption(column->metric));
+}
+
+char *answer_subject_name(const Overview *overview, const OverviewColumn *column)
+{
+    const Samples *samples = overview->samples;
+    g_autofree char *name = overview_heading(samples, column, false);
+
+    /* The names of the user's sections and metrics keep their spelling. */
+    if (!strchr(column->metric, '[') && measure_is_built_in(column->metric))
+        *name = g_ascii_toupper(*name);
+
+    bool is_of_stream = headline_is_of_failure(samples) && covers_whole_stream(column->metric);
+    return g_strconcat(name, is_of_stream ? " (all publications)" : "", NULL);
 }
 
 /* ---- rows ---- */
 
-/* A key of a [process] says little without the name of the process. */
-static const char *name_of_key(const Samples *samples, guint key)
+char *answer_value(const Overview *overview, const OverviewColumn *column, RowId row)
 {
-    const char *path = sweep_key(samples, key)->key;
-    const char *name = sweep_unique_name(samples, key);
-    g_autofree char *section = g_strndup(path, strcspn(path, "."));
-    const KindRole *role = section_role(section);
-    return role && role->role == ROLE_PROCESS && name != path ? strchr(path, '.') + 1 : name;
+    if (isinf(overview_number(overview, column, row)))
+        return g_strdup("not reached");
+
+    g_auto(CellText) cell = overview_text(overview, column, row);
+    if (cell.is_empty)
+        return g_strdup_printf("without a value (%s)", cell.value);
+
+    g_autofree char *number = g_strconcat(cell.value, cell.mark, NULL);
+    g_autofree char *value = value_with_unit(number, column->scale);
+    return g_strconcat(value, cost_omits_traffic(overview->samples, row, column->metric) ? " (" OMITS_TRAFFIC ")" : "",
+                       NULL);
 }
 
 char *answer_name(const Overview *overview, RowId row)
 {
-    const Samples *samples = overview->samples;
-    if (!overview->baseline.is_swept)
-        return table_clean(samples_label(samples, row.variant));
-
-    g_autoptr(GString) name = g_string_new("");
-    guint count = 0;
-    for (guint k = 0; k < samples->keys->len; k++) {
-        if (!overview_compares_key(overview, k) || sweep_value_is_filler(samples, row.point, k))
-            continue;
-
-        if (count)
-            g_string_append(name, count == 1 ? " (" : ", ");
-        g_string_append_printf(name, "%s" NO_BREAK "=" NO_BREAK "%s", name_of_key(samples, k),
-                               sweep_prose_text(sweep_key(samples, k), sweep_value(samples, row.point, k)));
-        count++;
-    }
-
-    if (count > 1)
-        g_string_append_c(name, ')');
-    return table_clean_unbroken(name->str);
+    return table_clean(samples_label(overview->samples, row.variant));
 }
 
 bool answer_word_is_name(const Overview *overview, const char *word)
 {
-    for (guint v = 0; !overview->baseline.is_swept && v < overview->samples->variants->len; v++)
+    for (guint v = 0; v < overview->samples->variants->len; v++)
         if (g_ascii_strcasecmp(samples_label(overview->samples, v), word) == 0)
             return true;
     return false;
-}
-
-char *answer_headings(const Overview *overview, bool are_compared)
-{
-    GString *text = g_string_new("");
-    for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (overview_compares_key(overview, key) == are_compared)
-            g_string_append_printf(text, "%s%s", text->len ? " / " : "", sweep_key(overview->samples, key)->heading);
-    return g_string_free(text, FALSE);
 }
 
 static int by_text(gconstpointer a, gconstpointer b)

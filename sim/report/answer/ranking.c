@@ -4,31 +4,13 @@
 
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
-#include "report/stored/sweep_title.h"
+#include "report/stored/model_use.h"
 
-/* ---- conditions ---- */
-
-/* The offered load is the workload of calls and messages. */
-static bool is_condition(const char *path)
-{
-    static const char *const sections[] = { "network", "link", "failure", "workload", NULL };
-    g_auto(GStrv) parts = g_strsplit(path, ".", 0);
-    bool is_of_node_set = g_str_equal(parts[0], "nodes") && g_strv_length(parts) > 3;
-    return g_strv_contains(sections, parts[is_of_node_set ? 2 : 0]) || sweep_model_heading(path, KEY_TAKES_RATE);
-}
-
-bool ranking_is_of_conditions(const Overview *overview)
-{
-    for (guint key = 0; key < overview->samples->keys->len; key++)
-        if (overview_compares_key(overview, key) && is_condition(sweep_key(overview->samples, key)->key))
-            return true;
-    return false;
-}
+#define NOTABLE_PENDING 0.05 /* of all deliveries */
 
 /* ---- the order ---- */
 
-/* Returns 1 if lower values are better, -1 if higher ones are, and else 0. */
-static int direction_of(const OverviewColumn *column)
+int ranking_direction(const OverviewColumn *column)
 {
     const MetricName *declared = measure_find(column->metric);
     if (column->kind == OVERVIEW_TIME || (declared && declared->better == BETTER_LOWER))
@@ -40,7 +22,7 @@ static int direction_of(const OverviewColumn *column)
 static const char *why_not_ranked(const OverviewColumn *column, guint marks)
 {
     marks &= ~(1U << MARK_GROWING);
-    if (!direction_of(column))
+    if (!ranking_direction(column))
         return "no better direction";
     if (marks & MARKS_GROWING)
         return STILL_GROWING;
@@ -62,7 +44,7 @@ static bool cost_awaits_deliveries(const Samples *samples, const OverviewColumn 
         return false;
 
     Estimate delivered = cell_judge(samples, row.variant, row.point, "delivery_ratio").estimate;
-    return delivered.cut && delivered.value < 1 - NOTABLE_FACTOR;
+    return delivered.cut && delivered.value < 1 - NOTABLE_PENDING;
 }
 
 static Placing placing_of(const Overview *overview, const OverviewColumn *column, RowId row)
@@ -74,13 +56,15 @@ static Placing placing_of(const Overview *overview, const OverviewColumn *column
         cell.marks |= 1U << MARK_PENDING_TIME;
 
     const char *reason = why_not_ranked(column, cell.marks);
+    if (!reason && cost_omits_traffic(overview->samples, row, column->metric))
+        reason = OMITS_TRAFFIC;
     if (isinf(cell.estimate.value)) {
         double share = samples_value(overview->samples, row.variant, row.point, column->metric);
         return (Placing){ row, STANDING_NOT_REACHED, reason, -share, cell.marks };
     }
 
     return (Placing){ row, reason ? STANDING_NOT_RANKED : STANDING_RANKED, reason,
-                      direction_of(column) * cell.estimate.value, cell.marks };
+                      ranking_direction(column) * cell.estimate.value, cell.marks };
 }
 
 /* The sort is stable, so rows without a rank keep the order of the table. */
@@ -121,9 +105,6 @@ GArray *ranking_new(const Overview *overview, const OverviewColumn *column, cons
         Placing placing = placing_of(overview, column, group_row(group, i));
         g_array_append_val(ranking, placing);
     }
-    if (ranking_is_of_conditions(overview))
-        return ranking;
-
     g_array_sort(ranking, by_standing);
 
     /* Only a metric can lead for a false reason, and only the first rows are quoted. */
@@ -139,6 +120,14 @@ GArray *ranking_new(const Overview *overview, const OverviewColumn *column, cons
     }
     g_array_sort(ranking, by_standing);
     return ranking;
+}
+
+bool ranking_has_rank(const GArray *ranking, RowId row)
+{
+    for (guint i = 0; i < ranking->len && ranking_at(ranking, i)->standing == STANDING_RANKED; i++)
+        if (row_pair_is_one_row((RowPair){ row, ranking_at(ranking, i)->row }))
+            return true;
+    return false;
 }
 
 /* ---- tests ---- */
@@ -184,4 +173,12 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
 
     bool is_tail = column->level == OVERVIEW_NEARLY_ALL;
     return is_tail && may_fall_short(overview, column, ahead) ? ORDER_MAY_BE_CHANCE : ORDER_SHOWN;
+}
+
+bool ranking_beats(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
+{
+    double lead = overview_number(overview, column, behind) - overview_number(overview, column, ahead);
+    return ranking_direction(column) * lead > 0 &&
+           !(placing_of(overview, column, behind).marks & 1U << MARK_PENDING_TIME) &&
+           ranking_test(overview, column, ahead, behind) == ORDER_SHOWN;
 }

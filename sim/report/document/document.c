@@ -102,6 +102,13 @@ void document_named_field(Document *document, const char *label, const char *nam
     field->name = table_clean_unbroken(name);
 }
 
+void document_item(Document *document, const char *name, const char *text)
+{
+    Block *item = add_block(document, name ? BLOCK_FIELD : BLOCK_LINE, text);
+    item->label = name ? table_clean_unbroken(name) : NULL;
+    item->is_item = true;
+}
+
 void document_abridge_fields(Document *document, guint count, const Document *brief)
 {
     const GPtrArray *blocks = current_section(document)->blocks;
@@ -339,6 +346,8 @@ static guint count_fields(const GPtrArray *blocks, guint first, const char *labe
     for (; end < blocks->len; end++) {
         const Block *block = blocks->pdata[end];
         if (block->kind != BLOCK_FIELD || (label && !g_str_equal(block->label, label)))
+            break;
+        if (block->is_item != ((const Block *)blocks->pdata[first])->is_item)
             break;
     }
     return end - first;

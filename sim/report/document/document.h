@@ -37,6 +37,9 @@ void document_field(Document *document, const char *label, const char *format, .
 /* The same for an entry with a name, such as a variant.  The names under one label form a column. */
 void document_named_field(Document *document, const char *label, const char *name, const char *text);
 
+/* Adds an entry of a list, which the terminal indents below its lead-in.  Without a `name`, it is a closing sentence. */
+void document_item(Document *document, const char *name, const char *text);
+
 /* Lets the terminal print the fields of `brief` in place of the last `count` fields. */
 void document_abridge_fields(Document *document, guint count, const Document *brief);
 

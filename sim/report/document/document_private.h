@@ -37,6 +37,7 @@ typedef struct Block {
     GPtrArray *brief;  /* the fields (Block *) that replace this one on the terminal, or NULL */
     GArray *spans;     /* of a passage */
     bool is_lead_in;   /* a paragraph introduces the next block */
+    bool is_item;      /* a field or line is from document_item() */
     bool is_wide;      /* of a figure */
 } Block;
 

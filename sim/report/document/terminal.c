@@ -108,6 +108,26 @@ static guint write_fields(GString *out, const GPtrArray *blocks, guint first, gu
     return count;
 }
 
+/* The same for items.  Their names form a column, unless one is too wide for that. */
+static guint write_items(GString *out, const GPtrArray *blocks, guint first, guint width)
+{
+    guint count = blocks_count_fields(blocks, first);
+    guint names = 0;
+    for (guint i = first; i < first + count; i++)
+        names = MAX(names, layout_width(((const Block *)blocks->pdata[i])->label));
+
+    for (guint i = first; i < first + count; i++) {
+        const Block *item = blocks->pdata[i];
+        g_autofree char *lead = g_strconcat("  ", item->label, NULL);
+        g_autofree char *whole = g_strconcat(item->label, ": ", item->text, NULL);
+        if (names <= width / 3)
+            write_entry(out, lead, INDENT + names + INDENT, 0, item->text, width);
+        else
+            write_entry(out, "", INDENT, INDENT, whole, width);
+    }
+    return count;
+}
+
 /* ---- notes ---- */
 
 static void write_note(GString *out, const ResultNotice *note, guint width)
@@ -203,7 +223,7 @@ static void write_blocks(GString *out, const DocumentSection *section, guint wid
 
         switch (block->kind) {
         case BLOCK_FIELD:
-            i += write_fields(out, section->blocks, i, text_width) - 1;
+            i += (block->is_item ? write_items : write_fields)(out, section->blocks, i, text_width) - 1;
             break;
         case BLOCK_TITLE:
             write_title(out, block->text, text_width);
@@ -211,7 +231,10 @@ static void write_blocks(GString *out, const DocumentSection *section, guint wid
         case BLOCK_PARAGRAPH:
         case BLOCK_LINE:
         case BLOCK_FIGURE:
-            layout_paragraph(out, block->text, text_width);
+            if (block->is_item)
+                write_entry(out, "", INDENT, INDENT, block->text, text_width);
+            else
+                layout_paragraph(out, block->text, text_width);
             break;
         case BLOCK_CODE:
             for (char **line = block->lines; *line; line++)

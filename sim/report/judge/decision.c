@@ -39,6 +39,7 @@ const char *obstacle_reason(Obstacle obstacle)
         [OBSTACLE_LENIENT] = "the smaller interruption may come only from a more generous limit of lateness",
         [OBSTACLE_SHORTER_STREAM] =
             "the smaller interruption is still growing, and its stream ends sooner after the failure",
+        [OBSTACLE_OMITS_TRAFFIC] = "the smaller cost leaves out headers and retransmissions",
     };
     return reasons[obstacle];
 }

@@ -16,6 +16,7 @@ typedef enum {
     OBSTACLE_FEW_CASES,
     OBSTACLE_LENIENT,
     OBSTACLE_SHORTER_STREAM,
+    OBSTACLE_OMITS_TRAFFIC,
 } Obstacle;
 
 typedef enum {

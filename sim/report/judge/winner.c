@@ -9,6 +9,7 @@
 #include "report/judge/survivor_bias.h"
 #include "report/stored/account.h"
 #include "report/stored/final_losses.h"
+#include "report/stored/model_use.h"
 #include "report/stored/work.h"
 
 /* ---- values that cannot be compared ---- */
@@ -113,9 +114,11 @@ static Obstacle obstacle_of_values(const Samples *samples, const Finding *findin
 
 /* ---- leads ---- */
 
-/* A smaller interruption or percentile can have another cause than a better protocol. */
+/* A smaller cost, interruption or percentile can have another cause than a better protocol. */
 static Obstacle obstacle_of_lead(const Samples *samples, const char *metric, RowId low, RowId high)
 {
+    if (cost_omits_traffic(samples, low, metric))
+        return OBSTACLE_OMITS_TRAFFIC;
     if (lead_comes_from_few_cases(samples, metric, low, high))
         return OBSTACLE_FEW_CASES;
     if (!is_interruption(metric))

@@ -3,6 +3,7 @@
  * restarted node catches up. */
 #include "report/format/layout.h"
 #include "report/setup/setup_private.h"
+#include "report/stored/model_use.h"
 #include "report/stored/written.h"
 
 enum { MAX_NAMED = 3 }; /* sweep values in one line */
@@ -104,10 +105,7 @@ static bool transports_differ(const Description *setup)
 /* The measured transports leave out a communication model. */
 static bool has_carrier(const Description *setup, guint i)
 {
-    const RowId *row = description_row(setup, i);
-    const char *over = settings_value(settings_of(setup->samples, row->variant, row->point), "protocol", "over");
-    return over && strcmp(over, "datagram") != 0 && strcmp(over, "connection") != 0 &&
-           samples_value(setup->samples, row->variant, row->point, "packet_bytes") > 0;
+    return row_has_carrier(setup->samples, *description_row(setup, i));
 }
 
 /* The key decides only if the transport was not measured. */

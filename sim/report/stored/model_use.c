@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/metric_text.h"
 #include "registry.h"
 #include "scenario/ini.h"
@@ -48,4 +49,16 @@ bool model_is_unused(const Samples *samples, guint variant, guint point, const c
         if ((is_shared || models[i] == model) && has_section(settings_of(samples, variant, point), models[i], section))
             return false;
     return true;
+}
+
+bool row_has_carrier(const Samples *samples, RowId row)
+{
+    const char *over = settings_value(settings_of(samples, row.variant, row.point), "protocol", "over");
+    return over && !g_str_equal(over, "datagram") && !g_str_equal(over, "connection") &&
+           samples_value(samples, row.variant, row.point, "packet_bytes") > 0;
+}
+
+bool cost_omits_traffic(const Samples *samples, RowId row, const char *metric)
+{
+    return metric_is(measure_find(metric), METRIC_IN_COST_WINDOW) && row_has_carrier(samples, row);
 }

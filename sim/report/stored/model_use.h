@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tells which communication models a row uses, for tables that compare several. */
 #pragma once
+#include "report/stored/row_pair.h"
 #include "report/stored/settings.h"
 
 /* Stands in place of a metric of a model or section that the row lacks. */
@@ -11,3 +12,9 @@ bool model_owns_metric(const char *metric);
 
 /* True if `metric` belongs to a communication model, or to one of its sections, that this row does not declare. */
 bool model_is_unused(const Samples *samples, guint variant, guint point, const char *metric);
+
+/* True if a communication model carries the protocol of this row.  Its headers and retransmissions are then in no cost. */
+bool row_has_carrier(const Samples *samples, RowId row);
+
+/* True if this metric is such a cost. */
+bool cost_omits_traffic(const Samples *samples, RowId row, const char *metric);

@@ -5,32 +5,27 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "report/answer/series.h"
 #include "report/format/layout.h"
 #include "report/interval/delivery_interval.h"
+#include "report/judge/flaw.h"
 #include "report/judge/goal_rows.h"
 #include "report/judge/proof.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
-#include "report/stored/sweep_mean.h"
-#include "report/stored/sweep_scope.h"
 #include "report/summary/cell_text.h"
-#include "report/summary/sweep_column.h"
-
-enum { MOST_VARIANTS = 6, SHORTEST_RANGE = 3 };
 
 typedef struct {
     const Samples *samples;
     const GArray *verdicts;
-    const SweepKey *key; /* it has another value at each sweep point, and no other key varies; else NULL */
+    const Scale *scales; /* of each goal */
 } Sentence;
 
-/* The rows that share a verdict, among some rows in the order of the sweep. */
+/* The rows of a series from `first` to before `end`, which have one verdict. */
 typedef struct {
-    const GArray *rows; /* RowId */
-    RowId first;
-    guint count, unproven;
-    double least_coverage, most_coverage;
-} Cohort;
+    SeriesText *out;
+    guint first, end;
+} Stretch;
 
 static const Expect *goal_at(const Sentence *sentence, guint index)
 {
@@ -44,6 +39,19 @@ char *goal_digits(double value, Scale scale)
     g_autofree char *digits = digits_format("%.12g", fabs(value) * scale.factor);
     g_autofree char *grouped = digits_grouped(digits);
     return g_strconcat(value < 0 ? "−" : "", grouped, NULL);
+}
+
+char *goal_value_text(const Expect *expect, double value, guint marks, Scale scale)
+{
+    enum { MORE_DIGITS = 4 };
+    if (isnan(value))
+        return g_strdup("no value");
+
+    bool agrees = expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value);
+    g_autofree char *number =
+        agrees ? value_text(value, scale) : goal_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
+    return g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,
+                       summary_symbols(marks & MARKS_AFTER_NUMBER), NULL);
 }
 
 /* The metric that gives the share of the cases, or else the metric itself. */
@@ -114,241 +122,143 @@ static void append_goals(GString *text, const Sentence *sentence)
         g_ptr_array_add(goals, goal_text(sentence->samples, goal_at(sentence, i), i ? goal_at(sentence, i - 1) : NULL));
 
     g_autofree char *list = layout_list(goals);
-    g_string_append_printf(text, "The %s %s.", goals->len > 1 ? "goals are" : "goal is", list);
+    g_string_append_printf(text, "The %s %s", goals->len > 1 ? "goals are" : "goal is", list);
 }
 
 /* ---- rows with one verdict ---- */
 
-static RowId row_at(const GArray *rows, guint index)
+static const GoalRow *verdict_at(const Stretch *stretch, guint index)
 {
-    return g_array_index(rows, RowId, index);
+    return goal_row(stretch->out->study->samples, series_row(stretch->out->series, index));
 }
 
-/* Returns a Cohort for each verdict of the rows, in the order of their first rows.  Free the array. */
-static GArray *cohorts_of(const Samples *samples, const GArray *rows)
+static bool is_met(const Stretch *stretch)
 {
-    GArray *cohorts = g_array_new(FALSE, FALSE, sizeof(Cohort));
-    for (guint i = 0; i < rows->len; i++) {
-        RowId row = row_at(rows, i);
-        guint s = 0;
-        while (s < cohorts->len && goal_verdicts_differ(samples, g_array_index(cohorts, Cohort, s).first, row))
-            s++;
-        if (s == cohorts->len)
-            g_array_append_vals(cohorts, &(Cohort){ rows, row, 0, 0, NAN, NAN }, 1);
+    return verdict_at(stretch, stretch->first)->outcome <= OUTCOME_MET_IN_PART;
+}
 
-        Cohort *cohort = &g_array_index(cohorts, Cohort, s);
-        const GoalRow *verdict = goal_row(samples, row);
-        cohort->count++;
-        cohort->unproven += !verdict->is_proven;
-        cohort->least_coverage = fmin(cohort->least_coverage, verdict->coverage);
-        cohort->most_coverage = fmax(cohort->most_coverage, verdict->coverage);
+static void append_coverage(const Sentence *sentence, const Stretch *stretch)
+{
+    double least = NAN;
+    double most = NAN;
+    for (guint i = stretch->first; i < stretch->end; i++) {
+        least = fmin(least, verdict_at(stretch, i)->coverage);
+        most = fmax(most, verdict_at(stretch, i)->coverage);
     }
-    return cohorts;
-}
-
-static bool shares_metric(const Sentence *sentence, const Expect *goal)
-{
-    for (guint i = 0; i < sentence->verdicts->len; i++)
-        if (goal_at(sentence, i) != goal && g_str_equal(goal_at(sentence, i)->metric, goal->metric))
-            return true;
-    return false;
-}
-
-/* Appends "meets it", or "miss the goal on latency p99". */
-static void append_verb(GString *text, const Sentence *sentence, const GoalRow *verdict, bool is_plural)
-{
-    guint goals = sentence->verdicts->len;
-    if (verdict->outcome <= OUTCOME_MET_IN_PART) {
-        g_string_append_printf(text, "%s %s", is_plural ? "meet" : "meets", goals > 1 ? "them" : "it");
-        return;
-    }
-
-    const Expect *goal = goal_at(sentence, verdict->goal);
-    g_autofree char *name = metric_name(sentence->samples, goal->metric);
-    g_autofree char *limit = limit_text(sentence->samples, goal);
-    g_string_append(text, is_plural ? "miss" : "misses");
-    if (shares_metric(sentence, goal))
-        g_string_append_printf(text, " the goal of %s on %s", limit, name);
-    else if (goals > 1)
-        g_string_append_printf(text, " the goal on %s", name);
-    else
-        g_string_append(text, " it");
-}
-
-/* Appends what qualifies the verb. */
-static void append_restriction(GString *text, const Sentence *sentence, const Cohort *cohort)
-{
-    const GoalRow *verdict = goal_row(sentence->samples, cohort->first);
-    if (verdict->outcome == OUTCOME_NO_VALUE)
-        g_string_append(text, " for lack of a value");
-    if (verdict->outcome == OUTCOME_UNENDED)
-        g_string_append(text, " because the value is still growing");
-    if (verdict->outcome == OUTCOME_MET_SO_FAR)
-        g_string_append(text, " with a latency that is still growing");
-    if (verdict->outcome != OUTCOME_MET_IN_PART)
-        return;
 
     const Scale percent = { 100, "%", false };
-    g_autofree char *least = value_text(cohort->least_coverage, percent);
-    g_autofree char *most = value_text(cohort->most_coverage, percent);
-    g_autofree char *range = g_str_equal(least, most) ? g_strdup(most) : g_strconcat(least, " to ", most, NULL);
-    if (is_delivery_ratio(cases_of(goal_at(sentence, verdict->goal)->metric)))
-        g_string_append_printf(text, " only for the %s" NO_BREAK "%% that arrive", range);
+    g_autofree char *low = value_text(least, percent);
+    g_autofree char *high = value_text(most, percent);
+    g_autofree char *range = g_str_equal(low, high) ? g_strdup(high) : g_strconcat(low, " to ", high, NULL);
+    if (is_delivery_ratio(cases_of(goal_at(sentence, verdict_at(stretch, stretch->first)->goal)->metric)))
+        g_string_append_printf(stretch->out->text, " only for the %s" NO_BREAK "%% that arrive", range);
     else
-        g_string_append_printf(text, " only for %s" NO_BREAK "%% of the cases", range);
+        g_string_append_printf(stretch->out->text, " only for %s" NO_BREAK "%% of the cases", range);
 }
 
-/* ---- a clause for each variant ---- */
-
-static bool is_among(const Samples *samples, const Cohort *cohort, guint index, bool only_unproven)
+/* Appends what qualifies the verdict. */
+static void append_restriction(const Sentence *sentence, const Stretch *stretch)
 {
-    RowId row = row_at(cohort->rows, index);
-    return !goal_verdicts_differ(samples, cohort->first, row) && !(only_unproven && goal_row(samples, row)->is_proven);
+    GoalOutcome outcome = verdict_at(stretch, stretch->first)->outcome;
+    if (outcome == OUTCOME_UNENDED)
+        g_string_append(stretch->out->text, " because the value is still growing");
+    if (outcome == OUTCOME_MET_SO_FAR)
+        g_string_append(stretch->out->text, " with a latency that is still growing");
+    if (outcome == OUTCOME_MET_IN_PART)
+        append_coverage(sentence, stretch);
 }
 
-static const char *swept_text(const SweepKey *key, RowId row)
+static double observed_at(const Stretch *stretch, const Expect *goal, guint index)
 {
-    return sweep_prose_text(key, &key->values[key->places[row.point]]);
+    return expectation_in_row(goal, stretch->out->study->samples, series_row(stretch->out->series, index))
+        .observed.value;
 }
 
-/* Appends the swept values of the rows: " at 0 %, 10 % and from 30 % to 50 %". */
-static void append_places(GString *text, const Sentence *sentence, const Cohort *cohort, bool only_unproven)
+static char *value_at(const Sentence *sentence, const Stretch *stretch, guint goal, guint index)
 {
-    g_autoptr(GPtrArray) places = g_ptr_array_new_with_free_func(g_free);
-    const char *preposition = "at ";
-    for (guint i = 0; i < cohort->rows->len; i++) {
-        guint end = i;
-        while (end < cohort->rows->len && is_among(sentence->samples, cohort, end, only_unproven))
-            end++;
+    const Expect *expect = goal_at(sentence, goal);
+    RowId row = series_row(stretch->out->series, index);
+    double value = observed_at(stretch, expect, index);
+    guint marks = cell_beside_goal(sentence->samples, row.variant, row.point, expect->metric).marks;
+    g_autofree char *number = goal_value_text(expect, value, marks, sentence->scales[goal]);
+    return isnan(value) ? g_steal_pointer(&number) : value_with_unit(number, sentence->scales[goal]);
+}
 
-        const char *value = swept_text(sentence->key, row_at(cohort->rows, i));
-        if (sentence->key->numeric && end - i >= SHORTEST_RANGE) {
-            i = end - 1;
-            const char *last = swept_text(sentence->key, row_at(cohort->rows, i));
-            g_ptr_array_add(places, g_strdup_printf("from %s to %s", value, last));
-            preposition = "at ";
-        } else if (end > i) {
-            g_ptr_array_add(places, g_strconcat(preposition, value, NULL));
-            preposition = "";
-        }
+/* Appends the value that is closest to the limit, with its place unless all rows print the same. */
+static void append_closest_value(const Sentence *sentence, const Stretch *stretch, guint goal)
+{
+    const Expect *expect = goal_at(sentence, goal);
+    guint closest = stretch->first;
+    g_autofree char *first = value_at(sentence, stretch, goal, closest);
+    bool is_level = true;
+    for (guint i = stretch->first + 1; i < stretch->end; i++) {
+        g_autofree char *own = value_at(sentence, stretch, goal, i);
+        is_level &= g_str_equal(own, first);
+        if (fabs(observed_at(stretch, expect, i) - expect->value) <
+            fabs(observed_at(stretch, expect, closest) - expect->value))
+            closest = i;
     }
 
-    g_autofree char *list = layout_list(places);
-    g_autofree char *clean = table_clean_unbroken(list);
-    g_string_append_printf(text, " %s", clean);
+    g_autofree char *value = value_at(sentence, stretch, goal, closest);
+    if (!is_level)
+        g_string_append(stretch->out->text, is_met(stretch) ? "at worst " : "at best ");
+    g_string_append(stretch->out->text, value);
+    if (!is_level)
+        series_append_stretch(stretch->out, closest, closest + 1);
 }
 
-/* After several values, a bare "not proven" could be read as a remark on the last one. */
-static void append_doubt(GString *text, const Sentence *sentence, const Cohort *cohort, bool follows_values)
+/* A stretch with one neighbor names only the border to it, so its value is that at the border. */
+static void append_value(const Sentence *sentence, const Stretch *stretch, guint goal)
 {
-    g_string_append(text, " (not proven");
-    if (sentence->key && cohort->unproven < cohort->count)
-        append_places(text, sentence, cohort, true);
-    else if (follows_values && cohort->count > 1)
-        g_string_append(text, cohort->count == 2 ? " at either" : " at any of them");
+    g_autofree char *name = metric_name(sentence->samples, goal_at(sentence, goal)->metric);
+    if (sentence->verdicts->len > 1)
+        g_string_append_printf(stretch->out->text, "%s ", name);
+
+    bool begins_series = stretch->first == 0;
+    if (begins_series == (stretch->end == stretch->out->series->rows->len)) {
+        append_closest_value(sentence, stretch, goal);
+        return;
+    }
+
+    g_autofree char *value = value_at(sentence, stretch, goal, begins_series ? stretch->end - 1 : stretch->first);
+    g_string_append(stretch->out->text, value);
+}
+
+static bool is_unproven(const Samples *samples, RowId row)
+{
+    return !goal_row(samples, row)->is_proven;
+}
+
+/* A miss names the value of the missed goal, and a success those of all goals. */
+static void append_stretch(const Sentence *sentence, const Stretch *stretch)
+{
+    GString *text = stretch->out->text;
+    g_string_append_printf(text, "%s%s", text->len ? "; " : "", is_met(stretch) ? "met" : "not met");
+    series_append_stretch(stretch->out, stretch->first, stretch->end);
+    append_restriction(sentence, stretch);
+
+    guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;
+    guint end = is_met(stretch) ? sentence->verdicts->len : first + 1;
+    for (guint goal = first; goal < end; goal++) {
+        g_string_append(text, goal == first ? " (" : ", ");
+        append_value(sentence, stretch, goal);
+    }
+
+    series_append_overload(stretch->out, stretch->first, stretch->end);
+    series_append_remark(stretch->out, stretch->first, stretch->end, is_unproven, "not proven");
     g_string_append_c(text, ')');
 }
 
-/* Returns what follows the name of a variant.  Free it. */
-static char *predicate_of(const Sentence *sentence, guint variant, bool is_plural)
+static char *series_text(const Sentence *sentence, const Study *study, const Series *series)
 {
-    const Samples *samples = sentence->samples;
-    const SweepKey *key = sentence->key;
-    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint i = 0; i < samples->points->len; i++) {
-        RowId row = { variant, key && key->numeric ? key->values[i].first : samples->order[i] };
-        g_array_append_val(rows, row);
+    SeriesText out = { study, series, g_string_new(""), false };
+    for (guint first = 0, end = 1; first < series->rows->len; first = end++) {
+        while (end < series->rows->len &&
+               !goal_verdicts_differ(study->samples, series_row(series, first), series_row(series, end)))
+            end++;
+        append_stretch(sentence, &(Stretch){ &out, first, end });
     }
-
-    /* The values of a key that a variant ignores would suggest that they matter. */
-    bool ignores_key = key && !sweep_concerns_variant(samples, variant, (guint)sweep_find(samples, key->key));
-
-    GString *text = g_string_new("");
-    g_autoptr(GArray) cohorts = cohorts_of(samples, rows);
-    bool is_uniform = ignores_key && cohorts->len == 1;
-    for (guint i = 0; i < cohorts->len; i++) {
-        const Cohort *cohort = &g_array_index(cohorts, Cohort, i);
-        if (i > 0)
-            g_string_append(text, i + 1 < cohorts->len ? ", " : ", and ");
-
-        append_verb(text, sentence, goal_row(samples, cohort->first), is_plural);
-        if (is_uniform)
-            g_string_append(text, " throughout");
-        else if (key)
-            append_places(text, sentence, cohort, false);
-        append_restriction(text, sentence, cohort);
-        if (cohort->unproven)
-            append_doubt(text, sentence, cohort, !is_uniform);
-    }
-    return g_string_free(text, FALSE);
-}
-
-/* Variants with the same verdicts share a clause. */
-static void append_clauses(GString *text, const Sentence *sentence)
-{
-    const Samples *samples = sentence->samples;
-    guint count = samples->variants->len;
-    g_autoptr(GPtrArray) predicates = g_ptr_array_new_with_free_func(g_free);
-    for (guint v = 0; v < count; v++)
-        g_ptr_array_add(predicates, predicate_of(sentence, v, false));
-
-    g_autofree char *heading = sentence->key ? sweep_column_heading(sentence->key) : g_strdup("variant");
-    g_string_append_printf(text, " By %s:", heading);
-    for (guint v = 0; v < count; v++) {
-        guint first = 0;
-        (void)g_ptr_array_find_with_equal_func(predicates, predicates->pdata[v], g_str_equal, &first);
-        if (first < v)
-            continue;
-
-        g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-        for (guint other = v; other < count; other++)
-            if (g_str_equal(predicates->pdata[other], predicates->pdata[v]))
-                g_ptr_array_add(names, table_clean(samples_label(samples, other)));
-
-        g_autofree char *subject = count > 1 ? layout_list(names) : g_strdup("the scenario");
-        g_autofree char *predicate = predicate_of(sentence, v, names->len > 1);
-        g_string_append_printf(text, "%s %s %s", v ? ";" : "", subject, predicate);
-    }
-}
-
-/* ---- counts of rows ---- */
-
-static gint by_verdict(gconstpointer a, gconstpointer b, gpointer samples)
-{
-    const GoalRow *first = goal_row(samples, ((const Cohort *)a)->first);
-    const GoalRow *second = goal_row(samples, ((const Cohort *)b)->first);
-    return first->outcome != second->outcome ? (int)first->outcome - (int)second->outcome
-                                             : (int)first->goal - (int)second->goal;
-}
-
-/* Rows that only repeat another do not count. */
-static void append_counts(GString *text, const Sentence *sentence)
-{
-    const Samples *samples = sentence->samples;
-    guint points = samples->points->len, all = samples->variants->len * points;
-    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint i = 0; i < all; i++)
-        if (sweep_original(samples, i / points, i % points) == i % points)
-            g_array_append_vals(rows, &(RowId){ i / points, i % points }, 1);
-
-    g_autoptr(GArray) cohorts = cohorts_of(samples, rows);
-    g_array_sort_with_data(cohorts, by_verdict, (gpointer)samples);
-    g_autofree char *total = measure_grouped(rows->len);
-    for (guint i = 0; i < cohorts->len; i++) {
-        const Cohort *cohort = &g_array_index(cohorts, Cohort, i);
-        g_autofree char *count = measure_grouped(cohort->count);
-        if (i == 0)
-            g_string_append_printf(text, " %s of %s %srows ", count, total, rows->len < all ? "distinct " : "");
-        else
-            g_string_append_printf(text, ", %s%s ", i + 1 < cohorts->len ? "" : "and ", count);
-
-        append_verb(text, sentence, goal_row(samples, cohort->first), cohort->count > 1);
-        append_restriction(text, sentence, cohort);
-
-        g_autofree char *unproven = measure_grouped(cohort->unproven);
-        if (cohort->unproven)
-            g_string_append_printf(text, " (not proven for %s)", unproven);
-    }
+    return g_string_free(out.text, FALSE);
 }
 
 /* ---- goals that allow no miss ---- */
@@ -372,7 +282,7 @@ static size_t fewest_random_runs(const Sentence *sentence)
     return fewest;
 }
 
-static void append_unseen_miss(GString *text, const Sentence *sentence)
+static void add_unseen_miss(Document *document, const Sentence *sentence)
 {
     size_t runs = fewest_random_runs(sentence);
     if (!runs)
@@ -381,45 +291,35 @@ static void append_unseen_miss(GString *text, const Sentence *sentence)
     double period = floor(1 / goal_miss_bound(runs));
     g_autofree char *count = measure_grouped((double)runs);
     g_autofree char *rarity = measure_grouped(period);
-    g_string_append_printf(text, " A miss that none of the %s runs has shown could still occur ", count);
-    if (period < 2)
-        g_string_append(text, "in most runs.");
-    else
-        g_string_append_printf(text, "once in %s runs.", rarity);
+    g_autofree char *rate = period < 2 ? g_strdup("in most runs") : g_strdup_printf("once in %s runs", rarity);
+    document_line(document, "A miss that none of the %s runs has shown could still occur %s.", count, rate);
 }
 
 /* ---- the whole text ---- */
 
-static const SweepKey *only_key(const Samples *samples)
-{
-    const SweepKey *found = NULL;
-    for (guint k = 0; k < samples->keys->len; k++) {
-        if (sweep_key(samples, k)->count < 2)
-            continue;
-        if (found)
-            return NULL;
-        found = sweep_key(samples, k);
-    }
-    return found && found->count == samples->points->len ? found : NULL;
-}
-
-char *goal_sentence(const Samples *samples, const GArray *verdicts)
+void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts)
 {
     g_assert(samples->goal_rows && verdicts);
-    Sentence sentence = { samples, verdicts, only_key(samples) };
-    GString *text = g_string_new("");
-    append_goals(text, &sentence);
+    g_autofree Scale *scales = g_new(Scale, verdicts->len);
+    Sentence sentence = { samples, verdicts, scales };
+    for (guint goal = 0; goal < verdicts->len; goal++)
+        scales[goal] = cell_scale(samples, goal_at(&sentence, goal)->metric);
 
-    if (samples->variants->len * samples->points->len == 1) {
-        g_autofree char *predicate = predicate_of(&sentence, 0, false);
-        g_string_append_printf(text, " The scenario %s", predicate);
-    } else if (samples->variants->len <= MOST_VARIANTS && (sentence.key || samples->points->len == 1)) {
-        append_clauses(text, &sentence);
+    g_autoptr(Study) study = study_new(samples);
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    for (guint s = 0; s < study->series->len; s++)
+        g_ptr_array_add(texts, series_text(&sentence, study, study->series->pdata[s]));
+
+    g_autoptr(GString) title = g_string_new("");
+    g_autofree char *range = study->axis ? study_axis_range(study) : NULL;
+    append_goals(title, &sentence);
+    if (range && texts->len == 1) {
+        document_paragraph(document, "%s.", title->str);
+        document_line(document, "By %s: %s.", range, (const char *)texts->pdata[0]);
     } else {
-        append_counts(text, &sentence);
+        if (range)
+            g_string_append_printf(title, ". By %s", range);
+        study_add_lines(document, study, title->str, texts);
     }
-
-    g_string_append_c(text, '.');
-    append_unseen_miss(text, &sentence);
-    return g_string_free(text, FALSE);
+    add_unseen_miss(document, &sentence);
 }

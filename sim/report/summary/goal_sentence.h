@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sentence on goals, for `run`, `compare` and the report:
+/* The lines on goals, for `run`, `compare` and the report:
  *
- *     The goal is a delivery ratio of at least 99 %.  By nodes crashed: tree meets it at 0 %, and misses it from 10 % to
- *     50 %; mesh meets it from 0 % to 30 % (not proven at 30 %), and misses it at 40 % and 50 %. */
+ *     The goal is a delivery ratio of at least 99 %. By fanout from 2 to 8:
+ *       push  not met up to fanout 4 (98.5 %); met from 5 on (99.4 %; not proven at 5)
+ *       pull  met throughout (100.0 %) */
 #pragma once
-#include "report/stored/samples.h"
+#include "report/document/document.h"
+#include "report/judge/expectation.h"
 
-/* Needs samples->goal_rows, and the `verdicts` of the same expectation_judge().  Free the text. */
-char *goal_sentence(const Samples *samples, const GArray *verdicts);
+/* Needs samples->goal_rows, and the `verdicts` of the same expectation_judge(). */
+void goal_add_lines(Document *document, const Samples *samples, const GArray *verdicts);
 
 /* Returns a limit with all its digits, without the unit of `scale`.  Free it. */
 char *goal_digits(double value, Scale scale);
+
+/* Returns a judged value with the symbols of these marks, without its unit.  It has more digits than usual if those
+ * would contradict the verdict.  Free it. */
+char *goal_value_text(const Expect *expect, double value, guint marks, Scale scale);

@@ -67,8 +67,15 @@ void goals_add_sentence(Document *document, const Samples *samples, const GArray
                 verdict->expect->name);
     }
 
-    g_autofree char *text = samples->goal_rows ? goal_sentence(samples, verdicts) : count_text(samples, verdicts);
-    document_paragraph(document, "%s%s", text, caveats->str);
+    if (!samples->goal_rows) {
+        g_autofree char *text = count_text(samples, verdicts);
+        document_paragraph(document, "%s%s", text, caveats->str);
+        return;
+    }
+
+    goal_add_lines(document, samples, verdicts);
+    if (caveats->len)
+        document_line(document, "%s", g_strchug(caveats->str));
 }
 
 /* ---- the table; free all texts ---- */
@@ -79,20 +86,6 @@ static char *limit_text(const Expect *expect, Scale scale)
     g_autofree char *low = goal_digits(expect->value, scale);
     g_autofree char *high = expect->op == EXPECT_WITHIN ? goal_digits(expect->high, scale) : NULL;
     return g_strconcat(expectation_sign(expect), low, high ? " to " : NULL, high, NULL);
-}
-
-/* The value has more digits than usual if those would contradict the verdict. */
-static char *observed_text(const Verdict *verdict, Scale scale)
-{
-    enum { MORE_DIGITS = 4 };
-    const Expect *expect = verdict->expect;
-    double value = verdict->observed;
-    if (isnan(value))
-        return g_strdup("no value");
-
-    if (expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value))
-        return value_text(value, scale);
-    return goal_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
 }
 
 /* Such as "tree, with 20 % of the nodes crashed". */
@@ -118,9 +111,7 @@ static guint add_observed(Table *table, const Samples *samples, const Verdict *v
     if (variant >= 0 && point >= 0 && !verdict->expect->against && !isnan(verdict->observed))
         marks = cell_beside_goal(samples, (guint)variant, (guint)point, verdict->expect->metric).marks;
 
-    g_autofree char *number = observed_text(verdict, scale);
-    table_take(table, g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,
-                                  summary_symbols(marks & MARKS_AFTER_NUMBER), NULL));
+    table_take(table, goal_value_text(verdict->expect, verdict->observed, marks, scale));
     return marks;
 }
 

@@ -58,18 +58,10 @@ static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
 
 static void define_completed(const Samples *samples, GPtrArray *footnotes)
 {
-    bool has_completed = g_strv_contains(work_metrics(samples), WORK_COMPLETED);
-    if (has_completed && has_section(samples, "rpc-client"))
-        add_note(footnotes, "A call is completed when its reply arrives.");
-    if (has_completed && has_section(samples, "producer"))
-        add_note(footnotes, "A message is completed when its final receiver has processed it.");
     if (has_section(samples, "socket-client") && account_is_recorded(samples))
         add_note(footnotes, "A message on a socket is completed when the server has read it, or its echo has arrived.");
     if (account_occurs(samples, "zmq_requests"))
         add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
-
-    if (g_strv_contains(work_metrics(samples), WORK_TIME) && samples_has_value(samples, WORK_TIME))
-        add_note(footnotes, "The time includes any waiting in queues.");
 }
 
 /* False if no row has more items than messages. */

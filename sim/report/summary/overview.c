@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "report/answer/answer.h"
+#include "report/answer/subject.h"
 #include "report/judge/winner.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -21,11 +22,6 @@ static guint row_index(const Samples *samples, RowId row)
 }
 
 /* ---- cells ---- */
-
-bool work_keeps_growing(const Samples *samples, RowId row)
-{
-    return row_bound(samples, row, WORK_TIME) == BOUND_BACKLOG;
-}
 
 /* A time grows with the stream if the same percentile of `run` does. */
 static guint marks_of_growth(const Samples *samples, const OverviewColumn *column, RowId row)
@@ -66,6 +62,14 @@ CellText overview_text(const Overview *overview, const OverviewColumn *column, R
     return value_cell(&cell.estimate, column->scale, summary_symbols(cell.marks & MARKS_STARRED));
 }
 
+double overview_number(const Overview *overview, const OverviewColumn *column, RowId row)
+{
+    JudgedCell cell = overview_cell(overview->samples, column, row);
+    if (cell.marks & 1U << MARK_NO_VALUE)
+        return NAN;
+    return isinf(cell.estimate.value) ? INFINITY : value_as_printed(cell.estimate.value, column->scale);
+}
+
 /* ---- tests ---- */
 
 static Finding test_times(const Samples *samples, const OverviewColumn *column, RowPair rows)
@@ -104,6 +108,22 @@ static const Finding *findings_against(const Overview *overview, const OverviewC
     return findings;
 }
 
+static Finding finding_across_groups(const Samples *samples, const OverviewColumn *column, RowPair rows, guint metric)
+{
+    Finding finding =
+        column->kind == OVERVIEW_TIME ? test_times(samples, column, rows) : decided_finding(samples, rows, metric);
+    double tests = samples->variants->len * samples->points->len - 1;
+    finding.p = (finding.is_void ? finding.of_bounds : finding.paired).p * tests;
+    finding.decision.is_probable |=
+        winner_is_row(finding.decision.winner) && !finding.exact && finding.p >= 1 - SAMPLES_CONFIDENCE;
+    return finding;
+}
+
+static guint group_of(const Overview *overview, RowId row)
+{
+    return overview->pairings[row_index(overview->samples, row)].group;
+}
+
 Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows)
 {
     const Samples *samples = overview->samples;
@@ -111,13 +131,15 @@ Finding overview_finding(const Overview *overview, const OverviewColumn *column,
     if (metric < 0)
         return (Finding){ .rows = rows, .decision.obstacle = OBSTACLE_NO_PAIR };
 
-    Finding finding = findings_against(overview, column, rows.base, (guint)metric)[row_index(samples, rows.other)];
+    Finding finding = group_of(overview, rows.base) == group_of(overview, rows.other)
+                          ? findings_against(overview, column, rows.base, (guint)metric)[row_index(samples, rows.other)]
+                          : finding_across_groups(samples, column, rows, (guint)metric);
     g_assert(finding.rows.base.point == rows.base.point);
     if (column->kind != OVERVIEW_TIME)
         return finding;
 
     Winner leader = finding.paired.difference.value > 0 ? WINNER_OTHER : WINNER_BASE;
-    finding.decision.winner = finding_is_significant(&finding) ? leader : WINNER_UNCLEAR;
+    finding.decision = (Decision){ .winner = finding_is_significant(&finding) ? leader : WINNER_UNCLEAR };
     return finding;
 }
 
@@ -257,6 +279,57 @@ static void select_columns(Overview *overview, const GArray *detailed)
     }
 }
 
+/* ---- the subject ---- */
+
+static bool all_rows_have_number(const Overview *overview, const OverviewColumn *column)
+{
+    for (guint i = 0; i < overview->samples->variants->len * overview->samples->points->len; i++)
+        if (!isfinite(overview_number(overview, column, overview->pairings[i].rows.other)))
+            return false;
+    return true;
+}
+
+/* Returns the last time of a share that all rows reach, if the share hardly changes in a sweep; else the share. */
+static OverviewColumn *share_or_its_time(const Overview *overview, OverviewColumn *share)
+{
+    const Samples *samples = overview->samples;
+    int metric = samples_find(samples->metrics, share->metric);
+    if (samples->points->len == 1 || metric < 0 || choice_varies(samples, (guint)metric))
+        return share;
+
+    OverviewColumn *subject = share;
+    for (guint i = 0; i < overview->columns->len; i++) {
+        OverviewColumn *column = overview->columns->pdata[i];
+        if (column->share == share && all_rows_have_number(overview, column))
+            subject = column;
+    }
+    return subject;
+}
+
+static void select_subjects(Overview *overview)
+{
+    const Samples *samples = overview->samples;
+    g_autoptr(GArray) asked = choice_answer(samples);
+    g_autoptr(GArray) chosen = subject_metrics(samples);
+    for (guint i = 0; i < chosen->len; i++) {
+        const char *metric = samples_metric(samples, g_array_index(chosen, guint, i));
+        add_metric(overview, OVERVIEW_METRIC, metric);
+
+        OverviewColumn *column = find_column(overview, metric);
+        column->is_asked |= i < asked->len;
+        column->is_goal |= i >= asked->len && samples->goal_rows;
+        if (!g_ptr_array_find(overview->subjects, column, NULL))
+            g_ptr_array_add(overview->subjects, column);
+    }
+
+    overview->is_subject_chosen = chosen->len > 0;
+    for (guint i = 0; !chosen->len && i < overview->columns->len; i++) {
+        OverviewColumn *column = overview->columns->pdata[i];
+        if (i == 0 || column->kind == OVERVIEW_SHARE)
+            g_ptr_array_add(overview->subjects, share_or_its_time(overview, column));
+    }
+}
+
 /* ---- rows ---- */
 
 RowId overview_baseline(const Overview *overview, RowId row)
@@ -267,6 +340,16 @@ RowId overview_baseline(const Overview *overview, RowId row)
 bool overview_lacks_baseline(const Overview *overview, RowId row)
 {
     return overview->pairings[row_index(overview->samples, row)].lacks_baseline;
+}
+
+GArray *overview_rows(const Overview *overview)
+{
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
+    for (guint g = 0; g < overview->groups->len; g++) {
+        const GArray *group = overview->groups->pdata[g];
+        g_array_append_vals(rows, group->data, group->len);
+    }
+    return rows;
 }
 
 static void select_groups(Overview *overview)
@@ -291,11 +374,14 @@ Overview *overview_new(const Comparison *comparison)
         .samples = comparison->samples,
         .baseline = comparison->baseline,
         .columns = g_ptr_array_new_with_free_func(column_free),
+        .subjects = g_ptr_array_new(),
+        .study = study_new(comparison->samples),
         .groups = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref),
         .pairings = baseline_pairings(comparison->samples, comparison->baseline),
     };
 
     select_columns(overview, comparison->metrics);
+    select_subjects(overview);
     select_groups(overview);
     return overview;
 }
@@ -303,6 +389,8 @@ Overview *overview_new(const Comparison *comparison)
 void overview_free(Overview *overview)
 {
     g_ptr_array_unref(overview->columns);
+    g_ptr_array_unref(overview->subjects);
+    study_free(overview->study);
     g_ptr_array_unref(overview->groups);
     g_free(overview->pairings);
     g_free(overview);

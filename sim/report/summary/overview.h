@@ -2,6 +2,7 @@
 /* The one table of `compare`: delivery, two times and cost for each variant and sweep point.  The answer quotes its
  * cells (report/answer/quote.h). */
 #pragma once
+#include "report/answer/series.h"
 #include "report/judge/comparison.h"
 #include "report/summary/cell_text.h"
 #include "report/summary/differences.h"
@@ -22,6 +23,8 @@ typedef struct OverviewColumn {
     const struct OverviewColumn *share; /* for a time: the column of its share */
     Scale scale;
     bool has_difference;  /* beside it; true for the first metric of `answer`, and else for the shares */
+    bool is_asked;        /* `answer` names it */
+    bool is_goal;         /* a goal names it */
     GHashTable *findings; /* the cache of overview_finding() */
 } OverviewColumn;
 
@@ -29,6 +32,10 @@ typedef struct {
     const Samples *samples;
     Baseline baseline;
     GPtrArray *columns; /* OverviewColumn *; a share, if there is one, is the first */
+
+    GPtrArray *subjects;    /* the columns that the scenario cares about; empty only if there is no column */
+    bool is_subject_chosen; /* by `answer`, a goal or a [plot] */
+    Study *study;
 
     /* Each group is a GArray of the RowId that compete: the variants at one sweep point, or else the values of the
      * compared keys.  The groups are in the order of their swept values. */
@@ -54,15 +61,21 @@ static inline RowId group_row(const GArray *group, guint index)
     return g_array_index(group, RowId, index);
 }
 
-/* True if the time per call or message was still growing when the stream ended. */
-bool work_keeps_growing(const Samples *samples, RowId row);
+/* Returns all rows (RowId), in the order of the table.  Free the array. */
+GArray *overview_rows(const Overview *overview);
 
 /* A time is in ms, and is infinite if the share stays below the level. */
 JudgedCell overview_cell(const Samples *samples, const OverviewColumn *column, RowId row);
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);
 
-/* Compares two rows of a group, with Holm's correction, as if rows.base were the baseline.  For a time, the difference
- * is that of the shares at the earlier one. */
+/* The value that the cell prints; NaN if it has none. */
+double overview_number(const Overview *overview, const OverviewColumn *column, RowId row);
+
+/* Free the text. */
+char *overview_heading(const Samples *samples, const OverviewColumn *column, bool has_unit);
+
+/* Compares two rows as if rows.base were the baseline, with Holm's correction if they are of one group, and else with
+ * Bonferroni's.  For a time, the difference is that of the shares at the earlier one. */
 Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
 
 /* Returns the row of the baseline in the group of this row; the row itself if the group lacks it. */

@@ -13,18 +13,24 @@
 
 /* ---- headings ---- */
 
-/* The usual columns have short headings, so that they fit on one screen.  Free the text. */
-static char *heading_of(const Samples *samples, const OverviewColumn *column)
+/* The usual columns have short headings, so that they fit on one screen. */
+static char *name_of(const Samples *samples, const OverviewColumn *column)
 {
     if (column->kind == OVERVIEW_TIME)
-        return g_strdup_printf("time to %.0f" NO_BREAK "%% (%s)", 100 * column->level, column->scale.unit);
+        return g_strdup_printf("time to %.0f" NO_BREAK "%%", 100 * column->level);
     if (column->kind == OVERVIEW_SHARE && g_str_equal(column->metric, headline_metric(samples)))
-        return g_strdup("delivered (%)");
+        return g_strdup("delivered");
     if (g_str_equal(column->metric, "bytes_per_byte"))
         return g_strdup("bytes per byte");
     if (is_interruption(column->metric))
-        return g_strdup_printf("interruption (%s)", column->scale.unit);
-    return cell_heading(samples, column->metric, column->scale);
+        return g_strdup("interruption");
+    return cell_heading(samples, column->metric, (Scale){ .unit = "" });
+}
+
+char *overview_heading(const Samples *samples, const OverviewColumn *column, bool has_unit)
+{
+    g_autofree char *name = name_of(samples, column);
+    return has_unit && *column->scale.unit ? g_strdup_printf("%s (%s)", name, column->scale.unit) : g_strdup(name);
 }
 
 static void add_difference_heading(Table *table, const OverviewColumn *column)
@@ -39,7 +45,7 @@ static void add_headings(Table *table, const Overview *overview)
 {
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
-        g_autofree char *heading = heading_of(overview->samples, column);
+        g_autofree char *heading = overview_heading(overview->samples, column, true);
         TableColumn layout = { .align = 'r', .hyphen = is_interruption(column->metric) ? sizeof "inter" - 1 : 0 };
         table_add_column(table, layout, heading);
         if (column->has_difference)
@@ -104,7 +110,7 @@ static bool has_times(const Overview *overview)
 static bool explain_time_marks(Table *table, const Overview *overview, const OverviewColumn *column)
 {
     const Samples *samples = overview->samples;
-    g_autofree char *heading = heading_of(samples, column);
+    g_autofree char *heading = overview_heading(samples, column, true);
     MarkedColumn marked = { heading, 0 };
     bool has_dash = false;
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
@@ -126,26 +132,11 @@ static bool explain_time_marks(Table *table, const Overview *overview, const Ove
 
 static void explain_times(Table *table, const Overview *overview)
 {
-    const char *share = NULL;
-    bool has_dash = false;
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
-        if (column->kind == OVERVIEW_TIME) {
-            share = column->metric;
-            has_dash |= explain_time_marks(table, overview, column);
-        }
+        if (column->kind == OVERVIEW_TIME && explain_time_marks(table, overview, column))
+            table_note(table, "", "A dash: the share is not reached.");
     }
-    if (!share)
-        return;
-
-    table_note(
-        table, "", "%s%s",
-        g_str_equal(share, WORK_COMPLETED)
-            ? "Unlike those of \"run\", the times pool all runs, and count failed or unfinished work as never "
-              "completed."
-            : "The times pool all runs, and count a miss as never arriving. The latencies of \"run\" are means of "
-              "the runs' percentiles.",
-        has_dash ? " A dash: the share is not reached." : "");
 }
 
 static void add_notes(Table *table, const Overview *overview, const DifferenceTable *content)
@@ -163,7 +154,7 @@ static void add_notes(Table *table, const Overview *overview, const DifferenceTa
     differences_explain_study(samples, table);
     for (guint c = 0; c < overview->columns->len; c++) {
         const OverviewColumn *column = overview->columns->pdata[c];
-        g_autofree char *heading = heading_of(samples, column);
+        g_autofree char *heading = overview_heading(samples, column, true);
         if (column->kind != OVERVIEW_TIME)
             differences_explain_values(content, column->metric, heading, table);
         if (column->has_difference)

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes a column over the whole sweep, with one line for each series:
+ *
+ *     Delivered, by nodes crashed from 0 % to 50 %:
+ *       tree  falls from 100.0 % to 10.8 %
+ *       mesh  falls from 100.0 % to 99.6 %
+ *       Proven to lead: mesh from 10 % on. */
+#include <math.h>
+
+#include "report/answer/quote_private.h"
+#include "report/format/layout.h"
+
+typedef struct {
+    const Overview *overview;
+    const OverviewColumn *column;
+    SeriesText out;
+} Course;
+
+static RowId row_at(const Course *course, guint index)
+{
+    return series_row(course->out.series, index);
+}
+
+static double number_at(const Course *course, guint index)
+{
+    return overview_number(course->overview, course->column, row_at(course, index));
+}
+
+static char *value_at(const Course *course, guint index)
+{
+    return answer_value(course->overview, course->column, row_at(course, index));
+}
+
+/* ---- the ends ---- */
+
+/* A value that is not at an end of the axis gets its place. */
+static void append_end(Course *course, const char *words, guint index, guint usual)
+{
+    g_autofree char *value = value_at(course, index);
+    g_string_append_printf(course->out.text, "%s %s", words, value);
+    if (index != usual)
+        series_append_stretch(&course->out, index, index + 1);
+}
+
+static bool is_level(const Course *course, guint first, guint last)
+{
+    g_autofree char *value = value_at(course, first);
+    for (guint i = first + 1; i <= last; i++) {
+        g_autofree char *other = value_at(course, i);
+        if (!g_str_equal(value, other))
+            return false;
+    }
+    return true;
+}
+
+static bool change_may_be_chance(const Course *course, guint first, guint last)
+{
+    RowPair ends = { row_at(course, last), row_at(course, first) };
+    Finding finding = overview_finding(course->overview, course->column, ends);
+    return finding.decision.obstacle == OBSTACLE_NONE && !finding_excludes_zero(&finding);
+}
+
+/* `first` and `last` are the outermost rows that have a number. */
+static void append_ends(Course *course, guint first, guint last)
+{
+    guint count = course->out.series->rows->len;
+    if (is_level(course, first, last)) {
+        bool is_whole = last - first + 1 == count;
+        append_end(course, is_whole ? "stays at" : "is", first, first);
+        if (!is_whole)
+            series_append_stretch(&course->out, first, last + 1);
+        return;
+    }
+
+    double change = number_at(course, last) - number_at(course, first);
+    bool is_doubtful = change != 0 && change_may_be_chance(course, first, last);
+    const char *verb = change > 0 ? "rises from" : "falls from";
+    append_end(course, change == 0 || is_doubtful ? "goes from" : verb, first, 0);
+    append_end(course, " to", last, count - 1);
+    if (is_doubtful)
+        g_string_append(course->out.text, ", which may be chance");
+}
+
+/* Says where the column has no number, with the reason of each stretch. */
+static void append_gaps(Course *course)
+{
+    guint count = course->out.series->rows->len;
+    for (guint first = 0, end = 1; first < count; first = end++) {
+        if (isfinite(number_at(course, first)))
+            continue;
+        while (end < count && is_level(course, end - 1, end))
+            end++;
+
+        g_autofree char *reason = value_at(course, first);
+        g_string_append_printf(course->out.text, "%s%s", course->out.text->len ? "; " : "", reason);
+        series_append_stretch(&course->out, first, end);
+    }
+}
+
+/* ---- the best setting ---- */
+
+int course_best(const Overview *overview, const OverviewColumn *column, const Series *series)
+{
+    g_autoptr(GArray) ranking = ranking_new(overview, column, series->rows);
+    const Placing *best = ranking_at(ranking, 0);
+    if (best->standing != STANDING_RANKED)
+        return -1;
+
+    /* Among equal printed values, the first along the axis stands for all. */
+    double number = overview_number(overview, column, best->row);
+    int found = -1;
+    bool is_level = true;
+    for (guint i = series->rows->len; i-- > 0;) {
+        bool is_equal = ranking_has_rank(ranking, series_row(series, i)) &&
+                        overview_number(overview, column, series_row(series, i)) == number;
+        is_level &= is_equal;
+        if (is_equal)
+            found = (int)i;
+    }
+    return is_level ? -1 : found;
+}
+
+/* The rows with the best value, and those that are not proven worse. */
+typedef struct {
+    int first; /* -1 if the line names no best value */
+    bool *is_equal, *is_tied;
+    bool has_tie;
+    bool is_inside;        /* both ends are worse */
+    bool passes_over_some; /* a value without a rank looks better */
+} Best;
+
+static void best_clear(Best *best)
+{
+    g_free(best->is_equal);
+    g_free(best->is_tied);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Best, best_clear)
+
+static Best best_of(const Course *course)
+{
+    const Series *series = course->out.series;
+    guint count = series->rows->len;
+    Best best = { course_best(course->overview, course->column, series), g_new0(bool, count), g_new0(bool, count) };
+    if (best.first < 0)
+        return best;
+
+    g_autoptr(GArray) ranking = ranking_new(course->overview, course->column, series->rows);
+    RowId winner = row_at(course, (guint)best.first);
+    for (guint i = 0; i < count; i++) {
+        double lag = ranking_direction(course->column) * (number_at(course, i) - number_at(course, (guint)best.first));
+        bool has_rank = ranking_has_rank(ranking, row_at(course, i));
+        best.passes_over_some |= !has_rank && lag <= 0;
+        best.is_equal[i] = has_rank && lag == 0;
+        best.is_tied[i] =
+            has_rank && lag != 0 && !ranking_beats(course->overview, course->column, winner, row_at(course, i));
+        best.has_tie |= best.is_tied[i];
+    }
+    best.is_inside = !best.is_equal[0] && !best.is_equal[count - 1];
+
+    /* Among conditions, only a clear optimum between the ends is news. */
+    bool is_clear = best.is_inside && !best.passes_over_some && !best.is_tied[0] && !best.is_tied[count - 1];
+    if (!course->out.study->axis_is_design && !is_clear)
+        best.first = -1;
+    return best;
+}
+
+/* A bare "rises from A to B" would hide that the values turn in between. */
+static void append_turn(Course *course, const Best *best)
+{
+    guint last = course->out.series->rows->len - 1;
+    bool is_peak = ranking_direction(course->column) < 0;
+    g_autofree char *value = value_at(course, (guint)best->first);
+    append_end(course, is_peak ? "rises from" : "falls from", 0, 0);
+    g_string_append_printf(course->out.text, " to its best, %s,", value);
+    series_append_places(&course->out, best->is_equal);
+    append_end(course, is_peak ? ", then falls to" : ", then rises to", last, last);
+}
+
+static void append_best(Course *course, const Best *best)
+{
+    g_autofree char *value = value_at(course, (guint)best->first);
+    g_string_append(course->out.text, best->passes_over_some ? "; of the comparable values, best" : "; best");
+    series_append_places(&course->out, best->is_equal);
+    if (best->is_inside)
+        g_string_append_printf(course->out.text, " (%s)", value);
+}
+
+static void append_first_enough(Course *course)
+{
+    for (guint i = 0; i < course->out.series->rows->len; i++) {
+        if (!(number_at(course, i) >= OVERVIEW_NEARLY_ALL - 1e-12))
+            continue;
+
+        if (i > 0) {
+            g_string_append(course->out.text, "; first reaches 99" NO_BREAK "%");
+            series_append_stretch(&course->out, i, i + 1);
+        }
+        return;
+    }
+}
+
+/* ---- lines ---- */
+
+static char *course_text(const Overview *overview, const OverviewColumn *column, const Series *series)
+{
+    Course course = { overview, column, { overview->study, series, g_string_new(""), false } };
+    guint first = 0;
+    guint end = series->rows->len;
+    while (first < end && !isfinite(number_at(&course, first)))
+        first++;
+    while (first < end && !isfinite(number_at(&course, end - 1)))
+        end--;
+
+    g_auto(Best) best = best_of(&course);
+    bool turns = best.first >= 0 && best.is_inside && !best.passes_over_some && end - first == series->rows->len;
+    if (turns)
+        append_turn(&course, &best);
+    else if (first < end)
+        append_ends(&course, first, end - 1);
+
+    if (best.first >= 0 && !turns)
+        append_best(&course, &best);
+    if (best.first >= 0 && best.has_tie) {
+        g_string_append(course.out.text, "; not proven worse");
+        series_append_places(&course.out, best.is_tied);
+    }
+
+    append_gaps(&course);
+    if (overview->study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows)
+        append_first_enough(&course);
+
+    /* The lines on a goal have said it. */
+    if (!overview->samples->goal_rows)
+        series_append_overload(&course.out, 0, series->rows->len);
+    return g_string_free(course.out.text, FALSE);
+}
+
+/* The line of a row in a study without an axis. */
+static char *case_text(const Overview *overview, const OverviewColumn *column, const Series *series)
+{
+    return answer_value(overview, column, series_row(series, 0));
+}
+
+void course_add(Document *document, const Overview *overview, const OverviewColumn *column)
+{
+    const Study *study = overview->study;
+    g_autofree char *subject = answer_subject_name(overview, column);
+    g_autofree char *range = study->axis ? study_axis_range(study) : NULL;
+    g_autofree char *title = g_strconcat(subject, range ? ", by " : NULL, range, NULL);
+    g_autofree char *lead = lead_sentence(overview, column);
+
+    if (study->axis && lead && study->series->len > MAX_SERIES) {
+        document_lead_in(document, "%s:", title);
+        document_item(document, NULL, lead);
+        return;
+    }
+
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    for (guint s = 0; s < study->series->len; s++)
+        g_ptr_array_add(texts, (study->axis ? course_text : case_text)(overview, column, study->series->pdata[s]));
+
+    study_add_lines(document, study, title, texts);
+    if (lead)
+        document_item(document, NULL, lead);
+}

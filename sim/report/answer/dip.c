@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes how far a plotted curve of deliveries or completions falls after a failure, and when it recovers. */
+#include <math.h>
+
+#include "report/answer/quote_private.h"
+#include "report/format/layout.h"
+#include "report/stored/latencies.h"
+#include "report/stored/query.h"
+#include "report/stored/work.h"
+#include "scenario/look.h"
+
+enum {
+    STEADY_STEPS = 5, /* a recovery must last so long, and a rate is averaged over so many */
+    DEVIATIONS = 4,   /* of the curve before the failure; a smaller fall is noise */
+};
+#define SMALLEST_FALL 0.01 /* of the level before the failure */
+
+typedef struct {
+    double time, value; /* at the end of a step, in seconds */
+} Step;
+
+static Step *step_at(const GArray *curve, guint index)
+{
+    return &g_array_index(curve, Step, index);
+}
+
+/* ---- the curve ---- */
+
+/* Returns NaN unless exactly one failure begins in mid-stream at the same time in all runs. */
+static double failure_start(Samples *samples, RowId row)
+{
+    g_autoptr(sqlite3_stmt) found = query_new(
+        samples,
+        "WITH starts AS (SELECT failure, min(time_s) AS start FROM run CROSS JOIN event ON event.run = run.id "
+        "  WHERE variant = ?1 AND point = ?2 AND status = 'done' GROUP BY run.id, failure), "
+        "fixed AS (SELECT min(start) AS start FROM starts GROUP BY failure HAVING min(start) = max(start)) "
+        "SELECT min(start) FROM fixed WHERE start > 0 HAVING min(start) = max(start)",
+        "ss", samples_variant(samples, row.variant), samples_point(samples, row.point));
+    return query_next(samples, found) ? query_number(found, 0) : NAN;
+}
+
+/* A rate ends with the work. */
+static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
+{
+    double until = g_str_equal(name, WORK_RATE) ? work_last_step(samples, run, name) : INFINITY;
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples,
+        "SELECT time_s, value FROM series WHERE run = ?1 AND name = ?2 AND value NOTNULL AND time_s <= ?3 ORDER BY 1",
+        "isd", run, name, until);
+
+    GArray *curve = g_array_new(FALSE, FALSE, sizeof(Step));
+    while (query_next(samples, rows)) {
+        Step step = { query_number(rows, 0), query_number(rows, 1) };
+        if (isfinite(step.time) && isfinite(step.value))
+            g_array_append_val(curve, step);
+    }
+    return curve;
+}
+
+/* Adds the curve of a run to the mean of `count` others.  Runs can have steps of different lengths. */
+static void include_run(GArray *mean, guint count, const GArray *curve)
+{
+    guint own = 0;
+    for (guint i = 0; i < mean->len; i++) {
+        while (own + 1 < curve->len && step_at(curve, own)->time < step_at(mean, i)->time)
+            own++;
+        step_at(mean, i)->value += (step_at(curve, own)->value - step_at(mean, i)->value) / (count + 1);
+    }
+}
+
+/* Returns the mean of the runs, at the times of the first. */
+static GArray *mean_curve(Samples *samples, RowId row, const char *name)
+{
+    g_autoptr(sqlite3_stmt) runs = query_new(
+        samples, "SELECT id FROM run WHERE variant = ?1 AND point = ?2 AND status = 'done' ORDER BY replication", "ss",
+        samples_variant(samples, row.variant), samples_point(samples, row.point));
+
+    GArray *mean = g_array_new(FALSE, FALSE, sizeof(Step));
+    for (guint count = 0; query_next(samples, runs);) {
+        g_autoptr(GArray) curve = curve_of_run(samples, sqlite3_column_int64(runs, 0), name);
+        if (!count)
+            g_array_append_vals(mean, curve->data, curve->len);
+        if (curve->len)
+            include_run(mean, count++, curve);
+    }
+    return mean;
+}
+
+/* Gives each step the mean of the `width` steps from it on, and removes those that have too few. */
+static void smooth(GArray *curve, guint width)
+{
+    guint kept = curve->len < width ? 0 : curve->len - width + 1;
+    for (guint i = 0; i < kept; i++) {
+        for (guint k = 1; k < width; k++)
+            step_at(curve, i)->value += step_at(curve, i + k)->value;
+        step_at(curve, i)->value /= width;
+    }
+    g_array_set_size(curve, kept);
+}
+
+/* ---- the dip ---- */
+
+typedef struct {
+    double level;  /* the mean before the failure; NaN if the curve has too few steps on one side */
+    double floor;  /* a lower value is no noise */
+    double lowest; /* after the failure */
+    double last;
+    double recovery; /* the time from the failure until the curve stays above `floor`; NaN if it never does */
+} Dip;
+
+/* Returns the start of the first steady step after the lowest, which is not the first of the curve. */
+static double recovery_time(const GArray *curve, guint lowest, double floor)
+{
+    guint first = lowest;
+    for (guint i = lowest; i < curve->len && i < first + STEADY_STEPS; i++)
+        if (step_at(curve, i)->value < floor)
+            first = i + 1;
+    return first < curve->len ? step_at(curve, first - 1)->time : NAN;
+}
+
+/* The level leaves out the first step, and those that the failure hits in flight. */
+static Dip dip_of(const GArray *curve, double start)
+{
+    guint after = 0;
+    while (after < curve->len && step_at(curve, after)->time <= start)
+        after++;
+    if (after <= STEADY_STEPS || after == curve->len)
+        return (Dip){ .level = NAN };
+
+    guint count = after - STEADY_STEPS;
+    double sum = 0;
+    double squares = 0;
+    for (guint i = 1; i <= count; i++) {
+        sum += step_at(curve, i)->value;
+        squares += pow(step_at(curve, i)->value, 2);
+    }
+
+    guint lowest = after;
+    for (guint i = after; i < curve->len; i++)
+        if (step_at(curve, i)->value < step_at(curve, lowest)->value)
+            lowest = i;
+
+    double level = sum / count;
+    double deviation = sqrt(fmax(squares / count - level * level, 0));
+    double floor = level - fmax(SMALLEST_FALL * level, DEVIATIONS * deviation);
+    return (Dip){ level, floor, step_at(curve, lowest)->value, step_at(curve, curve->len - 1)->value,
+                  recovery_time(curve, lowest, floor) - start };
+}
+
+/* ---- the text ---- */
+
+static char *quantity_text(double value, Scale scale)
+{
+    g_autofree char *number = value_text(value, scale);
+    return value_with_unit(number, scale);
+}
+
+static char *dip_text(Dip dip, Scale scale, bool counts_late)
+{
+    g_autofree char *level = quantity_text(dip.level, scale);
+    g_autofree char *lowest = quantity_text(dip.lowest, scale);
+    g_autofree char *last = quantity_text(dip.last, scale);
+    if (dip.lowest >= dip.floor)
+        return g_strdup_printf("does not fall below %s%s", lowest, counts_late ? " (late deliveries count)" : "");
+    if (isnan(dip.recovery))
+        return g_strdup_printf("falls from %s to %s, and does not recover (%s at the end)", level, lowest, last);
+
+    g_autofree char *time = digits_format("%.2g", dip.recovery);
+    g_autofree char *seconds = digits_number(g_ascii_strtod(time, NULL));
+    return g_strdup_printf("falls from %s to %s, and recovers after %s" NO_BREAK "s", level, lowest, seconds);
+}
+
+/* Returns the series that the first [plot] draws over time, if it is one of deliveries or completions; else NULL. */
+static const char *plotted_series(const Samples *samples)
+{
+    static const char *const known[] = { "delivery_ratio", WORK_COMPLETED, WORK_RATE, NULL };
+    const char *y = study_plot_value(samples, "y");
+    if (!y || g_strcmp0(study_plot_value(samples, "x"), "time") != 0)
+        return NULL;
+
+    g_auto(GStrv) names = look_metrics(y, &(bool){ false });
+    return *names && g_strv_contains(known, *names) ? g_intern_string(*names) : NULL;
+}
+
+static char *row_name(const Study *study, const Series *series, RowId row)
+{
+    g_autofree char *place = study_axis_phrase(study, row.point);
+    return g_strconcat(series->name, *series->name && *place ? ", " : "", place, NULL);
+}
+
+bool dip_add(Document *document, const Overview *overview)
+{
+    Samples *samples = (Samples *)overview->samples;
+    const Study *study = overview->study;
+    const char *name = plotted_series(samples);
+    if (!name || samples->variants->len * samples->points->len > MAX_SERIES)
+        return false;
+
+    bool is_rate = g_str_equal(name, WORK_RATE);
+    bool is_delivery = g_str_equal(name, "delivery_ratio");
+    Scale scale = is_rate ? (Scale){ 1, "/s", false } : measure_scale(name, 0);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    bool falls = false;
+    for (guint s = 0; s < study->series->len; s++) {
+        const Series *series = study->series->pdata[s];
+        for (guint i = 0; i < series->rows->len; i++) {
+            RowId row = series_row(series, i);
+            g_autoptr(GArray) curve = mean_curve(samples, row, name);
+            smooth(curve, is_rate ? STEADY_STEPS : 1);
+            Dip dip = dip_of(curve, failure_start(samples, row));
+            if (isnan(dip.level))
+                return false;
+
+            falls |= dip.lowest < dip.floor;
+            g_ptr_array_add(names, row_name(study, series, row));
+            g_ptr_array_add(texts, dip_text(dip, scale, is_delivery && row_deadline(samples, row) == SIM_NEVER));
+        }
+    }
+    if (!falls)
+        return false;
+
+    document_lead_in(document, "%s over time, from the start of the failure:", is_delivery ? "Delivered" : "Completed");
+    for (guint i = 0; i < texts->len; i++)
+        document_item(document, names->pdata[i], texts->pdata[i]);
+    return true;
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/answer/subject.h"
+
+#include "report/answer/answer.h"
+#include "report/answer/series.h"
+#include "report/stored/headline.h"
+#include "report/stored/look_up.h"
+#include "report/stored/settings.h"
+#include "scenario/ini.h"
+#include "scenario/look.h"
+#include "scenario/quantity.h"
+
+enum { MAX_PLOTTED = 4 }; /* a name can stand for a metric of each of many sections */
+
+static void add_goals(const Samples *samples, GArray *found)
+{
+    const GPtrArray *sections = settings_file(samples)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        const Entry *metric = g_str_equal(section->kind, "expect") ? section_entry(section, "metric") : NULL;
+        if (metric)
+            (void)look_up_stored(samples, metric->value, found);
+    }
+}
+
+/* A plot of values over the nodes, such as their load, asks for the largest. */
+static void add_plotted(const Samples *samples, GArray *found)
+{
+    const char *x = study_plot_value(samples, "x");
+    const char *y = study_plot_value(samples, "y");
+    g_auto(GStrv) names = look_metrics(y ? y : "", &(bool){ false });
+    for (char **name = names; *name; name++)
+        (void)look_up_stored(samples, g_str_equal(*name, "delivery_ratio") ? headline_metric(samples) : *name, found);
+
+    g_autofree char *argument = NULL;
+    g_autofree char *function = x ? parse_call(x, &argument) : NULL;
+    const Quantity *quantity = function ? quantity_find(argument) : NULL;
+    if (quantity && quantity->most && quantity->per == PER_NODE)
+        (void)look_up_stored(samples, quantity->most, found);
+    g_array_set_size(found, MIN(found->len, MAX_PLOTTED));
+}
+
+GArray *subject_metrics(const Samples *samples)
+{
+    GArray *found = choice_answer(samples);
+    if (samples->goal_rows)
+        add_goals(samples, found);
+    if (!found->len)
+        add_plotted(samples, found);
+    return found;
+}
