@@ -140,7 +140,11 @@ static Best best_of(const Course *course)
 {
     const Series *series = course->out.series;
     guint count = series->rows->len;
-    Best best = { course_best(course->overview, course->column, series), g_new0(bool, count), g_new0(bool, count) };
+    Best best = {
+        .first = course_best(course->overview, course->column, series),
+        .is_equal = g_new0(bool, count),
+        .is_tied = g_new0(bool, count),
+    };
     if (best.first < 0)
         return best;
 
@@ -221,8 +225,9 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
     if (best.first >= 0 && !turns)
         append_best(&course, &best);
     if (best.first >= 0 && best.has_tie) {
-        g_string_append(course.out.text, "; not proven worse");
+        g_string_append_c(course.out.text, ';');
         series_append_places(&course.out, best.is_tied);
+        g_string_append(course.out.text, ", not proven worse than the best");
     }
 
     append_gaps(&course);

@@ -260,11 +260,15 @@ static void add_subjects(Answer *answer)
 
     for (guint i = 0; i < overview->subjects->len; i++) {
         OverviewColumn *column = overview->subjects->pdata[i];
-        if (column->is_goal && (!column->is_asked || samples->points->len == 1 || is_level(overview, column))) {
+        bool is_in_dip = has_dip && !column->is_asked;
+        bool is_in_goal = column->is_goal && (!column->is_asked || samples->points->len == 1 || is_level(overview, column));
+        if (is_in_goal || (is_in_dip && column->kind != OVERVIEW_SHARE)) {
             g_ptr_array_add(answer->told, column);
             continue;
         }
-        if (samples->points->len == 1 || (has_dip && !column->is_asked))
+
+        /* A curve that recovers does not tell how much was lost, so its share is quoted with the other columns. */
+        if (samples->points->len == 1 || is_in_dip)
             continue;
 
         if (!overview->study->axis && samples->variants->len > 1)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Two variants differ in one key, for every key of the registry.  The line Unequal names it if it changes the conditions
- * or what is counted.  Another spelling, or a default that is written out, gives no line. */
+/* Two designs differ in one more key, for every key of the registry.  The line Unequal names it if it changes the
+ * conditions or what is counted.  Another spelling, or a default that is written out, gives no line. */
 #include "core/declared.h"
 #include "registry.h"
 #include "report/answer/quote_private.h"
@@ -26,6 +26,10 @@ static const struct {
 
 static bool changes_conditions(const char *section, const char *key)
 {
+    static const char *const erasure_code[] = { "packets", "needed", "packet-groups", NULL };
+    if (g_str_equal(section, "workload") && g_strv_contains(erasure_code, key))
+        return false;
+
     for (guint i = 0; i < G_N_ELEMENTS(condition_keys); i++) {
         g_auto(GStrv) keys = g_strsplit(condition_keys[i].keys, " ", -1);
         if (g_str_equal(condition_keys[i].section, section))
@@ -82,13 +86,14 @@ static char *unequal_line(const char *common, const char *of_a, const char *of_b
     const AnswerCondition *condition = answer_conditions;
     while (!g_str_equal(condition->label, "Unequal"))
         condition++;
-    return condition->describe(overview, overview->groups->pdata[0]);
+    return condition->describe(overview);
 }
 
 /* `expected` is a part of the line, or NULL if there must be none. */
 static void check_line(const char *common, const char *of_a, const char *of_b, const char *expected)
 {
-    g_autofree char *line = unequal_line(common, of_a, of_b);
+    g_autofree char *of_other_design = g_strconcat("queue.own.maxdepth = 3; ", of_b, NULL);
+    g_autofree char *line = unequal_line(common, of_a, of_other_design);
     if (expected ? line && strstr(line, expected) : !line)
         return;
 
@@ -185,11 +190,33 @@ static void only_some_names_matter(void)
     check_line("", "rpc-client.a.calls = 5", "producer.a.count = 5", NULL);
 }
 
+static void one_design_needs_no_line(void)
+{
+    static const char *const questions[] = {
+        "network.loss = 5 %", "overlay.nodes = 7", "protocol.over = connection", CRASH("f", "1"), NULL,
+    };
+    for (const char *const *question = questions; *question; question++) {
+        g_autofree char *alone = unequal_line("[overlay]; nodes = 5; [protocol]; kind = flood", "", *question);
+        g_assert_null(alone);
+    }
+}
+
+static void design_can_stand_in_other_sections(void)
+{
+    const char *common = "[workload w]; kind = publish; [protocol]; kind = gossip; [nodes s]; members = 0..0";
+    g_autofree char *of_code = unequal_line(common, "workload.w.packets = 4", "network.loss = 5 %");
+    g_autofree char *of_set = unequal_line(common, "nodes.s.protocol.fanout = 9", "network.loss = 5 %");
+    g_assert_cmpstr(of_code, ==, "the variants differ in the network (loss).");
+    g_assert_cmpstr(of_set, ==, of_code);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/unequal/every-key", every_key);
     g_test_add_func("/unequal/node-sets-inherit", node_sets_inherit);
     g_test_add_func("/unequal/only-some-names-matter", only_some_names_matter);
+    g_test_add_func("/unequal/one-design-needs-no-line", one_design_needs_no_line);
+    g_test_add_func("/unequal/design-can-stand-in-other-sections", design_can_stand_in_other_sections);
     return g_test_run();
 }

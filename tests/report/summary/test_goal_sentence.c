@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sentence on goals, for invented results. */
+/* The lines on goals, for invented results. */
 #include "report/described.h"
 #include "report/judge/goal_rows.h"
 #include "report/summary/goal_sentence.h"
@@ -37,17 +37,26 @@ static void describe(Samples *samples, GString *out)
     g_assert_no_error(error);
 
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-    g_autofree char *sentence = samples->goal_rows ? goal_sentence(samples, verdicts) : g_strdup("none");
-    g_string_append(out, sentence);
+    if (!samples->goal_rows) {
+        g_string_append(out, "none");
+        return;
+    }
+
+    g_autoptr(Document) document = document_new();
+    goal_add_lines(document, samples, verdicts);
+    g_autofree char *screen = document_terminal(document, SCREEN_WIDTH, false);
+    g_autoptr(GRegex) blanks = g_regex_new("\\s+", 0, 0, NULL);
+    g_autofree char *line = g_regex_replace_literal(blanks, screen, -1, 0, " ", 0, NULL);
+    g_string_append(out, g_strstrip(line));
 }
 
 static void only_limits_on_the_better_side_are_goals(void)
 {
     static const Described rows[] = {
-        { MET FAST, "The goal is a latency p99 of at most 100 ms. The scenario meets it." },
-        { "messages: 5 5" CHEAP, "The goal is less than 1,000 for \"messages*\". The scenario meets it." },
-        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %), "* more than 99.995 %. *meets it." },
-        { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs).*" },
+        { MET FAST, "The goal is a latency p99 of at most 100 ms: met (97.0 ms)." },
+        { "messages: 5 5" CHEAP, "The goal is less than 1,000 for \"messages*\": met (5)." },
+        { "delivery_ratio: 1/1" EXACT GOAL(e, delivery_ratio, gt, 99.995 %), "* more than 99.995 %: met (100.0 %)." },
+        { "bytes_per_byte: 2/1 4/2" GOAL(e, bytes_per_byte, le, 3), "*(mean of the runs):*" },
         { MET GOAL(e, latency_p99_ms, ge, 5), "none" },
         { MET GOAL(e, latency_p99_ms, eq, 97), "none" },
         { MET GOAL(e, latency_p99_ms, within, 0..100), "none" },
@@ -66,21 +75,21 @@ static void only_limits_on_the_better_side_are_goals(void)
 static void the_interval_proves_a_hit_or_a_miss(void)
 {
     static const Described rows[] = {
-        { JUST_MET FAST, "* meets it (not proven)." },
-        { JUST_MISSED FAST, "* misses it (not proven)." },
-        { MISSED FAST, "* misses it." },
-        { "latency_p99_ms: 5" FAST, "* meets it (not proven)." },
-        { "latency_p99_ms: 500" FAST, "* misses it (not proven)." },
-        { "latency_p99_ms: 5" EXACT FAST, "* meets it." },
-        { "latency_p99_ms: 500" EXACT FAST, "* misses it." },
-        { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "* misses it." },
-        { "messages: 1 1" FAST, "* misses it for lack of a value." },
+        { JUST_MET FAST, "*: met (98.0 ms; not proven)." },
+        { JUST_MISSED FAST, "*: not met (102 ms; not proven)." },
+        { MISSED FAST, "*: not met (103 ms)." },
+        { "latency_p99_ms: 5" FAST, "*: met (*; not proven)." },
+        { "latency_p99_ms: 500" FAST, "*: not met (*; not proven)." },
+        { "latency_p99_ms: 5" EXACT FAST, "*: met (5.00 ms)." },
+        { "latency_p99_ms: 500" EXACT FAST, "*: not met (500 ms)." },
+        { "fifo_violations: 0 1" GOAL(e, fifo_violations, le, 0), "*: not met (0.500)." },
+        { "messages: 1 1" FAST, "*: not met (no value)." },
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
-          "* misses it because the value is still growing." },
-        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "* misses it." },
-        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*(not proven)." },
-        { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "* misses it." },
-        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "* misses it (not proven)." },
+          "*: not met because the value is still growing (* ms)." },
+        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (50.0* ms)." },
+        { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*; not proven)." },
+        { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "*: not met (10.0 %)." },
+        { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "*: not met (*; not proven)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -91,15 +100,15 @@ static void random_runs_only_bound_the_rate_of_misses(void)
 {
     static const Described rows[] = {
         { "delivery_ratio: 9/9*10" ALL,
-          "* meets it. A miss that none of the 10 runs has shown could still occur once in 3 runs." },
+          "*: met (100.0 %). A miss that none of the 10 runs has shown could still occur once in 3 runs." },
         { "fifo_violations: 0*100" GOAL(e, fifo_violations, le, 0), "* of the 100 runs * once in 33 runs." },
-        { "delivery_ratio: 9/9 9/9" ALL, "* meets it. A miss that none of the 2 runs * in most runs." },
+        { "delivery_ratio: 9/9 9/9" ALL, "*: met (100.0 %). A miss that none of the 2 runs * in most runs." },
         { "row a; delivery_ratio: 9/9*100; row b; delivery_ratio: 9/9*10; row c; delivery_ratio: 8/9*5" ALL,
-          "* c misses it. A miss that none of the 10 runs *" },
-        { "delivery_ratio: 9/9*10" EXACT ALL, "* meets it." },
-        { "delivery_ratio: 9/9" ALL, "* meets it (not proven)." },
-        { "delivery_ratio: 9/9 8/9" ALL, "* misses it." },
-        { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "* meets it." },
+          "* c not met (88.9 %) A miss that none of the 10 runs *" },
+        { "delivery_ratio: 9/9*10" EXACT ALL, "*: met (100.0 %)." },
+        { "delivery_ratio: 9/9" ALL, "*: met (*; not proven)." },
+        { "delivery_ratio: 9/9 8/9" ALL, "*: not met (94.4 %)." },
+        { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "*: met (100.0 %)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -108,12 +117,12 @@ static void random_runs_only_bound_the_rate_of_misses(void)
 static void a_latency_names_the_share_that_it_covers(void)
 {
     static const Described rows[] = {
-        { MET "delivery_ratio: 0.982*3" FAST, "* meets it only for the 98.2 % that arrive." },
-        { MET "delivery_ratio: 0.99*3" FAST, "* meets it." },
-        { MISSED "delivery_ratio: 0.5*3" FAST, "* misses it." },
-        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "* meets them." },
+        { MET "delivery_ratio: 0.982*3" FAST, "*: met only for the 98.2 % that arrive (97.0* ms)." },
+        { MET "delivery_ratio: 0.99*3" FAST, "*: met (97.0 ms)." },
+        { MISSED "delivery_ratio: 0.5*3" FAST, "*: not met (103* ms)." },
+        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
-          "* meets it at 4 and 5 only for the 80.0 to 90.0 % that arrive (not proven at 5)." },
+          "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5; not proven at 5)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -123,44 +132,50 @@ static void several_goals_get_one_verdict(void)
 {
     static const Described rows[] = {
         { MET "messages: 5*3" FAST CHEAP,
-          "The goals are a latency * and a value of less than *. The scenario meets them." },
-        { JUST_MET "messages: 5*3" FAST CHEAP, "* meets them (not proven)." },
-        { JUST_MET "messages: 5*3" CHEAP FAST, "* meets them (not proven)." },
-        { JUST_MET "messages: 2000*3" FAST CHEAP, "* misses the goal on \"messages*\"." },
-        { MISSED "messages: 2000*3" FAST CHEAP, "* misses the goal on latency p99." },
-        { JUST_MISSED "messages: 2000*3" FAST CHEAP, "* misses the goal on \"messages*\"." },
-        { MET FAST GOAL(e, latency_p99_ms, lt, 50), "* misses the goal of less than 50 ms on latency p99." },
-        { JUST_MISSED "messages: 5*3" CHEAP FAST, "* misses the goal on latency p99 (not proven)." },
+          "The goals are a latency * and a value of less than *: met (latency p99 97.0 ms, \"messages*\" 5)." },
+        { JUST_MET "messages: 5*3" FAST CHEAP, "*: met (*; not proven)." },
+        { JUST_MET "messages: 5*3" CHEAP FAST, "*: met (*; not proven)." },
+        { JUST_MET "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
+        { MISSED "messages: 2000*3" FAST CHEAP, "*: not met (latency p99 103 ms)." },
+        { JUST_MISSED "messages: 2000*3" FAST CHEAP, "*: not met (\"messages*\" 2,000)." },
+        { MET FAST GOAL(e, latency_p99_ms, lt, 50), "* of less than 50 ms: not met (latency p99 97.0 ms)." },
+        { JUST_MISSED "messages: 5*3" CHEAP FAST, "*: not met (latency p99 102 ms; not proven)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
 }
 
-static void a_sweep_gets_ranges_or_counts(void)
+static void each_series_gets_its_borders(void)
 {
     static const Described rows[] = {
         { AT(a, 4) MET AT(a, 5) MET AT(a, 6) JUST_MET AT(a, 7) JUST_MISSED AT(a, 8) MISSED FAST,
-          "*. By nodes: the scenario meets it from 4 to 6 (not proven at 6), and misses it at 7 and 8 (not proven at 7)." },
+          "*. By nodes from 4 to 8: met up to nodes = 6 (98.0 ms; not proven at 6); not met from 7 on (102 ms; not proven "
+          "at 7)." },
         { AT(a, 9) MISSED AT(a, 4) MISSED AT(a, 5) MET AT(a, 7) MISSED AT(a, 6) MISSED AT(a, 8) MISSED FAST,
-          "*: the scenario misses it at 4 and from 6 to 9, and meets it at 5." },
-        { AT(a, 4) JUST_MET AT(a, 5) JUST_MET AT(a, 6) JUST_MISSED FAST,
-          "* meets it at 4 and 5 (not proven at either), and misses it at 6 (not proven)." },
-        { AT(a, 4) JUST_MET AT(a, 5) JUST_MET AT(a, 6) JUST_MET FAST, "* from 4 to 6 (not proven at any of them)." },
+          "*: not met at nodes = 4 (103 ms); met at 5 (97.0 ms); not met from 6 on (103 ms)." },
+        { AT(a, 4) MISSED AT(a, 5) MET AT(a, 6) JUST_MET AT(a, 7) MET AT(a, 8) MISSED FAST,
+          "*; met from 5 to 7 (at worst 98.0 ms at 6; not proven at 6); not met at 8 (103 ms)." },
+        { AT(a, 4) MISSED AT(a, 5) JUST_MISSED AT(a, 6) MISSED FAST,
+          "*: not met throughout (at best 102 ms at nodes = 5; not proven at 5)." },
+        { AT(a, 4) JUST_MET AT(a, 5) JUST_MET AT(a, 6) JUST_MET FAST,
+          "*: met throughout (98.0 ms; not proven throughout)." },
         { SESSION(30) MET SESSION(10) MISSED SESSION(90) MET SESSION(20) MET FAST,
-          "*By mean session: the scenario misses it at 10 s, and meets it from 20 s to 90 s." },
-        { UPLOAD("unlimited") MET UPLOAD("5 Mbit/s") MET UPLOAD("2 Mbit/s") MET FAST,
-          "* meets it at 2 Mbit/s, 5 Mbit/s and unlimited." },
-        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*. By variant: a and c meet it; b misses it." },
+          "*By mean session from 10 s to 90 s: not met at 10 s (103 ms); met from 20 s on (97.0 ms)." },
+        { SESSION(90) MET SESSION(30) MET SESSION(20) MISSED SESSION(10) MISSED FAST,
+          "*By mean session from 90 s to 10 s: met down to 30 s (97.0 ms); not met from 20 s down (103 ms)." },
+        { UPLOAD("unlimited") MET UPLOAD("5 Mbit/s") MET UPLOAD("2 Mbit/s") MISSED FAST,
+          "*: upload* = 2 Mbit/s* not met (103 ms) upload* = 5 Mbit/s* met (97.0 ms) upload* = unlimited* met (97.0 ms)" },
+        { "row a;" MET "row b;" MISSED "row c;" MET FAST, "*: a met (97.0 ms) b not met (103 ms) c met (97.0 ms)" },
         { "[variant b]; overlay.kind = ring; [variant a]; overlay.kind = kary-tree; [sweep]; overlay.arity = 2, 3" ARITY(
               a, 2) MET ARITY(a, 3) MISSED ARITY(b, 2) MET ARITY(b, 3) MET FAST,
-          "*: a meets it at 2, and misses it at 3; b meets it throughout." },
-        { FOUR(x, MET) "row y;" MISSED "row z;" MISSED FAST, "*: x1, x2, x3 and x4 meet it; y and z miss it." },
+          "*: a met at children = 2 (97.0 ms); not met at 3 (103 ms) b met throughout (97.0 ms)" },
         { FOUR(x, MISSED) "row w;" JUST_MISSED "row y;" MET "row z;" JUST_MET FAST,
-          "*. 2 of 7 rows meet it (not proven for 1), and 5 miss it (not proven for 1)." },
+          "* x4 not met (103 ms) w not met (102 ms; not proven) y met (97.0 ms) z met (98.0 ms; not proven)" },
         { BOTH(4, 2) MISSED BOTH(4, 3) MISSED BOTH(5, 2) MISSED BOTH(5, 3) MET FAST,
-          "*. 1 of 4 rows meets it, and 3 miss it." },
-        { BOTH(4, 2) MISSED BOTH(5, 3) MISSED FAST, "*. 2 of 2 rows miss it." },
-        { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST, "*. By nodes: the scenario meets it at 4, and misses it at 5." },
+          "*: children = 2 not met throughout (103 ms) children = 3 not met at nodes = 4 (103 ms); met at 5 (97.0 ms)" },
+        { BOTH(4, 2) MISSED BOTH(5, 3) MET FAST,
+          "*: nodes = 4 and children = 2* not met (103 ms) nodes = 5 and children = 3* met (97.0 ms)" },
+        { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST, "*. By nodes from 4 to 5: met at nodes = 4 (97.0 ms); not met at 5 (103 ms)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -177,6 +192,6 @@ int main(int argc, char **argv)
     CASE(random_runs_only_bound_the_rate_of_misses);
     CASE(a_latency_names_the_share_that_it_covers);
     CASE(several_goals_get_one_verdict);
-    CASE(a_sweep_gets_ranges_or_counts);
+    CASE(each_series_gets_its_borders);
     return g_test_run();
 }
