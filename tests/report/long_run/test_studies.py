@@ -13,7 +13,7 @@ from pathlib import Path
 
 import generated
 from answer_lines import MARGIN, judge_orders, read_answer
-from lab import HERE, SLOW, check, end, write
+from lab import HERE, SLOW, check, end, query, write
 from long_runs import (Goal, check_wrong, finished, goal_section, long_mean, long_run, most_wrong, output, read_goals,
                        truth_of_goal)
 
@@ -26,11 +26,21 @@ RIGHT_ORDERS_OF_1_7 = 2207  # that this judge finds in the answers of release 1.
 MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.4
 TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 
+# Where a rare run is many times as slow as the others, ten runs that lack it look like those of a design without it.
+# A limit is then clear only if no delivery of the long run takes half of it.
+SLOWEST_MARGIN = 2
+
 totals = collections.Counter()
 
 
+def has_rare_slow_runs(scenario, design):
+    delays_tree = re.search(r"^kind = (slow|pause)", scenario, re.M) and "protocol.kind = tree" in design
+    return delays_tree or "recover = yes" in design or "plumtree" in design
+
+
 def added_goals(scenario, variant):
-    has_large_events = "domains" in scenario or "by-site" in scenario.partition(f"[variant {variant}]")[2].split("[")[0]
+    design = scenario.partition(f"[variant {variant}]")[2].split("[")[0]
+    has_large_events = "domains" in scenario or "by-site" in design
     margins = {"delivery_ratio": WIDE_MARGIN if has_large_events else MARGIN_OF_SHARE, "completed_ratio": WIDE_MARGIN}
     for metric, margin in margins.items():
         mean = long_mean(metric, variant)
@@ -45,16 +55,22 @@ def added_goals(scenario, variant):
         spread = 5 * mean.error * (LONG / RUNS) ** 0.5
         too_low = min(mean.value - 2 * mean.error, mean.value / MARGIN)
         yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, too_low)
-        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, mean.value * TIME_MARGIN + spread)
+
+        clear = mean.value * TIME_MARGIN + spread
+        if has_rare_slow_runs(scenario, design):
+            (slowest,), = query("long")(
+                "SELECT max(value) FROM outcome WHERE metric = 'latency_max_ms' AND variant = ?", variant)
+            clear = SLOWEST_MARGIN * slowest
+        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, clear)
 
 
 def trial(seed, variants):
-    """Returns the lines of the answer, the names of the proven goals, and whether a note calls the runs too few."""
+    """Returns the lines of the answer, and the names of the proven goals."""
     shutil.rmtree("trial", ignore_errors=True)
     done = finished("run", "goals.ini", "trial", seed, "--replications", RUNS, "--format", "json")
     answer = read_answer(output("compare", "goals.ini", "trial", seed, "--replications", RUNS), variants)
     proven = {goal["name"] for goal in json.loads(done.stdout)["expectations"] if goal["proven"]}
-    return answer, proven, "too few runs" in done.stderr
+    return answer, proven
 
 
 def judge(name, scenario, is_given):
@@ -67,24 +83,16 @@ def judge(name, scenario, is_given):
     missed = {goal.name for goal in [*read_goals(scenario), *added] if truth_of_goal(goal) == "wrong"}
     clear = {goal.name for goal in added if goal.name.startswith("clear-")}
 
-    # No interval of a time allows for an outage or a slow path that the runs lack.  The note on too few runs says so.
-    times = {goal.name for goal in [*read_goals(scenario), *added] if goal.metric == TIME}
-
     wrong = collections.Counter()
-    noted = collections.Counter()
     unproven = collections.Counter()
     for seed in range(1, TRIALS + 1):
-        lines, proven, has_note = trial(seed, variants)
+        lines, proven = trial(seed, variants)
         stated = [order for order in judge_orders(lines, long_lines) if order.is_stated]
-        doubted = times if has_note else set()
-        wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed - doubted))
-        noted.update(proven & missed & doubted)
+        wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed))
         unproven.update(clear - proven)
         totals["right orders"] += is_given * sum(order.truth == "right" for order in stated)
 
     check_wrong(wrong, TRIALS, name)
-    if noted:
-        print(f"# wrong, but with the note on too few runs: {dict(noted)}")
     check(max(unproven.values(), default=0) <= most_wrong(TRIALS),
           f"{name}: clear goals without a proof: {dict(unproven)}")
     totals.update({"clear goals": TRIALS * len(clear), "unproven": sum(unproven.values())})
