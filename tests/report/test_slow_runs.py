@@ -88,7 +88,7 @@ check(is_proven(**RARE), "but not a plain tree")
 
 # With this seed, only leaves crash.
 RARE = {"failure": "kind = crash\nprobability = 2 %", "goal": limit("latency_p99_ms", 50)}
-check(not is_proven("--seed", 2, protocol=RECOVERS, **RARE), "the crashes of a few leaves do not show the cost of an outage")
+check(not is_proven("--seed", 2, protocol=RECOVERS, **RARE), "crashed leaves do not show the cost of an outage")
 
 # 1,400 independent deliveries prove 99.7 %, but ten runs that can each lose one of 14 receivers only 97.4 %.
 ALL = {"goal": limit("delivery_ratio", "99.5 %", "ge")}

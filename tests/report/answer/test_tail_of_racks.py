@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A lead in the tail is doubted if the loss of racks, which the runs lack, can keep the leader below 99 %."""
+import re
+
+from lab import ask, check, end, text, write
+
+# Within a site, the sparse mesh is faster.  But few links join its sites, so it delivers 96.9 % in 1,000 runs.
+write("racks.ini", """[scenario]; defaults = 3; replications = 10; seed = 2; [network]; latency = uniform(5 ms, 15 ms)
+access = 200 us; sites = 3; [overlay]; nodes = 72; kind = random-regular; [protocol]; kind = flood
+[workload config]; kind = publish; publications = 5; interval = 1 s; start = 1 s
+[failure racks]; kind = crash; domains = 12; probability = 5 %
+[variant sparse]; overlay.degree = 3; overlay.by-site = yes; [variant anywhere]; overlay.degree = 4
+""".replace("; ", "\n"))
+
+
+def tail(*options):
+    return " ".join(re.search(r"^Tail .*(\n .*)*", text("compare", "racks.ini", "-j", 1, *options), re.M)[0].split())
+
+
+share = ask("run", "racks.ini", "-j", 1)["variants"][0]["metrics"]["delivery_ratio"]
+check(share["mean"] > 0.99 and share["ci95"][0] < 0.9, "the runs lack an outage that the interval allows for", share)
+
+line = tail()
+check(line.startswith("Tail sparse") and "chance" in line, "so the lead may be chance", line)
+
+line = tail("--set=failure.racks.probability=0")
+check(line.startswith("Tail sparse") and "chance" not in line, "without the failure, it is not", line)
+end()
