@@ -23,7 +23,7 @@ typedef struct {
     uint64_t size;
 } RunHeader;
 
-/* These tables have one row per run.  They measure nothing, but tell this version how certain a mean is. */
+/* These tables describe a whole run.  They measure nothing, but tell this version how certain a mean is. */
 static const char *const renewed_tables[] = { "risk", "run_facts", NULL };
 
 /* ---- the temporary file ---- */

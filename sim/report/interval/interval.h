@@ -27,7 +27,7 @@
  *
  * Most of this directory finds c.  It reads only the scenario and stored values, so it also serves earlier results.
  *
- *     limits.c                  Did the runs come near a deadline, a hop limit or a capacity?
+ *     limits.c                  Did the runs come near a deadline, a hop limit, a capacity or their end?
  *     chance.c                  What does the scenario draw at random, and which hazards can a draw meet?
  *     forwarding.c              Can the random choices of the protocol stop a publication beside its source?
  *     risks.c                   How frequent and how costly are the rare failures?
