@@ -136,7 +136,8 @@ static char *rows_in_caption(const Samples *samples, const GPtrArray *rows, Summ
             continue;
 
         count++;
-        places += continues_list(keys, row, previous) ? 0 : keys->len;
+        for (guint k = 0; k < keys->len && !continues_list(keys, row, previous); k++)
+            places += sweep_concerns_row(samples, row->variant, row->point, g_array_index(keys, guint, k));
         previous = row;
     }
 
