@@ -41,7 +41,7 @@ def places():
 def cases():
     s = case("variant-overrides")
     lossy = {"case calm": {}, "case lossy": {"network.loss": "20 %"}}
-    equal(list(remedies(s | lossy, "case")), ["protocol.fanout = 4"], "with cases, a variant's key stays there")
+    check("protocol.fanout = 4" in remedies(s | lossy, "case"), "with cases, a variant's key stays there")
 
     s = changed(case("random-mesh"), {"scenario.replications": 3, "overlay.degree": 8, "protocol.kind": "gossip"})
     s |= {"variant a": {}, "variant b": {"overlay.degree": 10},

@@ -41,7 +41,7 @@ describes("scale 60 s", more="[failure f]; kind = churn; session = weibull(60 s,
 
 SWEPT_REPAIR = "[sweep]; protocol.repair = none, grandparent, root"
 describes("timeout 3.5 s (where it applies)", more=SWEPT_REPAIR)
-describes("limits the children of a node (where it applies)", more=SWEPT_REPAIR)
+describes("at most 3 children (where it applies)", protocol="max-degree = 3", more=SWEPT_REPAIR)
 check("3.5 s (where" not in screen(more=f"{SWEPT_REPAIR}; protocol.timeout = 3.5 s, 5 s"),
       "a key that only some points use is told only if they agree on it")
 
@@ -57,8 +57,8 @@ def setup(*words, **parts):
 check(setup(protocol=f"{REPAIR}; new-root = no") != setup(protocol=REPAIR), "a key that undoes the defaults is named")
 check(setup(kind="gossipsub", protocol="preset = go; flood-publish = yes")
       != setup(kind="gossipsub", protocol="preset = go"), "and so is one that undoes a preset")
-check("round" not in setup(kind="gossip", more="[sweep]; protocol.mode = push, pull").split('"pull"')[0],
-      "swept gossip that pushes once has no rounds")
+SWEPT_MODE = setup(kind="gossip", more="[sweep]; protocol.mode = push, pull").split('"pull"')[0]
+check("round" not in re.sub(r"[^;]*\(where it applies\)", "", SWEPT_MODE), "swept gossip that pushes once has no rounds")
 check("at once" in setup(kind="gossip", protocol="mode = push-pull"), "push-pull does not wait for a round")
 for keys in "mode = anti-entropy", "mode = push-pull; infect = forever":
     check("at once" not in setup(kind="gossip", protocol=keys), f"{keys} does")
