@@ -20,27 +20,39 @@ typedef struct {
     double cost;
 } Pilot;
 
-static Pilot pilot_read(sqlite3 *db, const Plan *plan, uint32_t replications)
+static Pilot pilot_read(sqlite3 *db, uint32_t replications)
 {
+    /* Only the communication models have the metric `packets`. */
     static const char sql[] =
-        "SELECT id, (SELECT value FROM metric WHERE metric.run = run.id AND name = 'events_total'),"
-        "  (SELECT deterministic FROM run_facts WHERE run_facts.run = run.id) "
-        "FROM run WHERE status = 'done' AND replication < ?";
+        "SELECT count(events), total(exact), total(?2 + events * iif(has_models, ?3, 1)) FROM (SELECT"
+        "  (SELECT value FROM metric WHERE metric.run = run.id AND name = 'events_total') AS events,"
+        "  EXISTS (SELECT 1 FROM metric WHERE metric.run = run.id AND name = 'packets') AS has_models,"
+        "  (SELECT deterministic FROM run_facts WHERE run_facts.run = run.id) AS exact "
+        "FROM run WHERE status = 'done' AND replication < ?1)";
     g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
     sqlite3_bind_int64(row, 1, replications);
+    sqlite3_bind_int(row, 2, RUN_COST);
+    sqlite3_bind_int(row, 3, MODEL_EVENT_COST);
+    if (!sql_next(row))
+        return (Pilot){ 0 };
 
-    Pilot pilot = { 0 };
-    while (sql_next(row)) {
-        if (sqlite3_column_type(row, 1) == SQLITE_NULL)
-            continue;
+    return (Pilot){ .runs = (uint64_t)sqlite3_column_int64(row, 0),
+                    .exact_runs = (uint64_t)sqlite3_column_int64(row, 1),
+                    .cost = sqlite3_column_double(row, 2) };
+}
 
-        uint64_t id = (uint64_t)sqlite3_column_int64(row, 0);
-        const Scenario *scenario = plan->scenarios[(id - 1) % numbering_groups(plan)];
-        pilot.runs++;
-        pilot.exact_runs += sqlite3_column_int(row, 2) == 1;
-        pilot.cost += RUN_COST + sqlite3_column_double(row, 1) * (scenario->models->len ? MODEL_EVENT_COST : 1);
-    }
-    return pilot;
+/* Returns the largest step that fits the budget; 0 if the runs are exact. */
+static uint32_t largest_step(const Pilot *pilot, uint64_t rows)
+{
+    if (!pilot->runs || pilot->exact_runs == pilot->runs)
+        return 0;
+
+    double replications = (double)pilot->runs / (double)rows;
+    uint32_t count = REPLICATIONS_DEFAULT;
+    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++)
+        if (steps[i] * pilot->cost <= BUDGET * replications)
+            count = steps[i];
+    return count;
 }
 
 uint32_t affordable_replications(sqlite3 *db, const Plan *plan)
@@ -49,15 +61,16 @@ uint32_t affordable_replications(sqlite3 *db, const Plan *plan)
         return plan->replications;
 
     uint32_t first = MIN(plan->replications, REPLICATIONS_DEFAULT);
-    Pilot pilot = pilot_read(db, plan, first);
+    Pilot pilot = pilot_read(db, first);
     if (pilot.runs < first * numbering_groups(plan))
         return 0;
-    if (pilot.exact_runs == pilot.runs)
-        return plan->replications;
 
-    uint32_t count = plan->replications;
-    for (size_t i = 0; i < G_N_ELEMENTS(steps); i++)
-        if (steps[i] * pilot.cost <= (double)BUDGET * first)
-            count = MAX(count, steps[i]);
-    return MIN(count, replications_most(plan));
+    uint32_t count = largest_step(&pilot, numbering_groups(plan));
+    return CLAMP(count, plan->replications, replications_most(plan));
+}
+
+uint32_t affordable_estimate(sqlite3 *db, uint64_t rows)
+{
+    Pilot pilot = pilot_read(db, REPLICATIONS_DEFAULT);
+    return largest_step(&pilot, rows);
 }

@@ -11,3 +11,7 @@
 /* Returns the number of replications for a plan whose runs are stored in `db`.  With `auto`, that is 0 as long as one
  * of the first runs is missing, has failed, or is from a version without the metric `events_total`. */
 uint32_t affordable_replications(sqlite3 *db, const Plan *plan);
+
+/* Returns the number that `auto` would choose for results with so many variants and sweep points, without
+ * `replications-max`.  With fewer than ten stored replications, that is a guess.  0: they are exact, or lack the metric. */
+uint32_t affordable_estimate(sqlite3 *db, uint64_t rows);

@@ -35,9 +35,9 @@ def intervals_of_run() -> None:
         check(math.isclose(1 - got, EVENTS * cost / 10, rel_tol=1e-4), what, got)
 
     file = write("goal.ini", mesh + "[failure c]\nkind = crash\nnodes = 1\n" + GOAL)
-    says(0, f"is met, but not proven: 10 runs support 99.02 %; 99.9 % needs at least {math.ceil(EVENTS / 0.038)} runs",
+    says(0, f"not proven: 10 runs support 99.02 %, not 99.9 %; use --replications {math.ceil(EVENTS / 0.038)}",
          "a doubt about an [expect] is a note, also with --strict", "run", file, "--strict",
-         "--format", "csv", "--metric", "delivery_ratio")
+         "--format", "csv", "--metric", "delivery_ratio", "--set", "scenario.first-replication=0")
 
 
 def correlated_misses() -> None:

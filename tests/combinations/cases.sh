@@ -115,9 +115,8 @@ for goal in 0.9999 1; do
     "$BANYAN" run goal.ini -o results/no-miss-seen --strict > out 2>&1 && ! grep -q 'not proven' out
     outcome $? "a goal of $goal gets no note"
 done
-shows 0 'note: .* [0-9]+ replications' "rare crashes need more runs" said rare-crashes --format none
-advised=$(grep -oE '[0-9]+ replications' <<< "$output")
-shows 0 "replications ${advised% *}[.]" "the screen says so too, and --strict accepts it" said rare-crashes --strict
+shows 0 'note: too few runs.* --replications auto' "rare crashes need more runs" said rare-crashes --format none
+shows 0 "replications auto[.]" "the screen says so too, and --strict accepts it" said rare-crashes --strict
 
 if [ "${MODE:-}" = slow ]; then
     truth=$(awk 'BEGIN { for (d = 1; d < 8; d++) s += 2 ^ d * (254 - d) * (253 - d) * (252 - d) / (254 * 253 * 252); print s / 251 }')

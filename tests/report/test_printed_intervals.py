@@ -107,8 +107,8 @@ def runs_for_goals():
         use(f"{LATENCIES}{FLOOD}kind = random-regular; degree = 8; [workload w]; kind = publish; "
             "[failure f]; kind = crash; fraction = 10 %; [variant large]; overlay.nodes = 200; "
             f"[variant small]; overlay.nodes = 100; [expect e]; metric = delivery_ratio; op = ge; value = {goal}")
-        shown = screen("--fresh")
-        advised = re.findall(r"(?:needs|use) (?:at least|about) (\d+) (?:runs|replications)", shown)
+        shown = screen("--fresh", "--set", "scenario.first-replication=0")  # which rules out the advice of auto
+        advised = re.findall(r"use --replications (\d+)", shown)
         check(advised == [str(math.ceil(EVENTS / 89 / (1 - goal)))], f"the runs that {goal} needs", shown)
 
     shown = screen("--replications", advised[0])

@@ -248,6 +248,9 @@ char *delivery_support_text(const Estimate *ratio, double goal, double runs_need
     g_autofree char *wanted = digits_format("%.10g", 100 * goal);
 
     g_autofree char *runs = measure_count((double)ratio->count), *needed = measure_count(runs_needed);
+    if (runs_needed == 0)
+        return g_strdup_printf("%s runs support %s %%, not %s %%", runs, supported, wanted);
+
     g_autofree char *need = isfinite(runs_needed) ? g_strconcat("at least ", needed, NULL) : g_strdup("many more");
     return g_strdup_printf("%s runs support %s %%; %s %% needs %s runs", runs, supported, wanted, need);
 }

@@ -28,5 +28,5 @@ Estimate delivery_difference(const char *metric, Estimate difference, ExposedRat
 /* Predicts from the receivers of a mesh how often its source is cut off; never, if a run has shown this. */
 RareFailure delivery_source_cut_off(const Estimate *ratio, double deliveries, const Exposure *exposure);
 
-/* Returns, for example, "18 runs support 99.18 %; 99.99 % needs at least 1,273 runs".  Free it. */
+/* Returns, for example, "18 runs support 99.18 %; 99.99 % needs at least 1,273 runs"; it names no need of 0.  Free it. */
 char *delivery_support_text(const Estimate *ratio, double goal, double runs_needed);

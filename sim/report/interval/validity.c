@@ -295,15 +295,6 @@ Exposure samples_exposure(const Samples *samples, guint variant, guint point, co
     return exposure_of_metric(validity_of(samples, variant, point)->exposure, &runs, metric);
 }
 
-double validity_runs_needed(const Samples *samples)
-{
-    double needed = 0;
-    for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++)
-            needed = fmax(needed, validity_of(samples, v, p)->runs_needed);
-    return needed;
-}
-
 /* An outage then costs time instead of deliveries. */
 static bool may_recover(const RunSet *runs)
 {

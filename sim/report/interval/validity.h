@@ -22,9 +22,6 @@ typedef struct Validity {
 /* The validity of a variant at a sweep point; it belongs to `samples`. */
 const Validity *validity_of(const Samples *samples, guint variant, guint point);
 
-/* The maximum of `runs_needed` over all variants and sweep points. */
-double validity_runs_needed(const Samples *samples);
-
 /* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time cannot
  * allow for it.  Returns the replications that an upper limit on a time needs for this reason; 0 if the runs are enough. */
 double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit);

@@ -8,6 +8,7 @@
 #include "report/interval/validity.h"
 #include "report/judge/causes.h"
 #include "report/judge/comparison.h"
+#include "report/judge/more_runs.h"
 #include "report/stored/estimator.h"
 #include "report/stored/row_facts.h"
 #include "scenario/place.h"
@@ -153,24 +154,35 @@ static double runs_to_prove(const Expect *expect, const Samples *samples, const 
     return fmax(runs, (double)verdict->observed.count + 1);
 }
 
+/* Judges the row with this index in the plan.  Returns false if the expectation does not apply to it. */
+static bool doubt_of_row(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t index, Doubt *doubt)
+{
+    uint32_t v = index / plan->point_count, p = index % plan->point_count;
+    int variant = samples_find(samples->variants, plan->variants[v]);
+    int point = samples_find(samples->points, plan->points[p].json);
+    if (variant < 0 || point < 0 || !expectation_applies(expect, plan, v, p))
+        return false;
+
+    *doubt = (Doubt){ .verdict = expectation_in_row(expect, samples, (RowId){ (guint)variant, (guint)point }) };
+    if (doubt->verdict.holds) /* a search has rows without runs */
+        doubt->kind = doubt_kind(expect, samples, &doubt->verdict);
+    if (doubt->kind == DOUBT_CHANCE)
+        doubt->runs_needed = runs_to_prove(expect, samples, &doubt->verdict);
+    if (doubt->kind == DOUBT_SLOW_RUN)
+        doubt->runs_needed = runs_for_time(expect, samples, doubt->verdict.row);
+    if (doubt->kind == DOUBT_EQUAL_PAIRS)
+        doubt->runs_needed = MIN_CONSTANT_PAIRS;
+    return true;
+}
+
 /* Returns the gravest doubt of all rows, and among equal ones that which needs the most runs. */
 static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples *samples)
 {
     Doubt gravest = { .kind = DOUBT_NONE };
     for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
-        uint32_t v = i / plan->point_count, p = i % plan->point_count;
-        int variant = samples_find(samples->variants, plan->variants[v]);
-        int point = samples_find(samples->points, plan->points[p].json);
-        if (variant < 0 || point < 0 || !expectation_applies(expect, plan, v, p))
+        Doubt doubt;
+        if (!doubt_of_row(expect, plan, samples, i, &doubt))
             continue;
-
-        Doubt doubt = { .verdict = expectation_in_row(expect, samples, (RowId){ (guint)variant, (guint)point }) };
-        if (doubt.verdict.holds) /* a search has rows without runs */
-            doubt.kind = doubt_kind(expect, samples, &doubt.verdict);
-        if (doubt.kind == DOUBT_CHANCE)
-            doubt.runs_needed = runs_to_prove(expect, samples, &doubt.verdict);
-        if (doubt.kind == DOUBT_SLOW_RUN)
-            doubt.runs_needed = runs_for_time(expect, samples, doubt.verdict.row);
         if (doubt.kind > gravest.kind || (doubt.kind == gravest.kind && doubt.runs_needed > gravest.runs_needed))
             gravest = doubt;
     }
@@ -180,6 +192,36 @@ static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples
 bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples)
 {
     return gravest_doubt(expect, plan, samples).kind == DOUBT_NONE;
+}
+
+static bool runs_can_remove(const Doubt *doubt)
+{
+    return doubt->kind == DOUBT_CHANCE || doubt->kind == DOUBT_SLOW_RUN || doubt->kind == DOUBT_EQUAL_PAIRS;
+}
+
+void proof_record_needs(const Plan *plan, Samples *samples, const GArray *verdicts)
+{
+    g_free(samples->goal_needs);
+    samples->goal_needs = g_new0(GoalNeed, (size_t)samples->variants->len * samples->points->len);
+
+    for (guint k = 0; k < verdicts->len; k++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, k);
+        for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
+            Doubt doubt;
+            if (!doubt_of_row(verdict->expect, plan, samples, i, &doubt))
+                continue;
+
+            RowId row = doubt.verdict.row;
+            GoalNeed *need = &samples->goal_needs[row.variant * samples->points->len + row.point];
+            need->is_met |= doubt.verdict.holds;
+            if (!verdict->holds || !runs_can_remove(&doubt))
+                continue;
+
+            need->lacks_runs = true;
+            if (isfinite(doubt.runs_needed))
+                need->runs = fmax(need->runs, doubt.runs_needed);
+        }
+    }
 }
 
 /* ---- the note; free all texts ---- */
@@ -192,20 +234,17 @@ static char *reason_text(const Expect *expect, const Doubt *doubt)
     if (doubt->kind == DOUBT_PENDING)
         return g_strdup("deliveries were still pending at the end; use a longer run");
     if (doubt->kind == DOUBT_EQUAL_PAIRS)
-        return g_strdup_printf("%zu equal differences may be chance; use at least %d replications", observed->count,
-                               MIN_CONSTANT_PAIRS);
+        return g_strdup_printf("%zu equal differences may be chance", observed->count);
     if (doubt->kind == DOUBT_SLOW_RUN)
-        return g_strdup_printf("a rare run can be far slower than the interval shows; use %.0f replications",
-                               doubt->runs_needed);
+        return g_strdup("a rare run can be far slower than the interval shows");
     if (observed->count < 2)
-        return g_strdup("a single run gives no proof; use more replications");
+        return g_strdup("a single run gives no proof");
     if (doubt->runs_needed > 0)
-        return delivery_support_text(observed, expect->value, doubt->runs_needed);
+        return delivery_support_text(observed, expect->value, 0);
 
     g_autofree char *low = digits_format("%.15g", expectation_rounded(expect, observed->low, 4));
     g_autofree char *high = digits_format("%.15g", expectation_rounded(expect, observed->high, 4));
-    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s; use more replications", expect->metric,
-                           low, high);
+    return g_strdup_printf("the 95 %% confidence interval of %s is %s to %s", expect->metric, low, high);
 }
 
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts)
@@ -241,5 +280,10 @@ char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdict
     g_autofree char *rest = layout_list(others);
     if (others->len)
         g_string_append_printf(text, ".  Nor %s %s", others->len > 1 ? "are" : "is", rest);
+
+    bool asks = goals_lack_runs(samples) && outage_runs_needed(samples) == 0;
+    g_autofree char *request = text->len && asks ? more_runs_request(samples, 0) : NULL;
+    if (request)
+        g_string_append_printf(text, "; %s", request);
     return text->len ? error_text(text->str) : NULL;
 }

@@ -25,5 +25,8 @@ size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row);
 /* True if no row leaves a doubt about an expectation that holds. */
 bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples);
 
+/* Sets samples->goal_needs from the verdicts (Verdict). */
+void proof_record_needs(const Plan *plan, Samples *samples, const GArray *verdicts);
+
 /* Returns the one note on all verdicts (Verdict) that are "met, but not proven", or NULL.  Free it. */
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts);

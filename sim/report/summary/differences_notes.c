@@ -5,6 +5,7 @@
 #include "core/declared.h"
 #include "report/judge/interruption.h"
 #include "report/judge/survivor_bias.h"
+#include "report/judge/more_runs.h"
 #include "report/stored/absence.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
@@ -246,7 +247,8 @@ static void explain_tests(const DifferenceTable *content, const Tests *tests, Ta
         table_note(table, "", "A single interval that excludes 0 can be chance, so its row can stay \"unclear\".");
     if (tests->has_too_few_pairs) {
         ResultNotice *note = table_note(table, "", "With so few runs, any difference may be chance.");
-        note->advice = g_strdup_printf("To test it, set replications to %d or more.", MIN_CONSTANT_PAIRS);
+        if (outage_runs_needed(content->samples) == 0)
+            note->advice = more_runs_advice(content->samples, MIN_CONSTANT_PAIRS);
     }
 }
 

@@ -154,8 +154,8 @@ static void a_page_names_the_same_runs(void)
 static void a_note_names_the_row_that_needs_it(void)
 {
     static const Described rows[] = {
-        { RARE(0.01), "* runs: * outage * 1000 *" },
-        { RARE(0.02) B RARE(0.01) "row c" RUNS, "* for b (and 1 more setting): * 1000 *" },
+        { RARE(0.01), "* runs: * outage * 1000*" },
+        { RARE(0.02) B RARE(0.01) "row c" RUNS, "* for b (and 1 more setting): * 1000*" },
         { AT(a, 5) RARE(0.02) AT(a, 9) RARE(0.02) AT(b, 9) RARE(0.01),
           "* for b with nodes = 9 (and 2 more settings): *" },
 

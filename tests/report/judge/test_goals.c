@@ -154,7 +154,7 @@ static const struct {
 
     /* 100 trials without a miss show 96.4 %, and 99 % need 368.  The last interval is 99.6 ± 0.25 %. */
     { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 20/20*5", true, "support 96.3 %" },
-    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "at least 19 runs" },
+    { GOAL(atomic_ratio, gt, 0.99), "row b; atomic_ratio: 20/20*5", true, "--replications 19" },
     { GOAL(atomic_ratio, within, 0.9..1), "row b; atomic_ratio: 5/5*2", true, "support 69 %" },
     { GOAL(atomic_ratio, ge, 0.7), "row b; atomic_ratio: 5/5*2", true, "support 69 %" },
     { GOAL(atomic_ratio, ge, 0.69), "row b; atomic_ratio: 5/5*2", true, NULL },
@@ -170,15 +170,15 @@ static const struct {
       "for nodes = 4" },
     { GOAL(atomic_ratio, ge, 0.99999), "row b; atomic_ratio: 2e4/2e4*5", true, "support 99.9963 %" },
     /* Wilson's limit reaches the goal if n >= 1.11 t^2, and t is 2.45 for seven runs. */
-    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "at least 7 runs" },
-    { GOAL(atomic_ratio, ge, 0.9921875), "row b; atomic_ratio: 126/128 128/128", true, "many more" },
+    { GOAL(atomic_ratio, ge, 0.99), "row b; atomic_ratio: 990/1000 991/1000 992/1000", true, "--replications 7" },
+    { GOAL(atomic_ratio, ge, 0.9921875), "row b; atomic_ratio: 126/128 128/128", true, "use more replications" },
     { GOAL(atomic_ratio, le, 0.999), "row b; atomic_ratio: 126/128 128/128", true, "interval of atomic_ratio" },
     { GOAL(atomic_ratio, ge, 0.995), "row b; atomic_ratio: 995/1000 996/1000 997/1000", true, "support 99." },
 
     /* One unseen event costs one of 10 receivers, so 99 % need 3.69 / 10 / 0.01 runs. */
-    { GOAL(delivery_ratio, ge, 0.99), NO_MISS(36), true, "at least 37 runs" },
+    { GOAL(delivery_ratio, ge, 0.99), NO_MISS(36), true, "--replications 37" },
     { GOAL(delivery_ratio, ge, 0.99), NO_MISS(37), true, NULL },
-    { GOAL(delivery_ratio, ge, 0.98), NO_MISS(5), true, "at least 19 runs" },
+    { GOAL(delivery_ratio, ge, 0.98), NO_MISS(5), true, "--replications 19" },
 };
 
 static Plan *plan_with(const char *goal)
@@ -226,7 +226,7 @@ static void all_doubts_share_one_note(void)
 
     g_assert_cmpuint(notes->len, ==, 1);
     g_assert_true(
-        g_pattern_match_simple("*[expect f]*44.84*[expect g]*[expect h]*[expect i]*[expect j]", notes->pdata[0]));
+        g_pattern_match_simple("*[expect f]*44.84*[expect g]*[expect h]*[expect i]*[expect j]*", notes->pdata[0]));
     g_assert_false(g_pattern_match_simple("*44.84*44.84*", notes->pdata[0]));
     g_assert_null(strstr(notes->pdata[0], "[expect e]"));
 }

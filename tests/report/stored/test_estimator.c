@@ -210,7 +210,7 @@ static void rare_failures_need_more_runs(void)
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
-        g_assert_cmpfloat(validity_runs_needed(samples), ==, row->needed);
+        g_assert_cmpfloat(validity_of(samples, 1, 1)->runs_needed, ==, row->needed);
         g_assert_cmpint(samples_named(samples, 1, 1, "delivery_ratio").few_runs, ==, row->needed > 0);
     }
 }

@@ -68,7 +68,7 @@ for format in latex markdown; do
 done
 
 # ---- too few runs ----
-says rare-crash ' 300\. .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict
+says rare-crash ' 300\. .* 100\.0 ' "the line comes before the bad run" --seed 7 --strict --set scenario.first-replication=0
 says rare-crash '' "with so many runs" --seed 7 --replications 300 --format none
 lacks replications "it is gone"
 stored rare-crash latency_p99_ms 'runs == 300 && low < 581 && 581 < high' "and the interval holds the true mean"

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/judge/more_runs.h"
+
+#include <math.h>
+
+#include "experiment/affordable.h"
+#include "report/format/layout.h"
+#include "report/interval/validity.h"
+#include "report/stored/headline.h"
+#include "report/stored/settings.h"
+
+#define TAIL_SHARE 0.99
+
+static guint rows_of(const Samples *samples)
+{
+    return samples->variants->len * samples->points->len;
+}
+
+/* True if no other variant delivers more, or if the variant is the fastest of those that reach nearly all receivers. */
+static bool is_leader(const Samples *samples, guint variant, guint point)
+{
+    const char *ratio = headline_metric(samples), *latency = headline_latency(samples);
+    double own_ratio = samples_value(samples, variant, point, ratio);
+    double own_latency = samples_value(samples, variant, point, latency);
+
+    bool leads_delivery = true, leads_tail = own_ratio >= TAIL_SHARE;
+    for (guint other = 0; other < samples->variants->len; other++) {
+        double other_ratio = samples_value(samples, other, point, ratio);
+        if (other_ratio > own_ratio)
+            leads_delivery = false;
+        if (other_ratio >= TAIL_SHARE && samples_value(samples, other, point, latency) < own_latency)
+            leads_tail = false;
+    }
+    return leads_delivery || leads_tail;
+}
+
+bool outage_matters(const Samples *samples, guint variant, guint point)
+{
+    if (validity_of(samples, variant, point)->runs_needed == 0)
+        return false;
+
+    bool meets_goal = samples->goal_needs && samples->goal_needs[variant * samples->points->len + point].is_met;
+    return meets_goal || is_leader(samples, variant, point);
+}
+
+double outage_runs_needed(const Samples *samples)
+{
+    double needed = 0;
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (outage_matters(samples, v, p))
+                needed = fmax(needed, validity_of(samples, v, p)->runs_needed);
+    return needed;
+}
+
+bool goals_lack_runs(const Samples *samples)
+{
+    for (guint row = 0; samples->goal_needs && row < rows_of(samples); row++)
+        if (samples->goal_needs[row].lacks_runs)
+            return true;
+    return false;
+}
+
+static bool auto_adds_runs(const Samples *samples)
+{
+    for (guint row = 0; row < rows_of(samples); row++) {
+        const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
+        if (g_strcmp0(settings_value(settings, "scenario", "run-on"), "sockets") == 0)
+            return false;
+    }
+
+    uint64_t most = REPLICATIONS_AUTO_MOST;
+    const char *written_most = settings_of_experiment(samples, "replications-max");
+    if (settings_of_experiment(samples, "first-replication") || (written_most && !parse_count(written_most, &most, NULL)))
+        return false;
+    return MIN(affordable_estimate(samples->db, rows_of(samples)), most) > samples->replications;
+}
+
+char *more_runs_request(const Samples *samples, double needed)
+{
+    if (auto_adds_runs(samples))
+        return g_strdup("use --replications auto");
+
+    needed = fmax(needed, outage_runs_needed(samples));
+    for (guint row = 0; samples->goal_needs && row < rows_of(samples); row++)
+        needed = fmax(needed, samples->goal_needs[row].runs);
+    return needed > 0 ? g_strdup_printf("use --replications %.0f", needed) : g_strdup("use more replications");
+}
+
+char *more_runs_advice(const Samples *samples, double needed)
+{
+    g_autofree char *request = more_runs_request(samples, needed);
+    GString *advice = g_string_new(request);
+    g_string_replace(advice, "--replications ", "--replications" NO_BREAK, 1);
+    return g_string_free(g_string_append_c(g_string_prepend(advice, "; "), '.'), FALSE);
+}
