@@ -38,7 +38,7 @@ void simulate_note_unused(uint64_t runs)
 {
     if (runs)
         g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
-                   "replications; banyan.load() uses them, and so do plot and report without options\n",
+                   "replications; banyan.load() uses them, and so do plot and report if you name the results\n",
                    runs);
 }
 

@@ -11,6 +11,7 @@
 #include "core/path.h"
 #include "experiment/affordable.h"
 #include "experiment/database/inventory.h"
+#include "experiment/drawn.h"
 #include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
@@ -102,6 +103,19 @@ bool stored_has_further_runs(sqlite3 *db, const Plan *plan)
     uint64_t end = (uint64_t)plan->first_replication + plan->replications;
     bool is_fixed = isnan(plan->precision) && !replications_are_auto(plan);
     return is_fixed && (inventory.first < plan->first_replication || inventory.end > end);
+}
+
+uint32_t stored_needs_other_drawn(sqlite3 *db, const char *results, const Plan *plan, bool draws_all)
+{
+    bool is_fixed = !meta_has_value(db, "version", BANYAN_VERSION) || update_has_earlier_runs(db) || !is_writable(results);
+    if (is_fixed || inventory_is_of_search(db) || !isnan(plan->precision))
+        return 0;
+
+    g_auto(Inventory) inventory = inventory_read(db);
+    uint32_t replications = MAX(affordable_replications(db, plan), plan->replications);
+    if (draws_all && !inventory.missing && inventory.first == plan->first_replication)
+        replications = MAX(replications, (uint32_t)(inventory.even_end - inventory.first));
+    return drawn_is_typical(db, plan, replications) ? 0 : replications;
 }
 
 uint32_t stored_replications(const char *results, const Plan *plan)

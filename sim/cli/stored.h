@@ -25,6 +25,10 @@ bool stored_is_incomplete(sqlite3 *db, const char *results, const Plan *plan, ch
 /* True if there are runs of other replications than those of a plan with a fixed number. */
 bool stored_has_further_runs(sqlite3 *db, const Plan *plan);
 
+/* Returns the number of the replications to draw, if the data for figures is not of their typical run and can be recorded
+ * again; else 0.  These are the plan's, or with `draws_all` those that all rows have. */
+uint32_t stored_needs_other_drawn(sqlite3 *db, const char *results, const Plan *plan, bool draws_all);
+
 /* Like affordable_replications(); also 0 if the results are missing, or have other settings than the plan. */
 uint32_t stored_replications(const char *results, const Plan *plan);
 

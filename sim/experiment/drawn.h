@@ -12,6 +12,9 @@ bool drawn_is_cheap(const Plan *plan);
 bool drawn_choose(Store *store, const Plan *plan, uint32_t replications, const char *surplus, uint32_t *drawn,
                   GError **error);
 
+/* False if drawn_choose() would choose another replication than the stored one. */
+bool drawn_is_typical(struct sqlite3 *db, const Plan *plan, uint32_t replications);
+
 /* Deletes the data of all other replications, unless the scenario asks for it.  `lacking` has an element for each
  * variant and point; it is set to true if the drawn run does not have its data yet. */
 bool drawn_select(Store *store, const Plan *plan, uint32_t drawn, bool *lacking, GError **error);

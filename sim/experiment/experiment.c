@@ -486,6 +486,10 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
         return earlier != UINT32_MAX ||
                store_set_drawn(store, numbering_key(course->plan, course->only).replication, error);
 
+    /* A look at some of the stored runs must not change the figures of all. */
+    bool is_look = !count_states(course, DONE) && course->found > count_states(course, RESUMED);
+    if (earlier != UINT32_MAX && is_look && !course->experiment->draws_plan) return true;
+
     g_autofree char *surplus = surplus_ids(course);
     uint32_t candidates = (uint32_t)(course->total / course->group_count);
     if (!drawn_choose(store, course->plan, candidates, surplus, &drawn, error)) return false;

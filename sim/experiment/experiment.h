@@ -26,6 +26,7 @@ typedef struct {
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */
     bool trace_drops;                   /* traces have a header, and a line for each dropped message */
+    bool draws_plan;                    /* figures will show only the plan's runs, even if more are stored */
     bool progress;                      /* show the progress on standard error */
     /* For each variant and point: the number of its replications to run; NULL: those of the plan.  If this is set, no
      * run is repeated for figures. */

@@ -488,11 +488,10 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
     return sql_check(store->writer.path, error);
 }
 
-bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error)
+char *store_typical_query(const Plan *plan, uint64_t replications, const char *surplus)
 {
-    uint32_t first = store->plan->first_replication;
-    int64_t replication;
-    g_autofree char *sql = g_strdup_printf(
+    uint32_t first = plan->first_replication;
+    return g_strdup_printf(
         "SELECT ifnull((SELECT replication FROM ("
         "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
         "  FROM (SELECT variant, point, replication,"
@@ -501,7 +500,13 @@ bool store_typical(Store *store, uint64_t replications, const char *surplus, uin
         "  AND id NOT IN (%s))) "
         "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
         " ORDER BY count(*) - count(distance), total(distance * distance), replication LIMIT 1), %u)",
-        first, first + replications, surplus ? surplus : "", numbering_groups(store->plan), UINT32_MAX);
+        first, first + replications, surplus ? surplus : "", numbering_groups(plan), UINT32_MAX);
+}
+
+bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error)
+{
+    int64_t replication;
+    g_autofree char *sql = store_typical_query(store->plan, replications, surplus);
     if (!number(store, sql, &replication, error)) return false;
     *found = (uint32_t)replication;
     return true;

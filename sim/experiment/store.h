@@ -107,6 +107,9 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
  * whose runs are all finished and not in `surplus` (see Outcome); without any, *found is UINT32_MAX. */
 bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error);
 
+/* Returns the query that finds it.  Free the text. */
+char *store_typical_query(const Plan *plan, uint64_t replications, const char *surplus);
+
 /* Returns the number of the replication that figures and replays show; UINT32_MAX if none was chosen yet. */
 uint32_t store_drawn(const Store *store);
 bool store_set_drawn(Store *store, uint32_t replication, GError **error);

@@ -110,6 +110,20 @@ def test_equals_its_number():
     check("--replications 30" in Path("report.md").read_text(), "the report repeats the chosen runs")
 
 
+def test_fewer_runs_leave_the_figures():
+    write("s.ini", FIXED)
+    expected = figures("s.ini"), query("results/s")("SELECT value FROM meta WHERE key = 'drawn'")
+    check(int(expected[1][0][0]) >= 2, "the typical run is not among the first two")
+
+    text("compare", "s.ini", "--replications", 2)
+    equal(figures("results/s"), expected[0], "`compare` with fewer runs changes no figure")
+
+    fewer = figures("s.ini", "--replications", 2)
+    equal(figures("s.ini"), expected[0], "nor does `plot` with fewer runs")
+    shutil.rmtree("results")
+    equal(figures("s.ini", "--replications", 2), fewer, "which shows the typical one of its own")
+
+
 def test_edit_changes_the_number():
     light = star(1).replace("[protocol]\nkind = flood\n", "[variant light]\nprotocol.kind = flood\n")
     heavy = "[variant heavy]\nprotocol.kind = flood\nworkload.news.publications = 1200\n"
@@ -151,8 +165,8 @@ def test_joined_files():
               [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
 
 
-for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_edit_changes_the_number,
-             test_with_other_keys, test_joined_files):
+for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_fewer_runs_leave_the_figures,
+             test_edit_changes_the_number, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)
     os.chdir(test.__name__)
     test()
