@@ -85,7 +85,7 @@ def failure_tables():
 
 def costs():
     """A tree sends one message to each child of a node that it reaches, and 1 - p of these children are up."""
-    shown = screen(ROOT / "scenarios/tree-vs-mesh.ini")
+    shown = screen(ROOT / "scenarios/tree-vs-mesh.ini", "--replications", 20)
     rows = [row for row in json.loads(Path("out/summary.json").read_text())["variants"] if row["name"] == "tree"]
     errors = [abs(row["metrics"][cost]["pooled"] * (1 - row["point"]["failure.crashes.fraction"]) - 1)
               for row in rows for cost in ("all_messages_per_delivery", "bytes_per_byte")]
