@@ -25,7 +25,7 @@ tells(2, STUDY | {"case x": {"scenario.seed": 2}}, "scenario.seed", "[case x]", 
 tells(2, STUDY | {"case x": {"protocol.kind": "flood"}}, "protocol.kind", "[case x]", "[variant tree]", "remove")
 tells(2, STUDY | {"case  crash": {}}, "[case  crash", "repeated")
 tells(2, STUDY | {"case": {}}, "[case]", "[case NAME]")
-tells(2, STUDY | {"sweep": {"case": "split, lossy"}}, "case =", "[sweep] case")
+tells(2, STUDY | {"sweep": {"case": "split, lossy"}}, "case =", "[sweep] case", "--set case=")
 GOAL = {"metric": "delivery_ratio", "op": "ge", "value": 0}
 tells(2, STUDY | {"expect e": GOAL | {"where": "case=crsh"}}, "where", "unknown case", "'crash'")
 RATIO = {"metric case": {"of": "bytes", "per": "messages"}}

@@ -42,6 +42,7 @@ check(in_order(below_setup(output), *LABELS), "the table keeps the order", outpu
 
 compared = screen("compare", STUDY)
 check(in_order(compared.split("\n\n")[1], *LABELS), "so does that of compare", compared)
+check(in_order(compared.split("\nDelivered")[-1], *(f"{label} " for label in LABELS)), "and its answer", compared)
 check(in_order(text("why", "out").split("--point")[1], *LABELS), "why names the cases that can be chosen")
 check(in_order(text("why", "out", "--point=1"), "Why deliveries", "mass crash"), "and the one that it explains")
 
@@ -101,8 +102,9 @@ equal(list(dict.fromkeys(re.findall(r'"case" ?: ?"(.*?)"', screen("run", odd, "-
 text("report", "out")
 page = read("out/report.html")
 check("&lt;b&gt;a &amp;" in page and "<b>a &" not in page, "a label is no markup in the report")
+check(in_order(page[page.index("Cases"):], "10", "007", "1e1", "&lt;b&gt;a", "+a", "&lt;i&gt;"), "which keeps the order")
 text("report", "out", "--format=tex")
-check("x\\_1" in read("out/report.tex") and "$x_1" not in read("out/report.tex"), "nor in LaTeX")
+check("x\\_1" in read("out/report.tex") and "$x_1" not in read("out/report.tex"), "a label is no markup in LaTeX")
 
 LOAD = "import banyan; print(list(banyan.load('out', '%s', parameters=True)['case'].unique()))"
 for name in "runs", "summary":
