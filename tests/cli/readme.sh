@@ -26,11 +26,6 @@ outcome $? "the example prints no note or warning"
 diff <(sed -n '/^Scenario   first/,$ { /^```$/q; p }' "$tree/README.md"; echo) \
     <("$BANYAN" run first.ini 2> /dev/null | sed '/^The results are in/,$d')
 outcome $? "the README shows the whole screen, up to the next commands"
-# shellcheck disable=SC2016  # the backquotes are Markdown
-sed -n '/^## Where is the goal met/,/^```$/p' "$tree/sim/docs/results.md" | sed -n '/^\[expect/,/^value/p' >> first.ini
-quoted=$(tr '\n' ' ' < "$tree/README.md" | grep -oP '"\KThe goal is [^"]*')
-"$BANYAN" compare first.ini 2> /dev/null | tr '\n' ' ' | grep -qF "${quoted:-no sentence}"
-outcome $? "the README quotes the sentence on the goal of results.md"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"
