@@ -30,6 +30,11 @@ for count in 2 ${slow:+3} 4; do
     outcome $? "mpirun -n $count gives the same rows, table and CSV as one process"
 done
 
+auto=(--replications auto --set scenario.replications-max=20)
+ranks 3 run two.ini -o auto3 "${auto[@]}" --format none 2> err && "$BANYAN" run two.ini -o auto1 "${auto[@]}" --format none 2>> err
+grep -q '"replications": 20,' auto3/summary.json && cmp -s <(rows auto1) <(rows auto3)
+outcome $? "replications = auto gives the same runs as in one process"
+
 if [ $slow ]; then
 ranks 3 run two.ini -o cap --set scenario.precision=0.05 --set scenario.replications-max=20 --format csv > cap.csv 2> err
 "$BANYAN" run two.ini -o cap1 --set scenario.precision=0.05 --set scenario.replications-max=20 --format csv > cap1.csv 2>> err

@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`replications = auto`: the rule, computed by hand, and the commands, which must equal those with its number."""
+import contextlib
 import os
+import pty
+import re
 import shutil
+import signal
+import subprocess
 from pathlib import Path
 
-from lab import ask, banyan, check, end, equal, query, run, says, text, write
+from lab import BANYAN, ask, banyan, check, end, equal, query, run, says, text, write
 
 TIMINGS = ("wall_s", "events_per_s")
 AUTO = "[scenario]\ndefaults = 3\nreplications = auto\n"
@@ -136,6 +141,37 @@ def test_edit_changes_the_number():
     equal(query("results/s")("SELECT sum(wall_s) FROM run"), first, "and no run is repeated")
 
 
+def interrupted(pattern, *words):
+    """Starts a command on a terminal, and presses Ctrl-C when its progress matches.  Returns all that it has shown."""
+    ours, theirs = pty.openpty()
+    process = subprocess.Popen([BANYAN, *words, "-j", "1"], stdout=subprocess.DEVNULL, stderr=theirs)
+    os.close(theirs)
+
+    shown = ""
+    with contextlib.suppress(OSError):  # the terminal closes with the command
+        while not re.search(pattern, shown):
+            shown += os.read(ours, 4096).decode()
+        process.send_signal(signal.SIGINT)
+        while more := os.read(ours, 4096):
+            shown += more.decode()
+    process.wait()
+    os.close(ours)
+    return shown
+
+
+def test_interruptions():
+    write("s.ini", star(1181))
+    shown = interrupted(r" [1-9]/10 runs", "run", "s.ini")
+    check(re.search(r"interrupted: \d+ of (at least 10|20) runs", shown), "Ctrl-C in the first runs", shown)
+    shown = interrupted(r"/20 runs", "run", "s.ini")
+    check("/20 runs" in shown, "a terminal shows the progress of the chosen runs", shown)
+    equal(chosen("s.ini"), 20, "interruptions do not change the number")
+
+    goal = "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n[sweep]\nnetwork.loss = 1 %, 2 %\n"
+    shown = interrupted(r"\d+/\d+ runs", "tune", write("t.ini", star(1181) + goal))
+    check(re.search(r"interrupted: \d+ runs are stored", shown), "an interrupted search names no total", shown)
+
+
 def test_with_other_keys():
     write("s.ini", SMALL)
     says(0, "10 to 400 runs, chosen by their cost", "`check` names the range", "check", write("star.ini", star(1)))
@@ -166,7 +202,7 @@ def test_joined_files():
 
 
 for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_fewer_runs_leave_the_figures,
-             test_edit_changes_the_number, test_with_other_keys, test_joined_files):
+             test_edit_changes_the_number, test_interruptions, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)
     os.chdir(test.__name__)
     test()

@@ -65,11 +65,11 @@ def truth_of_goal(goal):
     return "right" if lead >= 0 else "wrong"
 
 
-def most_wrong(trials):
-    """Returns how many trials may be wrong.  With WRONG_SHARE, chance gives more in 1 % of the cases."""
+def most_wrong(trials, share=WRONG_SHARE):
+    """Returns how many trials may be wrong.  With this share, chance gives more in 1 % of the cases."""
     chance = 0
     for count in range(trials + 1):
-        chance += math.comb(trials, count) * WRONG_SHARE ** count * (1 - WRONG_SHARE) ** (trials - count)
+        chance += math.comb(trials, count) * share ** count * (1 - share) ** (trials - count)
         if chance >= 0.99:
             return count
     return trials
