@@ -366,6 +366,9 @@ if shutil.which("gnuplot"):
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 
+runs = banyan.run(CHAIN, set={"scenario.replications": "auto", "scenario.replications-max": 20, "network.loss": 0.1})
+equal((len(runs), (runs["events_total"] == runs["events"]).all()), (20, True), "replications = auto, and events_total")
+
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")
 source, = pathlib.Path("source").iterdir()
