@@ -113,9 +113,10 @@ risks()
 few_runs()
 messages()
 
-# In a chain, rack a takes the nodes 1 and 5, and with node 1 all between them.  Node 5 must count only once.
-write("chain.csv", "name,rack\n" + "".join(f"n{v},{rack}\n" for v, rack in enumerate("sabbca")))
-rows = run(scenario("[overlay] nodes = 6; node-table = chain.csv; "
-                    "[failure f] kind = crash; domains = column(rack); count = 1"), "-j", 1, "--replications", 10)
-equal(rows("SELECT max(behind) FROM risk"), [(4,)], "the heaviest rack takes four further nodes with it")
+# In a binary tree, rack a has the nodes 3, 4, 7 and 8.  With the children of 4, six nodes fail; 7 and 8 count once.
+write("racks.csv", "name,rack\n" + "".join(f"n{v},{'a' if v in (3, 4, 7, 8) else v}\n" for v in range(15)))
+rows = run(scenario("[overlay] kind = kary-tree; arity = 2; nodes = 15; node-table = racks.csv; "
+                    "[failure f] kind = crash; domains = column(rack); nodes = 3..14; count = 1"),
+           "-j", 1, "--replications", 10)
+equal(rows("SELECT max(behind) FROM risk"), [(5,)], "the heaviest rack takes five further nodes with it")
 end()
