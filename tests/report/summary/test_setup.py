@@ -58,7 +58,8 @@ check(setup(protocol=f"{REPAIR}; new-root = no") != setup(protocol=REPAIR), "a k
 check(setup(kind="gossipsub", protocol="preset = go; flood-publish = yes")
       != setup(kind="gossipsub", protocol="preset = go"), "and so is one that undoes a preset")
 SWEPT_MODE = setup(kind="gossip", more="[sweep]; protocol.mode = push, pull").split('"pull"')[0]
-check("round" not in re.sub(r"[^;]*\(where it applies\)", "", SWEPT_MODE), "swept gossip that pushes once has no rounds")
+check("round" not in re.sub(r"[^;]*\(where it applies\)", "", SWEPT_MODE),
+      "swept gossip that pushes once has no rounds")
 check("at once" in setup(kind="gossip", protocol="mode = push-pull"), "push-pull does not wait for a round")
 for keys in "mode = anti-entropy", "mode = push-pull; infect = forever":
     check("at once" not in setup(kind="gossip", protocol=keys), f"{keys} does")

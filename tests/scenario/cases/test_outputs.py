@@ -38,7 +38,7 @@ check(in_order(split, "split", "30 %", "2 s", "3 s") and "crash" not in split, "
 check(in_order(crash, "mass crash", "25 %", "4 s") and "partition" not in crash, "and its label", crash)
 check(in_order(lossy, "lossy", "5 %") and one_line(output.split("Cases")[0]).count("%") == 0,
       "only its line has the loss of a case", output)
-check(in_order(below_setup(output), *LABELS), "the table keeps the order", output)
+check(in_order(output.split("\n\n")[2], *LABELS), "the table keeps the order", output)
 
 compared = screen("compare", STUDY)
 check(in_order(compared.split("\n\n")[1], *LABELS), "so does that of compare", compared)
@@ -47,7 +47,7 @@ check(in_order(text("why", "out").split("--point")[1], *LABELS), "why names the 
 check(in_order(text("why", "out", "--point=1"), "Why deliveries", "mass crash"), "and the one that it explains")
 
 swept = screen("run", STUDY | {"sweep": {"failure.storm.fraction": "10 %, 40 %"}})
-check(in_order(below_setup(swept).split("Results for all")[0], "crashed", *LABELS),
+check(in_order(swept.split("\n\n")[2], "crashed", *LABELS),
       "a swept key of one case keeps its heading, and the order of the cases", swept)
 
 changed = screen("run", BASE | VARIANTS | {
@@ -102,7 +102,7 @@ equal(list(dict.fromkeys(re.findall(r'"case" ?: ?"(.*?)"', screen("run", odd, "-
 text("report", "out")
 page = read("out/report.html")
 check("&lt;b&gt;a &amp;" in page and "<b>a &" not in page, "a label is no markup in the report")
-check(in_order(page[page.index("Cases"):], "10", "007", "1e1", "&lt;b&gt;a", "+a", "&lt;i&gt;"), "which keeps the order")
+check(in_order(page[page.index("Cases"):], "10", "007", "1e1", "&lt;b&gt;a", "+a", "&lt;i&gt;"), "in their order")
 text("report", "out", "--format=tex")
 check("x\\_1" in read("out/report.tex") and "$x_1" not in read("out/report.tex"), "a label is no markup in LaTeX")
 
