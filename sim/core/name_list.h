@@ -10,6 +10,10 @@ char *const *names_list(const Names *names, uint32_t *count);
 /* Returns the node with this name, which can also be a number; NODE_NONE if no node or several have it. */
 NodeId names_find(const Names *names, const char *name);
 
+/* Like names_replace(), for a caller that does not print the error of an unknown name.  That error then suggests no
+ * other name, which would take a comparison with all of them. */
+char *names_try_replace(const Names *names, const char *text, GError **error);
+
 /* From now on, node i has the number numbers[i] in the texts of names_replace().  The array is ascending, and must live
  * longer than `names`.  A number that no node has is an error with the code SIM_ERROR_RANGE. */
 void names_use_numbers(Names *names, const uint64_t *numbers);

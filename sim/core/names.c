@@ -157,7 +157,8 @@ static bool is_known(const char *word)
     return true;
 }
 
-static bool add_item(const Names *names, const char *item, GString *out, GError **error)
+/* `hints`: the error for an unknown name suggests another one. */
+static bool add_item(const Names *names, const char *item, bool hints, GString *out, GError **error)
 {
     g_autofree char *word = g_strstrip(g_strdup(item));
     size_t length = strlen(word);
@@ -166,14 +167,14 @@ static bool add_item(const Names *names, const char *item, GString *out, GError 
         add_pair(names, word, "..", out, error) || add_pair(names, word, "-", out, error)) return !*error;
     if (*error) return false;       /* from one end of what is no pair */
     if (!is_known(word)) {
-        g_autofree char *hint = suggest_among(word, names->list, names->count);
+        g_autofree char *hint = hints ? suggest_among(word, names->list, names->count) : g_strdup("");
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown node '%s'%s", word, hint);
     }
     g_string_append(out, word);
     return true;
 }
 
-char *names_replace(const Names *names, const char *text, GError **error)
+static char *replace(const Names *names, const char *text, bool hints, GError **error)
 {
     g_autoptr(GError) wrong = NULL;
     g_autoptr(GString) out = g_string_new(NULL);
@@ -185,7 +186,7 @@ char *names_replace(const Names *names, const char *text, GError **error)
         depth -= !quoted && *p == ')' && depth;
         if (*p && (*p != ',' || depth || quoted)) continue;
         g_autofree char *item = g_strndup(start, (gsize)(p - start));
-        (void)add_item(names, item, out, &wrong);
+        (void)add_item(names, item, hints, out, &wrong);
         if (!*p) break;
         g_string_append(out, ", ");
         start = p + 1;
@@ -193,4 +194,14 @@ char *names_replace(const Names *names, const char *text, GError **error)
     if (!wrong) return g_string_free(g_steal_pointer(&out), FALSE);
     g_propagate_error(error, g_steal_pointer(&wrong));
     return NULL;
+}
+
+char *names_replace(const Names *names, const char *text, GError **error)
+{
+    return replace(names, text, error != NULL, error);
+}
+
+char *names_try_replace(const Names *names, const char *text, GError **error)
+{
+    return replace(names, text, false, error);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/names.h"
+#include "core/name_list.h"
 
 static char *const cities[] = { "Oslo", "Riga", "Bad-Ems", "New York", "Washington, DC", "7", "Twin", "Twin", "n3" };
 
@@ -62,6 +62,16 @@ static void unknown_and_repeated_names_are_errors(void)
     fail("Twin-Twin", "'Twin' is the name of several nodes; use a node number");
 }
 
+/* A hint compares the word with all names. */
+static void only_an_error_that_is_printed_has_a_hint(void)
+{
+    g_autoptr(Names) names = names_new(cities, G_N_ELEMENTS(cities));
+    g_autoptr(GError) error = NULL;
+    g_assert_null(names_try_replace(names, "Rigga", &error));
+    g_assert_cmpstr(error->message, ==, "unknown node 'Rigga'");
+    fail("Rigga", "unknown node 'Rigga'; did you mean 'Riga'?");
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -71,5 +81,6 @@ int main(int argc, char **argv)
     CASE(links_and_ranges_can_have_names_with_hyphens);
     CASE(words_that_are_not_node_names_stay);
     CASE(unknown_and_repeated_names_are_errors);
+    CASE(only_an_error_that_is_printed_has_a_hint);
     return g_test_run();
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/name_list.h"
 #include "failure/failure.h"
 #include "failure/link_cut.h"
 #include "scenario/nodes/make.h"
@@ -22,7 +23,7 @@ static char *numbers_of(Rewrite *rewrite, const char *text)
         return g_strdup(text);
 
     g_autoptr(GError) error = NULL;
-    char *numbers = names_replace(rewrite->making->names, text, &error);
+    char *numbers = names_try_replace(rewrite->making->names, text, &error);
     if (g_error_matches(error, SIM_ERROR, SIM_ERROR_RANGE)) {
         keys_fault(rewrite->keys, rewrite->key, "%s", error->message);
         rewrite->has_failed = true;
