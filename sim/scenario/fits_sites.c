@@ -197,8 +197,7 @@ static void check_random_sets(const Scenario *scenario, const Keys *keys)
 /* Reports overlapping sites and conflicting site bandwidths with a line number, before a run fails on them. */
 static void check_assignment(const Scenario *scenario, const Keys *keys)
 {
-    enum { NODES_MOST = 1 << 20 }; /* the check must stay quick at every sweep point */
-    if (scenario->sites->kind == SITES_PLACES || scenario->nodes > NODES_MOST)
+    if (scenario->sites->kind == SITES_PLACES || scenario->nodes > FIXED_NODES_MOST)
         return;
 
     g_autofree uint64_t *sets_of = sites_listed_sets(scenario);

@@ -73,7 +73,7 @@ Domains *domains_fixed(const Scenario *scenario, const Part *failure)
     g_auto(DomainRule) rule;
     (void)domain_rule_parse(text, &rule);
     g_auto(FixedLayout) layout = fixed_layout(scenario);
-    if (rule.kind == DOMAINS_SITES && !layout.site_of)
+    if (layout.nodes > FIXED_NODES_MOST || (rule.kind == DOMAINS_SITES && !layout.site_of))
         return NULL;
     return domains_new(scenario, text, layout.nodes, (DomainSites){ layout.site_of, layout.site_names });
 }

@@ -27,7 +27,8 @@ const char *failure_domains_text(const Part *failure);
  * a column are numbered in the order of their first nodes. */
 Domains *domains_new(const Scenario *scenario, const char *text, uint32_t nodes, DomainSites sites);
 
-/* The domains of a section, if they are the same in all runs; NULL if they are not, or if it has none. */
+/* The domains of a section, if they are the same in all runs; NULL if they are not, if it has none, or with
+ * more than FIXED_NODES_MOST nodes. */
 Domains *domains_fixed(const Scenario *scenario, const Part *failure);
 
 /* The same for a recorded run.  `sites` has an element for each of its nodes: the name of its site, or NULL. */

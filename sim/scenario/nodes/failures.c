@@ -52,7 +52,8 @@ static void check_places(const Scenario *scenario, const Keys *keys, const char 
     }
 }
 
-/* Returns the nodes (NodeId) of a selector, ascending; NULL if only a run can tell.  Free the array. */
+/* Returns the nodes (NodeId) of a selector, ascending; NULL if only a run can tell, or if they are very many.  Free the
+ * array. */
 static GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes)
 {
     g_auto(GStrv) patterns = nodes_place_patterns(scenario, nodes);
@@ -66,14 +67,14 @@ static GArray *nodes_fixed(const Scenario *scenario, const Nodes *nodes)
                                set->names_sites ? SITES_TOO : SITES_IGNORED);
 
     GArray *found = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    if (!node_set_size(&(NodeSet){ .members = *meant }, scenario->nodes))
+    uint32_t count = node_set_size(&(NodeSet){ .members = *meant }, scenario->nodes);
+    if (!count)
         return found;
-    if (meant->kind != NODES_LISTED && meant->kind != NODES_ALL) {
+    if ((meant->kind != NODES_LISTED && meant->kind != NODES_ALL) || count > FIXED_NODES_MOST) {
         g_array_unref(found);
         return NULL;
     }
 
-    uint32_t count;
     g_autofree NodeId *list = nodes_resolve(meant, scenario->nodes, NULL, 0, NULL, &count);
     return g_array_append_vals(found, list, count);
 }

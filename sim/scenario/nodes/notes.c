@@ -64,7 +64,7 @@ static void note_idle_sources(const Making *making, const Part *workload)
         return;
 
     g_autofree char *names = NULL;
-    if (sources->kind == NODES_LISTED) {
+    if (sources->kind == NODES_LISTED && count <= FIXED_NODES_MOST) {
         g_autofree NodeId *list = nodes_resolve(sources, scenario->nodes, NULL, 0, NULL, &count);
         g_autofree char *idle = node_list_text(scenario, list + busy, count - busy);
         names = g_strdup_printf(" (%s)", idle);

@@ -8,8 +8,6 @@
 #include "scenario/nodes/make.h"
 #include "scenario/sites.h"
 
-enum { MAX_NODES = 1 << 20 }; /* the check must stay quick at every sweep point */
-
 static uint32_t place_count(const Scenario *scenario)
 {
     const Network *network = scenario_network(scenario);
@@ -92,7 +90,7 @@ FixedLayout fixed_layout(const Scenario *scenario)
 {
     const OverlayFile *file = scenario_file(scenario);
     FixedLayout layout = { .nodes = file ? file->used->nodes : scenario->nodes };
-    if (layout.nodes > MAX_NODES || (!file && scenario->overlay_settings.disconnected == DISCONNECTED_LARGEST))
+    if (layout.nodes > FIXED_NODES_MOST || (!file && scenario->overlay_settings.disconnected == DISCONNECTED_LARGEST))
         return layout;
 
     bool in_order = scenario->network.placement == PLACEMENT_IN_ORDER;
@@ -206,7 +204,7 @@ static bool run_may_add_names(const Scenario *scenario)
 GArray *nodes_at_places(const Scenario *scenario, const char *const *patterns, SiteMatching sites)
 {
     g_auto(FixedLayout) layout = fixed_layout(scenario);
-    if (layout.nodes > MAX_NODES || (sites != SITES_IGNORED && scenario->sites && !layout.site_of))
+    if (layout.nodes > FIXED_NODES_MOST || (sites != SITES_IGNORED && scenario->sites && !layout.site_of))
         return NULL;
 
     g_autoptr(GArray) nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));

@@ -4,6 +4,9 @@
 #include "core/pattern.h"
 #include "scenario/scenario.h"
 
+/* With more nodes, no check lists them.  It must stay quick at every sweep point, and runs before memory is estimated. */
+enum { FIXED_NODES_MOST = 1 << 20 };
+
 /* Returns the name of each place of a network that has places; for one without a name, its number.  Free the array. */
 GPtrArray *network_place_names(const Scenario *scenario);
 

@@ -142,6 +142,10 @@ static char *nodes_text(const Scenario *scenario, const Nodes *nodes, const char
     case NODES_SET:
         return g_strdup_printf("the node set '%s'", nodes->group);
     case NODES_LISTED: {
+        count = node_set_size(&(NodeSet){ .members = *nodes }, scenario->nodes);
+        if (count > FIXED_NODES_MOST)
+            return g_strdup_printf("%u nodes", count);
+
         g_autofree NodeId *list = nodes_resolve(nodes, scenario->nodes, NULL, 0, NULL, &count);
         return node_list_text(scenario, list, count);
     }

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/name_list.h"
 #include "core/share.h"
 #include "core/suggest.h"
@@ -63,6 +64,32 @@ char *node_set_hint(const NodeSets *sets, const char *name)
     return suggest_from(name, names);
 }
 
+static int compare_ranges(const void *a, const void *b)
+{
+    return compare_u32(&((const NodeRange *)a)->first, &((const NodeRange *)b)->first);
+}
+
+/* Counts the listed nodes below `total`, without memory for each.  Ranges can overlap. */
+static uint32_t listed_count(const Nodes *nodes, uint32_t total)
+{
+    g_autoptr(GArray) ranges = g_array_new(FALSE, FALSE, sizeof(NodeRange));
+    g_array_append_vals(ranges, nodes->ranges, nodes->count);
+    g_array_sort(ranges, compare_ranges);
+
+    uint32_t count = 0;
+    NodeId next = 0; /* the nodes below it are counted */
+    for (guint i = 0; i < ranges->len && next < total; i++) {
+        NodeRange range = g_array_index(ranges, NodeRange, i);
+        NodeId begin = MAX(range.first, next);
+        NodeId end = MIN(range.last, total - 1) + 1;
+        if (begin < end) {
+            count += end - begin;
+            next = end;
+        }
+    }
+    return count;
+}
+
 uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
 {
     uint32_t count = set->members.count;
@@ -75,8 +102,7 @@ uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
     case NODES_SHARE:
         return (uint32_t)share_count(set->members.share, nodes);
     case NODES_LISTED:
-        g_free(nodes_resolve(&set->members, nodes, NULL, 0, NULL, &count));
-        return count;
+        return listed_count(&set->members, nodes);
     default:
         return SET_SIZE_UNKNOWN;
     }
