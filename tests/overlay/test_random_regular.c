@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/plain.h"
 #include "fixture.h"
 #include "graph/door.h"
 #include "sample.h"
@@ -27,6 +28,21 @@ static void with_degree_three_it_is_connected(void)
     for (uint64_t seed = 0; seed < 20; seed++) {
         g_autoptr(Topology) topology = made("random-regular", 1000, "degree=3", seed);
         g_assert_cmpuint(components_of(topology->graph), ==, 1);
+    }
+}
+
+/* The degrees include both widths of regular_mix(), and their limits. */
+static void the_plain_path_draws_the_same_graph(void)
+{
+    static const uint32_t degrees[] = { 1, 2, 3, 7, 8, 9, 23, 24, 25, 55 };
+    for (size_t d = 0; d < G_N_ELEMENTS(degrees); d++) {
+        g_autofree char *keys = g_strdup_printf("degree=%u", degrees[d]);
+        g_autoptr(Topology) fast = made("random-regular", 60, keys, d);
+        plain_path = true;
+        g_autoptr(Topology) plain = made("random-regular", 60, keys, d);
+        plain_path = false;
+        for (uint32_t i = 0; i < 60 * degrees[d]; i++)
+            g_assert_cmpuint(fast->graph->links[i].to, ==, plain->graph->links[i].to);
     }
 }
 
@@ -114,6 +130,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(every_possible_size_and_degree_is_simple_and_regular);
     ADD(with_degree_three_it_is_connected);
+    ADD(the_plain_path_draws_the_same_graph);
     ADD(the_number_of_triangles_is_that_of_uniform_graphs);
     ADD(small_graphs_are_equally_likely);
     ADD(pairs_are_linked_equally_often);
