@@ -326,11 +326,12 @@ void pack_rows(GByteArray *out, const ResultTable *table, const Cell *cells, gui
     Block block = { .columns = pack_columns(table) };
     g_assert(packing && block.columns > 0 && block.columns <= BLOCK_COLUMNS);
 
+    bool has_bins = pack_has_bins(table);
     for (guint done = 0; done < count; done += block.rows) {
         const Cell *first = cells + (size_t)done * block.columns;
         block.rows = block.used = 0;
         choose_packing(&block, packing, first, count - done);
-        if (!pack_has_bins(table) || !fill_scaled(&block, first, count - done))
+        if (!has_bins || !fill_scaled(&block, first, count - done))
             fill(&block, first, count - done);
         put_block(out, table, &block, first);
     }
@@ -365,7 +366,7 @@ static GByteArray *pack_all(const RunResult *result, bool with_times)
 
         const GArray *rows = result_array(result, table);
         guint more = with_times && rows == result->metrics ? G_N_ELEMENTS(times) : 0;
-        g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
+        g_autofree Cell *cells = g_new(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
 
         guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
         Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);

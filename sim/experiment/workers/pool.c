@@ -75,6 +75,17 @@ static void signals_give_back(const Signals *before)
     sigaction(SIGPIPE, &before->pipe, NULL);
 }
 
+/* Sends the length and the bytes of a result.  A single write wakes the reader only once. */
+static bool result_send(int connection, const RunResult *result, const GError *failure)
+{
+    uint64_t length = 0;
+    g_autoptr(GByteArray) bytes = g_byte_array_set_size(g_byte_array_new(), sizeof length);
+    wire_write(bytes, result, failure);
+    length = bytes->len - sizeof length;
+    memcpy(bytes->data, &length, sizeof length);
+    return control_write(connection, bytes->data, bytes->len);
+}
+
 void pool_serve(const Pool *pool, int connection)
 {
     uint64_t job;
@@ -90,11 +101,7 @@ void pool_serve(const Pool *pool, int connection)
         run_progress_forget_overload();
         g_autoptr(GError) failure = NULL;
         g_autoptr(RunResult) result = pool->work(pool->data, job, &failure);
-        g_autoptr(GByteArray) bytes = g_byte_array_new();
-        wire_write(bytes, result, failure);
-        uint64_t length = bytes->len;
-        if (!control_write(connection, &length, sizeof length) ||
-            !control_write(connection, bytes->data, bytes->len)) break;
+        if (!result_send(connection, result, failure)) break;
     }
 #ifdef TRAINING
     extern void __gcov_dump(void);
