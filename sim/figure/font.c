@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "scenario/look.h"
-
 /* Widths of the characters ' ' to '~' in 1/1000 of the font size.  Each is the greatest width of this character in
  * DejaVu Sans, Liberation Sans and Inter. */
 static const unsigned short regular[] = {
@@ -99,31 +97,12 @@ static const char *word_break(const char *word, double room, double size, bool i
     return hyphen ? hyphen : end;
 }
 
-/* True for "%", "ms" or "kB/s", also before punctuation. */
-static bool is_unit(const char *word)
-{
-    g_autofree char *quantity = g_strdup_printf("1 %.*s", (int)strcspn(word, ",.:;)"), word);
-    Unit unit;
-    return !g_ascii_isdigit(*word) && look_value(quantity, &(double){ 0 }, &unit) && unit != UNIT_NONE;
-}
-
-/* Splits a text at its blanks, but keeps a number together with its unit.  Free the result with g_strfreev(). */
-static char **split_words(const char *text)
-{
-    g_auto(GStrv) words = g_strsplit_set(text, " \t\n", -1);
-    g_autoptr(GStrvBuilder) joined = g_strv_builder_new();
-    for (char **word = words; *word; word++) {
-        bool has_unit = **word && g_ascii_isdigit((*word)[strlen(*word) - 1]) && word[1] && is_unit(word[1]);
-        g_autofree char *whole = g_strjoin(" ", word[0], has_unit ? word[1] : NULL, NULL);
-        g_strv_builder_add(joined, whole);
-        word += has_unit;
-    }
-    return g_strv_builder_end(joined);
-}
+/* A blank, unless it stands between a number and its unit. */
+#define LINE_BREAK "(?<![0-9])[ \t\n]|[ \t\n](?!(?:%|/s|(?:n|u|µ|m)?s|min|h|[kMG]?i?(?:B|bit))(?![0-9A-Za-z]))"
 
 char **font_wrap(const char *text, double room, double size, bool is_bold)
 {
-    g_auto(GStrv) words = split_words(text);
+    g_auto(GStrv) words = g_regex_split_simple(LINE_BREAK, text, G_REGEX_RAW, 0);
     g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
     g_autoptr(GString) line = g_string_new(NULL);
     for (guint i = 0; words[i]; i++) {

@@ -5,7 +5,6 @@
 #include "graph/analyse.h"
 #include "graph/heap.h"
 #include "graph/tree.h"
-#include "overlay/from_mesh.h"
 #include "overlay/overlay.h"
 
 typedef struct { uint32_t degree; } Config;
@@ -130,7 +129,7 @@ const Overlay overlay_degree_bounded_tree = {
         .summary = "tree of bounded degree: each node in turn attaches to the nearest node with a free slot",
         .source = "greedy heuristic for spanning trees of bounded degree; M. R. Garey and D. S. Johnson, Computers and "
                   "Intractability, 1979, ND1",
-        .note = FROM_MESH_NOTE,
+        .note = "it uses only links of `mesh`, which is random-regular by default; mesh = complete allows all links",
         .params = params, .config_size = sizeof(Config),
     },
     .from_mesh = true, .build = build,

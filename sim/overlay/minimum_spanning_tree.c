@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
 #include "graph/tree.h"
-#include "overlay/from_mesh.h"
 #include "overlay/overlay.h"
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
@@ -17,7 +16,7 @@ const Overlay overlay_minimum_spanning_tree = {
         .summary = "the links of a mesh that connect all nodes with minimum total latency; node 0 is the root",
         .source = "R. C. Prim, \"Shortest connection networks and some generalizations\", "
                   "Bell System Technical Journal 36, 1957",
-        .note = FROM_MESH_NOTE,
+        .note = "it uses only links of `mesh`, which is random-regular by default; mesh = complete allows all links",
     },
     .from_mesh = true, .build = build,
 };

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/phrase.h"
 #include "graph/tree.h"
-#include "overlay/from_mesh.h"
 #include "overlay/overlay.h"
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
@@ -16,7 +15,7 @@ const Overlay overlay_shortest_path_tree = {
         .name = "shortest-path-tree",
         .summary = "tree of the lowest-latency paths from node 0 over a mesh",
         .source = "E. W. Dijkstra, \"A note on two problems in connexion with graphs\", Numerische Mathematik 1, 1959",
-        .note = FROM_MESH_NOTE,
+        .note = "it uses only links of `mesh`, which is random-regular by default; mesh = complete allows all links",
     },
     .from_mesh = true, .build = build,
 };

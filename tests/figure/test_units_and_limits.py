@@ -51,7 +51,7 @@ draw("[network] upload = 1 Mbit/s; [nodes last] members = 8..8; network.download
      "[sweep] workload.w.interval = 100 ms, 20 ms, 10 ms; overlay.arity = 2, 4, 8; "
      "[plot all] x = workload.w.interval; y = latency_p99_ms; curves = overlay.arity; "
      "[plot one] x = workload.w.interval; y = latency_p99_ms; at = overlay.arity = 2")
-has("all", 'upload 1 Mbit/s per node; download 9 Mbit/s per node for "last"', "a caption names the bandwidths")
+has("all", 'upload 1 Mbit/s; download of "last" 9 Mbit/s', "a caption names the bandwidths")
 has("all", "(5 of the 9 points)", "and counts many overloaded points")
 lacks("all", " = 20 ms", "instead of listing them")
 has("one", " = 10 ms)", "a single one is named")
@@ -63,7 +63,7 @@ draw(REPAIRED + "[sweep] network.upload = 1 Mbit/s, 2 Mbit/s")
 lacks("p", "heartbeat", "but no default")
 lacks("p", "; upload", "and no swept value")
 draw(REPAIRED + "[variant a] [variant b] network.upload = 2 Mbit/s")
-has("p", "upload 2 Mbit/s per node (where it applies)", "the limit of one variant is not given as that of all")
+has("p", "upload 2 Mbit/s (where it applies)", "the limit of one variant is not given as that of all")
 
 # ---- calls or messages ----
 
@@ -81,7 +81,7 @@ for sections, item in (CALLS, "call"), (MESSAGES, "message"), (CALLS + MESSAGES,
     said = text("plot", "out") + " ".join(caption(name) + drawn_words(name) for name in PLOTS)
     has("tail", f"Time per {item} p99", f"a figure speaks of a {item}")
     equal("or message" in said, " " in item, "and the others agree")
-has("tail", 'service time 5 ms for "api"', "a caption names the service time")
+has("tail", 'service time of "api" 5 ms', "a caption names the service time")
 
 # ---- labels ----
 

@@ -11,7 +11,7 @@
 
 enum {
     MAX_NAMED = 24, /* a list names so many rows, and counts the others */
-    MAX_PLACES = 3, /* a caption spells out so many "at KEY = …"; for more, it only counts the rows */
+    MAX_PLACES = 3, /* it spells out so many "KEY = …"; for more, it only counts the rows */
 };
 
 bool view_is_bound(const Samples *samples, const PlotCell *cell, const char *metric)
@@ -62,19 +62,14 @@ static GArray *varying_keys(const Samples *samples, const GPtrArray *rows)
     return keys;
 }
 
-/* True if a row adds only one more value to a list.  `previous` may be NULL. */
-static bool continues_list(const GArray *keys, const MarkedRow *row, const MarkedRow *previous)
+/* Extends a list such as "tree at size = 1 MB; mesh at size = 100 kB, 1 MB".  `previous` is NULL for the first row.
+ * Returns the number of keys that it has spelt out. */
+static guint append_row(GString *list, const Samples *samples, const GArray *keys, const MarkedRow *row,
+                        const MarkedRow *previous)
 {
-    return keys->len == 1 && previous && previous->variant == row->variant;
-}
-
-/* Extends a list such as "tree at size = 1 MB; mesh at size = 100 kB, 1 MB".  `previous` is NULL for the first row. */
-static void append_row(GString *list, const Samples *samples, const GArray *keys, const MarkedRow *row,
-                       const MarkedRow *previous)
-{
-    if (continues_list(keys, row, previous)) {
+    if (keys->len == 1 && previous && previous->variant == row->variant) {
         g_string_append_printf(list, ", %s", sweep_value(samples, row->point, g_array_index(keys, guint, 0))->mark);
-        return;
+        return 0;
     }
 
     if (previous)
@@ -82,6 +77,7 @@ static void append_row(GString *list, const Samples *samples, const GArray *keys
     if (samples->variants->len > 1)
         g_string_append(list, samples_label(samples, row->variant));
 
+    guint places = 0;
     const char *conjunction = samples->variants->len > 1 ? " at" : "at";
     for (guint i = 0; i < keys->len; i++) {
         guint key = g_array_index(keys, guint, i);
@@ -91,12 +87,9 @@ static void append_row(GString *list, const Samples *samples, const GArray *keys
         g_string_append_printf(list, "%s %s = %s", conjunction, sweep_key(samples, key)->heading,
                                sweep_value(samples, row->point, key)->mark);
         conjunction = " and";
+        places++;
     }
-}
-
-static bool is_concerned(const MarkedRow *row, SummaryMark mark, const char *missing)
-{
-    return missing ? row->missing == missing : row->marks & 1U << mark;
+    return places;
 }
 
 /* Returns the rows with a mark, or else with these words in place of a value, as "tree; mesh"; "" if these are all, and
@@ -107,46 +100,27 @@ static char *rows_text(const Samples *samples, const GPtrArray *rows, SummaryMar
     g_autoptr(GString) list = g_string_new("");
     const MarkedRow *previous = NULL;
     guint count = 0;
+    guint places = 0;
     for (guint i = 0; i < rows->len; i++) {
         const MarkedRow *row = rows->pdata[i];
-        if (!is_concerned(row, mark, missing) || ++count > MAX_NAMED)
+        bool applies = missing ? row->missing == missing : row->marks & 1U << mark;
+        if (!applies || ++count > MAX_NAMED)
             continue;
 
-        append_row(list, samples, keys, row, previous);
+        places += append_row(list, samples, keys, row, previous);
         previous = row;
     }
     if (!count)
         return NULL;
 
-    if (count > MAX_NAMED)
+    if (places > MAX_PLACES)
+        g_string_printf(list, "%u of the %u points", count, rows->len);
+    else if (count > MAX_NAMED)
         g_string_append_printf(list, "; and %u more", count - MAX_NAMED);
     return g_strdup(count == rows->len ? "" : list->str);
 }
 
-/* The same for a caption, in which "8 of the 12 points" replaces a long list of sweep points. */
-static char *rows_in_caption(const Samples *samples, const GPtrArray *rows, SummaryMark mark, const char *missing)
-{
-    g_autoptr(GArray) keys = varying_keys(samples, rows);
-    const MarkedRow *previous = NULL;
-    guint count = 0;
-    guint places = 0;
-    for (guint i = 0; i < rows->len; i++) {
-        const MarkedRow *row = rows->pdata[i];
-        if (!is_concerned(row, mark, missing))
-            continue;
-
-        count++;
-        for (guint k = 0; k < keys->len && !continues_list(keys, row, previous); k++)
-            places += sweep_concerns_row(samples, row->variant, row->point, g_array_index(keys, guint, k));
-        previous = row;
-    }
-
-    if (places > MAX_PLACES && count < rows->len)
-        return g_strdup_printf("%u of the %u points", count, rows->len);
-    return rows_text(samples, rows, mark, missing);
-}
-
-/* Adds a sentence with the rows that it concerns, if there are any.  Frees `rows`, a result of rows_in_caption(). */
+/* Adds a sentence with the rows that it concerns, if there are any.  Frees `rows`, which comes from rows_text(). */
 static void add_caveat(PlotSheet *sheet, const char *sentence, char *rows)
 {
     if (rows && *rows)
@@ -190,7 +164,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
             continue;
 
         g_autofree char *sentence = g_strdup_printf("%c%s: %s.", g_ascii_toupper(*name), name + 1, row->missing);
-        add_caveat(sheet, sentence, rows_in_caption(samples, rows, MARK_NO_VALUE, row->missing));
+        add_caveat(sheet, sentence, rows_text(samples, rows, MARK_NO_VALUE, row->missing));
     }
 
     const char *omits = marks & MARKS_PARTIAL ? caveat_sentence(metric) : caveat_of(samples, metric);
@@ -211,7 +185,7 @@ void view_caveat(PlotSheet *sheet, const PlotRoles *roles, const char *metric)
         const char *meaning = mark_meaning(mark);
         g_autofree char *sentence = g_strdup_printf("For \"%s\", %c%s", name, g_ascii_tolower(*meaning), meaning + 1);
         if (marks & 1U << mark)
-            add_caveat(sheet, sentence, rows_in_caption(samples, rows, mark, NULL));
+            add_caveat(sheet, sentence, rows_text(samples, rows, mark, NULL));
     }
 }
 
@@ -234,7 +208,7 @@ static const char *early_end_metric(const char *const *shown)
 /* A mark without a warning or symbol is a doubt about the study, and not about a value in the figure. */
 static void explain_row_mark(PlotSheet *sheet, const Samples *samples, const GPtrArray *rows, SummaryMark mark)
 {
-    g_autofree char *named = rows_in_caption(samples, rows, mark, NULL);
+    g_autofree char *named = rows_text(samples, rows, mark, NULL);
     if (named && mark_warning(mark) && *named)
         plot_sheet_warn(sheet, "%s This concerns: %s.", mark_warning(mark), named);
     else if (named && mark_warning(mark))
@@ -249,7 +223,7 @@ void view_row_caveats(PlotSheet *sheet, const PlotRoles *roles, const char *cons
     for (SummaryMark mark = 0; mark < MARK_COUNT; mark++)
         explain_row_mark(sheet, roles->samples, rows, mark);
     add_caveat(sheet, "Runs ended early, so delivery ratio and latency are lower bounds.",
-               rows_in_caption(roles->samples, ends, MARK_CUT_OFF, NULL));
+               rows_text(roles->samples, ends, MARK_CUT_OFF, NULL));
 }
 
 void view_row_warnings(PlotSheet *sheet, const Samples *samples, const GArray *variants)

@@ -5,47 +5,35 @@
 
 #include "report/setup/setup_private.h"
 
-enum {
-    MAX_LIMITS = 4, /* further ones are only counted */
-    MAX_VALUES = 3, /* more values of one key are not listed */
-};
-
-typedef struct {
-    const char *key, *name, *scope;
-} Limit;
-
-static const Limit limits[] = {
-    { "upload", "upload", " per node" },
-    { "download", "download", " per node" },
-    { "rate", "rate limit", "" },
-    { "link-bandwidth", "link bandwidth", "" },
-    { "site-upload", "site uplink", "" },
-    { "site-download", "site downlink", "" },
-    { "bandwidth", "link bandwidth", "" },
-    { "processing", "processing time", " per message" },
-    { "send-processing", "processing time", " per message sent" },
-    { "service-time", "service time", "" },
-    { "heartbeat", "heartbeat", "" },
-};
+enum { MAX_LIMITS = 4 }; /* further ones are only counted */
 
 /* `key` may be that of a node set, such as "network.upload".  Returns NULL if it is no limit. */
-static const Limit *limit_of(const Section *section, const char *key)
+static const char *limit_name(const char *key)
 {
+    static const char *const names[][2] = {
+        { "upload", "upload" },
+        { "download", "download" },
+        { "site-upload", "site uplink" },
+        { "site-download", "site downlink" },
+        { "bandwidth", "link bandwidth" },
+        { "link-bandwidth", "link bandwidth" },
+        { "processing", "processing time" },
+        { "send-processing", "processing time of a send" },
+        { "service-time", "service time" },
+        { "heartbeat", "heartbeat" },
+    };
     const char *dot = strchr(key, '.');
-    bool is_of_network = g_str_equal(section->kind, "network") || g_str_has_prefix(key, "network.");
-    if (!is_of_network && g_str_equal(dot ? dot + 1 : key, "rate")) /* a load, and no bandwidth */
-        return NULL;
-
-    for (size_t i = 0; i < G_N_ELEMENTS(limits); i++)
-        if (g_str_equal(limits[i].key, dot ? dot + 1 : key))
-            return &limits[i];
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
+        if (g_str_equal(names[i][0], dot ? dot + 1 : key))
+            return names[i][1];
     return NULL;
 }
 
-/* Appends the distinct values (char *) that the scenario has written, and returns the number of rows with one.  The
- * figure names a swept value, and the sentence of a case names its own. */
-static guint collect_values(GPtrArray *values, const Description *setup, const char *title, const char *key)
+/* Appends the distinct values that the scenario has written, joined by "or", unless there are none.  The figure names a
+ * swept value, and the sentence of a case names its own. */
+static void add_values(Description *setup, const char *words, const char *title, const char *key)
 {
+    g_autoptr(GHashTable) values = g_hash_table_new(g_str_hash, g_str_equal);
     guint rows = 0;
     for (guint i = 0; i < setup->rows->len; i++) {
         const Entry *entry = settings_entry(description_settings(setup, i), title, key);
@@ -53,29 +41,13 @@ static guint collect_values(GPtrArray *values, const Description *setup, const c
             variant_ignores(setup->samples, description_row(setup, i)->variant, title, key))
             continue;
 
-        g_autofree char *value = value_words(entry->value);
-        if (!g_ptr_array_find_with_equal_func(values, value, g_str_equal, NULL))
-            g_ptr_array_add(values, g_steal_pointer(&value));
+        if (g_hash_table_add(values, (gpointer)entry->value))
+            phrase_distribution(setup, rows ? " or " : words, entry->value);
         rows++;
     }
-    return rows;
-}
 
-static void add_values(Description *setup, const Section *section, const Limit *limit, const GPtrArray *values)
-{
-    g_string_append_printf(setup->text, "; %s ", limit->name);
-    if (values->len > MAX_VALUES) {
-        g_string_append(setup->text, "varies");
-    } else {
-        for (guint i = 0; i < values->len; i++)
-            phrase_value(setup, !i ? "" : i + 1 < values->len ? ", " : " or ", values->pdata[i]);
-        g_string_append(setup->text, limit->scope);
-    }
-
-    if (section->name) {
-        phrase_value(setup, " for \"", section->name);
-        g_string_append_c(setup->text, '"');
-    }
+    if (rows && rows < setup->rows->len)
+        g_string_append(setup->text, " (where it applies)");
 }
 
 void caption_add_limits(Description *setup)
@@ -85,15 +57,16 @@ void caption_add_limits(Description *setup)
         const Section *section = setup->sections->pdata[s];
         for (guint k = 0; k < section->entries->len; k++) {
             const char *key = g_array_index(section->entries, Entry, k).key;
-            const Limit *limit = limit_of(section, key);
-            g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
-            guint rows = limit ? collect_values(values, setup, section->title, key) : 0;
-            if (!rows || ++count > MAX_LIMITS)
+            const char *name = limit_name(key);
+            if (!name)
                 continue;
 
-            add_values(setup, section, limit, values);
-            if (rows < setup->rows->len)
-                g_string_append(setup->text, " (where it applies)");
+            gsize start = setup->text->len;
+            g_autofree char *owner = section->name ? g_strdup_printf("of \"%s\" ", section->name) : NULL;
+            g_autofree char *words = g_strconcat("; ", name, " ", owner, NULL);
+            add_values(setup, words, section->title, key);
+            if (setup->text->len > start && ++count > MAX_LIMITS)
+                g_string_truncate(setup->text, start);
         }
     }
 
