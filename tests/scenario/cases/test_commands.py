@@ -71,6 +71,9 @@ for options in ["--set=network.loss=1 %", "--set=failure.storm.recover-after=1 s
     text("run", "set/joined.ini", "-o", "again", "--fresh", "--format=none", "-j1")
     equal(values(table("again/runs.csv")), values(table("set/runs.csv")), f"joined.ini includes {options}")
 
+spelt = save(BASE | {"protocol": {"kind": "flood"}} | CASES | far | {"case lossy": {"Network.Loss": "5%"}}, "sub/x.ini")
+equal(banyan("check", files[0], spelt).stderr, "", "the spelling of a case may differ between the files")
+
 for name, cases in ("no", {}), ("other", CASES | far | {"case lossy": {"network.loss": "6 %"}}):
     other = save(BASE | {"protocol": {"kind": "flood"}} | cases, "sub/flood.ini")
     done = banyan("check", files[0], other)
