@@ -366,7 +366,7 @@ static GByteArray *pack_all(const RunResult *result, bool with_times)
 
         const GArray *rows = result_array(result, table);
         guint more = with_times && rows == result->metrics ? G_N_ELEMENTS(times) : 0;
-        g_autofree Cell *cells = g_new(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
+        g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
 
         guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
         Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);
