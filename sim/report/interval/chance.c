@@ -508,7 +508,7 @@ unsigned chance_of_setting(const RunSet *runs)
             chance |= chance_of_section(runs, section);
     }
 
-    /* A delay costs a delivery only with a deadline, a limit, a timeout or another failure, or if the run ends first. */
+    /* A delay costs a delivery only with a limit, a timeout or another failure, or if the run ends first. */
     bool can_lose = chance & (CHANCE_HAZARD | CHANCE_FAILURE) || runs_send_control(runs) || !end_is_far(runs);
     if (of_delays && !can_lose)
         of_delays = CHANCE_PATHS | (of_delays & (CHANCE_DELAYS | CHANCE_EXTENT));

@@ -22,8 +22,8 @@ typedef struct Validity {
 /* The validity of a variant at a sweep point; it belongs to `samples`. */
 const Validity *validity_of(const Samples *samples, guint variant, guint point);
 
-/* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time cannot
- * allow for it.  Returns the replications that an upper limit on a time needs for this reason; 0 if the runs are enough. */
+/* A rare run can be many times as slow as the others, by a factor that they do not show.  So the interval of a time
+ * cannot allow for it.  Returns the replications that an upper limit on a time then needs; 0 if the runs are enough. */
 double validity_runs_for_time(const Samples *samples, guint variant, guint point, const char *metric, double limit);
 
 /* True if the runs have sampled too few random crashes to show their cost. */
