@@ -98,7 +98,7 @@ for release in "$here"/[0-9]*; do
 
     unpack sweep
     sqlite3 use/results.db "UPDATE meta SET value = replace(value, 'of = mesh', '') WHERE key = 'scenario'"
-    shows 0 'The goal is a delivery ratio of at least 50 %.* mesh meets? it' "$version: a goal gets its sentence" \
+    shows 0 'The goal is a delivery ratio of at least 50 %.* mesh .*met ' "$version: a goal gets its sentence" \
         one_line "$BANYAN" compare use
 
     unpack sweep

@@ -135,10 +135,7 @@ def check_tables(sweep, pairs, baselines, command, what):
                 wrong.append((point, cells, values))
     equal(wrong, [], f"{what}: both tables print the values and the difference of the rows alone")
 
-    titles = re.findall(r"^With (.*), (?:the best first|by .*):", document, re.M)
-    held = len(sweep.keys) - len(sweep.compared())
-    check(bool(titles) == bool(held) and all(len(re.findall(NUMBER, title)) == held for title in titles),
-          f"{what}: the answer ranks rows only where the other keys are equal", titles)
+    check("the best first" not in document, f"{what}: the answer ranks no swept values against each other")
 
 
 def check_sweep(sweep, missing=(), place=0):

@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 from by_hand import scenario
-from document_reader import html_text, markdown_text, one_line
+from document_reader import html_text, latex_text, markdown_text, one_line
 from lab import ask, check, end, equal, run, text
 
 # A chain of three nodes needs two hops, and a triangle one.
@@ -37,6 +37,27 @@ def labels():
     equal(len(figures), len(set(figures)), "its first figure is not repeated")
 
 
+def sweep():
+    """A chain of n nodes needs n - 1 hops, and a ring half as many, rounded up."""
+    run(scenario(f"[variant chain] [variant ring] overlay.kind = ring; label = {LABEL}; [sweep] overlay.nodes = 3, 5"),
+        "-j", 1)
+    wanted = ("Time to 99 %, by nodes from 3 to 5 chain rises from 20.0 ms to 40.0 ms "
+              f"{LABEL} rises from 10.0 ms to 20.0 ms Proven to lead {LABEL} throughout. With nodes = 5, the best first")
+
+    def latex_words(markup):
+        markup = re.sub(r"\\begin{list}.*?\\relax|\\end{list}|\\item\[|\\hfill]", "", markup, flags=re.S)
+        for command, symbol in ("asteriskcentered", "*"), ("backslash{}", "BACKSLASH"):
+            markup = markup.replace(r"\text" + command, symbol)
+        markup = markup.replace(r"\{", "OPEN").replace(r"\}", "CLOSE")
+        return latex_text(markup).replace("BACKSLASH", "\\").replace("OPEN", "{").replace("CLOSE", "}")
+
+    texts = {"screen": one_line(text("compare", "out")), "HTML": html_text(report("html"))}
+    for form, words in ("md", markdown_text), ("tex", latex_words):
+        texts.update({form: words(text("compare", "out", "--format", form)), f"report.{form}": words(report(form))})
+    for form, words in texts.items():
+        check(wanted in words.replace(":", "").replace(" - ", " "), f"the answer to a sweep: {form}", words)
+
+
 def options():
     run(scenario("[variant chain] [variant ring] overlay.kind = ring; [sweep] overlay.nodes = 3, 5"), "-j", 1)
     screen = text("compare", "out").partition("Next:")[0]
@@ -51,5 +72,6 @@ def options():
 
 
 labels()
+sweep()
 options()
 end()

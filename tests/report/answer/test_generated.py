@@ -21,6 +21,7 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; [sweep] failure.f.fraction = 10 %, 30 %; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
               "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; "]
+LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost"}
 NAMES = [f"design-{letter}" for letter in "abcdefgh"]
 BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "
         "[workload w] interval = 100 ms; publications = 30; ")
@@ -30,12 +31,8 @@ seen = collections.Counter()
 def check_line(label, line, cells, shares):
     """`cells` and `shares` have a text for each variant."""
     seen.update(re.findall("stays at|ot ranked|o value|may be chance|times as|…", line))
-    if re.match("neither|none", line):
-        assert set(cells.values()) == {"–"}, line
-        return
-
     line = line.replace("at least ", ">")
-    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| The order.*|sent from \S+", "", line)
+    words = re.sub(r" 99 %(?= within)| for 99 %|, or \S+ times| The order.*| Reaching.*|sent from \S+", "", line)
     named, ranked, is_ranked = [], [], True
     for clause in re.split("[;.] ", words.replace("; …", "")):
         names = re.findall("design-.", clause) or list(cells)
@@ -59,13 +56,22 @@ def check_answer(document):
     answer = read(document)
     name = answer.table.headings.index("variant")
     columns = [name + 1, *range(name + 3, len(answer.table.headings))]
-    assert len(answer.points) == 1 + name
+    (point,) = answer.points
+    title = point.title.replace(" no ", " 0 % ")
+    rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows if not name or f" {row[0]}" in title]
 
-    for point in answer.points:
-        rows = [[cell.replace("!", "") for cell in row] for row in answer.table.rows
-                if not name or f" {row[0]}" in point.title]
-        for (label, line), column in zip(point.lines, columns, strict=True):
-            check_line(label, line, *({row[name]: row[c] for row in rows} for c in (column, name + 1)))
+    # A sweep describes its subject above.  Another column without a line must say nothing.
+    lines = dict(point.lines)
+    for column in columns:
+        heading = answer.table.headings[column]
+        label = next(label for start, label in LABELS.items() if heading.startswith(start))
+        cells = {row[name]: row[column] for row in rows}
+        if label in lines:
+            check_line(label, lines.pop(label), cells, {row[name]: row[name + 1] for row in rows})
+        else:
+            is_subject = any(block.title.lower().startswith(heading.partition(" (")[0]) for block in answer.blocks)
+            assert is_subject or all(not re.search("[1-9]", cell) for cell in cells.values()), heading
+    assert not lines, lines
 
 
 def check_differences(document):

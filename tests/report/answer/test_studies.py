@@ -6,15 +6,17 @@ from pathlib import Path
 from answer_reader import numbers, read
 from by_hand import scenario
 from document_reader import markdown_tables
-from lab import HERE, ask, banyan, check, end, equal, near, run, says, text, write
+from lab import HERE, ask, banyan, check, end, equal, near, says, text, write
+
+RING = "[variant a] [variant b] overlay.kind = ring; "
 
 
 def markdown(name, *options):
     return text("compare", f"{HERE}/studies/{name}.ini", "--format", "md", *options)
 
 
-def lines_of(answer, point=-1):
-    return {**answer.points[point].conditions, **dict(answer.points[point].lines)}
+def lines_of(answer):
+    return {**answer.conditions, **dict(line for point in answer.points for line in point.lines)}
 
 
 def study(name):
@@ -27,7 +29,8 @@ def changed(name, old, new):
 
 
 def by_hand(lines, *options):
-    run(scenario(lines), "-j", 1)
+    done = banyan("run", scenario(lines), "-o", "out", "--fresh", "--format", "none", "-j", 1)
+    assert done.returncode in (0, 3), done.stderr
     return read(text("compare", "out", "--format", "md", *options))
 
 
@@ -67,78 +70,144 @@ def sizes():
     check("per byte delivered" not in answer.text, "a user's metric does not get the words of ours", answer.text)
 
 
+def course(lines):
+    """Returns the line of the only series."""
+    return by_hand(lines).blocks[0].lines[""]
+
+
 def sweeps():
     answer = read(markdown("changing-lead"))
-    has(answer.text, "tree at 0 %; gossip at 10 % to 40 %", "the points of each lead are named")
-    has(str([point.title for point in answer.points]), "no nodes crashed.*40 % of", "both ends are quoted")
-    equal(lines_of(answer)["Tail"], "neither reaches 99 %.", "a level that no variant reaches at this point")
+    equal(answer.blocks[0].lead, ["Proven to lead: tree at 0 %; gossip from 10 % on."], "the points of each lead")
+    check("Tail" not in lines_of(answer), "a level that no variant reaches at the quoted point needs no line")
 
-    has(read(markdown("rising-rate")).text,
-        "lead in speed.*tree at 2.5 Mbit/s; no variant is proven to lead at .*4 Mbit/s",
-        "with equal shares, the turn in speed is named")
-    has(text("compare", "results/rising-rate"), "lead in speed[^.]*2.5 Mbit/s", "no line ends before a unit")
+    block = read(markdown("rising-rate")).blocks[0]
+    has(block.lines["mesh"], r"to >[\d.]+ %; overloaded from 2.5 Mbit/s on$", "the start of an overload is named")
+    has(text("compare", "results/rising-rate"), "from 2.5 Mbit/s", "no line ends before a unit")
 
     answer = read(markdown("attack"))
-    check("attack" in answer.points[1].title and "lead in delivery" not in answer.text, "one variant leads throughout")
-    has(read(markdown("two-keys")).points[1].title, "30 % .* and 10 % ", "a point has both keys")
+    has(str(list(answer.blocks[0].lines)), "crash.*attack", "each swept word has its line")
+    has(read(markdown("two-keys")).points[0].title, "nodes crashed and .*messages lost", "a point has both keys")
 
-    answer = read(text("compare", f"{HERE}/../../../scenarios/tree-or-mesh.ini", "--format", "md"))
-    has(answer.text, "tree at 2.3 Mbit/s; pull at 3.5 Mbit/s; flood.* at 5 Mbit/s", "the winner of each bandwidth")
-    has(lines_of(answer, 0)["Overload"], "^for flood,", "three copies of 1 Mbit/s overload 2.3 Mbit/s")
-    check("Overload" not in lines_of(answer, 1), "but not 5 Mbit/s")
-
-    answer = by_hand("[overlay] nodes = 9; [variant chain] [variant star] overlay.kind = star; "
-                     "[sweep] network.loss = 0 %, 40 %, 95 %, 99 %, 100 %")
-    has(str([point.title for point in answer.points]), "40 %.*100 %", "the widest gap, and the end farthest from it")
-
-    answer = by_hand("[sweep] zip = yes; overlay.nodes = 3, 3, 4; network.latency = 10 ms, 20 ms, 30 ms")
-    equal((len(answer.points), numbers(lines_of(answer)["Tail"]), "chance" in answer.text),
-          (1, [3, 10, 20, 3, 20, 40, 4, 30, 90], False), "zipped keys name a setting together")
-
-    answer = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms")
-    equal([numbers(lines_of(answer, i)["Tail"]) for i in (0, 1)], [[3, 20, 4, 30, 1.5], [3, 40, 4, 60, 1.5]],
-          "without zip, the first key is compared at both ends of the second")
-    has(answer.text, "pool all runs.*a miss as never arriving.*means of", "a note tells the times from those of run")
+    block = read(text("compare", f"{HERE}/../../../scenarios/tree-or-mesh.ini", "--format", "md")).blocks[0]
+    has(block.lead[0], "tree at 2.3 Mbit/s; pull at 3.5 Mbit/s", "the winner of each bandwidth")
+    has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    equal([" sent " in lines_of(answer, i)["Delivery"] for i in (0, 1)], [False, True], "only a failure has a period")
+    has(answer.conditions["Period"], "^for the rows at .*0, all publications count", "only a failure has a period")
 
 
 def swept_values():
-    lines = lines_of(by_hand("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"))
-    equal(re.findall(r'(?<!")nodes = (\d)', lines["Tail"]), list("234569"), "of many, the best five and the worst")
-    has(lines["Delivery"], "^all reach 100", "equal values need no names")
+    """A chain of n nodes needs n - 1 hops."""
+    equal(course("[sweep] overlay.nodes = 9, 8, 7, 6, 5, 4, 3, 2"), "rises from 10.0 ms to 80.0 ms",
+          "a condition gets its ends, in the order of the table, and no best value")
 
-    goal = "[expect fast] metric = latency_max_ms; op = le; value = 75 ms; [sweep] "
-    for key, values, kept in (("overlay.nodes", range(2, 13), [2, 3, 4, 5, 6, 8, 9, 12]),
-                              ("network.latency", [f"{5 * i} ms" for i in range(1, 12)],
-                               [5, 10, 15, 20, 25, 35, 40, 55])):
-        path = scenario(f"{goal}{key} = {', '.join(map(str, values))}")
-        line = lines_of(read(banyan("compare", path, "-j", 1, "-o", key, "--format", "md").stdout))["Tail"]
-        equal(list(map(int, re.findall(r"= (\d+)", line))), kept, f"a short list of {key} keeps the turn of a goal")
+    block = by_hand("[sweep] zip = yes; overlay.nodes = 3, 3, 4; network.latency = 10 ms, 20 ms, 30 ms").blocks[0]
+    equal([numbers(f"{name} {line}") for name, line in block.lines.items()], [[3, 10, 20], [3, 20, 40], [4, 30, 90]],
+          "zipped keys name a setting together")
+    block = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms").blocks[0]
+    equal([numbers(f"{name} {line}") for name, line in block.lines.items()], [[10, 20, 30], [20, 40, 60]],
+          "without zip, the first key is the axis, and the second makes the series")
+    block = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms; "
+                    "[plot p] x = network.latency; y = latency_max_ms").blocks[0]
+    equal([numbers(f"{name} {line}") for name, line in block.lines.items()], [[3, 20, 40], [4, 30, 60]],
+          "unless a plot names the axis")
 
-    lossy = "[scenario] replications = 3; [network] loss = 20 %; "
-    line = lines_of(by_hand(lossy + "[sweep] overlay.nodes = 3, 4, 5, 6"))["Delivery"]
-    equal(re.findall(r"\d", line.partition("The order")[2]), ["3", "4"], "only the first place gets a doubt")
+    # Each level of 13 nodes takes 10 ms, and 4 ms for each child.
+    tree = ("[network] upload = 2 Mbit/s; [overlay] kind = kary-tree; nodes = 13; [protocol] kind = tree; "
+            "[scenario] answer = latency_max_ms; [sweep] overlay.arity = 1, 3, 12")
+    equal(course(tree), "falls from 168 ms to its best, 44.0 ms, at children = 3, then rises to 58.0 ms",
+          "a best setting between the ends")
+    equal(course(tree.replace("2 Mbit/s", "unlimited")), "falls from 120 ms to 10.0 ms; best at children = 12",
+          "or at one of them")
 
-    for key, values in ("network.upload", "1 Mbit/s, 2 Mbit/s, 4 Mbit/s"), ("workload.w.size", "1 kB, 2 kB, 4 kB"):
-        answer = by_hand(f"[scenario] replications = 2; [network] jitter = 1 ms; upload = 9 Mbit/s; "
-                         f"[sweep] {key} = {values}")
-        for label in "Speed", "Cost":
-            equal(re.findall(r"= (\d)", lines_of(answer)[label]) or list("124"), list("124"), f"{key} keeps its order")
-        check(not re.search("best first|The order|too few", answer.text), "and has no rank", answer.text)
+    mesh = ("[scenario] replications = 20; [overlay] kind = random-regular; nodes = 200; [workload w] publications = 2; "
+            "[failure f] kind = crash; count = 110; [sweep] overlay.degree = 3, 6, 7")
+    has(course(mesh), "best.* at neighbors = [67].*; at [67], not proven worse", "a close second is named")
+    check("6" not in re.sub(r"[\d.]+ %", "", course(mesh + ", 30")).partition("; at ")[0],
+          "and beside a better value, the two get no order")
 
-    has(study("sweep-only")["Delivery"], "^fraction = 0 %.* = 10 %.* = 30 %", "so does the size of a failure")
-    has(study("idle-workers")["Completed"], r"(?<![\w.])clerk\.count = 4", "the key of a process has its name")
-    line = lines_of(by_hand("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"))["Speed"]
-    has(line, r"^upload = 6 kbit/s needs at least .*growing.; upload = 1 Mbit/s reaches", "a bound keeps its place")
+    has(course("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"),
+        r"^falls from >.*; overloaded at 6 kbit/s$", "a bound keeps its mark")
+    equal(course("[scenario] answer = latency_max_ms; [sweep] network.loss = 0 %, 100 %"),
+          "is 20.0 ms at 0 %; without a value (no delivery) at 100 %", "a missing value has its reason")
+    has(read(markdown("idle-workers")).blocks[0].title, "by clerk processes", "the key of a process has its name")
+
+
+def cases():
+    crash = "failure.f.kind = crash; failure.f.at = 0 s; failure.f.nodes = "
+    three = f"[overlay] nodes = 5; [case first] {crash}1; [case middle] {crash}3; [case calm] "
+    answer = by_hand(three + "[variant chain] [variant ring] overlay.kind = ring")
+    equal(answer.blocks[0].lines, {"case first": "ring 100.0 %; chain 0.0 %.", "case calm": "both 100.0 %.",
+                                   "case middle": "ring 100.0 %; chain 66.7 %."}, "no case is left out")
+    has(answer.points[0].title, "^With case middle,", "the hardest case in which both reach half has the other columns")
+    equal([numbers(line) for line in by_hand(three).blocks[0].lines.values()], [[0], [66.7], [100]], "without variants")
+
+    block = by_hand("[overlay] nodes = 5; [sweep] overlay.kind = chain, star, ring").blocks[0]
+    equal((list(block.lines.values()), block.lead), (["40.0 ms", "10.0 ms", "20.0 ms"],
+                                                     ["Proven to lead: overlay = star."]), "swept designs have a lead")
+
+
+def subjects():
+    two = "[overlay] nodes = 9; [variant chain] [variant star] overlay.kind = star; "
+    for plot, label, values in (("x = cdf(load)", "Result", [10, 80]), ("x = variant; y = bars(hops_max)", "Result", [1, 8]),
+                                ("x = time; y = available", "Delivery", [100])):
+        answer = by_hand(f"{two}[plot p] {plot}")
+        equal((answer.points[0].lines[0][0], numbers(answer.points[0].lines[0][1])), (label, values), f"first: {plot}")
+
+    answer = by_hand(two + "[sweep] network.latency = 10 ms, 20 ms; [plot p] x = network.latency; y = hops_max")
+    equal((answer.blocks[0].lines, answer.table.rows[0][-1]), ({"chain": "stays at 8", "star": "stays at 1"}, "8"),
+          "the table gets the column of a plot")
+    equal(list(lines_of(answer)), ["Speed", "Tail"], "beside it, only what differs by a third")
+
+    goal = "[expect e] metric = latency_max_ms; op = le; value = 45 ms; [sweep] overlay.nodes = 3 .. 8; "
+    answer = by_hand(goal + "[scenario] answer = hops_max")
+    equal([block.lines[""] for block in answer.blocks],
+          ["met up to nodes = 5 (40.0 ms); not met from 6 on (50.0 ms)", "rises from 2 to 7"],
+          "`answer` keeps its line beside a goal")
+
+    answer = by_hand("[protocol] kind = gossip; [overlay] kind = complete; nodes = 4; [workload w] publications = 100; "
+                     "[expect e] metric = delivery_ratio; op = ge; value = 99 %; [sweep] protocol.fanout = 1, 3")
+    has(answer.text, "With fanout = 3, .*bytes per byte is", "the other columns stand at the border of a goal")
+
+    answer = by_hand("[overlay] nodes = 11; [failure f] kind = crash; at = 0 s; [variant chain] [variant star] "
+                     "overlay.kind = star; [sweep] network.loss = 0 %, 3 %, 60 %; [failure f] nodes = 10")
+    has(answer.points[0].title, "^With 3 %", "or at the lowest delivery at which all reach half")
+
+
+def dips():
+    """The crash cuts off one of the two remaining receivers for 3 s, or for ever."""
+    lines = ("[workload w] interval = 100 ms; publications = 200; [overlay] nodes = 4; [plot p] x = time; "
+             "y = delivery_ratio; [failure f] kind = crash; nodes = 2; at = 8 s; [variant dead] [variant star] "
+             "overlay.kind = star; [variant back] failure.f.recover-after = 3 s")
+    answer = by_hand(lines)
+    said = answer.blocks[0].lines
+    equal(said["dead"], "falls from 100.0 % to 50.0 %, and does not recover (50.0 % at the end)", "a lasting dip")
+    equal(numbers(said["back"])[:2], [100, 50], "a passing one")
+    near(numbers(said["back"])[2], 3, "recovers with the restart, within a step of the curve", absolute=0.3)
+    has(said["star"], "^does not fall below 100.0 %", "a curve without a dip")
+    check("Delivery" in lines_of(answer), "the share says how much was lost")
+    equal(by_hand(lines.replace("nodes = 2", "nodes = 3")).blocks, [], "a leaf causes no dip")
+    equal(by_hand(lines.replace("at = 8 s", "at = 0 s")).blocks, [], "nor does a crash before the stream")
+
+
+def costs():
+    answer = by_hand("[network] loss = 10 %; [protocol] kind = tree; [scenario] replications = 10; [overlay] nodes = 9; "
+                     "[variant plain] [variant retransmit] protocol.over = rpc")
+    has(lines_of(answer)["Cost"], r"^plain sends .*\. Not ranked .*retransmissions.*: retransmit", "an incomplete cost")
+    equal(markdown_tables(text("compare", "out", "--format", "md", "--metric", "bytes_per_byte"))[0].rows[0][-1],
+          "not comparable", "wins in no table")
+
+    write("links.csv", "source,target,delay\n0,1,1\n1,2,1\n")
+    links = "[overlay] kind = file; path = links.csv; [variant flood] [variant unicast] protocol.kind = unicast; "
+    has(lines_of(by_hand(links + "[network] latency = link(delay, ms)"))["Cost"], "however many links",
+        "a unicast over several links counts once")
+    has(text("run", "s.ini", "-o", "out", "--metric", "stress_mean"), r"graph\(FILE", "routers from a file would count them")
+    check("links" not in lines_of(by_hand(links))["Cost"], "without such paths, the cost needs no caveat")
 
 
 def names():
     has(lines_of(by_hand("[variant push] [variant both]"))["Delivery"], "^push and both ", "a variant called both")
     has(lines_of(by_hand("[variant a] [variant b] [variant c] label = All"))["Delivery"], "^a, b and All ", "or all")
-    lines = lines_of(by_hand("[variant none] [variant b] [variant c] [sweep] network.loss = 0 %, 100 %"))
-    has(lines["Tail"], "^no variant reaches", "or none")
     lines = lines_of(by_hand("".join(f"[variant {name}] " for name in ("others", "all", *"abcdef"))))
     has(lines["Delivery"], "^others, all, .* and 2 more ", "or others")
 
@@ -150,10 +219,15 @@ def work():
     check("Duplicates" not in changed("payments", "loss = 5 %", "loss = 0 %"), "equal rows need no line")
     check("in progress" not in study("payments")["Completed"], "a lost call is not in progress")
 
-    has(study("idle-workers")["Completed"], r"%\. The rest .* in progress", "jobs in service are no loss")
-    line = changed("idle-workers", "process.clerk.count = 4, 8", "queue.jobs.maxdepth = 2, 999")["Completed"]
-    has(line, r"= 2 completes [\d.]+ %[;.]", "those that a full queue refuses are")
-    has(line, r"= 999 completes [^;]*\(.* in progress\)", "so only the other row says so")
+    workers = Path(HERE, "studies/idle-workers.ini").read_text(encoding="utf-8").partition("[sweep]")[0]
+    for key, pattern, what in (
+            ("process.clerk.count", r"%\. The rest .* in progress", "jobs in service are no loss"),
+            ("queue.jobs.maxdepth", r"^large completes [^;]*\(.* in progress\); small [\d.]+ %\.",
+             "those that a full queue refuses are, so only the other row says so")):
+        sizes = (4, 8) if "count" in key else (2, 999)
+        variants = f"[variant small]\n{key} = {sizes[0]}\n[variant large]\n{key} = {sizes[1]}\n"
+        path = write(f"{key}.ini", workers + variants)
+        has(lines_of(read(text("compare", path, "--format", "md")))["Completed"], pattern, what)
 
 
 def conditions():
@@ -177,8 +251,8 @@ def conditions():
     has(lines["Period"], "^for b, all publications count; .* from 5 s on.$", "churn has no period, though nodes fail")
     check("5 s" not in lines["Delivery"], "so its share is not that of the other's period", lines)
 
-    answer = by_hand("[variant a] network.loss = 0 %; [variant b] network.latency = 0.01 s")
-    equal(answer.points[0].conditions, {}, "a default or another spelling is no inequality")
+    answer = by_hand(RING + "network.loss = 0 %; network.latency = 0.01 s")
+    equal(answer.conditions, {}, "a default or another spelling is no inequality")
     has(lines_of(by_hand("[variant a] scenario.deadline = 15 ms; [variant b]"))["Deadline"], "15 ms for a.$",
         "the deadline of one variant")
 
@@ -189,19 +263,19 @@ def conditions():
     has(lines_of(by_hand(f"{trees}{crash}8.5 s"))["Timing"], "^for repaired, .* end before", "or too late")
     check("Timing" not in lines_of(by_hand(f"{trees}{crash}1.5 s")), "or in time for a repair")
 
-    has(lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4"))["Unequal"], "in the number of nodes.$",
-        "one node more")
+    has(lines_of(by_hand(f"{RING}overlay.nodes = 4"))["Unequal"], "in the number of nodes.$", "one node more")
+    check("Unequal" not in lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4")), "unless that is the question")
     meshes = "[overlay] nodes = 12; [variant a] overlay.kind = hyparview; [variant b] overlay.kind = ring; "
     has(lines_of(by_hand(meshes))["Unequal"], "in the transport.$", "an overlay brings its own connections")
     check("Unequal" not in lines_of(by_hand(meshes + "protocol.over = connection")), "which the other can have too")
 
-    answer = by_hand("[failure f] kind = crash; count = 1; [variant one] [variant two] failure.g.kind = crash; "
+    answer = by_hand("[failure f] kind = crash; count = 1; " + RING + "failure.g.kind = crash; "
                      "failure.g.count = 1; [overlay] nodes = 9")
     has(lines_of(answer)["Unequal"], "in the failure.$", "two equal crashes differ from one")
 
     for spare, differs in ("none", True), ("source", False):
-        answer = by_hand(f"[failure f] kind = crash; count = 1; [variant a] failure.f.spare = {spare}; [variant b]")
-        equal("Unequal" in answer.points[0].conditions, differs, f"spare = {spare} beside `defaults`, which spares it")
+        answer = by_hand(f"[failure f] kind = crash; count = 1; {RING}failure.f.spare = {spare}")
+        equal("Unequal" in answer.conditions, differs, f"spare = {spare} beside `defaults`, which spares it")
 
     slow = changed("call-or-queue", "clerk.service-time = exponential(20 ms)", "clerk.service-time = 400 ms")
     check("queue" in slow["Backlog"] and "ever longer" in slow["Backlog"], "a clerk does 2.5 of 5 orders per second")
@@ -209,7 +283,7 @@ def conditions():
     answer = by_hand("[workload idle] kind = publish; source = 2; "
                      "[variant a] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = 0 s; "
                      "[variant b] failure.g.at = 0 s; failure.g.nodes = 2; failure.g.kind = crash")
-    equal(list(answer.points[0].conditions), ["Source"], "an idle workload and the order of lines are no conditions")
+    equal(list(answer.conditions), ["Source"], "an idle workload and the order of lines are no conditions")
 
 
 def values_without_rank():
@@ -230,7 +304,7 @@ def values_without_rank():
 
     answer = by_hand("[scenario] answer = publications; [variant b] workload.w.publications = 5; [variant a] "
                      "[variant c] workload.w.publications = 2")
-    equal(numbers(answer.points[0].lines[1][1]), [5, 10, 2], "a metric without a direction keeps the order")
+    equal(numbers(lines_of(answer)["Result"]), [5, 10, 2], "a metric without a direction keeps the order")
 
     for victims in "nodes = 0", "fraction = 100 %":
         answer = by_hand(f"[failure f] kind = crash; {victims}; at = 0 s; [variant a] [variant b]")
@@ -240,9 +314,6 @@ def values_without_rank():
                              "network.upload = 6 kbit/s"))
     has(lines["Tail"], "full needs at least .* for 99 %; lossy stays at",
         "a lower bound precedes a share that is not reached")
-
-    answer = by_hand("[scenario] duration = 9.5 s; [variant a] [variant b] [sweep] network.latency = 10 ms, 1 s")
-    has(lines_of(answer)["Tail"], "^neither .* before the run ends.$", "3 of 20 deliveries are still on their way")
 
     lines = changed("slow-leaf", "299..299", "290..299")
     check("least" not in lines["Speed"] and "least" in lines["Tail"], "3 % of slow leaves raise only the tail", lines)
@@ -274,7 +345,7 @@ def pending():
 def columns():
     crash = "[failure f] kind = crash; nodes = 1; at = 4.5 s; [variant a] [variant b] "
     answer = by_hand(crash + "[scenario] answer = delivery_ratio")
-    equal([numbers(line)[0] for _, line in answer.points[0].lines], [0, 66.7],
+    equal([numbers(line)[0] for _, line in answer.points[0].lines], [66.7, 0],
           "`answer` adds the whole stream, with 10 of 15 deliveries, to the share of the failure")
 
     answer = by_hand(crash + "[scenario] answer = delivery_ratio_failure")
@@ -293,8 +364,8 @@ def chance():
     check("chance" not in read(markdown("exact")).text, "an exact one needs none")
 
     answer = read(markdown("twins"))
-    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* may be chance", "only one twin reaches half")
-    check(answer.table.rows[1][2].endswith("?") and not answer.points[0].conditions, "and the table doubts it too")
+    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* 50 % is not proven", "only one twin reaches half")
+    check(answer.table.rows[1][2].endswith("?") and not answer.conditions, "and the table doubts it too")
 
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
                      "[variant c] network.loss = 5 %")
@@ -310,7 +381,8 @@ def rare_outages():
     has(lines["Tail"], "^mesh (?!.*chance)", "and a lead over the variant that lacks it")
 
     lines = study("one-split")
-    check(all("chance" in lines[label] for label in ("Delivery", "Tail")), "a doubt on shares holds in the tail", lines)
+    check("chance" in lines["Delivery"] and re.search("99 % is not proven", lines["Tail"]) and "order" not in lines["Tail"],
+          "a variant that misses 99 % is in no order, and the other may miss it too", lines)
 
 
 def verdict(name, metric):
@@ -341,6 +413,10 @@ def percentiles():
 sizes()
 sweeps()
 swept_values()
+cases()
+subjects()
+dips()
+costs()
 names()
 work()
 conditions()

@@ -29,7 +29,8 @@ def claims_order(line):
     """True if two neighbors have different values, and no doubt.  The line Delivery tests those without a time."""
     clauses = re.split(r"\. ", line)[0].split("; ")
     neighbors = sum("stay" not in clause for clause in clauses[:-1])
-    return not line.startswith("no") and neighbors > len(re.findall(r"of \w(?:, \w)? and \w", line))
+    doubts = len(re.findall(r"of \w(?:, \w)? and \w|is not proven", line))
+    return not line.startswith("no") and neighbors > doubts
 
 
 total = collections.Counter()
@@ -37,8 +38,9 @@ for what, (names, runs, failure, more) in SETTINGS.items():
     claims = collections.Counter()
     for seed in range(STUDIES):
         run(scenario(f"[scenario] seed = {seed}; replications = {runs}; {TREE}{twins(names, failure)}{more}"), "-j", 1)
-        for point in read(text("compare", "out", "--format", "md")).points:
-            claims.update(claims_order(line) for _, line in point.lines)
+        answer = read(text("compare", "out", "--format", "md"))
+        claims.update(claims_order(line) for point in answer.points for _, line in point.lines)
+        claims.update(bool(block.lead) for block in answer.blocks)
 
     total += claims
     if SLOW:

@@ -25,12 +25,17 @@ def read_line(text, variants):
             return math.inf
         return number(re.search(r" (\d[\d,]*(\.\d+)?)", part.replace(" 99 % within", ""))[1])
 
+    text, _, unproven = text.partition(" Reaching ")
     text, _, doubts = text.partition(" The order of ")
     ranked, unranked = (re.split(r"[Nn]ot ranked|[Nn]o value", text, maxsplit=1) + [""])[:2]
     ties = [Tie(names(part), value(part)) for part in ranked.split("; ") if names(part)]
     bounds = {name: number(digits) for part, digits in re.findall(r"([^;:]+)(?:>|at least )([\d,]+\.?\d*)", unranked)
               for name in names(part)}
-    return Line(ties, [names(part) for part in doubts.split(" of ")], bounds)
+
+    # A variant that reaches the level leads those that do not, unless the line doubts that it does.
+    short = [name for tie in ties if tie.value == math.inf for name in tie.names]
+    doubted = [names(part) for part in doubts.split(" of ")] + [[name, *short] for name in names(unproven)]
+    return Line(ties, doubted, bounds)
 
 
 def read_answer(screen, variants):

@@ -86,7 +86,7 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "messages: 1 1" FAST, "*: not met (no value)." },
         { "outage_ms: 5*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9),
           "*: not met because the value is still growing (* ms)." },
-        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (50.0* ms)." },
+        { "outage_ms: 50*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>50.0 ms)." },
         { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*; not proven)." },
         { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "*: not met (10.0 %)." },
         { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "*: not met (*; not proven)." },

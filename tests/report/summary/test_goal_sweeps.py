@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The sentence on goals in generated sweeps, against verdicts computed from the means and intervals in JSON."""
+"""The lines on goals in generated sweeps, against verdicts computed from the means and intervals in JSON."""
 import collections
 import json
 import operator
@@ -9,6 +9,7 @@ from pathlib import Path
 
 from document_reader import html_text, latex_text, markdown_text, one_line
 from lab import SLOW, banyan, check, end, equal, text, write
+from report.answer.answer_reader import places, read
 
 STUDY = """[scenario]
 seed = {seed}
@@ -31,8 +32,7 @@ VARIANTS = {"tree": "overlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind 
 GOALS = {"delivery_ratio": ("delivery ratio", ("ge", "gt"), (0.4, 0.6, 0.8, 0.95)),
          "latency_p99_ms": ("latency p99", ("le", "lt"), (130, 160, 300)),
          "messages": ("messages", ("le", "lt"), (70, 200))}
-SENTENCE = r"The goals? (?:is|are) .*?\. (?:By |The scenario |\d+ of ).*?\.(?= |$)"
-PREDICATE = r"\w+ (?:it|them|the goal on (.*?)) ((?:at|from) .*?)( only .*| for .*)?"
+STRETCH = r"(not met|met) ?([^(]*?)( only .*?| with a .*?)? \((.*?)\)"
 Goal = collections.namedtuple("Goal", "metric op limit")
 seen = collections.Counter()
 
@@ -48,8 +48,14 @@ def edit(file, old, new):
     write(file, Path(file).read_text(encoding="utf-8").replace(old, new))
 
 
+def lines_on_goals():
+    """Returns the line of each variant."""
+    return read(text("compare", "out", "--format", "md")).blocks[0].lines
+
+
 def sentence_in(words):
-    found = re.findall(SENTENCE, one_line(words))
+    """Returns the text from the goal to the end of the last variant's line, without the signs of a list."""
+    found = re.findall(r"The goals? (?:is|are) .*? tree .*? <b>.*?\)(?!;)", re.sub(":| -(?= )", "", one_line(words)))
     return found[0] if len(found) == 1 else found
 
 
@@ -78,27 +84,18 @@ def allowed(goals, metrics):
     return {("part" if in_part else "meet", "", all(proven for _, proven in verdicts.values()))}
 
 
-def values_in(places, values):
-    found = []
-    for first, last, single in re.findall(r"from (\d+) to (\d+)|(\d+)", places):
-        found += [int(single)] if single else [value for value in values if int(first) <= value <= int(last)]
-    return found
-
-
-def verdicts_in(sentence, values):
-    """Returns all verdicts that the sentence gives to each variant and swept value."""
+def verdicts_in(lines, values):
+    """Returns all verdicts that the lines give to each variant and swept value."""
     said = collections.defaultdict(list)
-    for clause in sentence.split(": ", 1)[1].rstrip(".").split("; "):
-        subject, *parts = re.split(r"(?:,| )(?: and)? ?(?=meets? |miss(?:es)? )", clause)
-        for part in parts:
-            main, has_doubt, doubt = part.partition(" (not proven")
-            goal, places, rest = re.fullmatch(PREDICATE, main).groups()
-            kind = "miss" if part.startswith("miss") else "part" if rest else "meet"
-            name = next((words for words, _, _ in GOALS.values() if words in (goal or "")), "")
-            unproven = values_in(doubt, values) or values if has_doubt else []
-            for variant in re.split(", | and ", subject):
-                for value in values_in(places, values):
-                    said[variant, value].append((kind, name, value not in unproven))
+    for variant, line in lines.items():
+        for verdict, where, rest, inside in re.findall(STRETCH, line):
+            kind = "miss" if verdict == "not met" else "part" if rest else "meet"
+            name = next((words for words, _, _ in GOALS.values() if words in inside and kind == "miss"), "")
+            covered = places(where, values)
+            _, has_doubt, doubt = inside.partition("not proven")
+            unproven = places(doubt, values) if doubt else covered if has_doubt else []
+            for value in covered:
+                said[variant, value].append((kind, name, value not in unproven))
     return said
 
 
@@ -116,9 +113,10 @@ def generated_sweep(seed):
     done, results = results_of(scenario(seed, draw.choice((1, 4, 8, 8)), variants,
                                         f"failure.f.count = {', '.join(map(str, values))}", goals))
 
-    sentence = sentence_in(done.stdout)
-    said = verdicts_in(sentence, values)
-    wanted = {(row["name"] if len(variants) > 1 else "the scenario", row["point"]["failure.f.count"]):
+    lines = lines_on_goals()
+    sentence = " ".join(lines.values())
+    said = verdicts_in(lines, sorted(values))
+    wanted = {(row["name"] if len(variants) > 1 else "", row["point"]["failure.f.count"]):
               allowed(goals, row["metrics"]) for row in results["variants"]}
     equal({row: len(verdicts) for row, verdicts in said.items()}, dict.fromkeys(wanted, 1),
           f"study {seed}: each swept value stands in one range")
@@ -139,10 +137,14 @@ def two_keys():
     goal = Goal("delivery_ratio", "ge", 0.8)
     sweep = "failure.f.count = 0, 3, 9\nnetwork.loss = 0, 5 %"
     done, results = results_of(scenario(1, 6, ["tree", "mesh"], sweep, [goal]))
-    counts = collections.Counter(judge(goal, row["metrics"]) for row in results["variants"])
-    equal(list(map(int, re.findall(r"\d+", sentence_in(done.stdout))[1:])),
-          [counts[True, True] + counts[True, False], 12, counts[True, False],
-           counts[False, True] + counts[False, False], counts[False, False]], "with two keys, the rows are counted")
+    lines = lines_on_goals()
+    wanted = {}
+    for row in results["variants"]:
+        loss = "5 % of the" if row["point"]["network.loss"] else "no"
+        series = f"{row['name']} with {loss} messages lost"
+        wanted[series, row["point"]["failure.f.count"]] = list(allowed([goal], row["metrics"]))
+    equal(verdicts_in(lines, [0, 3, 9]), wanted, "with two keys, each series has its borders")
+    check(all(line in one_line(done.stdout) for line in lines.values()), "also in run", done.stdout)
 
 
 def one_sentence_everywhere():
@@ -150,28 +152,29 @@ def one_sentence_everywhere():
     file = scenario(1, 4, ["tree", "mesh"], "failure.f.count = 0, 2, 4, 9", [Goal("delivery_ratio", "ge", 0.8)])
     edit(file, "[variant mesh]\n", f"[variant mesh]\nlabel = {label}\n")
     sentence = sentence_in(results_of(file)[0].stdout)
-    check(f" {label} meets it " in sentence, "a label stays text", sentence)
+    check(f" {label} met " in sentence, "a label stays text", sentence)
 
     def latex_words(markup):
+        markup = re.sub(r"\\begin{list}.*?\\relax|\\end{list}|\\item\[|\\hfill]", "", markup, flags=re.S)
         return latex_text(markup.replace(r"\textasteriskcentered", "*"))
 
-    for form, read in ("table", str), ("markdown", markdown_text), ("latex", latex_words):
+    for form, words_of in ("table", str), ("markdown", markdown_text), ("latex", latex_words):
         for command in ("run", file, "-o", "out"), ("compare", file, "-o", "out"), ("compare", "out"):
-            equal(sentence_in(read(banyan(*command, "--format", form).stdout)), sentence, f"{command[:2]} as {form}")
+            equal(sentence_in(words_of(banyan(*command, "--format", form).stdout)), sentence, f"{command[:2]} as {form}")
 
     reports = ("html", "html", html_text), ("markdown", "md", markdown_text), ("latex", "tex", latex_words)
-    for form, name, read in reports:
+    for form, name, words_of in reports:
         text("report", "out", "--format", form)
-        report = read(Path(f"out/report.{name}").read_text(encoding="utf-8"))
+        report = words_of(Path(f"out/report.{name}").read_text(encoding="utf-8"))
         equal(sentence_in(report), sentence, f"the report as {form}")
-        check(report.index(sentence) < report.index("the best first"), "has it before the other lines")
+        check(report.index("The goal is") < report.index("the best first"), "has it before the other lines")
 
     equal(banyan("compare", "out").returncode, 0, "a missed goal is no error of compare")
     for form in "csv", "json":
         check("The goal" not in text("compare", "out", "--format", form), f"{form} has no sentence")
 
     edit(file, "value = 0.8", "value = 0.1")
-    check("at least 10 %" in sentence_in(text("compare", file, "-o", "out")),
+    check("at least 10 %" in one_line(text("compare", file, "-o", "out")),
           "an edited goal applies to the stored runs")
     edit(file, "op = ge", "op = ge\nof = mesh")
     shown = text("run", file, "-o", "out")
@@ -184,8 +187,8 @@ def growing_latency():
     edit(file, "publications = 5", "publications = 20\nsize = 1 kB\ninterval = 250 ms")
     edit(file, "count = 1", "count = 0")
     done = results_of(file)[0]
-    equal((done.returncode, sentence_in(done.stdout).split(": ")[1]),
-          (0, "the scenario meets it at 60 kbit/s with a latency that is still growing, and meets it at 5 Mbit/s."),
+    pattern = r"met at 60 kbit/s with a latency that is still growing \(.*; overloaded\); met at 5 Mbit/s \([^;]*\)"
+    equal((done.returncode, bool(re.fullmatch(pattern, lines_on_goals()[""]))), (0, True),
           "an overloaded row meets a goal only so far")
 
 

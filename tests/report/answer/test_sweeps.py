@@ -1,0 +1,175 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""In generated sweeps, each value, best setting, border of a goal and lead follows from the runs in the CSV files."""
+import collections
+import csv
+import math
+import re
+import statistics
+
+from answer_reader import PLACES, places, read
+from document_reader import NUMBER, number
+from lab import SLOW, banyan, check, end, text
+from sweep_claims import (KEYS, SCALES, Study, best_places, leaders, named, read_runs, rivals_of, row_of, select,
+                          stretches, values_of)
+
+RUNS = 6
+T_SIGNIFICANT = 2.571  # Student's t for 5 % and five degrees of freedom
+T_CERTAIN = 12  # p < 0.0001, which no correction for the tests of these studies undoes
+seen = collections.Counter()
+
+
+def shows(printed, value):
+    shown, digit = number(printed)
+    return abs(shown - value) <= digit
+
+
+class Results:
+    def __init__(self, study):
+        self.study = study
+        self.runs = read_runs("out", study.metric)
+        with open("out/summary.csv", encoding="utf-8") as file:
+            self.summary = [(row_of(record), record) for record in csv.DictReader(file)]
+
+    def record(self, part, metric):
+        return next(record for _, record in select(self.summary, part) if record["metric"] == metric)
+
+    def along(self, series):
+        return {place: values_of(self.runs, self.study.row(series, place)) for place in self.study.values}
+
+    def mean(self, values):
+        return statistics.fmean(values) * SCALES[self.study.metric]
+
+    def t(self, ahead, behind):
+        gaps = [self.study.sign * (a - b) for a, b in zip(ahead, behind, strict=True)]
+        gap, error = statistics.fmean(gaps), statistics.stdev(gaps) / math.sqrt(RUNS)
+        return gap / error if error > 1e-12 else 0 if abs(gap) < 1e-12 else math.copysign(math.inf, gap)
+
+
+def check_ends(line, results, along):
+    first, *_, last = along.values()
+    if level := re.match(f"stays at ({NUMBER})", line):
+        seen["stays"] += 1
+        assert all(shows(level[1], results.mean(values)) for values in along.values())
+        return
+
+    verb, low, turn, high = re.match(rf"(\w+) from ({NUMBER})(?: %)? (to its best, .*?, then \w+ )?to ({NUMBER})",
+                                     line).groups()
+    assert shows(low, results.mean(first)) and shows(high, results.mean(last))
+    if not turn and low != high:
+        change = results.t(last, first) * results.study.sign
+        seen[verb] += 1
+        assert verb == ("rises" if change > T_SIGNIFICANT else "falls" if change < -T_SIGNIFICANT else "goes")
+        assert (verb == "goes") == ("may be chance" in line)
+
+
+def check_best(line, results, along):
+    study = results.study
+    best, ties = best_places(line, study)
+    if not best:
+        assert line.startswith("stays") or not KEYS[study.axis].is_design
+        return
+
+    seen.update(["best"] + ["tie"] * bool(ties) + ["turn"] * ("its best" in line))
+    top = max(along, key=lambda place: study.sign * results.mean(along[place]))
+    assert top in best
+    for printed in re.findall(f"its best, ({NUMBER})", line):
+        assert all(shows(printed, results.mean(along[place])) for place in best)
+
+    for place in set(along) - set(best):
+        t = results.t(along[best[0]], along[place])
+        assert t < T_CERTAIN if place in ties else t > T_SIGNIFICANT, (place, t)
+
+
+def check_first_enough(line, results, along):
+    study = results.study
+    enough = [place for place, values in along.items() if results.mean(values) >= 99 - 1e-9][:1]
+    is_due = study.metric == "delivery_ratio" and KEYS[study.axis].is_design and enough != study.values[:1]
+    said = re.search(f"first reaches 99 % ({PLACES})", line)
+    seen["99 %"] += bool(said)
+    assert (places(said[1], study.values) if said else []) == (enough if is_due else [])
+
+
+def check_goal(line, results, series):
+    study, along = results.study, results.along(series)
+    found = stretches(line, study)
+    assert [place for stretch in found for place in stretch.places] == study.values
+
+    def meets(value):
+        return study.sign * (float(value) - study.limit) >= -1e-10
+
+    for i, stretch in enumerate(found):
+        seen.update([("met" if stretch.is_met else "not met") + (", unproven" if stretch.unproven else "")])
+        for place in stretch.places:
+            record = results.record(study.row(series, place), study.metric)
+            assert meets(statistics.fmean(along[place])) == stretch.is_met
+            assert (place in stretch.unproven) == (meets(record["ci_low"]) != meets(record["ci_high"]))
+
+        closest = min(stretch.places, key=lambda place: abs(statistics.fmean(along[place]) - study.limit))
+        has_one_neighbor = (i == 0) != (i == len(found) - 1)
+        quoted = stretch.places[-1 if i == 0 else 0] if has_one_neighbor else closest
+        assert shows(stretch.value, results.mean(along[quoted]))
+
+
+def check_leads(block, results):
+    study = results.study
+    said = leaders(block, study)
+    seen["lead"] += len(said)
+    for leader in said:
+        values = values_of(results.runs, leader)
+        assert min(results.t(values, rival) for rival in rivals_of(results.runs, leader, study.axis)) > T_SIGNIFICANT
+
+    for row, values in results.runs:
+        rivals = rivals_of(results.runs, row, study.axis)
+        if rivals and all(results.t(values, rival) > T_CERTAIN for rival in rivals):
+            assert any(leader.items() <= row.items() for leader in said), row
+
+
+def check_costs(answer, results):
+    """The other columns are quoted in three forms."""
+    quoted = [(named(point), value) for point, value in
+              re.findall(rf"With ([^:.]*?), (?:[^:]*? )?bytes per byte is ({NUMBER})", answer.text)]
+    for point in answer.points:
+        for clause in dict(point.lines).get("Cost", "").partition(" The order")[0].split("; "):
+            quoted += [({**named(point.title), "variant": name}, re.search(NUMBER, clause)[0])
+                       for name in re.findall("alpha|beta|gamma", clause)]
+    for block in answer.blocks[1:]:
+        for name, line in block.lines.items():
+            for place, value in re.findall(rf"at (\d+).* bytes per byte is ({NUMBER})", line):
+                quoted.append((results.study.row({**named(block.title), **named(name)}, int(place)), value))
+
+    seen["cost"] += len(quoted)
+    for part, value in quoted:
+        assert shows(value, float(results.record(part, "bytes_per_byte")["pooled"])), (part, value)
+
+
+def check_answer(answer, results, form):
+    block = answer.blocks[0]
+    covered = [row for name in block.lines for row, _ in select(results.runs, named(name))]
+    assert len(covered) == len(results.runs) or (block.lead and not block.lines), "each row is in one series"
+
+    for name, line in block.lines.items():
+        if form == "goal":
+            check_goal(line, results, named(name))
+            continue
+        for check_line in check_ends, check_best, check_first_enough:
+            check_line(line, results, results.along(named(name)))
+
+    if form != "goal":
+        check_leads(block, results)
+    check_costs(answer, results)
+
+
+for seed in range(300 if SLOW else 36):
+    form = ("plot", "answer", "goal")[seed % 3]
+    generated = Study(seed, form)
+    banyan("run", generated.write(), "-o", "out", "--fresh", "-j", 1, "--replications", RUNS)
+    printed = text("compare", "out", "--format", "md")
+    seen[f"{len(generated.sweep)} keys"] += 1
+    try:
+        check_answer(read(printed), Results(generated), form)
+        check(True, f"study {seed}")
+    except AssertionError as fault:
+        check(False, f"study {seed}", f"{fault!r}\n{generated.lines}\n{printed.rpartition('|')[2]}")
+
+check(len(+seen) == 17, f"the studies have all kinds of claims: {dict(seen)}")
+end()
