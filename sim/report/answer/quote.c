@@ -78,7 +78,7 @@ static bool says_something(const Answer *answer, const OverviewColumn *column, c
     Extremes values = extremes_of(overview, column, rows);
     if (column->kind == OVERVIEW_SHARE)
         return !overview->is_subject_chosen || values.least != 1;
-    return !isinf(values.least) && values.most != 0;
+    return isfinite(values.least) && values.most != 0;
 }
 
 static bool has_told(const Answer *answer, bool (*is_of_kind)(const OverviewColumn *column))
@@ -151,11 +151,13 @@ static void add_ranked_lines(Answer *answer, const GPtrArray *columns, const GAr
 {
     const Overview *overview = answer->overview;
     g_autofree char *phrase = point_phrase(overview->samples, group_row(rows, 0));
-    if (*phrase)
+    if (*phrase) {
+        add_conditions(answer); /* they concern the whole sweep */
         document_lead_in(answer->document, "With %s, the best first:", phrase);
-    else
+    } else {
         document_lead_in(answer->document, "%s, the best first:", answer->has_begun ? "Other results" : "The answer");
-    add_conditions(answer);
+        add_conditions(answer);
+    }
 
     for (guint c = 0; c < columns->len; c++) {
         const OverviewColumn *column = columns->pdata[c];
@@ -295,9 +297,9 @@ void answer_add(Document *document, const Overview *overview)
     if (columns->len && has_variants_at_one_point(overview, point)) {
         add_ranked_lines(&answer, columns, rows);
     } else {
+        add_conditions(&answer);
         if (columns->len && rows->len <= MAX_SERIES)
             add_sentences(&answer, columns, point);
-        add_conditions(&answer);
     }
 
     g_autofree char *lines = layout_list(untested);

@@ -99,7 +99,7 @@ static char *describe_source(const Overview *overview)
                             "the source is down when publications are due; the delivery ratio leaves these out.");
 }
 
-/* The line of each series does so. */
+/* True if the line of each series says where it is overloaded. */
 static bool has_located_overload(const Overview *overview)
 {
     return overview->samples->goal_rows || (overview->study->axis && overview->study->series->len <= MAX_SERIES);

@@ -26,10 +26,10 @@ static char *key_phrase(const Samples *samples, guint point, guint key)
 /* Zipped keys often switch on one failure per point, and the zeros of the others say nothing. */
 static bool is_idle(const Samples *samples, guint point, guint key)
 {
-    if (sweep_value(samples, point, key)->value != 0)
-        return sweep_value_is_filler(samples, point, key);
+    if (sweep_value_is_filler(samples, point, key))
+        return true;
 
-    for (guint k = 0; k < samples->keys->len; k++)
+    for (guint k = 0; sweep_value(samples, point, key)->value == 0 && k < samples->keys->len; k++)
         if (sweep_together(samples, key, k) && sweep_key(samples, k)->count > 1 &&
             sweep_value(samples, point, k)->value > 0)
             return true;

@@ -20,7 +20,7 @@ CONDITIONS = ["", "[network] loss = 5 %; ", "[sweep] network.loss = 1 %, 2 %, 5 
               "[failure f] kind = crash; at = 1.55 s; fraction = 20 %; ", "[scenario] deadline = 130 ms; ",
               "[failure f] kind = crash; at = 1.55 s; [sweep] failure.f.fraction = 10 %, 30 %; ",
               "[failure f] kind = crash; at = 1.55 s; nodes = 0; recover-after = 0.5 s; ",
-              "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; "]
+              "[sweep] network.upload = 200 kbit/s, 10 Mbit/s; ", "[network] upload = 200 kbit/s; "]
 LABELS = {"deliver": "Delivery", "time to 50": "Speed", "time to 99": "Tail", "inter": "Interruption", "bytes": "Cost"}
 NAMES = [f"design-{letter}" for letter in "abcdefgh"]
 BASE = ("[network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 24; "

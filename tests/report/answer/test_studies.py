@@ -23,9 +23,13 @@ def study(name):
     return lines_of(read(markdown(name)))
 
 
-def changed(name, old, new):
+def other_markdown(name, old, new):
     path = write(f"other-{name}.ini", Path(HERE, f"studies/{name}.ini").read_text(encoding="utf-8").replace(old, new))
-    return lines_of(read(text("compare", path, "--format", "md")))
+    return text("compare", path, "--format", "md")
+
+
+def changed(name, old, new):
+    return lines_of(read(other_markdown(name, old, new)))
 
 
 def by_hand(lines, *options):
@@ -120,11 +124,11 @@ def swept_values():
     equal(course(tree.replace("2 Mbit/s", "unlimited")), "falls from 120 ms to 10.0 ms; best at children = 12",
           "or at one of them")
 
-    mesh = ("[scenario] replications = 20; [overlay] kind = random-regular; nodes = 200; [workload w] publications = 2; "
-            "[failure f] kind = crash; count = 110; [sweep] overlay.degree = 3, 6, 7")
-    has(course(mesh), "best.* at neighbors = [67].*; at [67], not proven worse", "a close second is named")
-    check("6" not in re.sub(r"[\d.]+ %", "", course(mesh + ", 30")).partition("; at ")[0],
-          "and beside a better value, the two get no order")
+    has(read(markdown("close-second")).blocks[0].lines[""], "best.* at neighbors = [67].*; at [67], not proven worse",
+        "a close second is named")
+    answer = read(other_markdown("close-second", "3, 6, 7", "3, 6, 7, 8"))
+    has(answer.blocks[0].lines[""], "best at neighbors = 8; at 6 and 7, not proven worse",
+        "and a better value removes no doubt")
 
     has(course("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"),
         r"^falls from >.*; overloaded at 6 kbit/s$", "a bound keeps its mark")

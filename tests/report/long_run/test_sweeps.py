@@ -10,7 +10,7 @@ from long_runs import check_wrong, long_run, output
 from report.answer.answer_reader import read
 from report.answer.sweep_claims import Study, best_places, leaders, named, read_runs, rivals_of, stretches, values_of
 
-LONG, TRIALS, STUDIES = (1000, 30, 24) if SLOW else (100, 3, 4)
+LONG, TRIALS, STUDIES = (1000, 30, range(24)) if SLOW else (100, 3, (3, 6))
 RUNS = 10
 
 
@@ -42,7 +42,7 @@ def claims(block, study, long):
 
 
 right = collections.Counter()
-for number in range(STUDIES):
+for number in STUDIES:
     generated = Study(number, ("plot", "goal")[number % 2])
     long_run(generated.write(), LONG)
     long_runs = read_runs("long", generated.metric)
