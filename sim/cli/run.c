@@ -100,12 +100,11 @@ static bool conclude(ResultsSource *source, GError **error)
 /* Returns the arguments that lead other commands to the same runs; NULL if the directory does, and is shorter. */
 static char *next_arguments(char *const *arguments, const ResultsSource *source)
 {
-    bool leaves_out = source->simulated.outcome.unused > 0;
+    bool leaves_out = source->simulated.outcome.unused > 0 && !replications_are_auto(source->plan);
     if (*source->overrides && !leaves_out) return NULL;
 
     g_autofree char *typed = source_arguments(arguments);
-    if (!leaves_out || source_options.replications || replications_are_auto(source->plan))
-        return g_steal_pointer(&typed);
+    if (!leaves_out || source_options.replications) return g_steal_pointer(&typed);
     return g_strdup_printf("%s --replications %u", typed, source->plan->replications);
 }
 

@@ -38,14 +38,14 @@ void simulate_note_unused(uint64_t runs)
 {
     if (runs)
         g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
-                   "replications; banyan.load() uses them, and so do plot and report if you name the results\n",
+                   "replications; banyan.load() uses them, and so do plot and report without options\n",
                    runs);
 }
 
 static bool read_samples(Simulated *simulated, const Experiment *experiment, GError **error)
 {
     const Outcome *outcome = &simulated->outcome;
-    if (experiment->wish.purpose != PURPOSE_DRAW)
+    if (experiment->wish.purpose != PURPOSE_DRAW && !replications_are_auto(experiment->plan))
         simulate_note_unused(outcome->unused);
 
     SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };

@@ -107,7 +107,8 @@ bool stored_has_further_runs(sqlite3 *db, const Plan *plan)
 
 uint32_t stored_needs_other_drawn(sqlite3 *db, const char *results, const Plan *plan, bool draws_all)
 {
-    bool is_fixed = !meta_has_value(db, "version", BANYAN_VERSION) || update_has_earlier_runs(db) || !is_writable(results);
+    bool is_fixed =
+        !meta_has_value(db, "version", BANYAN_VERSION) || update_has_earlier_runs(db) || !is_writable(results);
     if (is_fixed || inventory_is_of_search(db) || !isnan(plan->precision))
         return 0;
 
@@ -125,6 +126,19 @@ uint32_t stored_replications(const char *results, const Plan *plan)
     sqlite3_close(db);
     sql_forget(); /* whoever reads the runs reports what is wrong with them */
     return count;
+}
+
+SampleRange stored_range(const char *results)
+{
+    sqlite3 *db = database_read(results, NULL);
+    g_autofree char *chosen = db ? database_meta(db, META_AUTO_REPLICATIONS) : NULL;
+    sqlite3_close(db);
+    sql_forget();
+
+    uint64_t count = 0;
+    if (!chosen || !parse_count(chosen, &count, NULL) || count == 0 || count > UINT32_MAX)
+        return SAMPLES_ALL;
+    return (SampleRange){ .last = (uint32_t)count - 1 };
 }
 
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished)

@@ -514,8 +514,13 @@ static bool record_plan(const Course *course, GError **error)
     uint64_t first = course->plan->first_replication;
     uint64_t end = course->experiment->wanted ? first : first + course->replications;
     g_autofree char *planned = inventory_plan_text(course->group_count, first, end);
-    return store_set(course->store, META_PLANNED, planned, error) &&
-           (course->only != UINT64_MAX || store_set(course->store, META_PRECISE_RUNS, NULL, error));
+    if (!store_set(course->store, META_PLANNED, planned, error)) return false;
+    if (course->only != UINT64_MAX) return true;
+
+    bool is_chosen = replications_are_auto(course->plan) && !course->is_pilot && isnan(course->plan->precision);
+    g_autofree char *chosen = is_chosen ? g_strdup_printf("%u", course->replications) : NULL;
+    return store_set(course->store, META_AUTO_REPLICATIONS, chosen, error) &&
+           store_set(course->store, META_PRECISE_RUNS, NULL, error);
 }
 
 static bool record_outcome(const Course *course, const Outcome *outcome, GError **error)

@@ -102,7 +102,8 @@ static bool join_meta(sqlite3 *db, sqlite3 *source, const char *target, Inventor
         planned->rows = own.rows;
 
         g_autofree char *text = inventory_plan_text(planned->rows, planned->planned_first, planned->planned_end);
-        if (!meta_set(db, target, META_PLANNED, text, error)) return false;
+        if (!meta_set(db, target, META_PLANNED, text, error) || !meta_set(db, target, META_AUTO_REPLICATIONS, NULL, error))
+            return false;
     }
 
     g_autofree char *system_error = database_meta(source, META_SYSTEM_ERROR);

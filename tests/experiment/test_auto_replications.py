@@ -111,6 +111,8 @@ def test_equals_its_number():
     text("run", "s.ini", "--replications", 45)
     equal(chosen("s.ini"), 30, "further stored runs do not change the number")
     equal(figures("s.ini"), expected[2], "and are not drawn")
+    equal([figures("results/s"), ask("why", "results/s")["mechanisms"]], [expected[2], expected[3]["mechanisms"]],
+          "nor used by commands that name the results")
     text("report", "s.ini", "--format", "md", "-o", "report.md")
     check("--replications 30" in Path("report.md").read_text(), "the report repeats the chosen runs")
 
@@ -137,6 +139,7 @@ def test_edit_changes_the_number():
 
     answer = ask("compare", write("s.ini", light + heavy))
     equal(answer["replications"], 20, "an expensive variant lowers the number of all")
+    equal(ask("compare", "results/s"), answer, "also for a command that names the results")
     equal(chosen(write("s.ini", light)), 400, "without it, the number is back")
     equal(query("results/s")("SELECT sum(wall_s) FROM run"), first, "and no run is repeated")
 

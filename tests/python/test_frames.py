@@ -336,7 +336,7 @@ for seed in "12":
 # Up to 1.1.0, a failure that leaves the overlay as it is gave no metrics of connectivity.
 mute = banyan.run(CHAIN + "[failure f]\nkind = mute\nnodes = 2\n", output="mute")
 for what, names in ("the frame", mute.columns), ("runs.csv", pandas.read_csv("mute/runs.csv").columns):
-    equal(sorted(names[-3:]), ["connected_least", "connected_mean", "missed_by_departure"],
+    equal([*sorted(names[-4:-1]), names[-1]], ["connected_least", "connected_mean", "missed_by_departure", "events_total"],
           f"they move no released column of {what}")
 
 banyan.run(CHAIN + "[failure f]\nkind = crash\n[sweep]\nfailure.f.fraction = 0 %, 50 %\n", output="from-zero")
@@ -366,7 +366,9 @@ if shutil.which("gnuplot"):
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 
-runs = banyan.run(CHAIN, set={"scenario.replications": "auto", "scenario.replications-max": 20, "network.loss": 0.1})
+banyan.run(CHAIN, set={"scenario.replications": 25, "network.loss": 0.1}, output="auto")
+runs = banyan.run(CHAIN, set={"scenario.replications": "auto", "scenario.replications-max": 20, "network.loss": 0.1},
+                  output="auto")
 equal((len(runs), (runs["events_total"] == runs["events"]).all()), (20, True), "replications = auto, and events_total")
 
 with tarfile.open(backend.build_sdist(".")) as archive:

@@ -4,10 +4,11 @@
 #include "experiment/database/database.h"
 
 /* Keys of `meta` that the last command has written. */
-#define META_PLANNED "planned"           /* see inventory_plan_text() */
-#define META_PRECISE_RUNS "precise_runs" /* number of runs with which `precision` ended */
-#define META_SYSTEM_ERROR "system_error" /* present if the machine, not the scenario, made a run fail */
-#define META_MERGED "merged"             /* the replication after the last one that `merge` has joined */
+#define META_PLANNED "planned"                     /* see inventory_plan_text() */
+#define META_PRECISE_RUNS "precise_runs"           /* number of runs with which `precision` ended */
+#define META_AUTO_REPLICATIONS "auto_replications" /* chosen by `auto`; readers leave out further stored runs */
+#define META_SYSTEM_ERROR "system_error"           /* present if the machine, not the scenario, made a run fail */
+#define META_MERGED "merged"                       /* the replication after the last one that `merge` has joined */
 
 typedef struct {
     uint64_t rows;

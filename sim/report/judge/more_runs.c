@@ -71,7 +71,8 @@ static bool auto_adds_runs(const Samples *samples)
 
     uint64_t most = REPLICATIONS_AUTO_MOST;
     const char *written_most = settings_of_experiment(samples, "replications-max");
-    if (settings_of_experiment(samples, "first-replication") || (written_most && !parse_count(written_most, &most, NULL)))
+    if (settings_of_experiment(samples, "first-replication") ||
+        (written_most && !parse_count(written_most, &most, NULL)))
         return false;
     return MIN(affordable_estimate(samples->db, rows_of(samples)), most) > samples->replications;
 }
