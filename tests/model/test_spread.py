@@ -104,6 +104,11 @@ def pick_first():
     equal(measure(result, down("process-crash", 0, "at = 0.5 s"), RETRIES, "rpc r: transport = stream"),
           (10, 1, ((20 + 2 * 40) + 9 * 40) / 10), "a refused connection is a failed attempt")
 
+    # The server dies 200 ms into the only call.  The client learns of it after 10 ms, and connects to the second.
+    equal(measure(result, down("process-crash", 0, "at = 1.2 s"), RETRIES, "rpc-client c: calls = 1",
+                  "rpc r: transport = stream; idempotent = yes; service-time = 500 ms"),
+          (1, 1, (200 + 10) + 2 * 40 + 500), "an idempotent call does not wait for its broken connection")
+
 
 def draws():
     """No call overlaps another, so all servers tie.  The tolerances are four standard deviations."""

@@ -4,8 +4,7 @@
 
 void rpc_enable_balancer(RpcBalancer *balancer)
 {
-    g_assert(balancer->count > 0);
-    for (uint32_t i = 0; i < balancer->count; i++)
+    for (uint32_t i = 0; balancer->count > 1 && i < balancer->count; i++)
         balancer->channels[i]->balancer = balancer;
 }
 

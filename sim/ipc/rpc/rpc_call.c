@@ -144,7 +144,7 @@ static bool is_retried_after(const RpcFuture *future, RpcStatus status)
 
 bool call_can_fail_over(const RpcFuture *future)
 {
-    return future->channel->failover && is_retried_after(future, RPC_UNAVAILABLE);
+    return (future->channel->failover || future->channel->balancer) && is_retried_after(future, RPC_UNAVAILABLE);
 }
 
 static void move_to(RpcFuture *future, RpcChannel *channel)
