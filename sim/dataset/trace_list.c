@@ -33,6 +33,7 @@ static const char *const state_codes[] = { "1", "0", "1.0", "0.0", "true", "fals
 #define EVENT_TITLES "event|eventtype|action|state|status|online|isonline|up|isup|alive|available|type|kind|command|" \
                      "ereignis"
 #define ENDING_TITLES "end|exit|leave|stop|last|final"
+#define SESSION_ENDS "session|sessionend|uptime|leave|leavetime|left|departure|logout|disconnected|seen|lastseen"
 #define NODE_TITLES "node|nodeid|peer|peerid|host|hostid|hostname|machine|machineid|device|deviceid|user|userid|name|" \
                     "client|clientid|server|ip|address|id|knoten"
 
@@ -384,16 +385,21 @@ static bool lists_incidents(const List *list)
     return false;
 }
 
+static bool has_column_of_up_states(const Sheet *table)
+{
+    for (guint c = 0; table->rows && c < table->width; c++)
+        if (title_match(table->titles[c], EVENT_TITLES) && is_among(sheet_cell(table, 0, c), up_states))
+            return true;
+    return false;
+}
+
 /* Returns a column such as `severity` that says "outage" in all rows; SHEET_NONE if there is none.  A column such as
  * `end_reason` or `scenario` can say so beside uptimes. */
 static guint find_outage_column(const Sheet *table)
 {
     static const char *const words[] = { "outage", "downtime", NULL };
-
-    /* A column of states knows better. */
-    for (guint c = 0; table->rows && c < table->width; c++)
-        if (title_match(table->titles[c], EVENT_TITLES) && is_among(sheet_cell(table, 0, c), up_states))
-            return SHEET_NONE;
+    if (has_column_of_up_states(table))
+        return SHEET_NONE;
 
     for (guint c = 0; c < table->width; c++) {
         guint row = 0;
@@ -447,11 +453,16 @@ static bool are_resolved(const List *list)
 /* Both sessions and incidents have titles such as `start` and `end`, so the name of the file tells them apart. */
 static bool file_says_outage(const List *list)
 {
+    static const char outages[] = "(?<!\\|no|\\|between|\\|without)\\|(outage|downtime|incident)s?\\d*\\|(?!free\\|)";
     const Sheet *table = &list->table;
+    bool shows_uptimes = title_match(table->titles[list->at[START]], "sessionstart|jointime|firstseen") ||
+                         title_match(table->titles[list->at[END]], SESSION_ENDS) || has_column_of_up_states(table);
+    if (has_declared_uptimes(list) || (list->of_sessions != of_periods && shows_uptimes))
+        return false;
+
     g_autofree char *name = g_path_get_basename(table->text->file);
     g_autofree char *words = title_words(name);
-    return !has_declared_uptimes(list) && title_match(name, "outage|outages|downtime|downtimes|incident|incidents") &&
-           !title_match(name, "uptime|uptimes|session|sessions|between|without") && !strstr(words, "|no|");
+    return g_regex_match_simple(outages, words, G_REGEX_RAW, 0) && !title_match(name, "uptime|uptimes|session|sessions");
 }
 
 static bool title_says_outage(const List *list)
