@@ -305,7 +305,7 @@ static bool read_number(const TimeColumn *times, guint row, SimTime *time)
                            cell);
 
     double unit = *rest ? unit_ns(rest) : times->unit;
-    bool is_day_among_dates = times->assumed && times->has_written_dates && is_likely_day(value);
+    bool is_day_among_dates = times->has_written_dates && is_likely_day(value);
     if (!*rest && times->assumed && !is_day_among_dates)
         times->draft->assumed = times->assumed;
     if (!*rest && (times->days || is_day_among_dates)) {

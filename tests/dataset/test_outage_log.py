@@ -74,6 +74,9 @@ for lines in ((SERIALS[0], DATED[1], SERIALS[2], DATED[3]),
               ("node,outage_start,outage_end", "a,45717.083333333,2025-03-01 03:00", "b,45726.375,2025-03-10 11:00",
                "a,45736.604166667,2025-03-20 17:30")):
     equal(events(lines, "node = node"), wanted, f"day numbers among dates: {lines[1]} and {lines[2]}")
+write("log.csv", "node,outage_start,duration\na,2024-03-25 01:00,10\nb,45377.5,10\n")
+says(0, "lasts 126600 s", "the unit of the durations does not apply to a day number", "check",
+     scenario("[scenario] duration = 48 h; [failure f] kind = churn; trace = log.csv; unit = min"))
 says(0, "lasts 45726 s", "without dates, such numbers are seconds", "check",
      churn(("node,outage_start,outage_end", "a,45717,45720", "b,45721,45726"), "node = node"))
 
