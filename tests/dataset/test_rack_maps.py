@@ -62,6 +62,8 @@ refused("Our racks\na=east:r1\nb=east:r1\n", "map.conf:1: 'Our racks'", "a title
 refused("default=east:r1\n", "no hosts", "the default alone is no map")
 equal(rows("[all:vars]\nproxy=gate:3128\ncache=gate:6379\nlog=gate:514\n[web]\noak\n")[1].split()[0], "oak",
       "the variables of Ansible are no hosts")
+says(0, "links", "nor are the attributes of a graph", "topology",
+     write("g.dot", 'graph {\na [\nlabel="a:80"\ncolor="red:blue"\ntooltip="x:y"\nURL="a:b"\nid="a:1"\n]\na -- b\n}\n'))
 
 SLURM = """# two leaves
 SwitchName=s0 Nodes=h[08-10,7],login LinkSpeed=100  # the old rack

@@ -45,7 +45,8 @@ static char *next_line(Text *text)
     return NULL;
 }
 
-/* True if the first line with data has this form, or most of the first lines have. */
+/* True if the first line with data has this form, or most of the first lines have.  Lines below a bracket can be the
+ * variables of Ansible or the attributes of a graph. */
 static bool has_lines(const Text *text, const char *pattern)
 {
     enum { SAMPLE_LINES = 20, SAMPLE_BYTES = 1 << 16 };
@@ -59,14 +60,15 @@ static bool has_lines(const Text *text, const char *pattern)
         matches += g_regex_match(form, line, 0, NULL);
         if (matches && !lines)
             return true;
+        if (!matches && strpbrk(line, "[{"))
+            return false;
     }
     return 2 * matches > lines;
 }
 
-/* The variables of Ansible can look like the lines of Cassandra. */
 bool rack_map_is(const Text *text)
 {
-    return has_lines(text, SLURM_LINE) || (has_lines(text, CASSANDRA_LINE) && !ansible_is_ini(text));
+    return has_lines(text, SLURM_LINE) || has_lines(text, CASSANDRA_LINE);
 }
 
 static char *keep(const RackMap *map, const char *text)
@@ -139,21 +141,14 @@ static bool read_cassandra(RackMap *map)
 
 /* ---- Slurm ---- */
 
-/* A switch, where another first lists it. */
-typedef struct {
-    const char *name;
-    unsigned line;
-} Child;
-
 typedef struct {
     RackMap *map;
     GRegex *setting;
-    GHashTable *switches;  /* the set of those that have a line */
+    GHashTable *switches;  /* maps a switch to its line */
     GHashTable *switch_of; /* maps a host to its first switch */
     GHashTable *parent_of; /* maps a switch to the first that lists it */
-    GArray *children;      /* Child */
-    bool has_noted_repeat;
-    double names, bytes; /* what the lists have stood for so far */
+    GPtrArray *children;   /* the keys of `parent_of`, in the order of the file */
+    double names, bytes;   /* what the lists have stood for so far */
 } SlurmReader;
 
 /* Places the hosts or switches of a list below the switch `above`. */
@@ -175,11 +170,9 @@ static bool add_below(SlurmReader *reader, const char *above, const char *list, 
     for (guint i = 0; i < names->len; i++) {
         char *name = keep(reader->map, names->pdata[i]);
         const char *first = g_hash_table_lookup(upper, name);
-        if (first && first != above && !reader->has_noted_repeat) {
-            reader->has_noted_repeat = true;
+        if (first && first != above && !inventory->notes->len)
             inventory_note(inventory, "'%s' is below both '%s' and '%s'; only the first switch above a name counts",
                            name, first, above);
-        }
         if (first)
             continue;
 
@@ -187,7 +180,7 @@ static bool add_below(SlurmReader *reader, const char *above, const char *list, 
         if (are_hosts)
             add_row(reader->map, name, above, NULL);
         else
-            g_array_append_vals(reader->children, &(Child){ name, inventory->text->line }, 1);
+            g_ptr_array_add(reader->children, name);
     }
     return true;
 }
@@ -221,7 +214,7 @@ static bool read_switch(SlurmReader *reader, const char *line)
             "'%s' is not a switch of Slurm's tree topology; write SwitchName=NAME with Nodes=LIST or "
             "Switches=LIST, or save a table with the columns host and switch",
             line);
-    return g_hash_table_add(reader->switches, name) ||
+    return g_hash_table_insert(reader->switches, name, GUINT_TO_POINTER(inventory->text->line)) ||
            inventory_fault(inventory, "the switch '%s' is repeated; give each switch one line", name);
 }
 
@@ -232,8 +225,8 @@ static bool read_slurm(RackMap *map)
     g_autoptr(GHashTable) switches = g_hash_table_new(NULL, NULL); /* keep() gives equal names one address */
     g_autoptr(GHashTable) switch_of = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) parent_of = g_hash_table_new(NULL, NULL);
-    g_autoptr(GArray) children = g_array_new(FALSE, FALSE, sizeof(Child));
-    SlurmReader reader = { map, setting, switches, switch_of, parent_of, children, .has_noted_repeat = false };
+    g_autoptr(GPtrArray) children = g_ptr_array_new();
+    SlurmReader reader = { map, setting, switches, switch_of, parent_of, children, .names = 0 };
 
     add_row(map, "host", "switch", "parent");
     for (const char *line; (line = next_line(text));) {
@@ -247,11 +240,10 @@ static bool read_slurm(RackMap *map)
     }
 
     for (guint i = 0; i < children->len; i++) {
-        const Child *child = &g_array_index(children, Child, i);
-        text->line = child->line;
-        if (!g_hash_table_contains(switches, child->name))
-            return inventory_fault(map->inventory, "unknown switch '%s'; correct the name, or add its line",
-                                   child->name);
+        const char *child = children->pdata[i];
+        text->line = GPOINTER_TO_UINT(g_hash_table_lookup(switches, g_hash_table_lookup(parent_of, child)));
+        if (!g_hash_table_contains(switches, child))
+            return inventory_fault(map->inventory, "unknown switch '%s'; correct the name, or add its line", child);
     }
 
     for (guint row = 0; row < map->lines->len; row++)
