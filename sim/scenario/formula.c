@@ -244,17 +244,16 @@ static void formula_free(gpointer data)
     g_free(formula);
 }
 
-/* Returns the first comma outside brackets and a label in quotes, or else the end of the text.  Other quotes are inch
- * marks. */
-static const char *entry_end(const char *at)
+/* Returns the first comma outside brackets and quotes, or else the end of the text. */
+static const char *entry_end(const char *start)
 {
-    while (blank_length(at))
-        at += blank_length(at);
-    if (*at == '"' && strchr(at + 1, '"'))
-        at = strchr(at + 1, '"');
-
-    for (int nesting = 0; *at && (*at != ',' || nesting > 0); at++)
+    const char *at = start;
+    for (int nesting = 0; *at && (*at != ',' || nesting > 0); at++) {
+        bool is_inch_mark = at > start && g_ascii_isdigit(at[-1]);
+        if (*at == '"' && !is_inch_mark && strchr(at + 1, '"'))
+            at = strchr(at + 1, '"');
         nesting += (*at == '(') - (*at == ')');
+    }
     return at;
 }
 

@@ -64,6 +64,10 @@ static void inch_marks_are_no_quotes(void)
     g_assert_cmpuint(formulas->len, ==, 2);
     g_assert_cmpstr(((Formula *)formulas->pdata[0])->label, ==, "19\" rack");
     g_assert_cmpstr(((Formula *)formulas->pdata[1])->label, ==, "21\" rack");
+
+    g_autoptr(GPtrArray) quoted = parsed("model \"a, b\": x");
+    g_assert_cmpuint(quoted->len, ==, 1);
+    g_assert_cmpstr(((Formula *)quoted->pdata[0])->label, ==, "model \"a, b\"");
 }
 
 static void assert_refused(const char *text, gsize place, const char *words)
