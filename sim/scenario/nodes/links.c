@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/spelling.h"
 #include "core/name_list.h"
 #include "failure/failure.h"
 #include "failure/link_cut.h"
@@ -101,11 +102,12 @@ static char *link_replace(Rewrite *rewrite, const char *link)
     if (pair && failure_link_read(pair, &(NodeId){ 0 }, &(NodeId){ 0 }))
         return g_steal_pointer(&pair);
 
-    char *sets = ends_convert(rewrite, link, end_replace);
+    g_autofree char *bare = quotes_removed(link);
+    char *sets = ends_convert(rewrite, bare, end_replace);
     if (sets || rewrite->has_failed)
         return sets;
 
-    g_autofree char *meant = ends_convert(rewrite, link, end_meant);
+    g_autofree char *meant = ends_convert(rewrite, bare, end_meant);
     if (meant)
         keys_fault(rewrite->keys, rewrite->key, "'%s' is not a link between two nodes; write %s", link, meant);
     else
