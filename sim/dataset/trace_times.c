@@ -383,14 +383,6 @@ bool time_column_read(TimeColumn *times, guint row, SimTime *time)
 
 /* ---- columns that are not used ---- */
 
-static bool is_among(guint column, const guint *columns, guint count)
-{
-    for (guint i = 0; i < count; i++)
-        if (columns[i] == column)
-            return true;
-    return false;
-}
-
 static bool has_digits(const Sheet *table, guint column)
 {
     for (guint row = 0; row < table->rows; row++)
@@ -407,11 +399,15 @@ void time_column_note_unused(const TimeColumn *times, const guint *used, guint c
         sheet_note(table, "all hours are below 1; if they are a spreadsheet's fractions of a day, save them as times "
                           "such as 03:30");
 
+    g_autofree bool *is_used = g_new0(bool, table->width + 1); /* the last stands for SHEET_NONE */
+    for (guint i = 0; i < count; i++)
+        is_used[MIN(used[i], table->width)] = true;
+
     g_autoptr(GString) titles = g_string_new(NULL);
     guint unused = 0;
     bool may_have_times = false;
     for (guint column = 0; table->titles && column < table->width; column++) {
-        if (is_among(column, used, count) || !*table->titles[column] || first_filled_row(table, column) == table->rows)
+        if (is_used[column] || !*table->titles[column] || first_filled_row(table, column) == table->rows)
             continue;
 
         may_have_times = may_have_times || has_digits(table, column);
