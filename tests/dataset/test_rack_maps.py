@@ -59,6 +59,9 @@ refused("a=east:r1\nb=east\n", "map.conf:2: 'b=east'", "a host needs a rack")
 refused("a=east:r1\nb=east:r1,old\n", "map.conf:2: ", "a further cell is no part of the rack")
 refused("a=east:r1\na=west:r2\n", "repeated from line 1", "a host has one line")
 refused("Our racks\na=east:r1\nb=east:r1\n", "map.conf:1: 'Our racks'", "a title is no host")
+refused('a=east:r1\n"\n', "map.conf:2: ", "a single quote is no empty cell")
+says(0, "named by the column 'host'", "half of the lines make no rack map", "topology",
+     "table(" + write("map.conf", "host\nproxy=gate:3128\n") + ", name = host)")
 refused("default=east:r1\n", "no hosts", "the default alone is no map")
 equal(rows("[all:vars]\nproxy=gate:3128\ncache=gate:6379\nlog=gate:514\n[web]\noak\n")[1].split()[0], "oak",
       "the variables of Ansible are no hosts")
@@ -83,6 +86,8 @@ says(0, "'h2' is below both 'a' and 'b'", "a host at two switches gets a note", 
 equal(crashed_nodes("fat.conf", "switch"), {1, 2}, "and fails with the first")
 equal(rows(SLURM + "SwitchName=spare Switches=s[0-1]\n"), HOSTS, "the first parent counts")
 
+equal(rows("SwitchName=a Nodes=h[9000000-9000001]\n")[1:], ["h9000000 a", "h9000001 a"], "only a range's length counts")
+equal(rows("SwitchName=a Nodes=h" + "[1]" * 32 + "\n")[1:], ["h" + "1" * 32 + " a"], "a name can have 32 ranges")
 for hosts in "h[1-", "h[3-1]", "h[]", "h[1,]", "h1]", "h[a-c]", "a,,b", "h[1-99999999999999999999]", "h" + "[1]" * 33:
     refused(f"SwitchName=a Nodes={hosts}\n", "not a valid list", f"{hosts[:30]} is refused")
 for hosts in "h[1-2000000000]", "h[0-999999999999999999]", "r[1-100000]n[1-100000]", "x" * 100 + "[1-900000]":
