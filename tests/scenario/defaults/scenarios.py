@@ -53,3 +53,8 @@ class Result:
     def mean(self, metric, variant="default"):
         assert not self.status, self.notices
         return statistics.mean(float(run[metric]) for run in self.runs if run["variant"] == variant and run[metric])
+
+
+def of_kept_try(runs: list) -> list:
+    """Returns the runs without the metric that also counts discarded tries."""
+    return [{key: value for key, value in run.items() if key != "events_total"} for run in runs]

@@ -9,7 +9,7 @@ import shutil
 import sqlite3
 
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text
-from scenarios import PLAIN, RELEASED, TREE, Result, scenario
+from scenarios import PLAIN, RELEASED, TREE, Result, of_kept_try, scenario
 
 DELIVERY = "delivery_ratio"
 ONE = "scenario.replications = 1; workload.w.publications = 1"
@@ -31,8 +31,7 @@ def series(name: str) -> list:
 def equals_written(what: str, path: str, *words: str) -> None:
     auto = Result(path, *words).runs
     written = Result(path, *words, f"--set=scenario.drain={lengths()[0][1]}s").runs
-    written = [{**run, "events_total": tried["events_total"]} for run, tried in zip(written, auto)]  # of all tries
-    check(auto and auto == written, f"{what}: the metrics are those of the stored drain", (auto, written))
+    check(auto and of_kept_try(auto) == of_kept_try(written), f"{what}: the metrics are those of the stored drain", (auto, written))
     equal(Result(path, *words, "--threads", "2").runs, auto, "also with two threads")
 
 

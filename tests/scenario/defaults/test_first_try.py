@@ -6,7 +6,7 @@ import pathlib
 import re
 
 from lab import ask, check, end, equal, query, text, write
-from scenarios import PLAIN, PULL, TREE, Result, scenario
+from scenarios import PLAIN, PULL, TREE, Result, of_kept_try, scenario
 
 # One upload takes 80 s, so the first try has a drain of 8,000 s.  The tree's timeout is 70 s.
 # A second thread needs more than 64 nodes.
@@ -42,7 +42,8 @@ def same_on_all_paths(what: str, path: str) -> float:
     equal((Result(path).runs, length()), (auto, chosen), f"{what}: the plain path agrees")
     del os.environ["BANYAN_PLAIN"]
 
-    equal(Result(path, f"--set=scenario.drain={chosen[0]}s").runs, auto, f"{what}: so does the drain as a number")
+    written = Result(path, f"--set=scenario.drain={chosen[0]}s").runs
+    equal(of_kept_try(written), of_kept_try(auto), f"{what}: so does the drain as a number")
     return chosen[0]
 
 
