@@ -60,8 +60,9 @@ static bool change_may_be_chance(const Course *course, guint first, guint last)
     return finding.decision.obstacle == OBSTACLE_NONE && !finding_excludes_zero(&finding);
 }
 
-/* `first` and `last` are the outermost rows that have a number. */
-static void append_ends(Course *course, guint first, guint last)
+/* `first` and `last` are the outermost rows that have a number.  With `are_tied`, the stricter test of the best setting
+ * cannot tell them apart. */
+static void append_ends(Course *course, guint first, guint last, bool are_tied)
 {
     guint count = course->out.series->rows->len;
     if (is_level(course, first, last)) {
@@ -73,7 +74,7 @@ static void append_ends(Course *course, guint first, guint last)
     }
 
     double change = number_at(course, last) - number_at(course, first);
-    bool is_doubtful = change != 0 && change_may_be_chance(course, first, last);
+    bool is_doubtful = change != 0 && (are_tied || change_may_be_chance(course, first, last));
     const char *verb = change > 0 ? "rises from" : "falls from";
     append_end(course, change == 0 || is_doubtful ? "goes from" : verb, first, 0);
     append_end(course, " to", last, count - 1);
@@ -168,6 +169,12 @@ static Best best_of(const Course *course)
     return best;
 }
 
+static bool best_ties(const Best *best, guint one, guint other)
+{
+    return best->first >= 0 &&
+           ((best->is_equal[one] && best->is_tied[other]) || (best->is_tied[one] && best->is_equal[other]));
+}
+
 /* A bare "rises from A to B" would hide that the values turn in between. */
 static void append_turn(Course *course, const Best *best)
 {
@@ -220,7 +227,7 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
     if (turns)
         append_turn(&course, &best);
     else if (first < end)
-        append_ends(&course, first, end - 1);
+        append_ends(&course, first, end - 1, best_ties(&best, first, end - 1));
 
     if (best.first >= 0 && !turns)
         append_best(&course, &best);

@@ -4,6 +4,7 @@
 
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
+#include "report/stored/account.h"
 
 #define NOTABLE_RATIO (4.0 / 3) /* by which a column must differ to be quoted beside a chosen subject */
 
@@ -192,19 +193,35 @@ static void add_cases(Answer *answer, const OverviewColumn *column)
 
 /* ---- other rows ---- */
 
-/* Of two times, the later one suffices if it is reached. */
+/* Of two times, one suffices: the later one, unless it is not reached. */
+static bool is_spare_time(const Overview *overview, const GPtrArray *columns, guint index, RowId row)
+{
+    const OverviewColumn *column = columns->pdata[index];
+    for (guint c = 0; column->share && c < columns->len; c++) {
+        const OverviewColumn *other = columns->pdata[c];
+        if (c == index || other->share != column->share)
+            continue;
+
+        bool later_is_reached = isfinite(overview_number(overview, columns->pdata[MAX(c, index)], row));
+        return later_is_reached == (c > index);
+    }
+    return false;
+}
+
 static char *row_sentence(const Overview *overview, const GPtrArray *columns, RowId row)
 {
     g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func(g_free);
     for (guint c = 0; c < columns->len; c++) {
         const OverviewColumn *column = columns->pdata[c];
-        const OverviewColumn *next = c + 1 < columns->len ? columns->pdata[c + 1] : NULL;
-        if (next && column->share && next->share == column->share && isfinite(overview_number(overview, next, row)))
+        if (is_spare_time(overview, columns, c, row))
             continue;
 
         g_autofree char *heading = overview_heading(overview->samples, column, false);
         g_autofree char *value = answer_value(overview, column, row);
-        g_ptr_array_add(clauses, g_strconcat(heading, " is ", value, NULL));
+        if (account_counts_duplicates(column->metric))
+            g_ptr_array_add(clauses, g_strdup_printf("a run has %s %s", value, heading));
+        else
+            g_ptr_array_add(clauses, g_strdup_printf("%s is %s", heading, value));
     }
     return layout_list(clauses);
 }
@@ -263,7 +280,8 @@ static void add_subjects(Answer *answer)
     for (guint i = 0; i < overview->subjects->len; i++) {
         OverviewColumn *column = overview->subjects->pdata[i];
         bool is_in_dip = has_dip && !column->is_asked;
-        bool is_in_goal = column->is_goal && (!column->is_asked || samples->points->len == 1 || is_level(overview, column));
+        bool is_in_goal =
+            column->is_goal && (!column->is_asked || samples->points->len == 1 || is_level(overview, column));
         if (is_in_goal || (is_in_dip && column->kind != OVERVIEW_SHARE)) {
             g_ptr_array_add(answer->told, column);
             continue;

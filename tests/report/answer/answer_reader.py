@@ -51,7 +51,7 @@ def numbers(line):
 
 
 def places(words, axis):
-    """Returns the values that words such as "up to 3, at 5 and from 8 on" cover.  `axis` has them in ascending order."""
+    """Returns the values that words such as "up to 3, at 5 and from 8 on" cover.  `axis` has all, ascending."""
     if words.strip() == "throughout":
         return list(axis)
 

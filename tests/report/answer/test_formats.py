@@ -42,7 +42,7 @@ def sweep():
     run(scenario(f"[variant chain] [variant ring] overlay.kind = ring; label = {LABEL}; [sweep] overlay.nodes = 3, 5"),
         "-j", 1)
     wanted = ("Time to 99 %, by nodes from 3 to 5 chain rises from 20.0 ms to 40.0 ms "
-              f"{LABEL} rises from 10.0 ms to 20.0 ms Proven to lead {LABEL} throughout. With nodes = 5, the best first")
+              f"{LABEL} rises from 10.0 ms to 20.0 ms Proven to lead {LABEL} throughout. With nodes = 5")
 
     def latex_words(markup):
         markup = re.sub(r"\\begin{list}.*?\\relax|\\end{list}|\\item\[|\\hfill]", "", markup, flags=re.S)

@@ -51,8 +51,9 @@ def many_series():
                  "[variant wide] network.latency = 50 ms; [sweep] workload.w.size = 1 kB, 5 kB, 50 kB; "
                  "workload.w.publications = 1, 2, 3, 4, 5, 6, 7"), "-j", 1)
     block = subject()
-    got = [(count, stated_leaders(clauses, [1, 5, 50])) for count, clauses in re.findall(r"= (\d): (.*?)\.", *block.lead)]
-    equal(got, [(count, [(1, "near"), (5, "near"), (50, "wide")]) for count in "1234567"], "each condition has its leads")
+    got = [(count, stated_leaders(clauses, [1, 5, 50]))
+           for count, clauses in re.findall(r"= (\d): (.*?)\.", *block.lead)]
+    equal(got, [(count, [(1, "near"), (5, "near"), (50, "wide")]) for count in "1234567"], "all leads are named")
     equal(block.lines, {}, "which stand in place of so many lines")
 
 

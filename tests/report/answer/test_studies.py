@@ -127,8 +127,9 @@ def swept_values():
     has(read(markdown("close-second")).blocks[0].lines[""], "best.* at neighbors = [67].*; at [67], not proven worse",
         "a close second is named")
     answer = read(other_markdown("close-second", "3, 6, 7", "3, 6, 7, 8"))
-    has(answer.blocks[0].lines[""], "best at neighbors = 8; at 6 and 7, not proven worse",
-        "and a better value removes no doubt")
+    line = answer.blocks[0].lines[""]
+    check("best at neighbors = 8" in line and not any(row[1] in line for row in answer.table.rows[1:3]),
+          "and beside a better value, the two get no order", line)
 
     has(course("[workload w] publications = 40; [sweep] network.upload = 6 kbit/s, 1 Mbit/s"),
         r"^falls from >.*; overloaded at 6 kbit/s$", "a bound keeps its mark")
@@ -153,7 +154,8 @@ def cases():
 
 def subjects():
     two = "[overlay] nodes = 9; [variant chain] [variant star] overlay.kind = star; "
-    for plot, label, values in (("x = cdf(load)", "Result", [10, 80]), ("x = variant; y = bars(hops_max)", "Result", [1, 8]),
+    for plot, label, values in (("x = cdf(load)", "Result", [10, 80]),
+                                ("x = variant; y = bars(hops_max)", "Result", [1, 8]),
                                 ("x = time; y = available", "Delivery", [100])):
         answer = by_hand(f"{two}[plot p] {plot}")
         equal((answer.points[0].lines[0][0], numbers(answer.points[0].lines[0][1])), (label, values), f"first: {plot}")
@@ -195,8 +197,8 @@ def dips():
 
 
 def costs():
-    answer = by_hand("[network] loss = 10 %; [protocol] kind = tree; [scenario] replications = 10; [overlay] nodes = 9; "
-                     "[variant plain] [variant retransmit] protocol.over = rpc")
+    answer = by_hand("[network] loss = 10 %; [protocol] kind = tree; [scenario] replications = 10; "
+                     "[overlay] nodes = 9; [variant plain] [variant retransmit] protocol.over = rpc")
     has(lines_of(answer)["Cost"], r"^plain sends .*\. Not ranked .*retransmissions.*: retransmit", "an incomplete cost")
     equal(markdown_tables(text("compare", "out", "--format", "md", "--metric", "bytes_per_byte"))[0].rows[0][-1],
           "not comparable", "wins in no table")
@@ -205,7 +207,7 @@ def costs():
     links = "[overlay] kind = file; path = links.csv; [variant flood] [variant unicast] protocol.kind = unicast; "
     has(lines_of(by_hand(links + "[network] latency = link(delay, ms)"))["Cost"], "however many links",
         "a unicast over several links counts once")
-    has(text("run", "s.ini", "-o", "out", "--metric", "stress_mean"), r"graph\(FILE", "routers from a file would count them")
+    has(text("run", "s.ini", "-o", "out", "--metric", "stress_mean"), r"graph\(FILE", "the hint names a file")
     check("links" not in lines_of(by_hand(links))["Cost"], "without such paths, the cost needs no caveat")
 
 
@@ -268,7 +270,7 @@ def conditions():
     check("Timing" not in lines_of(by_hand(f"{trees}{crash}1.5 s")), "or in time for a repair")
 
     has(lines_of(by_hand(f"{RING}overlay.nodes = 4"))["Unequal"], "in the number of nodes.$", "one node more")
-    check("Unequal" not in lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4")), "unless that is the question")
+    check("Unequal" not in lines_of(by_hand("[variant a] [variant b] overlay.nodes = 4")), "unless that is asked")
     meshes = "[overlay] nodes = 12; [variant a] overlay.kind = hyparview; [variant b] overlay.kind = ring; "
     has(lines_of(by_hand(meshes))["Unequal"], "in the transport.$", "an overlay brings its own connections")
     check("Unequal" not in lines_of(by_hand(meshes + "protocol.over = connection")), "which the other can have too")
@@ -368,7 +370,8 @@ def chance():
     check("chance" not in read(markdown("exact")).text, "an exact one needs none")
 
     answer = read(markdown("twins"))
-    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* 50 % is not proven", "only one twin reaches half")
+    has(lines_of(answer)["Speed"], "never reaches half, and stays at .* 50 % is not proven",
+        "only one twin reaches half")
     check(answer.table.rows[1][2].endswith("?") and not answer.conditions, "and the table doubts it too")
 
     answer = by_hand("[scenario] replications = 3; [overlay] kind = star; [variant a] [variant b] "
@@ -385,8 +388,7 @@ def rare_outages():
     has(lines["Tail"], "^mesh (?!.*chance)", "and a lead over the variant that lacks it")
 
     lines = study("one-split")
-    check("chance" in lines["Delivery"] and re.search("99 % is not proven", lines["Tail"]) and "order" not in lines["Tail"],
-          "a variant that misses 99 % is in no order, and the other may miss it too", lines)
+    check("chance" in lines["Delivery"] and "order" not in lines["Tail"], "a variant below 99 % is in no order", lines)
 
 
 def verdict(name, metric):

@@ -5,6 +5,7 @@ import csv
 import math
 import re
 import statistics
+import traceback
 
 from answer_reader import PLACES, places, read
 from document_reader import NUMBER, number
@@ -44,6 +45,11 @@ class Results:
         gap, error = statistics.fmean(gaps), statistics.stdev(gaps) / math.sqrt(RUNS)
         return gap / error if error > 1e-12 else 0 if abs(gap) < 1e-12 else math.copysign(math.inf, gap)
 
+    def beats(self, ahead, behind):
+        """Of the 64 signs that six differences can have, only all equal ones are significant."""
+        wins_each_run = all(self.study.sign * (a - b) > 0 for a, b in zip(ahead, behind))
+        return wins_each_run or self.t(ahead, behind) > T_SIGNIFICANT
+
 
 def check_ends(line, results, along):
     first, *_, last = along.values()
@@ -56,9 +62,11 @@ def check_ends(line, results, along):
                                      line).groups()
     assert shows(low, results.mean(first)) and shows(high, results.mean(last))
     if not turn and low != high:
-        change = results.t(last, first) * results.study.sign
+        best, ties = best_places(line, results.study)
+        ends = {min(along), max(along)}
+        is_sure = (results.beats(first, last) or results.beats(last, first)) and not (ends & {*best} and ends & {*ties})
         seen[verb] += 1
-        assert verb == ("rises" if change > T_SIGNIFICANT else "falls" if change < -T_SIGNIFICANT else "goes")
+        assert verb == ("goes" if not is_sure else "rises" if sum(last) > sum(first) else "falls")
         assert (verb == "goes") == ("may be chance" in line)
 
 
@@ -76,8 +84,8 @@ def check_best(line, results, along):
         assert all(shows(printed, results.mean(along[place])) for place in best)
 
     for place in set(along) - set(best):
-        t = results.t(along[best[0]], along[place])
-        assert t < T_CERTAIN if place in ties else t > T_SIGNIFICANT, (place, t)
+        pair = along[best[0]], along[place]
+        assert results.t(*pair) < T_CERTAIN if place in ties else results.beats(*pair), place
 
 
 def check_first_enough(line, results, along):
@@ -116,7 +124,7 @@ def check_leads(block, results):
     seen["lead"] += len(said)
     for leader in said:
         values = values_of(results.runs, leader)
-        assert min(results.t(values, rival) for rival in rivals_of(results.runs, leader, study.axis)) > T_SIGNIFICANT
+        assert all(results.beats(values, rival) for rival in rivals_of(results.runs, leader, study.axis))
 
     for row, values in results.runs:
         rivals = rivals_of(results.runs, row, study.axis)
@@ -127,7 +135,7 @@ def check_leads(block, results):
 def check_costs(answer, results):
     """The other columns are quoted in three forms."""
     quoted = [(named(point), value) for point, value in
-              re.findall(rf"With ([^:.]*?), (?:[^:]*? )?bytes per byte is ({NUMBER})", answer.text)]
+              re.findall(rf"With ([^:.]*?), (?:[a-z]+ [^:=]*? )?bytes per byte is ({NUMBER})", answer.text)]
     for point in answer.points:
         for clause in dict(point.lines).get("Cost", "").partition(" The order")[0].split("; "):
             quoted += [({**named(point.title), "variant": name}, re.search(NUMBER, clause)[0])
@@ -168,8 +176,8 @@ for seed in range(300 if SLOW else 36):
     try:
         check_answer(read(printed), Results(generated), form)
         check(True, f"study {seed}")
-    except AssertionError as fault:
-        check(False, f"study {seed}", f"{fault!r}\n{generated.lines}\n{printed.rpartition('|')[2]}")
+    except AssertionError:
+        check(False, f"study {seed}", f"{printed.rpartition('|')[2]}{generated.lines}\n{traceback.format_exc()}")
 
 check(len(+seen) == 17, f"the studies have all kinds of claims: {dict(seen)}")
 end()

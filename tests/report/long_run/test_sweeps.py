@@ -33,7 +33,8 @@ def claims(block, study, long):
     for name, line in block.lines.items():
         along = {place: values_of(long, study.row(named(name), place)) for place in study.values}
         best, ties = best_places(line, study) if not line.startswith(("met", "not met")) else ([], [])
-        yield from (("best", beats(along[best[0]], along[place])) for place in along if best and place not in best + ties)
+        yield from (("best", beats(along[best[0]], along[place]))
+                    for place in along if best and place not in best + ties)
 
         for stretch in stretches(line, study):
             side = study.sign * (1 if stretch.is_met else -1)

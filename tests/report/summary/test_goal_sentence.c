@@ -120,7 +120,8 @@ static void a_latency_names_the_share_that_it_covers(void)
         { MET "delivery_ratio: 0.982*3" FAST, "*: met only for the 98.2 % that arrive (97.0* ms)." },
         { MET "delivery_ratio: 0.99*3" FAST, "*: met (97.0 ms)." },
         { MISSED "delivery_ratio: 0.5*3" FAST, "*: not met (103* ms)." },
-        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5), "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
+        { MET "delivery_ratio: 0.982*3" FAST GOAL(e, delivery_ratio, ge, 0.5),
+          "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
           "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5; not proven at 5)." },
     };
@@ -175,7 +176,8 @@ static void each_series_gets_its_borders(void)
           "*: children = 2 not met throughout (103 ms) children = 3 not met at nodes = 4 (103 ms); met at 5 (97.0 ms)" },
         { BOTH(4, 2) MISSED BOTH(5, 3) MET FAST,
           "*: nodes = 4 and children = 2* not met (103 ms) nodes = 5 and children = 3* met (97.0 ms)" },
-        { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST, "*. By nodes from 4 to 5: met at nodes = 4 (97.0 ms); not met at 5 (103 ms)." },
+        { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST,
+          "*. By nodes from 4 to 5: met at nodes = 4 (97.0 ms); not met at 5 (103 ms)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);

@@ -160,7 +160,8 @@ def one_sentence_everywhere():
 
     for form, words_of in ("table", str), ("markdown", markdown_text), ("latex", latex_words):
         for command in ("run", file, "-o", "out"), ("compare", file, "-o", "out"), ("compare", "out"):
-            equal(sentence_in(words_of(banyan(*command, "--format", form).stdout)), sentence, f"{command[:2]} as {form}")
+            equal(sentence_in(words_of(banyan(*command, "--format", form).stdout)), sentence,
+                  f"{command[:2]} as {form}")
 
     reports = ("html", "html", html_text), ("markdown", "md", markdown_text), ("latex", "tex", latex_words)
     for form, name, words_of in reports:
