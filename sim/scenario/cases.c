@@ -11,9 +11,9 @@ const Param case_params[] = { { "label", PARAM_TEXT, 0, "", 0, 0,
                                 "name of the case in tables, figures and reports; default: NAME", NULL },
                               PARAM_END };
 
-static const Section *written_case(const Layers *layers, const char *name)
+const Section *case_section(const Layers *layers, const char *name)
 {
-    return ini_section(layers->file, section_kind("case"), name);
+    return name ? ini_section(layers->file, section_kind("case"), name) : NULL;
 }
 
 const char *case_at(const Layers *layers, char *const *values)
@@ -31,7 +31,7 @@ const Ini *case_lines(const Layers *layers, const char *name)
 
 const char *case_label(const Layers *layers, const char *name)
 {
-    const Section *section = written_case(layers, name);
+    const Section *section = case_section(layers, name);
     const Entry *label = section ? section_entry(section, "label") : NULL;
     return label ? label->value : name;
 }
@@ -80,48 +80,68 @@ bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *set
 
 /* ---- choosing one case ---- */
 
-void cases_keep(Layers *layers, const char *name, Faults *faults)
+/* Returns NAME for "case = NAME", and else NULL.  Free it. */
+static char *case_named_by(const char *assignment)
 {
-    if (!case_lines(layers, name)) {
-        g_autofree char *hint = suggest(name, (const char *const *)layers->cases);
-        faults_add(faults, 0, NULL, CASE_KEY, "unknown case '%s'%s", name,
-                   *layers->cases ? hint : "; this scenario has no [case] sections, so remove the option");
-        return;
-    }
-
-    g_strfreev(layers->axes[0].values);
-    layers->axes[0].values = g_strdupv((char *[]){ (char *)name, NULL });
+    g_auto(GStrv) sides = g_strsplit(assignment, "=", 2);
+    bool names_case = g_strv_length(sides) == 2 && g_str_equal(g_strstrip(sides[0]), CASE_KEY);
+    return names_case ? g_strdup(g_strstrip(sides[1])) : NULL;
 }
 
-static bool is_left_out(const Layers *layers, const char *name)
-{
-    return case_lines(layers, name) && !g_strv_contains((const char *const *)layers->axes[0].values, name);
-}
-
-bool cases_leave_out(const Layers *layers, const Section *section)
+/* True for the section of one of these cases, and for a goal or plot that selects one of them. */
+static bool concerns_any(const Section *section, GPtrArray *names)
 {
     if (g_str_equal(section->kind, "case"))
-        return is_left_out(layers, section->name);
+        return section->name && g_ptr_array_find_with_equal_func(names, section->name, g_str_equal, NULL);
 
     bool is_plot = g_str_equal(section->kind, "plot");
     const Entry *entry =
         is_plot || g_str_equal(section->kind, "expect") ? section_entry(section, is_plot ? "at" : "where") : NULL;
     g_auto(GStrv) conditions = parse_list(entry ? entry->value : "");
     for (char **condition = conditions; *condition; condition++) {
-        g_auto(GStrv) sides = g_strsplit(*condition, "=", 2);
-        bool may_name_case = sides[0] && (!sides[1] || g_str_equal(g_strstrip(sides[0]), CASE_KEY));
-        if (may_name_case && is_left_out(layers, g_strstrip(sides[1] ? sides[1] : sides[0])))
+        g_autofree char *name = case_named_by(*condition);
+        if (g_ptr_array_find_with_equal_func(names, name ? name : *condition, g_str_equal, NULL))
             return true;
     }
     return false;
 }
 
+static void keep_case(Ini *file, const char *name, Faults *faults)
+{
+    g_autoptr(GPtrArray) others = g_ptr_array_new();
+    for (guint i = 0; i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
+        if (g_str_equal(section->kind, "case") && section->name && !g_str_equal(section->name, name))
+            g_ptr_array_add(others, (gpointer)section->name);
+    }
+
+    if (!ini_section(file, section_kind("case"), name)) {
+        g_autofree char *hint = suggest_from(name, others);
+        faults_add(faults, 0, NULL, CASE_KEY, "unknown case '%s'%s", name,
+                   others->len ? hint : "; this scenario has no [case] sections, so remove the option");
+        return;
+    }
+
+    for (guint i = file->sections->len; i-- > 0;)
+        if (concerns_any(file->sections->pdata[i], others))
+            g_ptr_array_remove_index(file->sections, i);
+}
+
+void cases_choose(Ini *file, const char *const *overrides, Faults *faults)
+{
+    g_autofree char *name = NULL;
+    for (guint i = overrides ? g_strv_length((char **)overrides) : 0; !name && i-- > 0;)
+        name = g_utf8_validate(overrides[i], -1, NULL) ? case_named_by(overrides[i]) : NULL;
+    if (name)
+        keep_case(file, name, faults);
+}
+
 void cases_refuse_several(const Layers *layers, const char *command, Faults *faults)
 {
-    if (!*layers->cases || !layers->axes[0].values[1])
+    if (!*layers->cases || !layers->cases[1])
         return;
 
-    const Section *second = written_case(layers, layers->cases[1]);
+    const Section *second = case_section(layers, layers->cases[1]);
     faults_add(faults, second->line, second->title, NULL,
                "%s judges one case at a time; choose one, for example with --set " CASE_KEY "=%s", command,
                layers->cases[0]);
@@ -138,7 +158,7 @@ static void refuse_shared_key(const Layers *layers, const char *name, const Sect
             continue;
 
         g_autofree char *path = g_strdelimit(g_strconcat(line->title, ".", entry->key, NULL), " ", '.');
-        faults_add(faults, entry->line, written_case(layers, name)->title, path,
+        faults_add(faults, entry->line, case_section(layers, name)->title, path,
                    "conflicts with the same key in [variant %s]; remove one of them", layers->variants[v]);
         return;
     }
@@ -154,7 +174,7 @@ void cases_check(const Layers *layers, Faults *faults)
 
     if (*layers->cases && metric_find(CASE_KEY)) {
         const Section *own = ini_section(layers->file, section_kind("metric"), CASE_KEY);
-        const Section *place = own ? own : written_case(layers, layers->cases[0]);
+        const Section *place = own ? own : case_section(layers, layers->cases[0]);
         faults_add(faults, place->line, place->title, NULL,
                    "a metric '" CASE_KEY "' conflicts with the column of the cases; rename the metric");
     }

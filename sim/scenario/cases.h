@@ -12,6 +12,9 @@ extern const Param case_params[]; /* the keys of [case NAME] that change only it
 /* Returns the name of the case at a sweep point with these values; NULL if the scenario has no cases. */
 const char *case_at(const Layers *layers, char *const *values);
 
+/* Returns the section [case NAME] of the file; NULL if there is none.  `name` may be NULL. */
+const Section *case_section(const Layers *layers, const char *name);
+
 /* Returns the lines of a case, each as a section with one entry; NULL if there is no such case.  `name` may be NULL. */
 const Ini *case_lines(const Layers *layers, const char *name);
 
@@ -30,11 +33,8 @@ bool cases_own_key(const Layers *layers, const char *title, const char *key);
 /* True if a line of a case belongs to a section that other variants add, but `setting` lacks. */
 bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *setting, const Section *line);
 
-/* Keeps only one case, for --set case=NAME. */
-void cases_keep(Layers *layers, const char *name, Faults *faults);
-
-/* True for a section of the file that --set has left out: another case, or a goal or plot for it. */
-bool cases_leave_out(const Layers *layers, const Section *section);
+/* Applies the last --set case=NAME: removes the other cases from the file, with their goals and plots. */
+void cases_choose(Ini *file, const char *const *overrides, Faults *faults);
 
 /* Reports each key that both a case and a variant set, and a metric with the name of the column of the cases. */
 void cases_check(const Layers *layers, Faults *faults);

@@ -29,12 +29,6 @@ guint sweep_case(const Samples *samples, guint point)
     return cases ? cases->places[point] : 0;
 }
 
-bool sweep_leaves_out(const Samples *samples, const char *title)
-{
-    const Section *section = settings_section(settings_file(samples), title);
-    return section && cases_leave_out(settings_layers(samples), section);
-}
-
 static guint64 bit_of(guint key)
 {
     return key < MAX_KEYS ? (guint64)1 << key : 0;

@@ -21,8 +21,5 @@ const SweepKey *sweep_cases(const Samples *samples);
 /* Returns the number of the case at a sweep point; 0 if the results have no cases. */
 guint sweep_case(const Samples *samples, guint point);
 
-/* True for a section of the scenario, such as "plot crash", that concerns a case which --set has left out. */
-bool sweep_leaves_out(const Samples *samples, const char *title);
-
 /* What tables and figures write in place of the value of an ignored key. */
 #define SWEEP_ANY_VALUE "any"
