@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenario/cases.h"
+#include "scenario/partial.h"
 #include "scenario/place.h"
 
 bool edits_have_same_key(const Edit *one, const Edit *other)
@@ -35,9 +36,8 @@ static bool kind_lacks_key(const Ini *ini, const Edit *edit)
 /* True if the key belongs to a kind that `layer` chooses, so that the section in the file would refuse it. */
 static bool needs_kind_of(const Ini *file, const Ini *layer, const Edit *edit)
 {
-    Edit kind = { .section = edit->section, .name = edit->name, .key = "kind" };
-    Edit mesh = { .section = edit->section, .name = edit->name, .key = "mesh" };
-    return (index_in(layer, &kind) >= 0 || index_in(layer, &mesh) >= 0) && kind_lacks_key(file, edit);
+    g_autofree char *title = g_strjoin(" ", edit->section, edit->name, NULL);
+    return (layer_gives(layer, title, "kind") || layer_gives(layer, title, "mesh")) && kind_lacks_key(file, edit);
 }
 
 /* True if a case sets the key, so that no variant may, or if the key needs a section or a kind that a case adds. */

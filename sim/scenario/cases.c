@@ -6,6 +6,7 @@
 #include "core/fault.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
+#include "scenario/partial.h"
 
 const Param case_params[] = { { "label", PARAM_TEXT, 0, "", 0, 0,
                                 "name of the case in tables, figures and reports; default: NAME", NULL },
@@ -36,21 +37,10 @@ const char *case_label(const Layers *layers, const char *name)
     return label ? label->value : name;
 }
 
-static const Entry *layer_entry(const Ini *layer, const char *title, const char *key)
-{
-    for (guint i = 0; i < layer->sections->len; i++) {
-        const Section *line = layer->sections->pdata[i];
-        const Entry *entry = &g_array_index(line->entries, Entry, 0);
-        if (g_str_equal(line->title, title) && (!key || g_str_equal(entry->key, key)))
-            return entry;
-    }
-    return NULL;
-}
-
 bool any_layer_sets(const GPtrArray *layers, const char *title, const char *key)
 {
     for (guint i = 0; i < layers->len; i++)
-        if (layer_entry(layers->pdata[i], title, key))
+        if (layer_gives(layers->pdata[i], title, key))
             return true;
     return false;
 }
@@ -74,7 +64,7 @@ bool cases_own_key(const Layers *layers, const char *title, const char *key)
 bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *setting, const Section *line)
 {
     bool is_optional = line->name || g_str_equal(line->kind, "protocol");
-    return is_optional && !ini_section(setting, line->type, line->name) && !layer_entry(lines, line->title, "kind") &&
+    return is_optional && !ini_section(setting, line->type, line->name) && !layer_gives(lines, line->title, "kind") &&
            any_layer_sets(layers->of_variants, line->title, NULL);
 }
 
@@ -154,7 +144,7 @@ static void refuse_shared_key(const Layers *layers, const char *name, const Sect
 {
     const Entry *entry = &g_array_index(line->entries, Entry, 0);
     for (guint v = 0; layers->variants[v]; v++) {
-        if (!layer_entry(layers->of_variants->pdata[v], line->title, entry->key))
+        if (!layer_gives(layers->of_variants->pdata[v], line->title, entry->key))
             continue;
 
         g_autofree char *path = g_strdelimit(g_strconcat(line->title, ".", entry->key, NULL), " ", '.');

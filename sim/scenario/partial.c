@@ -14,11 +14,11 @@ static const struct {
     { "mq-queue", "qmgr" },
 };
 
-static bool layer_gives(const Ini *layer, const Section *section, const char *key)
+bool layer_gives(const Ini *layer, const char *title, const char *key)
 {
     for (guint i = 0; i < layer->sections->len; i++) {
-        const Section *other = layer->sections->pdata[i];
-        if (strcmp(other->title, section->title) == 0 && section_entry(other, key))
+        const Section *line = layer->sections->pdata[i];
+        if (strcmp(line->title, title) == 0 && (!key || section_entry(line, key)))
             return true;
     }
     return false;
@@ -26,7 +26,7 @@ static bool layer_gives(const Ini *layer, const Section *section, const char *ke
 
 static bool is_given(const Layers *layers, const Section *section, const char *key)
 {
-    return layer_gives(layers->swept, section, key) || layer_gives(layers->sets, section, key);
+    return layer_gives(layers->swept, section->title, key) || layer_gives(layers->sets, section->title, key);
 }
 
 const char *partial_missing_key(const Layers *layers, const Section *section)

@@ -3,6 +3,9 @@
 #pragma once
 #include "scenario/layers.h"
 
+/* True if the lines of a variant, a case, [sweep] or --set have a key of the section.  `key` NULL: any key. */
+bool layer_gives(const Ini *layer, const char *title, const char *key);
+
 /* Returns a required key of the section that neither [sweep] nor --set gives it; NULL if there is none. */
 const char *partial_missing_key(const Layers *layers, const Section *section);
 
