@@ -6,6 +6,7 @@
 #include "core/path.h"
 #include "core/spelling.h"
 #include "core/table/source.h"
+#include "scenario/cases.h"
 #include "scenario/join/join_private.h"
 
 typedef struct {
@@ -117,6 +118,14 @@ static char *moved_value(Move *move, const Param *param, const char *value)
 
 char *join_moved_entry(PathMove move, const Section *section, const Entry *entry)
 {
+    /* A line of a case has the type of the key that it sets. */
+    const Ini *lines = g_str_equal(section->kind, "case") ? case_lines(move.layers, section->name) : NULL;
+    for (guint i = 0; lines && i < lines->sections->len; i++) {
+        const Section *line = lines->sections->pdata[i];
+        if (line->line == entry->line)
+            return join_moved_entry(move, line, entry_at(line, 0));
+    }
+
     if (!section->type->affects_runs || g_str_equal(move.from, move.to))
         return NULL;
 

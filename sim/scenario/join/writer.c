@@ -2,6 +2,7 @@
 /* Appends lines to the joined text, and records where they come from. */
 #include <string.h>
 
+#include "core/param_text.h"
 #include "scenario/ini_line.h"
 #include "scenario/join/join_private.h"
 
@@ -76,6 +77,12 @@ char *join_usual_value(const Join *join, const JoinFile *file, const Section *se
     return moved ? moved : g_strdup(entry->value);
 }
 
+static char *canonical_value(const Join *join, const JoinFile *file, const Section *section, const Entry *entry)
+{
+    g_autofree char *value = join_usual_value(join, file, section, entry);
+    return param_canonical(NULL, value);
+}
+
 bool join_sections_equal(const Join *join, const JoinFile *file, const Section *section, const JoinFile *other_file,
                          const Section *other)
 {
@@ -84,9 +91,12 @@ bool join_sections_equal(const Join *join, const JoinFile *file, const Section *
 
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *same_key = section_entry(other, entry_at(section, i)->key);
-        g_autofree char *value = join_usual_value(join, file, section, entry_at(section, i));
-        g_autofree char *other_value = same_key ? join_usual_value(join, other_file, other, same_key) : NULL;
-        if (g_strcmp0(value, other_value) != 0)
+        if (!same_key)
+            return false;
+
+        g_autofree char *value = canonical_value(join, file, section, entry_at(section, i));
+        g_autofree char *other_value = canonical_value(join, other_file, other, same_key);
+        if (!g_str_equal(value, other_value))
             return false;
     }
     return true;
