@@ -5,6 +5,7 @@
 #include "report/format/layout.h"
 #include "report/format/table.h"
 #include "report/setup/setup_private.h"
+#include "report/stored/sweep_scope.h"
 #include "scenario/look.h"
 
 enum {
@@ -283,19 +284,23 @@ static void add_conditions(Description *setup)
     phrase_key(setup, "; deadline ", "scenario", "deadline");
 }
 
-/* `cases` is an array of DescribedCase.  Their failures do not happen together, so each gets a sentence. */
-static void add_cases(Description *setup, const GArray *cases)
+/* The failures of the cases do not happen together, so each case gets a sentence. */
+static void add_cases(Description *setup, const SweepKey *cases)
 {
-    for (guint i = 0; i < MIN(cases->len, MAX_CASES); i++) {
-        DescribedCase *one = &g_array_index(cases, DescribedCase, i);
-        add_conditions(&one->setup);
-        one->setup.is_brief = true;
-        setup_add_case_keys(&one->setup);
-        phrase_value(setup, ". Case \"", one->label);
-        g_string_append_printf(setup->text, "\": %s", one->setup.text->str + strlen("; "));
+    guint shown = 0;
+    for (guint i = 0; i < cases->count; i++) {
+        g_auto(Description) own = description_of_case(setup, i);
+        if (!own.rows->len || ++shown > MAX_CASES)
+            continue;
+
+        add_conditions(&own);
+        own.is_brief = true;
+        setup_add_case_keys(&own);
+        phrase_value(setup, ". Case \"", cases->values[i].text);
+        g_string_append_printf(setup->text, "\": %s", own.text->str + strlen("; "));
     }
-    if (cases->len > MAX_CASES)
-        g_string_append_printf(setup->text, ". The set-up describes all %u cases", cases->len);
+    if (shown > MAX_CASES)
+        g_string_append_printf(setup->text, ". The set-up describes all %u cases", shown);
 }
 
 char *setup_caption(const Samples *samples, const GArray *variants, const GArray *points)
@@ -312,9 +317,8 @@ char *setup_caption(const Samples *samples, const GArray *variants, const GArray
 
     caption_add_limits(&setup);
 
-    g_autoptr(GArray) cases = description_cases(&setup);
-    if (cases->len)
-        add_cases(&setup, cases);
+    if (sweep_cases(samples))
+        add_cases(&setup, sweep_cases(samples));
     else
         add_conditions(&setup);
     return g_strconcat(setup.text->str, ".", NULL);

@@ -4,23 +4,7 @@
 
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
-#include "report/stored/sweep_scope.h"
 #include "scenario/cases.h"
-
-GArray *description_cases(const Description *setup)
-{
-    GArray *cases = g_array_new(FALSE, FALSE, sizeof(DescribedCase));
-    const SweepKey *key = sweep_cases(setup->samples);
-    for (guint place = 0; key && place < key->count; place++) {
-        DescribedCase one = { .label = key->values[place].text, .setup = description_at_value(setup, key, place) };
-        if (one.setup.rows->len)
-            g_array_append_val(cases, one);
-        else
-            description_clear(&one.setup);
-    }
-    g_array_set_clear_func(cases, (GDestroyNotify)description_clear); /* of the first member */
-    return cases;
-}
 
 bool section_belongs_to_cases(const Samples *samples, const Section *section)
 {

@@ -10,6 +10,7 @@
 #include "report/stored/sweep.h"
 #include "report/setup/setup_private.h"
 #include "report/format/table.h"
+#include "report/stored/sweep_scope.h"
 #include "scenario/look.h"
 
 static bool any_row_has(const Description *setup, const Section *section)
@@ -53,14 +54,14 @@ Description description_new(const Samples *samples, const GArray *variants, cons
     return description_of_rows(samples, rows, all_variants ? samples->variants->len : variants->len, shared->sections);
 }
 
-Description description_at_value(const Description *setup, const SweepKey *key, guint place)
+Description description_of_case(const Description *setup, guint place)
 {
     GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
     for (guint i = 0; i < setup->rows->len; i++)
-        if (key->places[description_row(setup, i)->point] == place)
+        if (sweep_case(setup->samples, description_row(setup, i)->point) == place)
             g_array_append_vals(rows, description_row(setup, i), 1);
 
-    Description own = description_of_rows(setup->samples, rows, setup->variants, setup->sections);
+    Description own = description_of_rows(setup->samples, rows, setup->variants, settings_shared(setup->samples, NULL)->sections);
     own.is_brief = setup->is_brief;
     return own;
 }

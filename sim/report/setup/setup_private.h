@@ -60,8 +60,8 @@ Description description_of_variant(const Description *setup, guint place);
 /* The same for several (guint). */
 Description description_of_variants(const Description *setup, const GArray *places);
 
-/* Describes only the rows in which a swept key has its value number `place`; there may be none. */
-Description description_at_value(const Description *setup, const SweepKey *key, guint place);
+/* Describes only the rows of case number `place`; there may be none. */
+Description description_of_case(const Description *setup, guint place);
 
 void description_clear(Description *setup);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Description, description_clear)
@@ -188,14 +188,6 @@ void setup_tell_stored_phrases(Description *setup);
 bool setup_has_constant_interval(const Description *setup);
 
 /* ---- setup_cases.c ---- */
-
-typedef struct {
-    Description setup;
-    const char *label;
-} DescribedCase;
-
-/* Returns a DescribedCase for each case of the rows.  Free the array. */
-GArray *description_cases(const Description *setup);
 
 /* True if the lines of the cases describe this section: a failure that one changes, or a section that only they add. */
 bool section_belongs_to_cases(const Samples *samples, const Section *section);
