@@ -57,6 +57,11 @@ check(in_order(slow, "70 ms", '"more"') and "ms" not in calm, "a case tells its 
 check(in_order(changed.split("Cases")[0], "5-20 ms", "case") and "more" not in changed.split("Cases")[0],
       "the shared fields keep the values of the file", changed)
 
+kinds = screen("run", BASE | {"protocol": {"kind": "tree"}, "case calm": {}, "case ring": {"overlay.kind": "ring"},
+                              "case flood": {"protocol.kind": "flood"}})
+check(in_order(kinds.split("Cases")[0], "Overlay", "random-regular", "case", "Protocol", "tree", "case"),
+      "they also keep a kind that a case changes", kinds)
+
 # ---- the headline ----
 
 for name, scenario in ("variants", STUDY), ("no variants", {title: keys for title, keys in STUDY.items()
