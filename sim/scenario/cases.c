@@ -154,9 +154,23 @@ static void refuse_shared_key(const Layers *layers, const char *name, const Sect
     }
 }
 
+/* Tables and figures would show the rows of both cases under one heading.  `seen` maps labels to names. */
+static void refuse_repeated_label(const Layers *layers, const char *name, GHashTable *seen, Faults *faults)
+{
+    const Section *section = case_section(layers, name);
+    const char *label = case_label(layers, name);
+    const char *earlier = g_hash_table_lookup(seen, label);
+    if (earlier)
+        faults_add(faults, section->line, section->title, NULL, "[case %s] is shown as '%s' too; change one label",
+                   earlier, label);
+    g_hash_table_insert(seen, (gpointer)label, (gpointer)name);
+}
+
 void cases_check(const Layers *layers, Faults *faults)
 {
+    g_autoptr(GHashTable) labels = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; layers->cases[i]; i++) {
+        refuse_repeated_label(layers, layers->cases[i], labels, faults);
         const GPtrArray *lines = ((const Ini *)layers->of_cases->pdata[i])->sections;
         for (guint k = 0; k < lines->len; k++)
             refuse_shared_key(layers, layers->cases[i], lines->pdata[k], faults);

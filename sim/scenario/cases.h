@@ -36,7 +36,7 @@ bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *set
 /* Applies the last --set case=NAME: removes the other cases from the file, with their goals and plots. */
 void cases_choose(Ini *file, const char *const *overrides, Faults *faults);
 
-/* Reports each key that both a case and a variant set, and a metric with the name of the column of the cases. */
+/* Reports a repeated label, a key that both a case and a variant set, and a metric with the name CASE_KEY. */
 void cases_check(const Layers *layers, Faults *faults);
 
 /* Reports an error if several cases would run.  `command` can judge only one. */

@@ -24,6 +24,8 @@ tells(2, STUDY | {"case x": {"failure.f.kind": "crash", "failure.f.count": 1, "f
 tells(2, STUDY | {"case x": {"scenario.seed": 2}}, "scenario.seed", "[case x]", "set it in [scenario]")
 tells(2, STUDY | {"case x": {"protocol.kind": "flood"}}, "protocol.kind", "[case x]", "[variant tree]", "remove")
 tells(2, STUDY | {"case  crash": {}}, "[case  crash", "repeated")
+tells(2, STUDY | {"case x": {"label": "mass crash"}}, "[case x]", "[case crash]", "change one label")
+tells(2, STUDY | {"case x": {"label": "lossy"}}, "[case x]", "[case lossy]", "change one label")
 tells(2, STUDY | {"case": {}}, "[case]", "[case NAME]")
 tells(2, STUDY | {"sweep": {"case": "split, lossy"}}, "case =", "[sweep] case", "--set case=")
 GOAL = {"metric": "delivery_ratio", "op": "ge", "value": 0}
