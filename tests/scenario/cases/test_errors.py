@@ -39,9 +39,8 @@ says(2, "no [case]", "--set case needs cases", "check", save(BASE | VARIANTS), "
 
 tells(0, STUDY | {"sweep": {"network.loss": "1 %, 2 %"}}, "network.loss = 5", "[sweep] replaces", "'lossy'")
 tells(0, STUDY, "network.loss", "--set replaces", "'lossy'", options=["--set", "network.loss=1 %"])
-noted = banyan("check", save(STUDY | {"case x": {"protocol.fanout": 2}}))
-check(in_order(noted.stderr, "[case x] protocol.fanout", "does not apply", "tree") and "gossip" not in noted.stderr,
-      "a note names the variant that lacks a key of a case", noted.stderr)
+says(0, "[case x] protocol.fanout does not apply to the variant without this key: tree", "a variant lacks a key of a case",
+     "check", save(STUDY | {"case x": {"protocol.fanout": 2}}))
 
 for command in "tune", "choose":
     tells(2, STUDY | {"expect e": GOAL}, "[case crash]", "--set case=split", command=command)
