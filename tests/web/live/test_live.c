@@ -280,7 +280,7 @@ static void the_size_is_that_of_the_runs_shown(void)
         { "[overlay]\nkind = ring\nnodes = 1000\n[variant mesh]\noverlay.nodes = 10\n", "" },
         { "[overlay]\nkind = ring\nnodes = 1000\n[sweep]\noverlay.nodes = 10, 1000\n", "first sweep point" },
         { "[overlay]\nkind = ring\n[sweep]\noverlay.nodes = 10, 20\n", "first sweep point" },
-        { "[overlay]\nkind = ring\n[case a]\noverlay.nodes = 10\n[case b]\noverlay.nodes = 20\n", "first case" },
+        { "[overlay]\nkind = ring\n[case a]\noverlay.nodes = 10\n[case b]\noverlay.nodes = 20\n", "one case" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         LiveWorld *world = open_flood(rows[i].sections);
