@@ -61,7 +61,8 @@ Description description_of_case(const Description *setup, guint place)
         if (sweep_case(setup->samples, description_row(setup, i)->point) == place)
             g_array_append_vals(rows, description_row(setup, i), 1);
 
-    Description own = description_of_rows(setup->samples, rows, setup->variants, settings_shared(setup->samples, NULL)->sections);
+    Description own =
+        description_of_rows(setup->samples, rows, setup->variants, settings_shared(setup->samples, NULL)->sections);
     own.is_brief = setup->is_brief;
     return own;
 }
