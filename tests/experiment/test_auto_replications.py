@@ -144,6 +144,13 @@ def test_edit_changes_the_number():
     equal(query("results/s")("SELECT sum(wall_s) FROM run"), first, "and no run is repeated")
 
 
+def test_explanations_of_many_runs():
+    write("s.ini", star(30).replace("[overlay]", "loss = 1 %\n[overlay]").replace("auto", "200"))
+    text("report", "s.ini", "-o", "report.html")
+    check("mean of 10 runs" in Path("report.html").read_text().lower(), "a report explains the first ten of many runs")
+    says(0, "only the first 10 of 2000 runs", "and so does `why`", "why", "s.ini", "--set=scenario.replications=2000")
+
+
 def interrupted(pattern, *words):
     """Starts a command on a terminal, and presses Ctrl-C when its progress matches.  Returns all that it has shown."""
     ours, theirs = pty.openpty()
@@ -205,7 +212,8 @@ def test_joined_files():
 
 
 for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_fewer_runs_leave_the_figures,
-             test_edit_changes_the_number, test_interruptions, test_with_other_keys, test_joined_files):
+             test_edit_changes_the_number, test_explanations_of_many_runs, test_interruptions,
+             test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)
     os.chdir(test.__name__)
     test()

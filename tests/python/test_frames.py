@@ -336,7 +336,8 @@ for seed in "12":
 # Up to 1.1.0, a failure that leaves the overlay as it is gave no metrics of connectivity.
 mute = banyan.run(CHAIN + "[failure f]\nkind = mute\nnodes = 2\n", output="mute")
 for what, names in ("the frame", mute.columns), ("runs.csv", pandas.read_csv("mute/runs.csv").columns):
-    equal([*sorted(names[-4:-1]), names[-1]], ["connected_least", "connected_mean", "missed_by_departure", "events_total"],
+    equal([*sorted(names[-4:-1]), names[-1]],
+          ["connected_least", "connected_mean", "missed_by_departure", "events_total"],
           f"they move no released column of {what}")
 
 banyan.run(CHAIN + "[failure f]\nkind = crash\n[sweep]\nfailure.f.fraction = 0 %, 50 %\n", output="from-zero")
