@@ -39,7 +39,7 @@ says(2, "no [case]", "--set case needs cases", "check", save(BASE | VARIANTS), "
 
 tells(0, STUDY | {"sweep": {"network.loss": "1 %, 2 %"}}, "network.loss = 5", "[sweep] replaces", "'lossy'")
 tells(0, STUDY, "network.loss", "--set replaces", "'lossy'", options=["--set", "network.loss=1 %"])
-says(0, "[case x] protocol.fanout does not apply to the variant without this key: tree", "a variant lacks a key of a case",
+says(0, "[case x] protocol.fanout does not apply to the variant without this key: tree", "a variant lacks a key",
      "check", save(STUDY | {"case x": {"protocol.fanout": 2}}))
 
 for command in "tune", "choose":
