@@ -1,17 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Describes each case by itself.  The other fields of the set-up leave out what a case adds. */
-#include <string.h>
-
 #include "report/setup/sentences.h"
 #include "report/setup/setup_sections.h"
 #include "scenario/cases.h"
 
-bool section_belongs_to_cases(const Samples *samples, const Section *section)
+bool cases_change_failures(const Samples *samples)
 {
-    const Layers *layers = settings_layers(samples);
-    if (g_str_equal(section->kind, "failure"))
-        return any_layer_sets(layers->of_cases, section->title, NULL);
-    return cases_add_section(layers, section->title);
+    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (g_str_equal(section->kind, "failure") &&
+            any_layer_sets(settings_layers(samples)->of_cases, section->title, NULL))
+            return true;
+    }
+    return false;
 }
 
 /* Returns the settings of the first row in which the case has set a key; NULL if there is none.  The phrases of a
@@ -73,23 +75,4 @@ void setup_add_case_keys(Description *own)
         if (!g_str_equal(section->kind, "failure"))
             add_section(own, section);
     }
-}
-
-char *case_line(Description *own)
-{
-    setup_add_case_keys(own);
-
-    bool has_failures = false;
-    for (guint i = own->sections->len; i-- > 0;) {
-        const Section *section = own->sections->pdata[i];
-        if (g_str_equal(section->kind, "failure") && !section_belongs_to_cases(own->samples, section))
-            g_ptr_array_remove_index(own->sections, i);
-        else
-            has_failures |= g_str_equal(section->kind, "failure");
-    }
-    if (has_failures)
-        setup_add_failures(own);
-
-    g_string_replace(own->text, "\n", "", 0);
-    return g_strdup(own->text->len ? own->text->str + strlen("; ") : "no change");
 }

@@ -5,6 +5,7 @@
 #include "registry.h"
 #include "report/stored/row_facts.h"
 #include "report/setup/sentences.h"
+#include "scenario/cases.h"
 
 void setup_tell_stored_phrases(Description *setup)
 {
@@ -319,7 +320,7 @@ void setup_add_planned_workloads(Description *setup)
 
 static bool is_in_all_variants(const Samples *samples, const Section *section)
 {
-    if (section_belongs_to_cases(samples, section))
+    if (cases_add_section(settings_layers(samples), section->title))
         return false;
 
     for (guint v = 0; v < samples->variants->len; v++)

@@ -11,6 +11,7 @@
 #include "report/setup/setup_private.h"
 #include "report/format/table.h"
 #include "report/stored/sweep_scope.h"
+#include "scenario/cases.h"
 #include "scenario/look.h"
 
 static bool any_row_has(const Description *setup, const Section *section)
@@ -561,7 +562,7 @@ static bool is_added_by_some(const Description *setup, const Section *section)
     if (!section->name || g_str_equal(section->kind, "failure") ||
         settings_section(settings_file(setup->samples), section->title))
         return false;
-    if (section_belongs_to_cases(setup->samples, section))
+    if (cases_add_section(settings_layers(setup->samples), section->title))
         return true;
 
     for (guint i = 0; i < setup->variants; i++)

@@ -189,14 +189,11 @@ bool setup_has_constant_interval(const Description *setup);
 
 /* ---- setup_cases.c ---- */
 
-/* True if the lines of the cases describe this section: a failure that one changes, or a section that only they add. */
-bool section_belongs_to_cases(const Samples *samples, const Section *section);
+/* True if some case sets a key of a failure. */
+bool cases_change_failures(const Samples *samples);
 
 /* Appends the keys that the case of these rows sets, apart from those of failures. */
 void setup_add_case_keys(Description *own);
-
-/* Returns the line of a case in the set-up.  Uses up `own`.  Free the text. */
-char *case_line(Description *own);
 
 /* ---- variants.c ---- */
 

@@ -57,6 +57,10 @@ check(in_order(slow, "70 ms", '"more"') and "ms" not in calm, "a case tells its 
 check(in_order(changed.split("Cases")[0], "5-20 ms", "case") and "more" not in changed.split("Cases")[0],
       "the shared fields keep the values of the file", changed)
 
+both = screen("run", STUDY | {"failure early": {"kind": "pause", "count": 1, "at": "1 s", "until": "1.5 s"}})
+check(all("1.5 s" in line for line in case_lines(both)) and "Failures" not in both,
+      "if the cases differ in their failures, each line has all of them", both)
+
 kinds = screen("run", BASE | {"protocol": {"kind": "tree"}, "case calm": {}, "case ring": {"overlay.kind": "ring"},
                               "case flood": {"protocol.kind": "flood"}})
 check(in_order(kinds.split("Cases")[0], "Overlay", "random-regular", "case", "Protocol", "tree", "case"),
