@@ -34,7 +34,7 @@ static char **split(const Plan *plan, const char *scratch)
         /* A figure can ask for more series. */
         for (guint i = 0; i < plan->layers->file->sections->len; i++) {
             const Section *section = plan->layers->file->sections->pdata[i];
-            if (g_str_equal(section->kind, "sweep") || g_str_equal(section->kind, "plot"))
+            if (g_strv_contains((const char *const[]){ "case", "sweep", "plot", NULL }, section->kind))
                 append_section(text, section);
         }
 
