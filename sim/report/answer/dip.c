@@ -26,16 +26,24 @@ static Step *step_at(const GArray *curve, guint index)
 
 /* ---- the curve ---- */
 
+#define RUNS_OF_ROW "variant = ?1 AND point = ?2 AND status = 'done' AND replication BETWEEN ?3 AND ?4"
+
+/* `sql` has RUNS_OF_ROW. */
+static sqlite3_stmt *query_row(Samples *samples, RowId row, const char *sql)
+{
+    return query_new(samples, sql, "ssii", samples_variant(samples, row.variant), samples_point(samples, row.point),
+                     (gint64)samples->range.first, (gint64)samples->range.last);
+}
+
 /* Returns NaN unless exactly one failure begins in mid-stream at the same time in all runs. */
 static double failure_start(Samples *samples, RowId row)
 {
-    g_autoptr(sqlite3_stmt) found = query_new(
-        samples,
+    g_autoptr(sqlite3_stmt) found = query_row(
+        samples, row,
         "WITH starts AS (SELECT failure, min(time_s) AS start FROM run CROSS JOIN event ON event.run = run.id "
-        "  WHERE variant = ?1 AND point = ?2 AND status = 'done' GROUP BY run.id, failure), "
+        "  WHERE " RUNS_OF_ROW " GROUP BY run.id, failure), "
         "fixed AS (SELECT min(start) AS start FROM starts GROUP BY failure HAVING min(start) = max(start)) "
-        "SELECT min(start) FROM fixed WHERE start > 0 HAVING min(start) = max(start)",
-        "ss", samples_variant(samples, row.variant), samples_point(samples, row.point));
+        "SELECT CASE WHEN min(start) = max(start) THEN min(start) END FROM fixed WHERE start > 0");
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
@@ -71,10 +79,8 @@ static void include_run(GArray *mean, guint count, const GArray *curve)
 /* Returns the mean of the runs, at the times of the first. */
 static GArray *mean_curve(Samples *samples, RowId row, const char *name)
 {
-    g_autoptr(sqlite3_stmt) runs = query_new(
-        samples, "SELECT id FROM run WHERE variant = ?1 AND point = ?2 AND status = 'done' ORDER BY replication", "ss",
-        samples_variant(samples, row.variant), samples_point(samples, row.point));
-
+    g_autoptr(sqlite3_stmt) runs =
+        query_row(samples, row, "SELECT id FROM run WHERE " RUNS_OF_ROW " ORDER BY replication");
     GArray *mean = g_array_new(FALSE, FALSE, sizeof(Step));
     for (guint count = 0; query_next(samples, runs);) {
         g_autoptr(GArray) curve = curve_of_run(samples, sqlite3_column_int64(runs, 0), name);

@@ -70,11 +70,12 @@ static Extremes extremes_of(const Overview *overview, const OverviewColumn *colu
 static bool says_something(const Answer *answer, const OverviewColumn *column, const GArray *rows)
 {
     const Overview *overview = answer->overview;
-    for (guint i = 0; i < answer->told->len; i++)
-        if (answer->told->pdata[i] == column || repeats(overview, column, answer->told->pdata[i], rows))
-            return false;
     if (is_subject(overview, column))
-        return true;
+        return !g_ptr_array_find(answer->told, column, NULL);
+
+    for (guint i = 0; i < answer->told->len; i++)
+        if (repeats(overview, column, answer->told->pdata[i], rows))
+            return false;
 
     Extremes values = extremes_of(overview, column, rows);
     if (column->kind == OVERVIEW_SHARE)

@@ -212,13 +212,23 @@ static void write_table(GString *out, const DocumentSection *section, guint inde
     write_notes(out, section, index, table_notes(block->table), text_width);
 }
 
+/* The indent of a list sets off the text below it, so that needs no blank line. */
+static bool joins_previous(const DocumentSection *section, guint index)
+{
+    const Block *block = section->blocks->pdata[index];
+    if (block->kind == BLOCK_LINE || block->kind == BLOCK_HTML)
+        return true;
+
+    const Block *previous = index ? section->blocks->pdata[index - 1] : NULL;
+    return previous && (previous->is_lead_in || (previous->is_item && block->kind == BLOCK_PARAGRAPH));
+}
+
 static void write_blocks(GString *out, const DocumentSection *section, guint width)
 {
     guint text_width = MIN(width, MAX_TEXT_WIDTH);
     for (guint i = 0; i < section->blocks->len; i++) {
         const Block *block = section->blocks->pdata[i];
-        bool is_introduced = i > 0 && ((const Block *)section->blocks->pdata[i - 1])->is_lead_in;
-        if (block->kind != BLOCK_LINE && block->kind != BLOCK_HTML && !is_introduced)
+        if (!joins_previous(section, i))
             begin_block(out);
 
         switch (block->kind) {

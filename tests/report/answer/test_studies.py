@@ -165,6 +165,10 @@ def subjects():
           "the table gets the column of a plot")
     equal(list(lines_of(answer)), ["Speed", "Tail"], "beside it, only what differs by a third")
 
+    answer = by_hand("[overlay] kind = star; [scenario] answer = latency_mean_ms, latency_max_ms; "
+                     "[variant a] [variant b]")
+    equal([numbers(line) for _, line in answer.points[0].lines], [[10], [10]], "each asked metric has a line")
+
     goal = "[expect e] metric = latency_max_ms; op = le; value = 45 ms; [sweep] overlay.nodes = 3 .. 8; "
     answer = by_hand(goal + "[scenario] answer = hops_max")
     equal([block.lines[""] for block in answer.blocks],

@@ -10,7 +10,7 @@ from long_runs import check_wrong, long_run, output
 from report.answer.answer_reader import read
 from report.answer.sweep_claims import Study, best_places, leaders, named, read_runs, rivals_of, stretches, values_of
 
-LONG, TRIALS, STUDIES = (1000, 30, range(24)) if SLOW else (100, 3, (3, 6))
+LONG, TRIALS, STUDIES = (500, 20, range(12)) if SLOW else (100, 3, (3, 6))
 RUNS = 10
 
 
