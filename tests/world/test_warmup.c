@@ -28,7 +28,10 @@ static void the_warmup_is_detected(void)
         const MetricRow *row = &g_array_index(given->metrics, MetricRow, i), *same = metric_row(found, row->name);
         g_assert_nonnull(same);
         g_test_message("%s", row->name);
-        g_assert_true(memcmp(&row->value, &same->value, sizeof row->value) == 0);
+        if (g_str_equal(row->name, "events_total")) /* the run that finds the warm-up counts too */
+            g_assert_cmpfloat(same->value, ==, 2 * row->value);
+        else
+            g_assert_true(memcmp(&row->value, &same->value, sizeof row->value) == 0);
     }
     g_assert_cmpuint(found->event_count, ==, given->event_count);
 }

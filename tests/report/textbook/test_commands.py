@@ -65,7 +65,7 @@ def equal_differences(runs, is_proven):
     text = expecting("of = ring; against = tree; op = gt", shapes="tree ring", fail=INNER, runs=runs,
                      net="latency = uniform(5 ms, 15 ms)")
     notes = call(text, "run").stderr
-    need(bool(re.search(r"\[expect e\].* replications", notes)) != is_proven, f"the notes are {notes!r}")
+    need(bool(re.search(r"\[expect e\].* --replications", notes)) != is_proven, f"the notes are {notes!r}")
 
 
 case("tools/columns", endless_drop_moves_no_column)
