@@ -71,6 +71,12 @@ for options in ["--set=network.loss=1 %", "--set=failure.storm.recover-after=1 s
     text("run", "set/joined.ini", "-o", "again", "--fresh", "--format=none", "-j1")
     equal(values(table("again/runs.csv")), values(table("set/runs.csv")), f"joined.ini includes {options}")
 
+bare = {title: keys for title, keys in (BASE | CASES).items() if title != "network"}
+pair = [save(bare | {"protocol": {"kind": kind}}, f"bare-{kind}.ini") for kind in ("tree", "gossip")]
+text("run", *pair, "--set=network.latency=70 ms", "-o", "set", "--fresh", "--format=none", "-j1")
+text("run", "set/joined.ini", "-o", "again", "--fresh", "--format=none", "-j1")
+equal(values(table("again/runs.csv")), values(table("set/runs.csv")), "also in cases that leave its section alone")
+
 spelt = save(BASE | {"protocol": {"kind": "flood"}} | CASES | far | {"case lossy": {"Network.Loss": "5%"}}, "sub/x.ini")
 equal(banyan("check", files[0], spelt).stderr, "", "the spelling of a case may differ between the files")
 

@@ -41,6 +41,10 @@ tells(0, STUDY | {"sweep": {"network.loss": "1 %, 2 %"}}, "network.loss = 5", "[
 tells(0, STUDY, "network.loss", "--set replaces", "'lossy'", options=["--set", "network.loss=1 %"])
 says(0, "[case x] protocol.fanout does not apply to the variant without this key: tree", "a variant lacks a key",
      "check", save(STUDY | {"case x": {"protocol.fanout": 2}}))
+later = STUDY | {"variant gossip": {"protocol.kind": "gossip", "overlay.degree": 6}}
+tells(0, later, "overlay.degree", "--set replaces", "'gossip'", options=["--set", "overlay.degree=3"])
+attack = {"failure f": {"kind": "attack", "count": 2}, "case x": {"failure.f.fraction": "10 %"}}
+tells(0, STUDY | attack, "failure.f.fraction", "no effect", "'count' wins")
 
 for command in "tune", "choose":
     tells(2, STUDY | {"expect e": GOAL}, "[case crash]", "--set case=split", command=command)

@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import sys
+from importlib.util import find_spec
 from pathlib import Path
 
 from document_reader import below_setup
@@ -95,6 +96,12 @@ check(in_order(split, "split", "partition") and in_order(crash, "mass crash", "2
 caption = one_line(read("out/plots/one.caption.md"))
 check("25 %" in caption and "partition" not in caption and "loss" not in caption, "and only those shown", caption)
 
+runs(STUDY | {"case few": {"protocol.fanout": 2}} | {
+    f"plot {name}": {"x": "case", "y": "messages", "variants": name} for name in ("tree", "gossip")})
+text("plot", "out")
+equal(["fanout = 2" in one_line(read(f"out/plots/{name}.caption.md")) for name in ("tree", "gossip")], [False, True],
+      "a caption omits a key of a case that its variants lack")
+
 # ---- names stay text ----
 
 NAMES = ["10", "007", "1e1", "off", "+a", "<i>"]
@@ -116,8 +123,9 @@ text("report", "out", "--format=tex")
 check("x\\_1" in read("out/report.tex") and "$x_1" not in read("out/report.tex"), "a label is no markup in LaTeX")
 
 LOAD = "import banyan; print(list(banyan.load('out', '%s', parameters=True)['case'].unique()))"
+PYTHON = sys.executable if find_spec("pandas") else "/usr/bin/python3"
 for name in "runs", "summary":
-    done = subprocess.run([sys.executable, "-B", "-c", LOAD % name], capture_output=True, text=True, check=False,
+    done = subprocess.run([PYTHON, "-B", "-c", LOAD % name], capture_output=True, text=True, check=False,
                           env=os.environ | {"PYTHONPATH": f"{HERE}/../../../sim/python"})
     equal(done.stdout.strip() or done.stderr, str(NAMES), f"the DataFrame '{name}' has them as texts")
 end()
