@@ -320,7 +320,7 @@ static void fail_empty(Samples *samples, gint64 run)
         samples, "SELECT min(sent_s), max(sent_s) FROM packet WHERE run = ? GROUP BY run", "i", run);
     if (!query_next(samples, row)) {
         query_fail(samples, SIM_ERROR_RESULT, "the run recorded no messages; a sequence chart needs nodes that send "
-                   "some, and sequence = yes in [record]");
+                   "some, sequence = yes in [record], and run-on = simulator");
         return;
     }
 

@@ -19,7 +19,7 @@ static void read_keys(const World *world, const Part *section, FailureRecord *re
     record->latest = engine_time(world, at.latest);
     record->until = engine_time(world, failure_written_times(section, "until", SIM_NEVER).latest);
     record->recurs = part_has_trait(world->scenario, section, TRAIT_KEEPS_STRIKING);
-    record->is_off = failure_written_amounts(section).least == 0;
+    record->is_off = failure_has_zero_amount(section);
 }
 
 /* ---- sections that change nothing ---- */

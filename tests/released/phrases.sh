@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A plug-in may use in its conditions each phrase that a release has accepted.  phrases.txt lists those that need no key.
+# A plug-in may use in its conditions each phrase that a release has accepted.  phrases.txt lists those that need no key
+# today.
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/cli/functions
