@@ -194,17 +194,14 @@ static void add_cases(Answer *answer, const OverviewColumn *column)
 
 /* ---- other rows ---- */
 
-/* Of two times, one suffices: the later one, unless it is not reached. */
+/* Of two times, the later one suffices if it is reached, and the earlier one if it is not reached either. */
 static bool is_spare_time(const Overview *overview, const GPtrArray *columns, guint index, RowId row)
 {
     const OverviewColumn *column = columns->pdata[index];
     for (guint c = 0; column->share && c < columns->len; c++) {
         const OverviewColumn *other = columns->pdata[c];
-        if (c == index || other->share != column->share)
-            continue;
-
-        bool later_is_reached = isfinite(overview_number(overview, columns->pdata[MAX(c, index)], row));
-        return later_is_reached == (c > index);
+        if (c != index && other->share == column->share)
+            return (bool)isfinite(overview_number(overview, other, row)) == (c > index);
     }
     return false;
 }
