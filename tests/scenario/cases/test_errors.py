@@ -41,10 +41,11 @@ tells(0, STUDY | {"sweep": {"network.loss": "1 %, 2 %"}}, "network.loss = 5", "[
 tells(0, STUDY, "network.loss", "--set replaces", "'lossy'", options=["--set", "network.loss=1 %"])
 says(0, "[case x] protocol.fanout does not apply to the variant without this key: tree", "a variant lacks a key",
      "check", save(STUDY | {"case x": {"protocol.fanout": 2}}))
-later = STUDY | {"variant gossip": {"protocol.kind": "gossip", "overlay.degree": 6}}
-tells(0, later, "overlay.degree", "--set replaces", "'gossip'", options=["--set", "overlay.degree=3"])
-attack = {"failure f": {"kind": "attack", "count": 2}, "case x": {"failure.f.fraction": "10 %"}}
-tells(0, STUDY | attack, "failure.f.fraction", "no effect", "'count' wins")
+later = STUDY | {"variant gossip": {"protocol.kind": "gossip", "protocol.fanout": 3}}
+tells(0, later, "protocol.fanout", "--set replaces", "'gossip'", options=["--set", "protocol.fanout=2"])
+kinds = BASE | {"protocol": {"kind": "flood"}, "case x": {"failure.f.recover-after": "uniform(1 s, 2 s)"}} | {
+    f"variant {kind}": {"failure.f.kind": kind, "failure.f.fraction": "20 %"} for kind in ("crash", "partition")}
+tells(0, kinds, "failure.f.recover-after", "no effect", "partition", "no distribution")
 
 for command in "tune", "choose":
     tells(2, STUDY | {"expect e": GOAL}, "[case crash]", "--set case=split", command=command)
