@@ -104,7 +104,7 @@ static void add_entry(GArray *entries, const PlotAsk *ask, const PlotSheet *shee
 {
     PlotEntry entry = { .path = g_intern_string(path), .topic = topic_of(ask, sheet), .unlisted = ask->unlisted,
                         .has_table = has_table(ask), .name = ask->name, .x = ask->x, .y = ask->y, .make = ask->make,
-                        .width = sheet->width, .rank = ask->rank, .has_misses = ask->misses != 0 };
+                        .width = sheet->width, .rank = ask->rank };
     g_array_append_val(entries, entry);
 }
 

@@ -22,7 +22,6 @@ typedef struct {
     bool unlisted;
     bool is_default;            /* neither the scenario nor the command has asked for it */
     bool has_table;             /* summary.table.* were written with it */
-    bool has_misses;            /* its y has misses() */
     const char *name, *x, *y;   /* as in its PlotAsk */
     PlotMaker *make;
     double width;               /* mm */

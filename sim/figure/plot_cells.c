@@ -194,9 +194,6 @@ static void record_cells(const PlotRoles *roles, PlotSheet *sheet)
     g_array_append_vals(sheet->cells, roles->cells->data, roles->cells->len);
     for (char **metric = roles->metrics; *metric; metric++)
         g_ptr_array_add(sheet->metrics, (gpointer)g_intern_string(*metric));
-
-    const SweepKey *x = roles->x_keys->len ? sweep_key(roles->samples, g_array_index(roles->x_keys, guint, 0)) : NULL;
-    sheet->has_swept_axis = x && !plot_key_is_names(x);
 }
 
 void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)

@@ -100,7 +100,6 @@ typedef struct {
 
 ReportCaption *plot_caption_in_report(const PlotAsk *ask, PlotSheet *sheet);
 void report_caption_free(ReportCaption *caption);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(ReportCaption, report_caption_free)
 
 /* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
  * asks for a drawn caption. */

@@ -41,7 +41,6 @@ typedef struct {
     GArray *cells;              /* the PlotCell of all its parts, for the text of a report; may be empty */
     GPtrArray *metrics;         /* the metrics or series of these cells (interned) */
     GArray *extremes;           /* a PlotExtreme for each curve over time that shows damage */
-    bool has_swept_axis;        /* the cells of a curve differ in a swept number */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     bool is_map;                /* it shows the nodes and links of an overlay */
     bool is_plain_map;          /* it is sparse, without added links; the lists for programs have no other default map */
