@@ -5,6 +5,7 @@
 
 #include "cli/cli.h"
 #include "cli/home.h"
+#include "core/compare.h"
 #include "core/file_write.h"
 
 #define DEFAULT_DIRECTORY "banyan-examples"
@@ -66,11 +67,6 @@ static bool copy_file(Copy *copy, const char *name, GError **error)
     return true;
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 static bool run(char **arguments, GError **error)
 {
     const char *to = *arguments ? *arguments : DEFAULT_DIRECTORY;
@@ -84,7 +80,7 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GPtrArray) files = g_ptr_array_new_with_free_func(g_free);
     list(from, "scenarios", files);
     list(from, "topologies", files);
-    g_ptr_array_sort(files, by_name);
+    g_ptr_array_sort(files, compare_strings);
 
     Copy copy = { .from = from, .to = to };
     for (guint i = 0; i < files->len; i++)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/error.h"
 #include "core/param_text.h"
 #include "core/path.h"
@@ -71,11 +72,6 @@ bool settings_values_differ(const char *then, const char *now)
     return *lines != '\0';
 }
 
-static int by_text(gconstpointer a, gconstpointer b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* The order of sections matters only within one kind, and among all communication models. */
 static int by_kind(gconstpointer a, gconstpointer b)
 {
@@ -112,7 +108,7 @@ static char *sections_of(const char *text)
     layers_free(layers);
     faults_free(ignored);
 
-    g_ptr_array_sort(lines, by_text);
+    g_ptr_array_sort(lines, compare_strings);
     g_ptr_array_add(lines, NULL);
     return g_strjoinv("\n", (char **)lines->pdata);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/file.h"
 #include "core/path.h"
 
@@ -69,11 +70,6 @@ void inputs_begin(GPtrArray *list)
     file_observer = add_file;
 }
 
-static int by_text(gconstpointer a, gconstpointer b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 /* Returns the sorted lines of two tables, which can be NULL.  Without `directory`, a line has only the checksum. */
 static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
 {
@@ -87,7 +83,7 @@ static char *lines_of(GHashTable *one, GHashTable *other, const char *directory)
         while (g_hash_table_iter_next(&iter, &path, &sum))
             g_ptr_array_add(list, directory ? g_strconcat(sum, " ", inputs_name(path, directory), NULL) : g_strdup(sum));
     }
-    g_ptr_array_sort(list, by_text);
+    g_ptr_array_sort(list, compare_strings);
     g_ptr_array_add(list, NULL);
     return g_strjoinv("\n", (char **)list->pdata);
 }

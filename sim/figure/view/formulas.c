@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/compare.h"
 #include "scenario/formula.h"
 
 enum { SEGMENTS = 200 };  /* of a curve across the whole axis */
@@ -122,12 +123,6 @@ void formulas_extend(const PlotAsk *ask, const PlotAxis *x, Extent along, const 
 
 /* ---- the points ---- */
 
-static int ascending(gconstpointer a, gconstpointer b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* The part of the x axis that formulas cover.  Its margins would have values such as -1 % of the nodes. */
 static Extent domain_of(const PlotAxis *x)
 {
@@ -167,7 +162,7 @@ static GArray *places_on(const PlotAxis *x)
     for (int i = 0; has_few_numbers && i <= floor(domain.most) - ceil(domain.least); i++)
         g_array_append_vals(places, &(double){ ceil(domain.least) + i }, 1);
 
-    g_array_sort(places, ascending);
+    g_array_sort(places, compare_doubles);
     return places;
 }
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
@@ -154,14 +155,9 @@ bool answer_word_is_name(const Overview *overview, const char *word)
     return false;
 }
 
-static int by_text(gconstpointer a, gconstpointer b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 void answer_sort(GPtrArray *texts)
 {
-    g_ptr_array_sort(texts, by_text);
+    g_ptr_array_sort(texts, compare_strings);
 }
 
 char *answer_list(const GPtrArray *texts)
