@@ -25,6 +25,12 @@ const char *metric_since(const MetricName *metric);
 /* Returns trait number i of a kind; NULL after the last.  part_has_trait() also tests its condition. */
 const KindTrait *kind_trait(const Variant *kind, unsigned i);
 
+/* Returns the declaration of a trait, whatever its condition is; NULL if there is none, or `kind` is NULL. */
+const KindTrait *kind_trait_row(const Variant *kind, Trait trait);
+
+/* True if the kind has the trait with any values of its keys. */
+bool kind_always_has(const Variant *kind, Trait trait);
+
 /* Returns declared message kind number i of a Protocol, Overlay or Detector; NULL after the last. */
 const MessageKind *declared_message_kind(const void *owner, unsigned i);
 

@@ -78,11 +78,7 @@ static bool completes_before_failure(Samples *samples)
 static bool kind_delays(const char *name)
 {
     const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
-    const KindTrait *trait;
-    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
-        if (trait->trait == TRAIT_DELAYS)
-            return true;
-    return false;
+    return kind_trait_row(kind, TRAIT_DELAYS) != NULL;
 }
 
 /* Noise could hide the dip after any other failure. */

@@ -63,11 +63,7 @@ static bool is_continual(const Ini *settings, const char *section)
 {
     const char *name = settings_value(settings, section, "kind");
     const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
-    const KindTrait *trait;
-    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
-        if (trait->trait == TRAIT_KEEPS_STRIKING && !trait->when)
-            return !settings_value(settings, section, "trace");
-    return false;
+    return kind_always_has(kind, TRAIT_KEEPS_STRIKING) && !settings_value(settings, section, "trace");
 }
 
 GArray *curves_read_failures(Samples *samples, const PlotCell *cell)

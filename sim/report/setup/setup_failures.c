@@ -26,15 +26,6 @@ static const Variant *built_in_kind(const Description *setup, const Section *sec
     return kind && !registry_is_added(kind) ? kind : NULL;
 }
 
-static bool always_has(const Variant *kind, Trait wanted)
-{
-    const KindTrait *trait;
-    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
-        if (trait->trait == wanted && !trait->when)
-            return true;
-    return false;
-}
-
 /* The name of a metric that a section reports.  Free it. */
 static char *metric_of(const Section *section, const char *what)
 {
@@ -155,7 +146,7 @@ static bool has_restart_section(const Description *setup)
             continue;
 
         const Variant *kind = built_in_kind(setup, section);
-        if (!kind || (always_has(kind, TRAIT_RESTARTS_NODES) && !always_has(kind, TRAIT_KEEPS_STRIKING)))
+        if (!kind || (kind_always_has(kind, TRAIT_RESTARTS_NODES) && !kind_always_has(kind, TRAIT_KEEPS_STRIKING)))
             return true;
     }
     return false;
@@ -484,21 +475,12 @@ static void add_sources_apart(Description *setup, const Section *section)
     phrase_count(setup, " ", runs, "run");
 }
 
-static bool can_restart_nodes(const Variant *kind)
-{
-    const KindTrait *trait;
-    for (unsigned i = 0; kind && (trait = kind_trait(kind, i)); i++)
-        if (trait->trait == TRAIT_RESTARTS_NODES)
-            return true;
-    return false;
-}
-
 static bool took_nodes_down(const Description *setup, const Section *section)
 {
     if (!g_str_equal(section->kind, "failure"))
         return false;
     if (description_is_planned(setup))
-        return !built_in_kind(setup, section) || can_restart_nodes(built_in_kind(setup, section));
+        return !built_in_kind(setup, section) || kind_trait_row(built_in_kind(setup, section), TRAIT_RESTARTS_NODES);
 
     g_autofree char *downs = metric_of(section, "downs");
     return description_means(setup, downs).max > 0;
@@ -521,7 +503,7 @@ static SourceRisk source_risk(const Description *setup)
         KeyValues spare = description_values(setup, section->title, "spare");
         bool spares = g_strcmp0(spare.text, "source") == 0;
         bool draws_nodes = kind && params_find(kind->params, "spare") &&
-                           (was_down || !always_has(kind, TRAIT_NOT_RANDOM)) &&
+                           (was_down || !kind_always_has(kind, TRAIT_NOT_RANDOM)) &&
                            !description_values(setup, section->title, "nodes").text;
         sections++;
         sparing += spares && !spare.varies;

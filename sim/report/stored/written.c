@@ -37,18 +37,3 @@ double written_number(const Section *section, const char *key)
     Unit unit;
     return text && look_value(text, &number, &unit) ? number : NAN;
 }
-
-const KindTrait *kind_trait_row(const Variant *kind, Trait trait)
-{
-    const KindTrait *row;
-    for (unsigned i = 0; kind && (row = kind_trait(kind, i)); i++)
-        if (row->trait == trait)
-            return row;
-    return NULL;
-}
-
-bool kind_always_has(const Variant *kind, Trait trait)
-{
-    const KindTrait *row = kind_trait_row(kind, trait);
-    return row && !row->when;
-}

@@ -15,9 +15,3 @@ const char *written_or_default(const Section *section, const char *key);
 
 /* Returns the value as a number; NaN if it is not written, or is no number. */
 double written_number(const Section *section, const char *key);
-
-/* Returns the declaration of a trait, whatever its condition is; NULL if there is none, or `kind` is NULL. */
-const KindTrait *kind_trait_row(const Variant *kind, Trait trait);
-
-/* True if the kind has the trait with any values of its keys. */
-bool kind_always_has(const Variant *kind, Trait trait);
