@@ -14,6 +14,9 @@ const char *key_fact_value(const Param *param, KeyFactKind fact);
 /* Returns fact number i of a key; NULL after the last. */
 const KeyFact *key_fact(const Param *param, unsigned i);
 
+/* Returns the row of a table of metrics with this name; NULL if there is none, or `table` is NULL. */
+const MetricName *metric_in_table(const MetricName *table, const char *name);
+
 /* Returns which cases a metric counts; NULL if it counts all. */
 const MetricCases *metric_cases(const MetricName *metric);
 

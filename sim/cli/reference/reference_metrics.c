@@ -43,9 +43,8 @@ static void add_heading(GString *page, const char *heading, const Variant *owner
 static bool is_of_kind(const MetricName *metric)
 {
     for (guint i = 0; metrics[i]; i++)
-        for (const MetricName *m = metrics[i]->names; m->name; m++)
-            if (strcmp(m->name, metric->name) == 0)
-                return true;
+        if (metric_in_table(metrics[i]->names, metric->name))
+            return true;
     return false;
 }
 

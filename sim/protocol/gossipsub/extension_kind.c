@@ -35,17 +35,9 @@ static const Extension *extension_named(const char *name)
     g_assert_not_reached();
 }
 
-static bool metrics_have(const MetricName *names, const char *name)
-{
-    for (; names && names->name; names++)
-        if (strcmp(names->name, name) == 0)
-            return true;
-    return false;
-}
-
 static bool is_base_metric(const char *name)
 {
-    return metrics_have(gossipsub_counters, name) || metrics_have(gossipsub_values, name);
+    return metric_in_table(gossipsub_counters, name) || metric_in_table(gossipsub_values, name);
 }
 
 /* ---- the configuration ---- */
