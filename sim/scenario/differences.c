@@ -15,12 +15,6 @@ static const Entry *entry_at(const Section *section, guint i)
     return &g_array_index(section->entries, Entry, i);
 }
 
-static const char *value_in(const Section *section, const char *key)
-{
-    const Entry *entry = section ? section_entry(section, key) : NULL;
-    return entry ? entry->value : NULL;
-}
-
 static bool is_written(const Section *section, const char *key)
 {
     const Entry *entry = section ? section_entry(section, key) : NULL;
@@ -70,7 +64,7 @@ static const char *inherited_value(const Ini *settings, const Section *set, cons
     const Section *owner = own_key != key ? ini_section(settings, words.kind, NULL) : NULL;
     if (!owner)
         return NULL;
-    return section_entry(owner, own_key) ? value_in(owner, own_key) : setting_default(settings, owner, own_key);
+    return section_entry(owner, own_key) ? written_value(owner, own_key) : setting_default(settings, owner, own_key);
 }
 
 const char *setting_default(const Ini *settings, const Section *section, const char *key)
@@ -83,7 +77,7 @@ const char *setting_default(const Ini *settings, const Section *section, const c
         return NULL;
 
     /* The settings have what `defaults` supplies only for keys without a line. */
-    const char *set = value_in(ini_section(settings, section_kind("scenario"), NULL), "defaults");
+    const char *set = written_value(ini_section(settings, section_kind("scenario"), NULL), "defaults");
     bool has_rule = set && key_default(param, (unsigned)g_ascii_strtoull(set, NULL, 10));
     return has_rule && section_entry(section, key) ? NULL : param->fallback;
 }
@@ -154,7 +148,7 @@ static bool are_equal(Side a, Side b)
 
 static bool have_same_kind(Side a, Side b)
 {
-    return g_strcmp0(value_in(a.section, "kind"), value_in(b.section, "kind")) == 0;
+    return g_strcmp0(written_value(a.section, "kind"), written_value(b.section, "kind")) == 0;
 }
 
 /* Gives each section of `a` that has no partner the first of the `unmatched` sections of `b` that suits it. */

@@ -82,6 +82,20 @@ Entry *section_entry(const Section *section, const char *key)
     return NULL;
 }
 
+const char *written_value(const Section *section, const char *key)
+{
+    const Entry *entry = section ? section_entry(section, key) : NULL;
+    return entry ? entry->value : NULL;
+}
+
+bool ini_has_kind(const Ini *text, const char *kind)
+{
+    for (guint i = 0; i < text->sections->len; i++)
+        if (g_str_equal(((const Section *)text->sections->pdata[i])->kind, kind))
+            return true;
+    return false;
+}
+
 Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 {
     return g_hash_table_lookup(text->index, &(Section){ .type = type, .name = name });

@@ -61,6 +61,12 @@ Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 Entry *section_entry(const Section *section, const char *key);
 Vocabulary section_vocabulary(const Section *section);
 
+/* Returns the value of a key; NULL if it is not written, or `section` is NULL. */
+const char *written_value(const Section *section, const char *key);
+
+/* True if there is a section of this kind, such as "failure", with any name. */
+bool ini_has_kind(const Ini *text, const char *kind);
+
 /* Converts the entries of a section to the form that params_fill() reads.  Relative paths start at `directory`.  Free
  * the result with keys_free(). */
 Keys *section_keys(const Section *section, Faults *faults, const char *directory);

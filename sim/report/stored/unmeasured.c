@@ -15,14 +15,6 @@
 /* The first cause that applies is the reason. */
 typedef enum { LACKS_SECTION, LACKS_PROTOCOL, LACKS_WORKLOAD, LACKS_RELEASE, LACKS_SETTING } Lack;
 
-static bool has_workload(const Ini *settings)
-{
-    for (guint i = 0; i < settings->sections->len; i++)
-        if (((const Section *)settings->sections->pdata[i])->type == section_kind("workload"))
-            return true;
-    return false;
-}
-
 static bool is_of_other_protocols(const Ini *settings, const char *metric)
 {
     g_autofree char *list = metric_protocols(metric);
@@ -52,7 +44,7 @@ static Lack lack_of(const Samples *samples, guint variant, guint point, const ch
         return LACKS_PROTOCOL;
 
     bool is_of_publications = !declares_needs && measure_is_built_in(base) && !model_owns_metric(metric);
-    if (is_of_publications && !has_workload(settings))
+    if (is_of_publications && !ini_has_kind(settings, "workload"))
         return LACKS_WORKLOAD;
     return results_predate(samples, base) ? LACKS_RELEASE : LACKS_SETTING;
 }

@@ -13,12 +13,6 @@ const Variant *written_kind(const Section *section)
     return category ? category_find(category, name, NULL) : NULL;
 }
 
-const char *written_value(const Section *section, const char *key)
-{
-    const Entry *entry = section ? section_entry(section, key) : NULL;
-    return entry ? entry->value : NULL;
-}
-
 const char *written_or_default(const Section *section, const char *key)
 {
     const char *text = written_value(section, key);

@@ -7,9 +7,6 @@
 /* Returns the kind of a section such as [failure NAME]; NULL if `section` is NULL, or its plug-in is not loaded. */
 const Variant *written_kind(const Section *section);
 
-/* Returns the value of a key; NULL if it is not written, or `section` is NULL. */
-const char *written_value(const Section *section, const char *key);
-
 /* Returns the written value, or else the default; "" if there is neither. */
 const char *written_or_default(const Section *section, const char *key);
 

@@ -40,15 +40,6 @@ static bool occurs_by_default(const Samples *samples, const char *metric, const 
     return false;
 }
 
-static bool has_section(const Samples *samples, const char *kind)
-{
-    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (g_str_equal(((const Section *)sections->pdata[i])->kind, kind))
-            return true;
-    return false;
-}
-
 static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
 {
     return notices_add(footnotes, NOTICE_FOOTNOTE, "%s", text);
@@ -58,7 +49,7 @@ static ResultNotice *add_note(GPtrArray *footnotes, const char *text)
 
 static void define_completed(const Samples *samples, GPtrArray *footnotes)
 {
-    if (has_section(samples, "socket-client") && account_is_recorded(samples))
+    if (ini_has_kind(settings_shared(samples, NULL), "socket-client") && account_is_recorded(samples))
         add_note(footnotes, "A message on a socket is completed when the server has read it, or its echo has arrived.");
     if (account_occurs(samples, "zmq_requests"))
         add_note(footnotes, "A message of a REQ socket is completed only when its reply arrives.");
@@ -111,7 +102,7 @@ static void explain_holdup(const Samples *samples, GPtrArray *footnotes)
 
 static void explain_loop(const Samples *samples, GPtrArray *footnotes)
 {
-    if (work_predates_plan(samples) && has_section(samples, "failure")) {
+    if (work_predates_plan(samples) && ini_has_kind(settings_shared(samples, NULL), "failure")) {
         ResultNotice *note =
             add_note(footnotes, "These earlier runs left out the calls that a blocked caller never made.");
         note->advice = g_strdup("To count them, run the scenario with --update.");

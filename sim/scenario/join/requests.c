@@ -90,12 +90,6 @@ typedef struct {
     const char *against; /* may be NULL */
 } JoinedGoal;
 
-static const char *value_of(const Section *section, const char *key)
-{
-    const Entry *entry = section_entry(section, key);
-    return entry ? entry->value : NULL;
-}
-
 static char *unused_title(GHashTable *titles, const JoinedGoal *goal)
 {
     char *title = g_strdup_printf("expect %s-%s", goal->prefix, goal->section->name);
@@ -148,12 +142,12 @@ static void write_goal(Join *join, const JoinedGoal *goal, GHashTable *titles)
 /* `of` takes one variant, so a goal for several variants of its file is written once for each. */
 static void write_goals_of_section(Join *join, const JoinFile *file, const Section *section, GHashTable *titles)
 {
-    Expect own = { .metric = g_strdup(value_of(section, "metric")), .of = g_strdup(value_of(section, "of")) };
+    Expect own = { .metric = g_strdup(written_value(section, "metric")), .of = g_strdup(written_value(section, "of")) };
     expect_resolve(file->layers->file, &own);
     g_autofree char *metric = own.metric;
     g_autofree char *of = own.of;
 
-    const char *baseline = value_of(section, "against");
+    const char *baseline = written_value(section, "against");
     g_autofree char *against = baseline ? renamed_variants(join, file, baseline) : NULL;
     JoinedGoal goal = { file, section, metric, file->name, join->variants[file->first_variant].name, against };
     guint count = g_strv_length(file->layers->variants);

@@ -24,9 +24,7 @@ static Section *variant_section(const LiveWorld *world, const char *name)
 
 static const char *group_name(const LiveWorld *world, const char *variant)
 {
-    const Section *section = variant_section(world, variant);
-    const Entry *entry = section ? section_entry(section, LIVE_GROUP_KEY) : NULL;
-    return entry ? entry->value : NULL;
+    return written_value(variant_section(world, variant), LIVE_GROUP_KEY);
 }
 
 bool live_groups_adopt(LiveWorld *world, const Plan *original)

@@ -16,15 +16,6 @@ static bool is_multicast(const Samples *samples)
     return headline_has(samples, "delivery_ratio") || headline_is_absent(samples);
 }
 
-static bool has_failures(const Samples *samples)
-{
-    const GPtrArray *sections = settings_shared(samples, NULL)->sections;
-    for (guint i = 0; i < sections->len; i++)
-        if (g_str_equal(((const Section *)sections->pdata[i])->kind, "failure"))
-            return true;
-    return false;
-}
-
 static const char *subject_of(const Samples *samples)
 {
     if (is_multicast(samples))
@@ -40,7 +31,7 @@ char *page_title(const Samples *samples)
         return g_strdup(samples->title);
 
     GString *title = g_string_new(subject_of(samples));
-    if (has_failures(samples))
+    if (ini_has_kind(settings_shared(samples, NULL), "failure"))
         g_string_append(title, " with failures");
 
     guint variants = samples->variants->len;
