@@ -33,13 +33,18 @@ void result_free(RunResult *result)
     g_free(result);
 }
 
+const MetricRow *result_metric_row(const RunResult *result, const char *name)
+{
+    for (guint i = 0; i < result->metrics->len; i++)
+        if (strcmp(g_array_index(result->metrics, MetricRow, i).name, name) == 0)
+            return &g_array_index(result->metrics, MetricRow, i);
+    return NULL;
+}
+
 double result_metric(const RunResult *result, const char *name)
 {
-    for (guint i = 0; i < result->metrics->len; i++) {
-        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
-        if (strcmp(row->name, name) == 0) return row->value;
-    }
-    return NAN;
+    const MetricRow *row = result_metric_row(result, name);
+    return row ? row->value : NAN;
 }
 
 const char *result_text(RunResult *result, const char *text)

@@ -50,18 +50,10 @@ double share_without_departures(const Samples *samples, guint variant, guint poi
     return sum / count;
 }
 
-static const MetricRow *find_row(const RunResult *result, const char *name)
-{
-    for (guint i = 0; i < result->metrics->len; i++)
-        if (strcmp(g_array_index(result->metrics, MetricRow, i).name, name) == 0)
-            return &g_array_index(result->metrics, MetricRow, i);
-    return NULL;
-}
-
 double run_share_without_departures(const RunResult *result, const char *share)
 {
-    const MetricRow *own = find_row(result, share), *whole = find_row(result, WHOLE);
-    const MetricRow *departed = find_row(result, DEPARTED);
+    const MetricRow *own = result_metric_row(result, share), *whole = result_metric_row(result, WHOLE);
+    const MetricRow *departed = result_metric_row(result, DEPARTED);
     if (!own || !whole || !departed || !(departed->value > 0) || !applies_to(share))
         return own ? own->value : NAN;
 
