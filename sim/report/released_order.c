@@ -23,11 +23,6 @@ enum { MAX_KEY_METRICS = 12, LAST_RANK = 9 };
 
 /* ---- the results, as that release saw them; a row is a variant at a sweep point ---- */
 
-static guint rows_of(const Samples *samples)
-{
-    return samples->variants->len * samples->points->len;
-}
-
 static Estimate mean_in(const Samples *samples, guint row, const char *metric)
 {
     return samples_named(samples, row / samples->points->len, row % samples->points->len, metric);
@@ -61,7 +56,7 @@ static bool is_released(const char *metric)
 
 static bool is_ever_nonzero(const Samples *samples, const char *metric)
 {
-    for (guint row = 0; row < rows_of(samples); row++) {
+    for (guint row = 0; row < row_count(samples); row++) {
         Estimate mean = mean_in(samples, row, metric);
         if (mean.count && (mean.least != 0 || mean.most != 0))
             return true;
@@ -115,7 +110,7 @@ static bool is_constant(const Samples *samples, guint metric)
 {
     const double tolerance = 1e-9;
     double least, most;
-    return rows_of(samples) > 1 && samples_extremes(samples, metric, &least, &most) &&
+    return row_count(samples) > 1 && samples_extremes(samples, metric, &least, &most) &&
            most - least <= tolerance * fabs(most);
 }
 
@@ -131,7 +126,7 @@ static bool is_repetition(const Samples *samples, const char *one, const char *o
     if (!g_str_has_suffix(base, other_base) && !g_str_has_suffix(other_base, base))
         return false;
 
-    for (guint row = 0; row < rows_of(samples); row++)
+    for (guint row = 0; row < row_count(samples); row++)
         if (mean_in(samples, row, one).count != mean_in(samples, row, other).count ||
             value_in(samples, row, one) != value_in(samples, row, other))
             return false;
@@ -174,7 +169,7 @@ static guint models_of_row(const Samples *samples, guint row, bool only_used)
 static bool models_differ(const Samples *samples, bool only_used)
 {
     guint earlier = 0;
-    for (guint row = 0; row < rows_of(samples); row++) {
+    for (guint row = 0; row < row_count(samples); row++) {
         guint set = models_of_row(samples, row, only_used);
         if (set && earlier && set != earlier)
             return true;
@@ -192,7 +187,7 @@ typedef struct {
 static WorkRatios work_ratios(const Samples *samples)
 {
     WorkRatios some = { 0 };
-    for (guint row = 0; row < rows_of(samples); row++) {
+    for (guint row = 0; row < row_count(samples); row++) {
         bool completed = had_completed(samples, row);
         bool received = has_built_in(samples, row, RECEIVED);
 
@@ -236,7 +231,7 @@ static void add_work(const Samples *samples, GArray *chosen)
 static void add_connections(const Samples *samples, GArray *chosen)
 {
     bool lacks_some = false;
-    for (guint row = 0; row < rows_of(samples); row++)
+    for (guint row = 0; row < row_count(samples); row++)
         lacks_some |= value_in(samples, row, "socket_completed") < value_in(samples, row, "socket_planned");
 
     if (lacks_some && measure_is_built_in("socket_planned")) {
@@ -261,7 +256,7 @@ static void add_wait(const Samples *samples, GArray *chosen)
     if (samples->points->len < 2 || !time_varies(samples, wait))
         return;
 
-    for (guint row = 0; row < rows_of(samples); row++) {
+    for (guint row = 0; row < row_count(samples); row++) {
         double sent = value_in(samples, row, "producer_sent");
         if (fabs(value_in(samples, row, "consumer_taken") - sent) > max_loss * sent)
             return;

@@ -30,11 +30,6 @@ typedef struct {
     ShareTest tests[TESTS_PER_PAIR];
 } TestedPair;
 
-static guint row_count(const Samples *samples)
-{
-    return samples->variants->len * samples->points->len;
-}
-
 /* ---- shares ---- */
 
 /* Round times from the lowest median to the highest tail. */

@@ -11,11 +11,6 @@
 
 #define TAIL_SHARE 0.99
 
-static guint rows_of(const Samples *samples)
-{
-    return samples->variants->len * samples->points->len;
-}
-
 /* True if no other variant delivers more, or if the variant is the fastest of those that reach nearly all receivers. */
 static bool is_leader(const Samples *samples, guint variant, guint point)
 {
@@ -55,7 +50,7 @@ double outage_runs_needed(const Samples *samples)
 
 bool goals_lack_runs(const Samples *samples)
 {
-    for (guint row = 0; samples->goal_needs && row < rows_of(samples); row++)
+    for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
         if (samples->goal_needs[row].lacks_runs)
             return true;
     return false;
@@ -63,7 +58,7 @@ bool goals_lack_runs(const Samples *samples)
 
 static bool auto_adds_runs(const Samples *samples)
 {
-    for (guint row = 0; row < rows_of(samples); row++) {
+    for (guint row = 0; row < row_count(samples); row++) {
         const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
         if (g_strcmp0(settings_value(settings, "scenario", "run-on"), "sockets") == 0)
             return false;
@@ -74,7 +69,7 @@ static bool auto_adds_runs(const Samples *samples)
     if (settings_of_experiment(samples, "first-replication") ||
         (written_most && !parse_count(written_most, &most, NULL)))
         return false;
-    return MIN(affordable_estimate(samples->db, rows_of(samples)), most) > samples->replications;
+    return MIN(affordable_estimate(samples->db, row_count(samples)), most) > samples->replications;
 }
 
 char *more_runs_request(const Samples *samples, double needed)
@@ -83,7 +78,7 @@ char *more_runs_request(const Samples *samples, double needed)
         return g_strdup("use --replications auto");
 
     needed = fmax(needed, outage_runs_needed(samples));
-    for (guint row = 0; samples->goal_needs && row < rows_of(samples); row++)
+    for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
         needed = fmax(needed, samples->goal_needs[row].runs);
     return needed > 0 ? g_strdup_printf("use --replications %.0f", needed) : g_strdup("use more replications");
 }

@@ -3,11 +3,6 @@
 #pragma once
 #include "report/stored/samples.h"
 
-static inline guint row_count(const Samples *samples)
-{
-    return samples->variants->len * samples->points->len;
-}
-
 /* The index of a row among all rows, including those that the tables omit. */
 static inline guint row_index(const Samples *samples, guint variant, guint point)
 {
