@@ -349,14 +349,6 @@ bool node_table_name_rows(NodeTable *table, const char *title, GError **error)
 
 /* ---- the header ---- */
 
-static guint count_filled(const Sheet *sheet, guint row)
-{
-    guint filled = 0;
-    for (guint c = 0; c < sheet_count(sheet, row); c++)
-        filled += *sheet_cell(sheet, row, c) != '\0';
-    return filled;
-}
-
 static bool has_host_title(const Sheet *sheet, guint row)
 {
     for (guint c = 0; c < sheet_count(sheet, row); c++)
@@ -368,14 +360,14 @@ static bool has_host_title(const Sheet *sheet, guint row)
 /* Returns the first row that has a title for names and is wider than all rows above it; else the first row. */
 static guint find_header(const Sheet *sheet)
 {
-    if (!*sheet_cell(sheet, 0, 0) && count_filled(sheet, 0) + 1 == sheet->width)
+    if (!*sheet_cell(sheet, 0, 0) && sheet_count_filled(sheet, 0) + 1 == sheet->width)
         return 0; /* pandas gives its index no title */
 
     guint widest = 0;
     for (guint row = 0; row < MIN(sheet->rows, HEADER_SEARCH_ROWS); row++) {
-        if (count_filled(sheet, row) > widest && has_host_title(sheet, row))
+        if (sheet_count_filled(sheet, row) > widest && has_host_title(sheet, row))
             return row;
-        widest = MAX(widest, count_filled(sheet, row));
+        widest = MAX(widest, sheet_count_filled(sheet, row));
     }
     return 0;
 }

@@ -149,14 +149,6 @@ char *suspects_note(char *const *names, guint count, const char *short_row, cons
     return error_text(note->str);
 }
 
-static guint filled_cells(const Sheet *table, guint row)
-{
-    guint count = 0;
-    for (guint c = 0; c < sheet_count(table, row); c++)
-        count += *sheet_cell(table, row, c) != '\0';
-    return count;
-}
-
 /* True if another row has `text` in this column, alone or in a list. */
 static bool occurs_elsewhere(const Sheet *table, guint row, guint column, const char *text)
 {
@@ -187,7 +179,7 @@ static bool shares_word(const Sheet *table, guint row, guint names, guint peers)
 /* Empty fields count as absent, because a spreadsheet fills a closing line with them. */
 static bool is_short(const Sheet *table, guint row)
 {
-    return filled_cells(table, row) <= MIN(2 * table->width / 3, table->width - 2);
+    return sheet_count_filled(table, row) <= MIN(2 * table->width / 3, table->width - 2);
 }
 
 char *suspects_short_row(const Sheet *table, guint names, guint peers)
@@ -208,7 +200,7 @@ char *suspects_short_row(const Sheet *table, guint names, guint peers)
         return NULL;
 
     return g_strdup_printf("'%.*s' in line %u, which has only %u of %u fields", EXCERPT(name, BYTES_SHOWN),
-                           sheet_row(table, last)->line, filled_cells(table, last), table->width);
+                           sheet_row(table, last)->line, sheet_count_filled(table, last), table->width);
 }
 
 char *suspects_unread_peers(const Sheet *table, const guint *ends)

@@ -98,6 +98,15 @@ static inline const char *sheet_cell(const Sheet *table, guint row, guint column
            g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
 }
 
+/* The number of cells in a row that are not empty. */
+static inline guint sheet_count_filled(const Sheet *sheet, guint row)
+{
+    guint filled = 0;
+    for (guint c = 0; c < sheet_count(sheet, row); c++)
+        filled += *sheet_cell(sheet, row, c) != '\0';
+    return filled;
+}
+
 /* False for an empty cell, unless it has quotes, or sheet_of_cells() got "" for it. */
 bool sheet_cell_is_present(const Sheet *table, guint row, guint column);
 
