@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "core/binary_search.h"
 #include "core/error.h"
 #include "core/name_list.h"
 #include "core/nodes.h"
@@ -77,13 +78,7 @@ NodeId names_find(const Names *names, const char *name)
 /* Returns how many nodes have a lower number in the file. */
 static NodeId count_below(const Names *names, uint64_t number)
 {
-    NodeId low = 0, high = names->count;
-    while (low < high) {
-        NodeId middle = low + (high - low) / 2;
-        if (names->numbers[middle] < number) low = middle + 1;
-        else high = middle;
-    }
-    return low;
+    return binary_search(node, 0, names->count, names->numbers[node] < number);
 }
 
 /* Appends the nodes whose numbers in the file are from `first` to `last`.  The ends of a range can lie in gaps. */

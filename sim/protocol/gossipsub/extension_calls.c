@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The functions that a plug-in calls during a run (protocol/gossipsub.h). */
+#include "core/binary_search.h"
 #include "core/error.h"
 #include "protocol/built_in.h"
 #include "protocol/fail.h"
@@ -25,15 +26,9 @@ static const RelayFunctions *relay_of(const Dispatch *dispatch)
 /* Binary search. */
 bool gossipsub_is_neighbor(const Node *self, NodeId other)
 {
-    uint32_t degree = node_degree(self), low = 0;
-    for (uint32_t high = degree; low < high;) {
-        uint32_t middle = low + (high - low) / 2;
-        if (node_neighbor(self, middle) < other)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low < degree && node_neighbor(self, low) == other;
+    uint32_t degree = node_degree(self);
+    uint32_t at = binary_search(i, 0, degree, node_neighbor(self, i) < other);
+    return at < degree && node_neighbor(self, at) == other;
 }
 
 /* On a dynamic overlay, a neighbor can leave while the plug-in waits, so a missing link need not be a mistake. */

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "core/binary_search.h"
 #include "core/compare.h"
 #include "core/histogram_bucket.h"
 #include "report/stored/headline.h"
@@ -269,13 +270,7 @@ SimTime latencies_time_to(const Samples *samples, const char *ratio, RowId row, 
 
     uint32_t low = 0;
     uint32_t high = histogram_position(latencies->pooled.most).bucket;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (reaches_share(latencies, share, bucket_end(middle)))
-            high = middle;
-        else
-            low = middle + 1;
-    }
+    low = binary_search(bucket, low, high, !reaches_share(latencies, share, bucket_end(bucket)));
 
     SimTime time = roundest_time(low);
     SimTime deadline = row_deadline(samples, row);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/why/suspects.h"
 
+#include "core/binary_search.h"
 #include "network/file_links.h"
 #include "world/availability.h"
 #include "world/transport/disturbance.h"
@@ -131,13 +132,7 @@ const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId
     const Downtime *list = (const Downtime *)(void *)all->downtimes->data, wanted = { .a = a, .b = b };
     guint low = after ? (guint)(after - list) + 1 : all->first_downtime[a];
     guint high = after ? low : all->first_downtime[a + 1];
-    while (low < high) {
-        guint middle = low + (high - low) / 2;
-        if (by_place(&list[middle], &wanted) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    low = binary_search(i, low, high, by_place(&list[i], &wanted) < 0);
 
     for (; low < all->downtimes->len && !by_place(&list[low], &wanted) && list[low].begin <= until; low++)
         if (list[low].end > from)

@@ -1,19 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The wait of a member from its join to its first delivery. */
+#include "core/binary_search.h"
 #include "world/observe/deliveries.h"
 
 /* A stay is a join if it begins after the group's first measured publication, and another node publishes during it. */
 static bool is_join(const GPtrArray *publications, NodeId node, const Period *stay)
 {
     const Publication *const *list = (const Publication *const *)publications->pdata;
-    guint low = 0;
-    for (guint high = publications->len; low < high;) {
-        guint middle = low + (high - low) / 2;
-        if (list[middle]->published < stay->begin)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    guint low = binary_search(i, 0, publications->len, list[i]->published < stay->begin);
 
     for (guint i = low; low && i < publications->len && list[i]->published < stay->end; i++)
         if (list[i]->source != node)
