@@ -6,6 +6,7 @@
 
 #include "core/condition.h"
 #include "core/defaults.h"
+#include "core/formatted.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
 #include "report/format/table.h"
@@ -93,10 +94,7 @@ guint words_columns = G_MAXUINT;
 
 void words_print(guint indent, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_autofree char *text = g_strdup_vprintf(format, values);
-    va_end(values);
+    g_autofree char *text = formatted_arguments(format);
     indent = MIN(indent, words_columns / 2);
     char *line = text;
     for (guint room = words_columns; g_utf8_strlen(line, -1) > room; room = words_columns - indent) {

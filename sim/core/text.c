@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/formatted.h"
 
 /* Sets *error to a syntax error in the line that contains the byte at `byte`.  Returns false. */
 static bool wrong_byte(const Text *text, const char *byte, const char *what, GError **error)
@@ -120,10 +121,7 @@ unsigned text_fields(char *line, char **fields, unsigned room)
 
 bool text_fault(const Text *text, SimError code, GError **error, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_autofree char *what = g_strdup_vprintf(format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
     g_autofree char *message = g_strdup_printf("%s:%u: %s", text->file, text->line, what);
     g_autofree char *shown = error_text(message);
     return error_set(error, code, "%s", shown);

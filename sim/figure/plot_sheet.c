@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "core/formatted.h"
 #include "core/formula.h"
 #include "core/units.h"
 #include "figure/font.h"
@@ -136,10 +137,7 @@ static void remove_sentence(GString *text, const char *sentence)
 
 void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_autofree char *sentence = g_strdup_vprintf(format, values);
-    va_end(values);
+    g_autofree char *sentence = formatted_arguments(format);
 
     append_once(sheet->omitted, sentence);
     remove_sentence(sheet->caveats, sentence);
@@ -172,10 +170,7 @@ void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
 
 void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_autofree char *sentence = g_strdup_vprintf(format, values);
-    va_end(values);
+    g_autofree char *sentence = formatted_arguments(format);
 
     if (!strstr(sheet->omitted->str, sentence))
         append_once(sheet->caveats, sentence);
@@ -191,18 +186,12 @@ void plot_sheet_warn(PlotSheet *sheet, const char *format, ...)
 
 void plot_sheet_advise(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_ptr_array_add(sheet->advice, g_strdup_vprintf(format, values));
-    va_end(values);
+    g_ptr_array_add(sheet->advice, formatted_arguments(format));
 }
 
 void plot_sheet_note(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    char *text = g_strdup_vprintf(format, values);
-    va_end(values);
+    char *text = formatted_arguments(format);
     plot_sheet_explain(sheet, "%s", text);
     g_ptr_array_add(sheet->advice, text);
 }

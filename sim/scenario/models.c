@@ -2,6 +2,7 @@
 /* Checks that need several sections of the communication models. */
 #include <string.h>
 
+#include "core/formatted.h"
 #include "core/key_note.h"
 #include "core/suggest.h"
 #include "core/warning.h"
@@ -34,28 +35,19 @@ const void *model_config_at(const ModelCheck *check, const char *section, uint32
 
 void model_fault(ModelCheck *check, const char *key, const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *what = formatted_arguments(format);
     keys_fault(check->keys, key, "%s", what);
 }
 
 void model_warn(ModelCheck *check, const char *key, const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *what = formatted_arguments(format);
     keys_warn(check->keys, key, "%s", what);
 }
 
 void model_note(ModelCheck *check, const char *key, const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *what = formatted_arguments(format);
     keys_note(check->keys, key, "%s", what);
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/formatted.h"
 #include "core/name_list.h"
 #include "core/table/sheet.h"
 #include "scenario/node_names.h"
@@ -89,10 +90,7 @@ static guint rows_try(const Making *making, const Weighted *rows, RowMapping map
 static void note_rows(const char *path, const char *format, ...) G_GNUC_PRINTF(2, 3);
 static void note_rows(const char *path, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_autofree char *note = g_strdup_vprintf(format, args);
-    va_end(args);
+    g_autofree char *note = formatted_arguments(format);
     file_note(path, note, "");
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/formatted.h"
 #include "core/spelling.h"
 #include "core/table/cell_lists.h"
 #include "core/table/json.h"
@@ -427,10 +428,7 @@ bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
 
 bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_autofree char *what = g_strdup_vprintf(format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
 
     Text at = { .file = table->text->file, .line = table->text->line };
     if (row == SHEET_NONE && table->titles && table->top)
@@ -448,10 +446,7 @@ bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, c
 
 void sheet_note(Sheet *table, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_autofree char *note = g_strdup_vprintf(format, args), *shown = error_text(note);
-    va_end(args);
+    g_autofree char *note = formatted_arguments(format), *shown = error_text(note);
     if (!strstr(table->notes->str, shown))
         g_string_append_printf(table->notes, "%s%s", table->notes->len ? "; " : "", shown);
 }

@@ -2,6 +2,7 @@
 /* Chooses the reader for a file of nodes, and has what the readers share. */
 #include <string.h>
 
+#include "core/formatted.h"
 #include "core/table/title_lines.h"
 #include "dataset/inventory/inventory_private.h"
 #include "dataset/inventory/node_csv.h"
@@ -85,10 +86,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HostInventory, inventory_clear)
 
 void inventory_note(HostInventory *inventory, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_ptr_array_add(inventory->notes, g_strdup_vprintf(format, args));
-    va_end(args);
+    g_ptr_array_add(inventory->notes, formatted_arguments(format));
 }
 
 Scope *inventory_scope(HostInventory *inventory)

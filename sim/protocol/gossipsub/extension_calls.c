@@ -2,6 +2,7 @@
 /* The functions that a plug-in calls during a run (protocol/gossipsub.h). */
 #include "core/binary_search.h"
 #include "core/error.h"
+#include "core/formatted.h"
 #include "protocol/built_in.h"
 #include "protocol/fail.h"
 #include "protocol/gossipsub/extension_private.h"
@@ -92,10 +93,7 @@ Node *gossipsub_at(const char *place, Node *self)
 
 void extension_fail(Node *self, const char *place, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_autofree char *text = g_strdup_vprintf(format, values);
-    va_end(values);
+    g_autofree char *text = formatted_arguments(format);
 
     node_fail(self, "%s%s%s", place ? place : "", place ? ": " : "", text);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/format/notice.h"
 
+#include "core/formatted.h"
 #include "report/format/layout.h"
 
 static void notice_free(gpointer data)
@@ -22,10 +23,7 @@ GPtrArray *notices_new(void)
 ResultNotice *notices_add(GPtrArray *notices, NoticeKind kind, const char *format, ...)
 {
     ResultNotice *notice = g_new(ResultNotice, 1);
-    va_list values;
-    va_start(values, format);
-    *notice = (ResultNotice){ .kind = kind, .mark = "", .text = g_strdup_vprintf(format, values) };
-    va_end(values);
+    *notice = (ResultNotice){ .kind = kind, .mark = "", .text = formatted_arguments(format) };
 
     g_ptr_array_add(notices, notice);
     return notice;

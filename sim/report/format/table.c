@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/formatted.h"
 #include "report/format/latex.h"
 #include "report/format/layout.h"
 
@@ -139,10 +140,7 @@ void table_begin_totals(Table *table)
 
 ResultNotice *table_note(Table *table, const char *mark, const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *text = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *text = formatted_arguments(format);
 
     return notices_add_footnote(table->notes, mark, text);
 }

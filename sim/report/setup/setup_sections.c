@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/formatted.h"
 #include "model/model.h"
 
 enum {
@@ -20,10 +21,7 @@ static GPtrArray *texts_new(void)
 
 static void G_GNUC_PRINTF(2, 3) add_clause(GPtrArray *clauses, const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *text = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *text = formatted_arguments(format);
 
     g_autofree char *clean = phrase_unbroken(text);
     g_autoptr(GString) clause = g_string_new(clean);

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/formatted.h"
 #include "experiment/database/database.h"
 
 #define LONGEST_S 4e9           /* longest accepted time, s (127 years); SimTime can hold twice this time */
@@ -39,10 +40,7 @@ bool query_next(Samples *samples, sqlite3_stmt *row)
 
 bool query_fail(Samples *samples, SimError code, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    g_autofree char *message = g_strdup_vprintf(format, values);
-    va_end(values);
+    g_autofree char *message = formatted_arguments(format);
     g_autofree char *printable = error_text(message);           /* the message can quote stored texts */
     if (!samples->error) samples->error = g_error_new_literal(SIM_ERROR, (int)code, printable);
     return false;

@@ -4,6 +4,7 @@
 #include "world/features/run_abort.h"
 
 #include "core/error.h"
+#include "core/formatted.h"
 #include "protocol/fail.h"
 #include "scenario/node_names.h"
 #include "world/modules.h"
@@ -61,10 +62,7 @@ void node_fail(Node *self, const char *format, ...)
     if (world->live)
         world->live = &run_abort->live;
 
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments), *time = scenario_time_text(world, world->now);
-    va_end(arguments);
+    g_autofree char *what = formatted_arguments(format), *time = scenario_time_text(world, world->now);
 
     g_mutex_lock(&run_abort->lock);
     if (!run_abort->text || world->now < run_abort->time ||
