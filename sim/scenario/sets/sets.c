@@ -64,17 +64,12 @@ char *node_set_hint(const NodeSets *sets, const char *name)
     return suggest_from(name, names);
 }
 
-static int compare_ranges(const void *a, const void *b)
-{
-    return compare_u32(&((const NodeRange *)a)->first, &((const NodeRange *)b)->first);
-}
-
 /* Counts the listed nodes below `total`, without memory for each.  Ranges can overlap. */
 static uint32_t listed_count(const Nodes *nodes, uint32_t total)
 {
     g_autoptr(GArray) ranges = g_array_new(FALSE, FALSE, sizeof(NodeRange));
     g_array_append_vals(ranges, nodes->ranges, nodes->count);
-    g_array_sort(ranges, compare_ranges);
+    g_array_sort(ranges, compare_u32); /* by their first member */
 
     uint32_t count = 0;
     NodeId next = 0; /* the nodes below it are counted */
