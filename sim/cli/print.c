@@ -235,7 +235,9 @@ static bool print_listing(Samples *samples, const GArray *verdicts, const PrintO
     return true;
 }
 
-bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+/* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
+ * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */
+static bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
     if (!print_is_data(order) && !order->all && !order->metrics) {
         g_autoptr(Summary) summary = summary_new(samples);

@@ -52,10 +52,6 @@ bool is_results(const char *path);
  * NULL and sets *error (SIM_ERROR_UNKNOWN). */
 GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error);
 
-/* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
- * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */
-bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error);
-
 /* Like print_results(), followed by the violations of guarantees and the warnings about expectations.  If one of
  * `verdicts` (may be NULL) has failed, returns false and sets *error (SIM_ERROR_EXPECTATION). */
 bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error);

@@ -28,7 +28,8 @@ static void list(Listing *listing, Selector *selects)
             g_ptr_array_insert(requests, (gint)listing->listed++, g_ptr_array_steal_index(requests, i));
 }
 
-bool plot_shows_means(const PlotAsk *ask)
+/* True for a figure of one metric, or of several with one unit, by variant, section or swept key. */
+static bool plot_shows_means(const PlotAsk *ask)
 {
     return ask->make == plot_sweep || ask->make == plot_variants || ask->make == plot_sections ||
            ask->make == plot_heat;

@@ -66,9 +66,6 @@ char *plot_file_name(const Samples *samples, const char *metric, const char *suf
 /* Adds the figure of benefit against cost if `banyan tune` made the results. */
 void plot_choice_tune(GPtrArray *requests, Samples *samples);
 
-/* True for a figure of one metric, or of several with one unit, by variant, section or swept key. */
-bool plot_shows_means(const PlotAsk *ask);
-
 /* True if the metrics of a figure cannot share an axis. */
 bool plot_has_several_axes(const PlotAsk *ask);
 

@@ -14,7 +14,8 @@ bool scenario_limits_sites(const Scenario *scenario)
                                scenario_link_is_set(scenario, LINK_FIELD(site_download)));
 }
 
-const char *site_set_name(const Scenario *scenario, uint32_t site)
+/* The name of the node set that forms a site; NULL if none does. */
+static const char *site_set_name(const Scenario *scenario, uint32_t site)
 {
     const SiteLayout *layout = scenario->sites;
     if (layout->kind != SITES_SETS || site >= layout->count)

@@ -48,8 +48,5 @@ const Distribution **site_bandwidths(const Scenario *scenario, const SiteAssignm
 /* Returns SiteAssignment.sets_of for the sets that concern sites; NULL if only a run knows their members.  Free it. */
 uint64_t *sites_listed_sets(const Scenario *scenario);
 
-/* The name of the node set that forms a site; NULL if none does. */
-const char *site_set_name(const Scenario *scenario, uint32_t site);
-
 /* Returns the name of a site, or else its number; free it.  Only SITES_PLACES needs its place. */
 char *site_name_new(const Scenario *scenario, uint32_t site, uint32_t place);

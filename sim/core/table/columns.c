@@ -331,7 +331,8 @@ static void assign_by_position(const Sheet *table, const SheetColumn *wanted, gu
     }
 }
 
-void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint count)
+/* Shows the comment if the table has no other header, and it has these titles.  sheet_columns() includes this. */
+static void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint count)
 {
     g_autofree guint *by_title = g_new0(guint, count);
     g_autofree guint *by_position = g_new0(guint, count);

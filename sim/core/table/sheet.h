@@ -178,9 +178,6 @@ bool sheet_show_comment(Sheet *table);
 void sheet_hide_comment(Sheet *table);
 #define SHEET_COMMENT_IS_HEADER "the comment in line %u is read as the header"
 
-/* Shows the comment if the table has no other header, and it has these titles.  sheet_columns() includes this. */
-void sheet_adopt_comment(Sheet *table, const SheetColumn *wanted, guint count);
-
 /* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
 bool sheet_has_value(const Sheet *table, guint row);
 

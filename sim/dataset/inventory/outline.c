@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-bool member_is_shared(const JsonMember *member)
+/* True for a member such as `vars`, which has values for the entries around it. */
+static bool member_is_shared(const JsonMember *member)
 {
     bool has_shared_key = g_strcmp0(member->key, "vars") == 0 || g_strcmp0(member->key, "defaults") == 0;
     return has_shared_key && (json_map(member->value) || json_node_is_null(member->value));
@@ -146,7 +147,8 @@ static bool has_labelled_elements(const JsonMembers *elements)
            g_strcmp0(sole_member(elements->at[0].value).key, sole_member(elements->at[1].value).key) != 0;
 }
 
-JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place)
+/* Returns the entries of a collection.  Their keys are their labels; a name in a list has no value. */
+static JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place)
 {
     JsonMembers members = members_of(place->node);
     bool is_list = json_list(place->node) != NULL;

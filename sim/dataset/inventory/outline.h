@@ -33,12 +33,6 @@ static inline bool is_collection(const JsonPlace *place)
 /* Returns the place of the document, which the others follow; free it.  Leaves out `vars` and `defaults`. */
 JsonPlace *outline_new(JsonNode *root);
 
-/* True for a member such as `vars`, which has values for the entries around it. */
-bool member_is_shared(const JsonMember *member);
-
-/* Returns the entries of a collection.  Their keys are their labels; a name in a list has no value. */
-JsonMembers place_entries(HostInventory *inventory, const JsonPlace *place);
-
 /* Adds the names of the entries to a set.  False if one is missing, or is already in `names` or `outer`, which may be
  * NULL. */
 bool place_add_names(HostInventory *inventory, const JsonPlace *place, GHashTable *names, GHashTable *outer);

@@ -160,7 +160,8 @@ bool draft_named_link(Draft *draft, const char *from, const char *to)
     return true;
 }
 
-void draft_mention_link(Draft *draft, const char *from, const char *to)
+/* Adds a link between two nodes, given by their text ids.  Also adds the nodes if they are new. */
+static void draft_mention_link(Draft *draft, const char *from, const char *to)
 {
     NodeId a = draft_mention(draft, from);
     draft_link(draft, a, draft_mention(draft, to));

@@ -127,9 +127,6 @@ static inline void draft_link(Draft *draft, NodeId a, NodeId b)
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
 bool draft_named_link(Draft *draft, const char *from, const char *to);
 
-/* Adds a link between two nodes, given by their text ids.  Also adds the nodes if they are new. */
-void draft_mention_link(Draft *draft, const char *from, const char *to);
-
 /* Like draft_mention_link(), but names that differ only in blanks or in the form of an accent are one name. */
 void draft_typed_link(Draft *draft, const char *from, const char *to);
 

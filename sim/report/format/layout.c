@@ -32,7 +32,8 @@ guint layout_width(const char *text)
     return width;
 }
 
-char *layout_overflow(char *text, guint width)
+/* Returns the end of the text that does not fit into `width` columns, which may be "".  One character always fits. */
+static char *layout_overflow(char *text, guint width)
 {
     for (guint used = 0; *text; text = g_utf8_next_char(text)) {
         guint next = character_width(g_utf8_get_char(text));

@@ -12,9 +12,6 @@
 /* Returns the number of terminal columns that the text needs.  Colour marks and combining characters need none. */
 guint layout_width(const char *text);
 
-/* Returns the end of the text that does not fit into `width` columns, which may be "".  One character always fits. */
-char *layout_overflow(char *text, guint width);
-
 /* Returns the greatest width in an array of char *. */
 guint layout_widest(const GPtrArray *texts);
 

@@ -14,7 +14,9 @@
 
 #define FIRST_REPLICATION "scenario.first-replication="
 
-char **repeat_overrides(const Samples *samples)
+/* Returns the stored values of --set without `first-replication`, which in merged results is that of one part.  Free
+ * them with g_strfreev(). */
+static char **repeat_overrides(const Samples *samples)
 {
     g_autofree char *stored = database_meta(samples->db, "overrides");
     g_auto(GStrv) lines = g_strsplit(stored ? stored : "", "\n", -1);

@@ -4,10 +4,6 @@
 #include "report/stored/samples.h"
 #include "scenario/plan.h"
 
-/* Returns the stored values of --set without `first-replication`, which in merged results is that of one part.  Free
- * them with g_strfreev(). */
-char **repeat_overrides(const Samples *samples);
-
 /* Returns the scenario of the samples with these values, as plan_parse_stored() does; NULL if it is damaged. */
 Plan *repeat_plan(Samples *samples);
 

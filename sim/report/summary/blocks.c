@@ -89,7 +89,8 @@ static void add_row(Table *table, const Summary *summary, const GPtrArray *colum
     }
 }
 
-Table *table_with_row_labels(const Samples *samples)
+/* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
+static Table *table_with_row_labels(const Samples *samples)
 {
     bool has_variants = samples->variants->len > 1;
     Table *table = table_new("");

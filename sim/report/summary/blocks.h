@@ -11,9 +11,6 @@ void setup_add_to_document(Document *document, const Samples *samples);
 typedef GPtrArray *SetupFields(const Samples *samples, bool is_brief);
 void setup_add_fields(Document *document, const Samples *samples, SetupFields *fields_of);
 
-/* Begins a table with the columns that label a row: the swept keys, and the variant if there are several. */
-Table *table_with_row_labels(const Samples *samples);
-
 /* Makes a table with the labels of the summary's rows, and these columns (SummaryColumn *). */
 Table *summary_make_table(const Summary *summary, const GPtrArray *columns);
 

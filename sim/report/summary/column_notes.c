@@ -3,7 +3,8 @@
 #include "report/judge/survivor_bias.h"
 #include "report/summary/summary_private.h"
 
-guint marks_of_table(const Summary *summary, const GPtrArray *columns)
+/* The marks of all rows, and of these columns (SummaryColumn *). */
+static guint marks_of_table(const Summary *summary, const GPtrArray *columns)
 {
     guint marks = 0;
     for (guint i = 0; i < summary->rows->len; i++)

@@ -30,8 +30,6 @@ typedef struct {
     HiddenDefaults hidden;
 } VariantPhrases;
 
-void variant_phrases_free(gpointer phrases);
-
 /* Returns {VARIANT: {"phrases": […], "catches_up": …, …}}.  The plan must have no errors.  Free it. */
 char *phrases_json(const Plan *plan);
 

@@ -6,7 +6,8 @@
 #include "world/features/sites.h"
 #include "world/setup/failure_scope.h"
 
-Domains *domains_of_run(const World *world, const char *text)
+/* domains.c: returns the domains of this run for a value of the key `domains`.  Free them. */
+static Domains *domains_of_run(const World *world, const char *text)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (uint32_t site = 0; world->sites && site < world->sites->count; site++)
