@@ -9,7 +9,6 @@
 #include "experiment/rows.h"
 #include "experiment/workers/budget.h"
 #include "experiment/workers/machine.h"
-#include "experiment/meta.h"
 #include "experiment/numbering.h"
 #include "report/stored/query.h"
 #include "report/stored/stored_plan.h"

@@ -3,7 +3,6 @@
 #pragma once
 #include "report/stored/samples.h"
 #include "scenario/edit.h"
-#include "world/result.h"
 
 /* A scenario with some changed lines, and its runs. */
 typedef struct {

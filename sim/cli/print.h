@@ -4,7 +4,6 @@
 #include "experiment/drawing_lock.h"
 #include "experiment/experiment.h"
 #include "report/judge/baseline.h"
-#include "report/judge/expectation.h"
 #include "report/stored/samples.h"
 #include "report/document/document.h"
 

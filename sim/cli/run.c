@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `run`: runs a scenario, stores the results and prints a table. */
-#include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "cli/files.h"

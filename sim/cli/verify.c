@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `verify`: runs a scenario in the simulator and on sockets, and shows both results side by side. */
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,8 +10,6 @@
 #include "core/file.h"
 #include "experiment/version.h"
 #include "experiment/workers/budget.h"
-#include "report/format/layout.h"
-#include "report/format/measure.h"
 #include "report/format/table.h"
 #include "report/verification.h"
 #include "scenario/ini.h"

@@ -7,7 +7,6 @@
 
 #include "core/empirical_law.h"
 #include "core/text.h"
-#include "core/spelling.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/nodes.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "core/compare.h"

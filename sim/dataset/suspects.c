@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/excerpt.h"
-#include "core/spelling.h"
 #include "dataset/peer_lists.h"
 
 enum { NAMES_SHOWN = 5, BYTES_SHOWN = 60 };

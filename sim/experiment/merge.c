@@ -19,7 +19,6 @@
 #include "experiment/update/update.h"
 #include "experiment/update/verdict.h"
 #include "experiment/database/upgrade.h"
-#include "scenario/layers.h"
 
 /* origin_read() returns an array with these texts: the path of a database, and values from its table `meta`.
  * INPUTS is NULL in results of 0.1.0, and includes the files that text keys name. */

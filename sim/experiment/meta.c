@@ -25,7 +25,6 @@
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
-#include "scenario/layers.h"
 #include "scenario/own/own.h"
 #include "scenario/place.h"
 

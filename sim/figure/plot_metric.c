@@ -6,7 +6,6 @@
 #include "report/stored/look_up.h"
 #include "report/stored/unmeasured.h"
 #include "scenario/metrics.h"
-#include "scenario/quantity.h"
 
 /* Says why the results cannot show a metric. */
 static void set_fault(PlotAsk *ask, const Samples *samples)

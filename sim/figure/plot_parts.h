@@ -7,7 +7,6 @@
 #include "figure/plot_roles.h"
 #include "report/format/table.h"
 #include "figure/frame/grid.h"
-#include "report/format/measure.h"
 
 /* ---- which figures to draw ---- */
 

@@ -2,7 +2,6 @@
 #include "figure/plot_setting.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "experiment/database/blocks.h"
 #include "report/judge/cell.h"

@@ -2,7 +2,6 @@
 /* Selects what a figure shows: all variants at one point of the sweep, or one variant at several points. */
 #pragma once
 #include "report/stored/query.h"
-#include "report/stored/sweep.h"
 
 /* Of the sweep points `points` (an array of guint), keeps those that have rows in the database table `table`.  Keeps
  * all if none has such rows, or if `table` is NULL. */

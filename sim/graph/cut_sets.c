@@ -3,7 +3,6 @@
  * counted nodes that the sources still reach when the set has failed. */
 #include "graph/cut_sets.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/random.h"

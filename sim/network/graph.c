@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/phrase.h"
-#include "core/table/source.h"
 #include "graph/analyse.h"
 #include "graph/format/latency_unit.h"
 #include "graph/format/load.h"

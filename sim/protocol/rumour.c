@@ -19,7 +19,6 @@
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "protocol/charge.h"
-#include "protocol/parts/answers.h"
 #include "protocol/built_in.h"
 #include "protocol/contacts.h"
 #include "protocol/detours.h"

@@ -7,7 +7,6 @@
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
 #include "report/stored/samples.h"
-#include "report/format/table.h"
 
 /* The text of summary.csv: one line per variant, sweep point and metric (RFC 4180); free it. */
 char *export_csv(const Samples *samples);

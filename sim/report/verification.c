@@ -3,7 +3,6 @@
 #include "report/verification.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "report/judge/survivor_bias.h"
 #include "report/export.h"

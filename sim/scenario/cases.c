@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "core/fault.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
 #include "scenario/partial.h"

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "scenario/differences.h"
 
-#include <string.h>
-
 #include "core/defaults.h"
 #include "core/environment.h"
 #include "core/param_text.h"

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads and checks the key `sites`, the bandwidths of sites, and `by-site`. */
-#include <string.h>
 
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"

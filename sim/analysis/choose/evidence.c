@@ -3,7 +3,6 @@
 #include "analysis/choose/choice.h"
 #include "analysis/trial_samples.h"
 #include "report/judge/expectation.h"
-#include "report/judge/result_warnings.h"
 #include "report/stored/final_losses.h"
 
 /* `measured` is an array of MeasuredRun *.  Leaves *samples unchanged if no run has a result. */

@@ -8,7 +8,6 @@
  * 3. All publications together must fit through these links (capacity.h): by the last deadline, and those of a stream
  *    within its own length. */
 #pragma once
-#include "core/histogram.h"
 #include "analysis/choose/capacity.h"
 #include "analysis/choose/scale.h"
 

@@ -9,7 +9,6 @@
 #include "report/format/json.h"
 #include "report/format/layout.h"
 #include "analysis/plan_fields.h"
-#include "report/judge/winner.h"
 #include "scenario/sites.h"
 
 static const Standing *standings_end(const Choice *choice)

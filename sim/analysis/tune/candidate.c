@@ -9,11 +9,9 @@
 #include "report/judge/expectation.h"
 #include "report/judge/flaw.h"
 #include "report/judge/overload.h"
-#include "report/judge/result_warnings.h"
 #include "report/stored/absence.h"
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
-#include "report/stored/lower_bound.h"
 #include "scenario/metrics.h"
 #include "scenario/quantity.h"
 

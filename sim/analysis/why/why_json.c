@@ -5,7 +5,6 @@
 #include "core/compare.h"
 #include "report/format/json.h"
 #include "analysis/why/why_late.h"
-#include "report/format/table.h"
 
 static double ms(SimTime time)
 {

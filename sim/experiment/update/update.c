@@ -19,7 +19,6 @@
 #include "experiment/update/reusable.h"
 #include "experiment/update/sources.h"
 #include "experiment/update/verdict.h"
-#include "scenario/layers.h"
 
 bool update_has_earlier_runs(sqlite3 *db)
 {

@@ -2,7 +2,6 @@
 #include "experiment/update/verdict.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/error.h"
 #include "experiment/meta.h"

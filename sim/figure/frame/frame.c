@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "figure/frame/frame.h"
 
-#include <string.h>
-
 #include "figure/font.h"
 #include "report/format/table.h"
 

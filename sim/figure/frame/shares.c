@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Fits an axis to shares that would form one flat line between 0 and 100 %. */
 #include <math.h>
-#include <string.h>
 
 #include "core/metric_text.h"
 #include "figure/frame/axis.h"

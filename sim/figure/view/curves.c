@@ -2,7 +2,6 @@
 #include "figure/view/curves.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "figure/view/formulas.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Turns curves into the data and the layout of a figure. */
 #include <math.h>
-#include <string.h>
 
 #include "figure/view/curves.h"
 #include "figure/view/formulas.h"

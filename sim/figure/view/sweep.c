@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws metrics as curves: against a swept key, or against another metric. */
-#include <math.h>
 #include <string.h>
 
 #include "figure/view/curves.h"

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/duration.h"
 #include "figure/view/curves.h"
 #include "figure/view/sparse_rate.h"
 #include "report/judge/survivor_bias.h"

@@ -10,7 +10,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
 enum { MAX_UNCHECKED_ROWS = 1 << 20 }; /* this many nodes fit in memory even if the header is wrong */

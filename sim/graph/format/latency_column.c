@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the link attribute of a graph file that probably has the latencies. */
-#include <math.h>
-#include <string.h>
 
 #include "core/table/sheet.h"
 #include "graph/format/latency_unit.h"

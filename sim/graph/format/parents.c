@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A tree as a table in which each node names its parent. */
-#include <string.h>
 
 #include "graph/format/draft.h"
 

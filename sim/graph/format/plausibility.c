@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Plausibility checks after a graph is read, for all formats.  They detect a file that was probably misinterpreted. */
 #include <math.h>
-#include <string.h>
 
 #include "core/spelling.h"
 #include "core/table/sheet.h"

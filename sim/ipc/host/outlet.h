@@ -2,7 +2,6 @@
 /* A common interface to send and receive messages for all models.  Producers and consumers in a scenario use
  * ZeroMQ sockets, queues, queue managers and AMQP exchanges through it. */
 #pragma once
-#include "ipc/host/errors.h"
 #include "ipc/host/message.h"
 #include "ipc/host/program.h"
 

@@ -19,7 +19,6 @@
  * Sources: A. Tanenbaum and M. van Steen, Distributed Systems (put, get, poll, notify); IBM MQ, MQGET, MQPUT,
  * MQCB, MQCMIT and MQBACK. */
 #pragma once
-#include "ipc/host/errors.h"
 #include "ipc/host/message.h"
 #include "ipc/host/process.h"
 #include "ipc/stream/stream.h"

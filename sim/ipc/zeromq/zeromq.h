@@ -24,7 +24,6 @@
  *
  * Source: ZeroMQ RFCs 23 (ZMTP 3.0), 28, 29, 30, 31 and 37; libzmq 4.3.4. */
 #pragma once
-#include "ipc/host/errors.h"
 #include "ipc/host/message.h"
 #include "ipc/host/process.h"
 #include "ipc/stream/stream.h"

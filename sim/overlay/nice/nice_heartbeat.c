@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* NICE: sending and receiving heartbeats. */
-#include "core/memory.h"
 #include "overlay/nice/nice.h"
 
 /* Layout of a digest, from the lowest bit: the layer, two flags, and a hash that starts at bit DIGEST_SHIFT. */

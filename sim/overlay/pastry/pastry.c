@@ -30,7 +30,6 @@
 #include <math.h>
 
 #include "core/facts.h"
-#include "core/memory.h"
 #include "core/message_kinds.h"
 #include "core/phrase.h"
 #include "core/send_order.h"

@@ -3,7 +3,6 @@
 #include "core/binary_search.h"
 #include "core/error.h"
 #include "core/formatted.h"
-#include "protocol/built_in.h"
 #include "protocol/fail.h"
 #include "protocol/gossipsub/extension_private.h"
 #include "protocol/note.h"

@@ -3,7 +3,6 @@
 #include "core/about.h"
 #include "core/declared.h"
 #include "core/error.h"
-#include "core/phrase.h"
 #include "core/preset.h"
 #include "protocol/gossipsub/extension_private.h"
 #include "protocol/measured.h"

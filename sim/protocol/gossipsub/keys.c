@@ -8,7 +8,6 @@
 #include "core/key_note.h"
 #include "core/phrase.h"
 #include "core/preset.h"
-#include "core/warning.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/parts/seen.h"
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/memberlist/queue.h"
 
-#include <string.h>
-
 #include "core/memory.h"
 
 /* Returns the number of broadcasts of a level that come before one of this size and serial. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Says where each design is proven to be better than all its rivals, under equal conditions. */
 #include "report/answer/quote_private.h"
-#include "report/format/layout.h"
 
 /* Returns the series that leads at this place of the axis; NULL if none is proven to. */
 static const Series *leader_at(const Overview *overview, const OverviewColumn *column, const GPtrArray *rivals,

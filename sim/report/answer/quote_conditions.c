@@ -7,7 +7,6 @@
 #include "report/setup/setup.h"
 #include "report/stored/absence.h"
 #include "report/stored/account.h"
-#include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"

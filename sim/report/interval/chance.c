@@ -8,7 +8,6 @@
 #include "failure/link_cut.h"
 #include "model/route.h"
 #include "registry.h"
-#include "registry/plugins.h"
 #include "report/interval/limits.h"
 #include "report/stored/drawn_values.h"
 #include "report/stored/settings.h"

@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "registry.h"
 #include "report/interval/chance.h"
 #include "report/interval/forwarding.h"
 #include "report/interval/limits.h"

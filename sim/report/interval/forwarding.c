@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "registry.h"
 #include "report/interval/chance.h"
 #include "report/stored/drawn_values.h"
 #include "report/stored/settings.h"

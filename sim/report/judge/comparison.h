@@ -5,7 +5,6 @@
 #include "report/judge/baseline.h"
 #include "report/judge/cell.h"
 #include "report/judge/decision.h"
-#include "report/stored/sweep.h"
 #include "report/format/table.h"
 
 enum { MIN_CONSTANT_PAIRS = 5 }; /* so many equal differences are significant */

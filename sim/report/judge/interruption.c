@@ -5,7 +5,6 @@
 
 #include "report/format/layout.h"
 #include "report/format/table.h"
-#include "report/interval/interruption_interval.h"
 #include "report/stored/headline.h"
 #include "report/stored/latencies.h"
 #include "report/stored/row_facts.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The footnotes on the interruption per receiver. */
 #pragma once
-#include "report/format/notice.h"
 #include "report/stored/final_losses.h"
 
 /* These return the footnotes of its marks `>` and `*`, which count the runs of each variant.  Free the text. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Warnings about results: the remarks of the runs (world/observe/remark/remarks.h), and that the runs are too few. */
 #pragma once
-#include "report/format/notice.h"
 #include "report/stored/samples.h"
 #include "scenario/plan.h"
 #include "world/result.h"

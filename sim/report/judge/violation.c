@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "report/format/layout.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
 #include "scenario/own/own.h"

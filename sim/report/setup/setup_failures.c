@@ -5,7 +5,6 @@
 
 #include "core/declared.h"
 #include "core/phrase.h"
-#include "failure/clauses.h"
 #include "failure/domains.h"
 #include "failure/metric_names.h"
 #include "registry.h"

@@ -2,7 +2,6 @@
 /* Describes the network of a set-up, with its sites, node sets and special links. */
 #include <string.h>
 
-#include "registry.h"
 #include "report/answer/answer.h"
 #include "report/setup/sentences.h"
 

@@ -6,7 +6,6 @@
 #include "experiment/meta.h"
 #include "report/stored/joined.h"
 #include "report/stored/plugins.h"
-#include "report/stored/query.h"
 
 Plan *stored_plan(Samples *samples, GError **error)
 {

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/summary/blocks.h"
 
-#include <string.h>
-
-#include "experiment/database/database.h"
 #include "report/answer/answer.h"
 #include "report/format/layout.h"
 #include "report/stored/account.h"
@@ -12,7 +9,6 @@
 #include "report/stored/settings.h"
 #include "report/summary/goals.h"
 #include "report/setup/setup.h"
-#include "report/summary/summary_private.h"
 #include "report/summary/sweep_column.h"
 #include "report/traffic.h"
 #include "scenario/ini.h"

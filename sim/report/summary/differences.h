@@ -3,7 +3,6 @@
 #pragma once
 #include "report/document/document.h"
 #include "report/judge/baseline.h"
-#include "report/judge/decision.h"
 
 typedef struct {
     const Samples *samples;

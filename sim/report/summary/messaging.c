@@ -4,16 +4,13 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/declared.h"
 #include "core/metric_text.h"
 #include "model/role.h"
-#include "report/format/value.h"
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "report/summary/summary_private.h"
 #include "scenario/ini.h"
-#include "scenario/metrics.h"
 
 enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
 

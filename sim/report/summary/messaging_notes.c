@@ -7,7 +7,6 @@
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
 #include "report/summary/messaging.h"
-#include "report/summary/summary_private.h"
 #include "scenario/ini.h"
 
 static bool has_value(const Section *section, const char *key, const char *value)

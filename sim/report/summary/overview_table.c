@@ -6,7 +6,6 @@
 #include "report/stored/final_losses.h"
 #include "report/stored/headline.h"
 #include "report/stored/sweep_mean.h"
-#include "report/stored/work.h"
 #include "report/summary/builder_private.h"
 #include "report/summary/differences_private.h"
 #include "report/summary/overview.h"

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Joins the keys of [scenario] that all runs share, such as `seed`. */
-#include <string.h>
 
 #include "scenario/join/join_private.h"
 #include "scenario/metrics.h"

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Joins the sections that say what to measure, draw and check: [metric], [plot] and [expect]. */
-#include <string.h>
 
 #include "scenario/join/join_private.h"
 #include "scenario/make.h"

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks the domains of a failure, its place(…), and the sets at the ends of its links. */
-#include <string.h>
 
 #include "core/key_note.h"
 #include "core/suggest.h"

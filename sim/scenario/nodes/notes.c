@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/key_note.h"
-#include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
 #include "scenario/nodes/selectors.h"

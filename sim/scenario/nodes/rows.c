@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Loads the node table, and joins its rows with the nodes of the overlay. */
-#include <string.h>
 
 #include "core/name_list.h"
 #include "core/suggest.h"

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations of the files in web/live/. */
 #pragma once
-#include "core/error.h"
 #include "report/format/json.h"
 #include "analysis/replay.h"
 #include "web/live/live_world.h"
 #include "scenario/plan.h"
 #include "scenario/ini.h"
-#include "world/world.h"
 
 /* Time of a failure that begins before the publication, in ms relative to the publication. */
 #define LIVE_BEFORE (-1000.0)

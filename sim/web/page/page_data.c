@@ -12,7 +12,6 @@
  *
  * "drawn", "spreads" and "charts" have an entry for each variant at each point, with the index variant * points + point.
  */
-#include <math.h>
 #include <string.h>
 
 #include "report/stored/comment.h"

@@ -5,7 +5,6 @@
 #include "ipc/stream/stream.h"
 #include "world/availability.h"
 #include "world/host/overlay_route.h"
-#include "world/publications.h"
 #include "world/timers.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"

@@ -3,7 +3,6 @@
 
 #include "protocol/built_in.h"
 #include "scenario/effect/effects.h"
-#include "world/availability.h"
 #include "world/changes.h"
 #include "world/features/subscriptions.h"
 #include "world/publications.h"

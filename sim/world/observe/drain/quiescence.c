@@ -5,7 +5,6 @@
 #include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/changes.h"
-#include "world/failure_record.h"
 #include "world/observe/drain/longest_latency.h"
 #include "world/observe/drain/patience.h"
 #include "world/observe/recorder.h"

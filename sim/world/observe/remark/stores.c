@@ -7,7 +7,6 @@
 #include "protocol/store_note.h"
 #include "scenario/effect/effects.h"
 #include "scenario/effect/timers.h"
-#include "scenario/look.h"
 #include "scenario/sets/sets.h"
 #include "world/availability.h"
 #include "world/changes.h"
