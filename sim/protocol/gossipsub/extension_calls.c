@@ -23,7 +23,6 @@ static const RelayFunctions *relay_of(const Dispatch *dispatch)
     return dispatch->base == &protocol_gossipsub ? &gossipsub_deployed_relay : &gossipsub_basic_relay;
 }
 
-/* Binary search. */
 bool gossipsub_is_neighbor(const Node *self, NodeId other)
 {
     uint32_t degree = node_degree(self);

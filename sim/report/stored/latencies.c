@@ -268,9 +268,8 @@ SimTime latencies_time_to(const Samples *samples, const char *ratio, RowId row, 
     if (!reaches_share(latencies, share, SIM_NEVER))
         return SIM_NEVER;
 
-    uint32_t low = 0;
-    uint32_t high = histogram_position(latencies->pooled.most).bucket;
-    low = binary_search(bucket, low, high, !reaches_share(latencies, share, bucket_end(bucket)));
+    uint32_t last = histogram_position(latencies->pooled.most).bucket;
+    uint32_t low = binary_search(bucket, 0, last, !reaches_share(latencies, share, bucket_end(bucket)));
 
     SimTime time = roundest_time(low);
     SimTime deadline = row_deadline(samples, row);

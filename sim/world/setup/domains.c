@@ -6,7 +6,7 @@
 #include "world/features/sites.h"
 #include "world/setup/failure_scope.h"
 
-/* domains.c: returns the domains of this run for a value of the key `domains`.  Free them. */
+/* Returns the domains of this run for a value of the key `domains`.  Free them. */
 static Domains *domains_of_run(const World *world, const char *text)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
