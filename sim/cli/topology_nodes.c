@@ -6,6 +6,7 @@
 
 #include "cli/topology_table.h"
 #include "core/name_list.h"
+#include "core/table/cell_lists.h"
 #include "dataset/inventory/node_csv.h"
 #include "dataset/pair_ends.h"
 #include "dataset/suspects.h"

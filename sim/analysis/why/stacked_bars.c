@@ -5,6 +5,7 @@
 
 #include "core/units.h"
 #include "figure/font.h"
+#include "report/format/value.h"
 
 #define LARGE 10.5 /* sizes of the texts, px */
 #define SMALL 9.0

@@ -7,6 +7,7 @@
 #include "experiment/workers/budget.h"
 #include "report/format/json.h"
 #include "report/format/layout.h"
+#include "report/format/value.h"
 #include "report/stored/headline.h"
 #include "scenario/label.h"
 #include "scenario/node_names.h"

@@ -5,6 +5,7 @@
 #include "core/file.h"
 #include "core/formatted.h"
 #include "core/spelling.h"
+#include "core/table/cell_lists.h"
 #include "core/table/json.h"
 #include "core/table/probes.h"
 #include "core/table/split.h"
