@@ -115,13 +115,15 @@ for command in (("why", scenario(f"{ODD}{CRASH}{RACKS}nodes = 1; count = 1"), "-
 said = printed(OUTAGE, "--strict")
 check("'f' hit only leaves" in said and "by-site = yes" in said, "a site of leaves gets a note with a remedy", said)
 check("only leaves" in printed(TREE + "[failure f] kind = pause; nodes = 11; until = 2 s"), "so does a pause of a leaf")
+check("only leaves" in printed(f"{TREE}[network] loss = 30 %; {CRASH}nodes = 11"), "and a fixed tree with loss")
 for why_not, keys in (("the site has inner nodes", OUTAGE + "[overlay] by-site = yes"),
                       ("other runs hit inner nodes", f"{TREE}[scenario] replications = 20; {CRASH}{RACKS}count = 1"),
                       ("the protocol builds its own tree", f"{TREE}[protocol] kind = tree; join = latency; "
                        f"repair = root; recover = yes; [workload w] start = 20 s; {CRASH}nodes = 6..11; at = 21 s"),
                       ("the root has one child", "[overlay] nodes = 6; [protocol] kind = tree; via-root = yes; "
                        f"repair = root; [workload w] source = 3; start = 30 s; {CRASH}nodes = 0"),
-                      ("a node that stayed up has missed something", f"{TREE}[network] loss = 30 %; {CRASH}nodes = 11"),
+                      ("a tree that can change has missed something", f"{TREE}[network] loss = 30 %; [protocol] "
+                       f"kind = tree; repair = root; recover = no; {CRASH}nodes = 11"),
                       ("a mesh has no leaves", f"[overlay] kind = ring; nodes = 9; {CRASH}nodes = 4"),
                       ("a star has no inner node", f"[overlay] kind = star; nodes = 9; {CRASH}nodes = 4"),
                       ("nothing fails", f"{TREE}{CRASH}{RACKS}count = 0")):

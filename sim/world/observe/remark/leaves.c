@@ -26,6 +26,14 @@ static bool builds_own_tree(const Scenario *scenario)
            !part_has_trait(scenario, protocol, TRAIT_STARTS_FORMED);
 }
 
+/* True if no publication can pass through a leaf of the overlay, so that misses have other causes, such as loss. */
+static bool keeps_given_tree(const World *world)
+{
+    const Scenario *scenario = world->scenario;
+    return world->topology->trees && part_has_trait(scenario, &scenario->protocol, TRAIT_KEEPS_TO_LINKS) &&
+           !part_has_trait(scenario, &scenario->protocol, TRAIT_OWN_LINKS);
+}
+
 /* A root with one child has the degree of a leaf, but publications can pass through it. */
 static bool is_root(const World *world, NodeId node)
 {
@@ -79,9 +87,10 @@ void remark_only_leaves(World *world, guint section)
     if (!record->hits || !record->hits_overlay || record->recurs || !forwards_along_tree(world))
         return;
 
-    /* The degrees in the overlay show the leaves only as long as the protocol keeps its tree.  A miss at a node that
-     * stayed up can mean that a victim had children. */
-    if (builds_own_tree(world->scenario) || world->seen.all.delivered_stayed < world->seen.all.expected_stayed)
+    /* The degrees in the overlay show the leaves only as long as the protocol keeps its tree.  Otherwise a miss at a
+     * node that stayed up can mean that a victim had children. */
+    bool has_misses = world->seen.all.delivered_stayed < world->seen.all.expected_stayed;
+    if (builds_own_tree(world->scenario) || (has_misses && !keeps_given_tree(world)))
         return;
 
     g_autofree uint64_t *victims = g_new0(uint64_t, world->words + 1);
