@@ -3,10 +3,11 @@
 #include "core/share.h"
 #include "scenario/effect/effects.h"
 #include "scenario/nodes/places.h"
+#include "scenario/sites.h"
 #include "world/features/sets.h"
 #include "world/setup/failure_scope.h"
 
-bool places_are_drawn(const World *world, const char *const *patterns)
+static bool placement_is_drawn(const World *world, const char *const *patterns)
 {
     const Scenario *scenario = world->scenario;
     const Network *network = world->network;
@@ -27,6 +28,19 @@ static bool set_is_drawn(const World *world, const NodeSet *set)
     if (set->heaviest)
         return !scenario->weights && scenario->overlay_settings.seed == UINT64_MAX;
     return nodes_are_drawn(world, &set->members);
+}
+
+bool places_are_drawn(const World *world, const char *const *patterns)
+{
+    const SiteLayout *sites = world->scenario->sites;
+    const NodeSets *sets = world->scenario->sets;
+    for (uint32_t site = 0; sites && sites->kind == SITES_SETS && site < sites->count; site++) {
+        const NodeSet *set = sites->sets[site] < sets->count ? &sets->list[sites->sets[site]] : NULL;
+        if (set &&
+            (set->places ? placement_is_drawn(world, (const char *const *)set->places) : set_is_drawn(world, set)))
+            return true;
+    }
+    return placement_is_drawn(world, patterns);
 }
 
 /* The nodes in no set depend on every set. */
