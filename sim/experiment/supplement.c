@@ -135,12 +135,14 @@ static void remove_stored_groups(GArray *rows, const ResultTable *table, sqlite3
     g_array_set_size(rows, kept);
 }
 
-/* Changes the stored row in place, so that the user's columns keep their values. */
-static void renew_row(sqlite3 *db, const ResultTable *table, uint64_t id, const char *row)
+/* Changes a stored row of the run in place, so that the user's columns keep their values.  False if there is none. */
+static bool renew_row(sqlite3 *db, const ResultTable *table, uint64_t id, guint index, const char *row)
 {
     g_auto(GStrv) columns = schema_columns(table->name);
     g_autofree char *assignments = g_strjoinv(" = ?, ", columns);
-    g_autofree char *sql = g_strdup_printf("UPDATE %s SET %s = ? WHERE run = ?1", table->name, assignments);
+    g_autofree char *sql = g_strdup_printf(
+        "UPDATE %s SET %s = ? WHERE rowid = (SELECT rowid FROM %s WHERE run = ?1 ORDER BY 1 LIMIT %u, 1)", table->name,
+        assignments, table->name, index);
     g_autoptr(sqlite3_stmt) update = sql_prepare(db, sql);
 
     int position = 1;
@@ -150,6 +152,7 @@ static void renew_row(sqlite3 *db, const ResultTable *table, uint64_t id, const 
         blocks_bind(update, position++, &cell);
     }
     sql_execute(update);
+    return sqlite3_changes(db) > 0;
 }
 
 /* Deletes the stored series that earlier versions counted in another way, so that no curve mixes the two. */
@@ -169,13 +172,14 @@ static void reconcile(sqlite3 *db, const GPtrArray *queries, uint64_t id, RunRes
     for (guint i = 0; i < queries->len; i++) {
         const ResultTable *table = &result_tables[i];
         GArray *rows = result_array(repeated, table);
-        if (rows->len == 1 && g_strv_contains(renewed_tables, table->name))
-            renew_row(db, table, id, rows->data);
+        bool is_renewed = g_strv_contains(renewed_tables, table->name);
+        for (guint k = 0; is_renewed && rows->len && renew_row(db, table, id, k, rows->data); k++)
+            g_array_remove_index(rows, 0);
 
         /* The tables for figures describe one choice of publications, and must fit together. */
         if (g_strv_contains(schema_detail_tables, table->name))
             g_array_set_size(rows, 0);
-        else if (rows->len)
+        else if (rows->len && !is_renewed)
             remove_stored_groups(rows, table, queries->pdata[i], id);
     }
 }
