@@ -27,8 +27,10 @@ MARGIN_OF_SHARE, WIDE_MARGIN = 0.1, 0.4
 TIME, TIME_MARGIN = "latency_p99_ms", 1.1
 
 # Where a rare run is many times as slow as the others, ten runs that lack it look like those of a design without it.
-# A limit is then clear only if no delivery of the long run takes half of it.
+# So a clear limit on the time may stay unproven in every trial.  A far limit, of which no delivery of the long run
+# takes more than half, is required in its place.  About an eighth of all clear goals stay unproven for this reason.
 SLOWEST_MARGIN = 2
+LEAST_CLEAR_SHARE = 0.85
 
 totals = collections.Counter()
 
@@ -56,12 +58,11 @@ def added_goals(scenario, variant):
         too_low = min(mean.value - 2 * mean.error, mean.value / MARGIN)
         yield Goal(f"missed-{TIME}-{variant}", TIME, variant, False, too_low)
 
-        clear = mean.value * TIME_MARGIN + spread
+        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, mean.value * TIME_MARGIN + spread)
         if has_rare_slow_runs(scenario, design):
             (slowest,), = query("long")(
                 "SELECT max(value) FROM outcome WHERE metric = 'latency_max_ms' AND variant = ?", variant)
-            clear = SLOWEST_MARGIN * slowest
-        yield Goal(f"clear-{TIME}-{variant}", TIME, variant, False, clear)
+            yield Goal(f"far-{TIME}-{variant}", TIME, variant, False, SLOWEST_MARGIN * slowest)
 
 
 def trial(seed, variants):
@@ -82,6 +83,8 @@ def judge(name, scenario, is_given):
     write("goals.ini", scenario + "".join(map(goal_section, added)))
     missed = {goal.name for goal in [*read_goals(scenario), *added] if truth_of_goal(goal) == "wrong"}
     clear = {goal.name for goal in added if goal.name.startswith("clear-")}
+    far = {goal.name for goal in added if goal.name.startswith("far-")}
+    required = (clear - {name.replace("far-", "clear-", 1) for name in far}) | far
 
     wrong = collections.Counter()
     unproven = collections.Counter()
@@ -89,13 +92,14 @@ def judge(name, scenario, is_given):
         lines, proven = trial(seed, variants)
         stated = [order for order in judge_orders(lines, long_lines) if order.is_stated]
         wrong.update({order.subject for order in stated if order.truth == "wrong"} | (proven & missed))
-        unproven.update(clear - proven)
+        unproven.update((clear | far) - proven)
         totals["right orders"] += is_given * sum(order.truth == "right" for order in stated)
 
     check_wrong(wrong, TRIALS, name)
-    check(max(unproven.values(), default=0) <= most_wrong(TRIALS),
+    check(max((unproven[goal] for goal in required), default=0) <= most_wrong(TRIALS),
           f"{name}: clear goals without a proof: {dict(unproven)}")
-    totals.update({"clear goals": TRIALS * len(clear), "unproven": sum(unproven.values())})
+    for kind, goals in ("clear", clear), ("required", required):
+        totals.update({kind: TRIALS * len(goals), f"proven {kind}": sum(TRIALS - unproven[goal] for goal in goals)})
 
 
 studies = {path.stem: (path.read_text(), True) for path in sorted(Path(HERE, "studies").glob("*.ini"))}
@@ -106,6 +110,7 @@ for name in chosen:
 
 least = 0.9 * RIGHT_ORDERS_OF_1_7 if len(chosen) == len(studies) else any(studies[name][1] for name in chosen)
 check(totals["right orders"] >= least, f"{totals['right orders']} right orders are stated without a doubt")
-proven = totals["clear goals"] - totals["unproven"]
-check(proven >= 0.9 * totals["clear goals"] > 0, f"{proven} of {totals['clear goals']} clear goals are proven")
+for kind, share in ("required", 0.9), ("clear", LEAST_CLEAR_SHARE if len(chosen) == len(studies) else 0):
+    proven = totals[f"proven {kind}"]
+    check(totals[kind] > 0 and proven >= share * totals[kind], f"{proven} of {totals[kind]} {kind} goals are proven")
 end()
