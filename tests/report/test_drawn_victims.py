@@ -9,13 +9,14 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from lab import SLOW, ask, check, end, equal, run, text, write
+from lab import SLOW, ask, check, end, equal, query, run, text, write
 
 EXPERIMENTS = 200 if SLOW else 40
 TREE = ("[overlay]; kind = kary-tree; arity = 8; nodes = 73; [protocol]; kind = tree; [record]; series = no; "
         "[workload w]; kind = publish; publications = 2; start = 1 s; interval = 1 ms; [network]; latency = ")
 CONSTANT = TREE + "10 ms; [failure f]; "
 CITIES = TREE + "cities(cities.csv); [failure f]; "
+RACK = TREE + "10 ms; sites = nodes(rack); [failure f]; kind = crash; nodes = place(rack); [nodes rack]; members = "
 write("cities.csv", "name,latitude,longitude,weight\nsmall,50,10,1\nlarge,48,2,99\n")
 
 ONE_CRASH = 1 - 8 / 73 * 8 / 71  # the source is spared
@@ -36,6 +37,9 @@ CASES = {
     "a group": (ONE_CRASH, CONSTANT + "kind = crash; nodes = members(g); [group g]; members = 1; overlay = all"),
     "a node that forwards nothing": (1 - 8 * 8 / 72 / 72, CONSTANT + "kind = mute; count = 1; spare = source"),
     "a node that freezes": (1 - (8 * 9 + 64) / 72 / 72, CONSTANT + "kind = pause; count = 1; spare = source"),
+    "a site of a node set": (ONE_CRASH, RACK + "1"),
+    "a link that flaps": (1 - (8 * 9 + 64) / 72 / 72,
+                          CONSTANT + "kind = flap; fraction = 1.4 %; up = 1 ms; down = 1000 s"),
     "a share of the links": (1 - (8 * 9 + 64) / 72 / 72, CONSTANT + "kind = link-cut; fraction = 1.4 %"),
 }
 
@@ -64,6 +68,7 @@ for name, (truth, scenario) in CASES.items():
 GIVEN = {
     "a set of named nodes": CONSTANT + "kind = crash; nodes = nodes(n); [nodes n]; members = 9..10",
     "a group of all nodes": CONSTANT + "kind = slow; factor = 2; nodes = members(g); [group g]; members = 100 %",
+    "a site of named nodes": RACK + "9..10",
     "a fixed network": TREE + "cities(cities.csv); seed = 1; [failure f]; kind = crash; nodes = place(small)",
     "a time within the stream": CONSTANT + "kind = crash; nodes = 1; at = uniform(0 s, 1 s)",
 }
@@ -75,4 +80,16 @@ use(CONSTANT + "kind = crash; nodes = nodes(victim); [nodes victim]; members = 1
 lower_ends = [ask("run", "s.ini", "--fresh", "-j", 1, "--seed", seed)["variants"][0]["metrics"]["delivery_ratio"]
               ["ci95"][0] for seed in (1, 2, 3)]
 check(max(lower_ends) < ONE_CRASH, "`run` has these intervals too", lower_ends)
+
+# Release 1.8.0 stored one row for the loss, and nothing about the victims.
+RISKS = "SELECT * FROM risk ORDER BY run, cut_off"
+use(TREE + "10 ms; loss = 1 %; [failure f]; kind = crash; nodes = nodes(victim); [nodes victim]; members = 1")
+fresh = run("s.ini", "-j", 1, "--replications", 3)(RISKS)
+for lack in "UPDATE risk SET tries = 77", "DELETE FROM risk WHERE cut_off IS NULL", "DELETE FROM risk":
+    run("s.ini", "-j", 1, "--replications", 2)
+    with contextlib.closing(sqlite3.connect("out/results.db")) as db:
+        db.executescript(f"{lack}; UPDATE meta SET value = '1.8.0' WHERE key = 'version'")
+    text("run", "s.ini", "-j", 1, "--replications", 3, "-o", "out")
+    equal(query("out")(RISKS), fresh, f"added runs renew the record after {lack}")
+equal(query("out")("SELECT min(cut_off) FROM risk"), [(0,)], "the record changes no probability of the table")
 end()

@@ -1,9 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the Exposure (interval.h) of some runs, whether they are stored or belong to a search. */
 #pragma once
+#include <math.h>
+
 #include "report/interval/interval.h"
 #include "report/stored/samples.h"
 #include "scenario/ini.h"
+
+/* A failure that names its victims can still hit others in each run, if a node set, a group, a placement or a time is
+ * random.  Only the run knows this.  It then ends the table `risk` with such a row. */
+static inline bool risk_is_of_drawn_victims(const RiskRow *row)
+{
+    return isnan(row->cut_off) && row->tries == 0;
+}
 
 /* Runs that have the same setting. */
 typedef struct {
@@ -11,7 +20,7 @@ typedef struct {
     guint count;
     guint harmed, unharmed; /* those in which a failure has hit something, or nothing; old results have neither */
     bool is_deterministic;  /* all runs have this fact in the table `run_facts` */
-    bool has_drawn_victims; /* a run has recorded this (world/drawn_victims.h) */
+    bool has_drawn_victims; /* a run has recorded this */
 
     /* Returns a new array of Sample, with the runs that have a value of the metric. */
     GArray *(*values_of)(const void *data, const char *metric);

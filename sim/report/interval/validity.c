@@ -19,7 +19,6 @@
 #include "report/stored/settings.h"
 #include "report/stored/sweep.h"
 #include "scenario/look.h"
-#include "world/drawn_victims.h"
 #include "world/features/note_topics.h"
 
 /* A smaller loss of the delivery ratio matters only to an [expect].  This is 0.5 points after rounding, because the

@@ -82,12 +82,12 @@ static void a_lower_ratio_costs_its_share_of_the_failure(void)
         { STREAM "UPDATE run_facts SET publications_due_during = 0 WHERE run > 200", 0.8, 800 },
         { STREAM "UPDATE run_facts SET publications_due_during = 0, has_failure = 0 WHERE run > 200", 0.8, 800 },
         { STREAM "UPDATE run_facts SET publications_due_during = 0", 0.8, 0 },
-        { SPARED "risk(tries) VALUES (0)", 0.8, 2200 },
-        { SPARED "risk(tries) VALUES (0); failure_f_downs: 0*3", 0.8, 2200 },
-        { SPARED "risk(tries) VALUES (0); failure_f_downs: 1*3", 0.8, 0 },
+        { SPARED "risk(cut_off, tries) VALUES (0, 0)", 0.8, 2200 },
+        { SPARED "risk(cut_off, tries) VALUES (0, 0); failure_f_downs: 0*3", 0.8, 2200 },
+        { SPARED "risk(cut_off, tries) VALUES (0, 0); failure_f_downs: 1*3", 0.8, 0 },
         { SPARED "risk(tries) VALUES (1)", 0.8, 0 },
-        { SPARED "risk(tries, source_loss) VALUES (0, 0)", 0.8, 0 },
-        { SPARED "risk(tries, source_loss) VALUES (0, 0.1)", 0.8, 0 },
+        { SPARED "risk(cut_off, tries, source_loss) VALUES (0, 0, 0)", 0.8, 0 },
+        { SPARED "risk(cut_off, tries, source_loss) VALUES (0, 0, 0.1)", 0.8, 0 },
         { STREAM "UPDATE metric SET value = (name = 'publications')", 0.8, 0 },
     };
     EACH_ROW (row, rows) {
