@@ -265,6 +265,7 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     g_autofree char *both =
         g_strdup_printf("%s and %s", axis_noun_or(&across, heat.x->title), axis_noun_or(&upwards, heat.y->title));
     view_describe(sheet, heat.value.noun, both, roles, heat.value.missed ? NULL : ask->y);
+    view_explain_stream(sheet, roles);
     view_caveat(sheet, roles, ask->y);
     view_remark_departures(sheet, PARTIAL_STAR, roles, ask->y);
     view_statistics(sheet, view_runs(roles, ask->y), NULL);

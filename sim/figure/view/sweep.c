@@ -84,6 +84,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 
     view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
                   chart.y.missed ? NULL : view_only_metric(chart.roles));
+    view_explain_stream(sheet, chart.roles);
     curves_finish(&chart, sheet);
     return sheet;
 }
@@ -236,6 +237,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     g_autofree char *what = g_strdup_printf("%s versus %s", chart.y.noun, chart.x.noun);
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     view_describe(sheet, what, NULL, chart.roles, NULL);
+    view_explain_stream(sheet, chart.roles);
     if (key)
         explain_marks(sheet, chart.roles, (guint)along);
     view_caveat(sheet, chart.roles, ask->x);

@@ -398,6 +398,12 @@ void view_describe(PlotSheet *sheet, const char *what, const char *by, const Plo
     view_row_caveats(sheet, roles, (const char *const *)roles->metrics);
 }
 
+void view_explain_stream(PlotSheet *sheet, const PlotRoles *roles)
+{
+    if (g_strv_contains((const char *const *)roles->metrics, "delivery_ratio") && headline_differs(roles->samples))
+        plot_sheet_explain(sheet, "The ratio covers the whole stream, not only the failure.");
+}
+
 RunCount view_runs(const PlotRoles *roles, const char *metric)
 {
     RunCount runs = { 0 };

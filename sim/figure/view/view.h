@@ -57,6 +57,9 @@ void view_label_rows(PlotRoles *roles, const char *label);
  * defined after these words, unless it is NULL. */
 void view_describe(PlotSheet *sheet, const char *what, const char *by, const PlotRoles *roles, const char *metric);
 
+/* Says that a drawn delivery_ratio covers more publications than the tables, if these show that of a failure. */
+void view_explain_stream(PlotSheet *sheet, const PlotRoles *roles);
+
 /* The metric of the roles if there is only one; else NULL. */
 const char *view_only_metric(const PlotRoles *roles);
 

@@ -184,6 +184,17 @@ def subjects():
     has(answer.points[0].title, "^With 3 %", "or at the lowest delivery at which all reach half")
 
 
+def plotted_delivery():
+    """Both receivers get the first five publications, and one of them is then cut off."""
+    lines = ("[failure f] kind = crash; nodes = 1; at = 4.5 s; [sweep] network.latency = 10 ms, 20 ms; "
+             "[plot p] x = network.latency; y = ")
+    for y, covers_stream in ("misses(delivery_ratio)", True), ("delivery_ratio_failure", False):
+        equal(course(lines + y), "stays at 0.0 %", f"{y} means the column of the failure")
+        text("plot", "out")
+        caption = Path("out/plots/p.caption.md").read_text(encoding="utf-8")
+        equal("whole stream" in caption, covers_stream, "and the caption says if the figure covers more")
+
+
 def dips():
     """The crash cuts off one of the two remaining receivers for 3 s, or for ever."""
     lines = ("[workload w] interval = 100 ms; publications = 200; [overlay] nodes = 4; [plot p] x = time; "
@@ -425,6 +436,7 @@ sweeps()
 swept_values()
 cases()
 subjects()
+plotted_delivery()
 dips()
 costs()
 names()
