@@ -130,15 +130,16 @@ uint32_t stored_replications(const char *results, const Plan *plan)
 
 SampleRange stored_range(const char *results)
 {
+    /* An earlier version that adds runs keeps the chosen number, but plans another. */
+    static const char sql[] = "SELECT total(chosen.value) FROM meta AS chosen, meta AS planned "
+                              "WHERE chosen.key = '" META_AUTO_REPLICATIONS "' AND planned.key = '" META_PLANNED "' "
+                              "AND planned.value LIKE '% ' || chosen.value";
     sqlite3 *db = database_read(results, NULL);
-    g_autofree char *chosen = db ? database_meta(db, META_AUTO_REPLICATIONS) : NULL;
+    int64_t count = 0;
+    bool is_chosen = db && database_number(db, results, sql, &count, NULL) && count > 0 && count <= UINT32_MAX;
     sqlite3_close(db);
     sql_forget();
-
-    uint64_t count = 0;
-    if (!chosen || !parse_count(chosen, &count, NULL) || count == 0 || count > UINT32_MAX)
-        return SAMPLES_ALL;
-    return (SampleRange){ .last = (uint32_t)count - 1 };
+    return is_chosen ? (SampleRange){ .last = (uint32_t)count - 1 } : SAMPLES_ALL;
 }
 
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished)

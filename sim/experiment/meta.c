@@ -8,7 +8,7 @@
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
  * - series: the optional time series that all runs have recorded.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
- * - auto_replications: the number that `replications = auto` has chosen.
+ * - auto_replications: the number that `replications = auto` has chosen; void if `planned` ends elsewhere.
  * - precise_runs: the number of runs at which `precision` stopped.
  * - system_error: present if a run failed because of the machine, not the scenario.
  * - merged: the replication after those that `merge` has joined, such as 10 for 0 to 9.

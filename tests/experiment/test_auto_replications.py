@@ -6,6 +6,7 @@ import pty
 import re
 import shutil
 import signal
+import sqlite3
 import subprocess
 from pathlib import Path
 
@@ -117,6 +118,31 @@ def test_equals_its_number():
     check("--replications 30" in Path("report.md").read_text(), "the report repeats the chosen runs")
 
 
+def alter(directory, script):
+    with contextlib.closing(sqlite3.connect(Path(directory, "results.db"))) as database:
+        database.executescript(script)
+
+
+def test_results_of_earlier_versions():
+    write("s.ini", SMALL)
+    for kept in (4, 10, 45):
+        run("s.ini", "--replications", kept)
+        alter("out", "UPDATE meta SET value = '1.8.0' WHERE key = 'version';"
+                     "DELETE FROM metric WHERE name = 'events_total'")
+        equal(chosen("s.ini", "-o", "out"), 30, f"{kept} stored replications without events_total change nothing")
+
+    # An earlier version that is asked for all 45 changes only this line.
+    alter("out", "UPDATE meta SET value = '2 0 45' WHERE key = 'planned'")
+    equal(ask("compare", "out")["replications"], 45, "the chosen number hides no runs that an earlier version adds")
+
+
+def test_failed_runs():
+    refusing = "[variant sparse]\noverlay.kind = erdos-renyi\noverlay.degree = 5\noverlay.disconnected = refuse\n"
+    done = banyan("run", write("s.ini", SMALL + refusing + "protocol.kind = flood\n"), "-o", "out")
+    check(re.search(r"\d of 30 runs failed", done.stderr), "some of the first runs fail", done)
+    equal(counts(query("out")), [10] * 3, "and then no row gets further runs")
+
+
 def test_fewer_runs_leave_the_figures():
     write("s.ini", FIXED)
     expected = figures("s.ini"), query("results/s")("SELECT value FROM meta WHERE key = 'drawn'")
@@ -211,9 +237,9 @@ def test_joined_files():
               [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
 
 
-for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_fewer_runs_leave_the_figures,
-             test_edit_changes_the_number, test_explanations_of_many_runs, test_interruptions,
-             test_with_other_keys, test_joined_files):
+for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_results_of_earlier_versions,
+             test_failed_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
+             test_explanations_of_many_runs, test_interruptions, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)
     os.chdir(test.__name__)
     test()

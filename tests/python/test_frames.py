@@ -371,6 +371,9 @@ banyan.run(CHAIN, set={"scenario.replications": 25, "network.loss": 0.1}, output
 runs = banyan.run(CHAIN, set={"scenario.replications": "auto", "scenario.replications-max": 20, "network.loss": 0.1},
                   output="auto")
 equal((len(runs), (runs["events_total"] == runs["events"]).all()), (20, True), "replications = auto, and events_total")
+with contextlib.closing(sqlite3.connect("auto/results.db")) as database, database:
+    database.execute("UPDATE meta SET value = '1 0 25' WHERE key = 'planned'")
+equal(len(banyan.load("auto")), 25, "the chosen number hides no runs that an earlier version adds")
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")

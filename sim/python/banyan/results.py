@@ -224,8 +224,10 @@ def _add_zeros(columns: pandas.DataFrame) -> None:
             columns[name] = columns[name].fillna(0 * columns[companion])
 
 
-# Stored runs beyond those that `replications = auto` has chosen are left out.
-_IS_CHOSEN = "NOT EXISTS (SELECT 1 FROM meta WHERE key = 'auto_replications' AND run.replication >= 0 + meta.value)"
+# Runs beyond those that `replications = auto` has chosen are left out, unless an earlier version has planned them.
+_IS_CHOSEN = ("NOT EXISTS (SELECT 1 FROM meta AS chosen, meta AS planned WHERE chosen.key = 'auto_replications' "
+              "AND planned.key = 'planned' AND planned.value LIKE '% ' || chosen.value "
+              "AND run.replication >= 0 + chosen.value)")
 
 
 def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
