@@ -75,7 +75,7 @@ continues() {
     sqlite3 use/results.db "CREATE VIEW mine AS SELECT count(*) FROM metric WHERE name = 'events'"
     shows 0 "Version $version of Banyan computed $runs of these $((runs * 3 / 2)) runs" "$what: run adds a replication" \
         "$BANYAN" run "$release/$1.ini" -o use --replications 3
-    [[ $output != *'have the new metrics'* ]]
+    [ "$(sqlite3 use/results.db "SELECT count(*) FROM metric WHERE name = 'events_total'")" = $((runs * 3 / 2)) ]
     outcome $? "$what: the stored runs get the new metrics"
     has_all_rows use completed && [ "$(sqlite3 use/results.db 'SELECT * FROM mine')" = $((runs * 3 / 2)) ]
     outcome $? "$what: all rows and the user's own view are kept"

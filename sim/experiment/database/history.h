@@ -3,6 +3,6 @@
 #pragma once
 #include "experiment/database/database.h"
 
-/* Returns a sentence for each other version that has computed runs, and one on the metrics that only some runs have.
- * The list is empty if this version computed all runs.  Free it with g_strfreev(). */
+/* Returns a sentence for each other version that has computed runs.  The list is empty if this version computed all runs.
+ * Free it with g_strfreev(). */
 char **history_notes(sqlite3 *db);

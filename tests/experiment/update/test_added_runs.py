@@ -44,7 +44,7 @@ def lacking_rows():
     before = query("r")(timings)
 
     done = run(BASE, "r", "--replications", 4)
-    check(done.returncode == 0 and "new metrics" not in done.stderr, "no metric is incomplete", done)
+    check(done.returncode == 0 and "computed 6 of these 8 runs" in done.stderr, "runs are added", done)
     equal(query("r")(timings), before, "the stored runs keep their timings")
     equal(query("r")("SELECT DISTINCT mine FROM risk WHERE run <= 6"), [(5,)], "and the user's values")
 
