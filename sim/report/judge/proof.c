@@ -189,23 +189,19 @@ static Doubt gravest_doubt(const Expect *expect, const Plan *plan, const Samples
     return gravest;
 }
 
-bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples)
-{
-    return gravest_doubt(expect, plan, samples).kind == DOUBT_NONE;
-}
-
 static bool runs_can_remove(const Doubt *doubt)
 {
     return doubt->kind == DOUBT_CHANCE || doubt->kind == DOUBT_SLOW_RUN || doubt->kind == DOUBT_EQUAL_PAIRS;
 }
 
-void proof_record_needs(const Plan *plan, Samples *samples, const GArray *verdicts)
+void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts)
 {
     g_free(samples->goal_needs);
     samples->goal_needs = g_new0(GoalNeed, (size_t)samples->variants->len * samples->points->len);
 
     for (guint k = 0; k < verdicts->len; k++) {
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, k);
+        Verdict *verdict = &g_array_index(verdicts, Verdict, k);
+        verdict->is_proven = verdict->holds;
         for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
             Doubt doubt;
             if (!doubt_of_row(verdict->expect, plan, samples, i, &doubt))
@@ -214,6 +210,7 @@ void proof_record_needs(const Plan *plan, Samples *samples, const GArray *verdic
             RowId row = doubt.verdict.row;
             GoalNeed *need = &samples->goal_needs[row.variant * samples->points->len + row.point];
             need->is_met |= doubt.verdict.holds;
+            verdict->is_proven &= doubt.kind == DOUBT_NONE;
             if (!verdict->holds || !runs_can_remove(&doubt))
                 continue;
 

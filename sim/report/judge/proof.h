@@ -22,11 +22,8 @@ bool proof_in_row(const Expect *limit, const Samples *samples, const RowVerdict 
 /* Returns the number of random runs that stand in for the proof of an exact goal in a row; 0 if there are none. */
 size_t proof_random_runs(const Expect *goal, const Samples *samples, RowId row);
 
-/* True if no row leaves a doubt about an expectation that holds. */
-bool proof_is_complete(const Expect *expect, const Plan *plan, const Samples *samples);
-
-/* Sets samples->goal_needs from the verdicts (Verdict). */
-void proof_record_needs(const Plan *plan, Samples *samples, const GArray *verdicts);
+/* Marks the verdicts (Verdict) as proven that hold without a doubt in any row, and sets samples->goal_needs. */
+void proof_judge(const Plan *plan, Samples *samples, GArray *verdicts);
 
 /* Returns the one note on all verdicts (Verdict) that are "met, but not proven", or NULL.  Free it. */
 char *proof_note(const Plan *plan, const Samples *samples, const GArray *verdicts);
