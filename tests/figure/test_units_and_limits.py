@@ -64,6 +64,8 @@ lacks("p", "heartbeat", "but no default")
 lacks("p", "; upload", "and no swept value")
 draw(REPAIRED + "[variant a] [variant b] network.upload = 2 Mbit/s")
 has("p", "upload 2 Mbit/s (where it applies)", "the limit of one variant is not given as that of all")
+draw(REPAIRED + "[network] rate = 3 Mbit/s; burst = 10 kB")
+has("p", "rate limit 3 Mbit/s", "a token bucket is a bandwidth, too")
 
 # ---- calls or messages ----
 

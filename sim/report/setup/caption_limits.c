@@ -8,7 +8,7 @@
 enum { MAX_LIMITS = 4 }; /* further ones are only counted */
 
 /* `key` may be that of a node set, such as "network.upload".  Returns NULL if it is no limit. */
-static const char *limit_name(const char *key)
+static const char *limit_name(const Section *section, const char *key)
 {
     static const char *const names[][2] = {
         { "upload", "upload" },
@@ -22,6 +22,11 @@ static const char *limit_name(const char *key)
         { "service-time", "service time" },
         { "heartbeat", "heartbeat" },
     };
+
+    /* In other sections, `rate` is a load. */
+    if (g_str_equal(key, g_str_equal(section->kind, "network") ? "rate" : "network.rate"))
+        return "rate limit";
+
     const char *dot = strchr(key, '.');
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
         if (g_str_equal(names[i][0], dot ? dot + 1 : key))
@@ -57,7 +62,7 @@ void caption_add_limits(Description *setup)
         const Section *section = setup->sections->pdata[s];
         for (guint k = 0; k < section->entries->len; k++) {
             const char *key = g_array_index(section->entries, Entry, k).key;
-            const char *name = limit_name(key);
+            const char *name = limit_name(section, key);
             if (!name)
                 continue;
 
