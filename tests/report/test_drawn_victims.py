@@ -69,6 +69,8 @@ GIVEN = {
     "a set of named nodes": CONSTANT + "kind = crash; nodes = nodes(n); [nodes n]; members = 9..10",
     "a group of all nodes": CONSTANT + "kind = slow; factor = 2; nodes = members(g); [group g]; members = 100 %",
     "a site of named nodes": RACK + "9..10",
+    "a site with random latencies": RACK.replace("10 ms", "uniform(1 ms, 9 ms)") + "9..10",
+    "a site beside the other nodes": RACK.replace("nodes(rack);", "nodes(rack), nodes(others);") + "9..10",
     "a fixed network": TREE + "cities(cities.csv); seed = 1; [failure f]; kind = crash; nodes = place(small)",
     "a time within the stream": CONSTANT + "kind = crash; nodes = 1; at = uniform(0 s, 1 s)",
 }
@@ -80,6 +82,10 @@ use(CONSTANT + "kind = crash; nodes = nodes(victim); [nodes victim]; members = 1
 lower_ends = [ask("run", "s.ini", "--fresh", "-j", 1, "--seed", seed)["variants"][0]["metrics"]["delivery_ratio"]
               ["ci95"][0] for seed in (1, 2, 3)]
 check(max(lower_ends) < ONE_CRASH, "`run` has these intervals too", lower_ends)
+
+rows = ask("run", use(RACK + "1; [sweep]; nodes.rack.members = 9..10, 1"), "--fresh", "-j", 1)["variants"]
+equal([row["metrics"]["delivery_ratio"]["ci95"][0] < ONE_CRASH for row in rows], [False, True],
+      "each point of a sweep has its own record")
 
 # Release 1.8.0 stored one row for the loss, and nothing about the victims.
 RISKS = "SELECT * FROM risk ORDER BY run, cut_off"

@@ -98,4 +98,9 @@ check(is_proven(MANY, **ALL, **RACKS), "nor does a pause that ends")
 check(not is_proven(MANY, **ALL, scenario="deadline = 500 ms", failure="kind = slow\ncount = 1\ndelay = 300 ms"),
       "but it may with a deadline")
 check(not is_proven(MANY, **ALL, scenario="duration = 20 s"), "or if the end of the run is fixed")
+
+# The slowest copy takes at least 300 ms, and at most three hops of 310 ms.
+DELAYED = {"failure": "kind = slow\ncount = 1\ndelay = 300 ms", **ALL}
+check(not is_proven(MANY, **DELAYED, scenario="drain = 500 ms"), "or if a fixed drain is near")
+check(is_proven(MANY, **DELAYED, scenario="drain = 2 s"), "but not if it is far")
 end()

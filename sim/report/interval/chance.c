@@ -509,9 +509,7 @@ unsigned chance_of_setting(const RunSet *runs)
 
     /* A delay costs a delivery only with a limit, a timeout or another failure, or if the run ends first. */
     bool can_lose = chance & (CHANCE_HAZARD | CHANCE_FAILURE) || runs_send_control(runs) || !end_is_far(runs);
-    if (of_delays && !can_lose)
-        of_delays = CHANCE_PATHS | (of_delays & (CHANCE_DELAYS | CHANCE_EXTENT));
-    chance |= of_delays;
+    chance |= can_lose ? of_delays : of_delays & (CHANCE_DELAYS | CHANCE_EXTENT);
 
     for (guint i = 0; i < setting->sections->len; i++) {
         if (chance & CHANCE_LOSS)
