@@ -116,7 +116,10 @@ uint32_t stored_needs_other_drawn(sqlite3 *db, const char *results, const Plan *
     uint32_t replications = MAX(affordable_replications(db, plan), plan->replications);
     if (draws_all && !inventory.missing && inventory.first == plan->first_replication)
         replications = MAX(replications, (uint32_t)(inventory.even_end - inventory.first));
-    return drawn_is_typical(db, plan, replications) ? 0 : replications;
+
+    uint32_t typical = drawn_choose(db, plan, replications, NULL);
+    g_autofree char *number = g_strdup_printf("%u", typical);
+    return typical == UINT32_MAX || meta_has_value(db, "drawn", number) ? 0 : replications;
 }
 
 uint32_t stored_replications(const char *results, const Plan *plan)

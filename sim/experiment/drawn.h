@@ -6,14 +6,11 @@
 /* True if recording this data in all replications costs much less than repeating the drawn one. */
 bool drawn_is_cheap(const Plan *plan);
 
-/* Sets *drawn to the replication closest to the mean, or to the first one if the scenario sets deliveries = first; to
- * UINT32_MAX if no replication is complete.  The candidates are the first `replications`, without the runs in
- * `surplus` (see Outcome). */
-bool drawn_choose(Store *store, const Plan *plan, uint32_t replications, const char *surplus, uint32_t *drawn,
-                  GError **error);
-
-/* False if drawn_choose() would choose another replication than the stored one. */
-bool drawn_is_typical(struct sqlite3 *db, const Plan *plan, uint32_t replications);
+/* Returns the replication whose delivery ratios are closest to the mean, or the first one if the scenario sets
+ * deliveries = first.  If possible, all its runs have one, because a run whose source is down shows nothing.  The
+ * candidates are those of the plan's first `replications` whose runs are all finished and not in `surplus` (see
+ * Outcome); UINT32_MAX if there is none.  Call sql_check() afterwards. */
+uint32_t drawn_choose(struct sqlite3 *db, const Plan *plan, uint32_t replications, const char *surplus);
 
 /* Deletes the data of all other replications, unless the scenario asks for it.  `lacking` has an element for each
  * variant and point; it is set to true if the drawn run does not have its data yet. */

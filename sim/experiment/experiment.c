@@ -480,7 +480,7 @@ static void explain_interrupt(const Course *course, GError **error)
 static bool record_drawn(Course *course, const Pool *pool, GError **error)
 {
     Store *store = course->store;
-    uint32_t earlier = store_drawn(store), drawn;
+    uint32_t earlier = store_drawn(store);
     if (earlier != UINT32_MAX && store_is_mixed(store)) return true;    /* keep what another version stored */
     if (course->only != UINT64_MAX)
         return earlier != UINT32_MAX ||
@@ -492,7 +492,8 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
 
     g_autofree char *surplus = surplus_ids(course);
     uint32_t candidates = (uint32_t)(course->total / course->group_count);
-    if (!drawn_choose(store, course->plan, candidates, surplus, &drawn, error)) return false;
+    uint32_t drawn = drawn_choose(store_database(store), course->plan, candidates, surplus);
+    if (!sql_check(NULL, error)) return false;
     if (drawn == UINT32_MAX || (drawn == earlier && !count_states(course, DONE))) return true;
 
     /* No replication counts as drawn until its data is complete, so that the next command continues here. */

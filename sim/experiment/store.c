@@ -326,6 +326,11 @@ void store_note_edited_inputs(const Store *store)
     text_inputs_note_edits(store->text_inputs);
 }
 
+sqlite3 *store_database(const Store *store)
+{
+    return store->writer.db;
+}
+
 bool store_measure(Store *store, const char *ids, double (*measure)(sqlite3 *db, const Plan *plan), double *value,
                    GError **error)
 {
@@ -486,30 +491,6 @@ bool store_finished(Store *store, const char *metric, void (*visit)(void *data, 
         visit(data, (uint64_t)sqlite3_column_int64(row, 0), known ? sqlite3_column_double(row, 1) : NAN);
     }
     return sql_check(store->writer.path, error);
-}
-
-char *store_typical_query(const Plan *plan, uint64_t replications, const char *surplus)
-{
-    uint32_t first = plan->first_replication;
-    return g_strdup_printf(
-        "SELECT ifnull((SELECT replication FROM ("
-        "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
-        "  FROM (SELECT variant, point, replication,"
-        "    (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
-        "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT
-        "  AND id NOT IN (%s))) "
-        "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
-        " ORDER BY count(*) - count(distance), total(distance * distance), replication LIMIT 1), %u)",
-        first, first + replications, surplus ? surplus : "", numbering_groups(plan), UINT32_MAX);
-}
-
-bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error)
-{
-    int64_t replication;
-    g_autofree char *sql = store_typical_query(store->plan, replications, surplus);
-    if (!number(store, sql, &replication, error)) return false;
-    *found = (uint32_t)replication;
-    return true;
 }
 
 uint32_t store_drawn(const Store *store)

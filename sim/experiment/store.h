@@ -88,9 +88,11 @@ bool store_tick(Store *store, GError **error);
 /* Stores that a run failed, and the reason (in table `problem`). */
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error);
 
+/* For queries that must see the last runs. */
+struct sqlite3 *store_database(const Store *store);
+
 /* Calls measure() with the database as readers see it, but with only these runs (ids, separated by commas;
  * NULL: all). */
-struct sqlite3;
 bool store_measure(Store *store, const char *ids, double (*measure)(struct sqlite3 *db, const Plan *plan), double *value,
                    GError **error);
 
@@ -101,14 +103,6 @@ bool store_forget(Store *store, uint64_t id, GError **error);
  * NaN if the run does not have this metric. */
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error);
-
-/* Sets *found to the replication whose delivery ratios are closest to the mean.  If possible, all its runs have one,
- * because a run whose source is down shows nothing.  The candidates are those of the plan's first `replications`
- * whose runs are all finished and not in `surplus` (see Outcome); without any, *found is UINT32_MAX. */
-bool store_typical(Store *store, uint64_t replications, const char *surplus, uint32_t *found, GError **error);
-
-/* Returns the query that finds it.  Free the text. */
-char *store_typical_query(const Plan *plan, uint64_t replications, const char *surplus);
 
 /* Returns the number of the replication that figures and replays show; UINT32_MAX if none was chosen yet. */
 uint32_t store_drawn(const Store *store);
