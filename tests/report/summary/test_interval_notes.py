@@ -134,6 +134,39 @@ for source, has_note, what in ((GOSSIP, True, "the only variant"),
     commands = ["run"] if source == GOSSIP else ["run", "compare"]
     equal({RARE in output(command, source) for command in commands}, {has_note}, f"the note on an outage of {what}")
 
+# In a sweep, each row has its own verdict.
+SWEEP = GOSSIP.replace("loss = 10 %\n", "").replace("[variant two]", FANOUT.format(5) + "[variant two]")
+SWEEP += "[sweep]\nnetwork.loss = 10 %, 11 %\n"
+check(RARE not in output("compare", SWEEP + GOAL.format(90)), "no note on rows that miss a goal which others meet")
+equal(requests(output("compare", SWEEP + GOAL.format(60))), ["auto"], "and one request if they meet it")
+
+# The mesh delivers most, and the lossy star is fast but misses 99 %.  So the tree can lead only in the tail.
+TAIL = """[scenario]
+defaults = 3
+[network]
+latency = 10 ms
+[overlay]
+nodes = 100
+[workload news]
+kind = publish
+publications = 5
+[variant tree]
+overlay.kind = kary-tree
+overlay.arity = 2
+protocol.kind = tree
+network.loss = 0.1 %
+[variant mesh]
+overlay.kind = complete
+protocol.kind = flood
+network.latency = MESH
+[variant lossy]
+overlay.kind = star
+protocol.kind = tree
+network.loss = 30 %
+"""
+for latency, has_note in ("1 s", True), ("10 ms", False):
+    equal(RARE in output("compare", TAIL.replace("MESH", latency)), has_note, f"the note beside a mesh with {latency}")
+
 # All runs are equal, but other members could give another result.
 SET = "[overlay] nodes = 9; [nodes s] members = 2; [expect e] op = ge; value = 0.9999; metric = METRIC"
 for metric, is_in_doubt in ("delivery_ratio", False), ("delivery_ratio[nodes.s]", True):
