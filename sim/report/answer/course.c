@@ -75,8 +75,14 @@ static void append_ends(Course *course, guint first, guint last, bool are_tied)
 
     double change = number_at(course, last) - number_at(course, first);
     bool is_doubtful = change != 0 && (are_tied || change_may_be_chance(course, first, last));
+
+    /* If the smaller end is a lower bound, or leaves out misses, it can really be the larger one. */
+    guint marks =
+        overview_cell(course->overview->samples, course->column, row_at(course, change > 0 ? first : last)).marks;
+    bool has_direction = change != 0 && !is_doubtful && !(marks & (MARKS_LOWER_BOUND | MARKS_STARRED));
+
     const char *verb = change > 0 ? "rises from" : "falls from";
-    append_end(course, change == 0 || is_doubtful ? "goes from" : verb, first, 0);
+    append_end(course, has_direction ? verb : "goes from", first, 0);
     append_end(course, " to", last, count - 1);
     if (is_doubtful)
         g_string_append(course->out.text, ", which may be chance");
@@ -94,7 +100,8 @@ static void append_gaps(Course *course)
 
         g_autofree char *reason = value_at(course, first);
         g_string_append_printf(course->out.text, "%s%s", course->out.text->len ? "; " : "", reason);
-        series_append_stretch(&course->out, first, end);
+        if (end - first < count)
+            series_append_stretch(&course->out, first, end);
     }
 }
 
@@ -247,12 +254,6 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
     return g_string_free(course.out.text, FALSE);
 }
 
-/* The line of a row in a study without an axis. */
-static char *case_text(const Overview *overview, const OverviewColumn *column, const Series *series)
-{
-    return answer_value(overview, column, series_row(series, 0));
-}
-
 void course_add(Document *document, const Overview *overview, const OverviewColumn *column)
 {
     const Study *study = overview->study;
@@ -268,8 +269,11 @@ void course_add(Document *document, const Overview *overview, const OverviewColu
     }
 
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    for (guint s = 0; s < study->series->len; s++)
-        g_ptr_array_add(texts, (study->axis ? course_text : case_text)(overview, column, study->series->pdata[s]));
+    for (guint s = 0; s < study->series->len; s++) {
+        const Series *series = study->series->pdata[s];
+        g_ptr_array_add(texts, study->axis ? course_text(overview, column, series)
+                                           : answer_value(overview, column, series_row(series, 0)));
+    }
 
     study_add_lines(document, study, title, texts);
     if (lead)

@@ -14,9 +14,11 @@ enum {
     DEVIATIONS = 4,   /* of the curve before the failure; a smaller fall is noise */
 };
 #define SMALLEST_FALL 0.01 /* of the level before the failure */
+#define LARGEST_NOISE 0.2  /* of that level; a noisier curve cannot show whether it recovers */
 
 typedef struct {
     double time, value; /* at the end of a step, in seconds */
+    double smoothed;
 } Step;
 
 static Step *step_at(const GArray *curve, guint index)
@@ -58,7 +60,7 @@ static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
 
     GArray *curve = g_array_new(FALSE, FALSE, sizeof(Step));
     while (query_next(samples, rows)) {
-        Step step = { query_number(rows, 0), query_number(rows, 1) };
+        Step step = { .time = query_number(rows, 0), .value = query_number(rows, 1) };
         if (isfinite(step.time) && isfinite(step.value))
             g_array_append_val(curve, step);
     }
@@ -96,32 +98,37 @@ static GArray *mean_curve(Samples *samples, RowId row, const char *name)
 static void smooth(GArray *curve, guint width)
 {
     guint kept = curve->len < width ? 0 : curve->len - width + 1;
-    for (guint i = 0; i < kept; i++) {
-        for (guint k = 1; k < width; k++)
-            step_at(curve, i)->value += step_at(curve, i + k)->value;
-        step_at(curve, i)->value /= width;
-    }
+    for (guint i = 0; i < kept; i++)
+        for (guint k = 0; k < width; k++)
+            step_at(curve, i)->smoothed += step_at(curve, i + k)->value / width;
     g_array_set_size(curve, kept);
 }
 
 /* ---- the dip ---- */
 
 typedef struct {
-    double level;  /* the mean before the failure; NaN if the curve has too few steps on one side */
-    double floor;  /* a lower value is no noise */
-    double lowest; /* after the failure */
+    double level;  /* the mean before the failure; NaN if the curve is too noisy, or has too few steps on one side */
+    double lowest; /* after the failure, as the plot shows it */
     double last;
-    double recovery; /* the time from the failure until the curve stays above `floor`; NaN if it never does */
+    bool falls;      /* by more than noise */
+    double recovery; /* the time from the failure until the curve is back at its level; NaN if it never is */
 } Dip;
 
-/* Returns the start of the first steady step after the lowest, which is not the first of the curve. */
-static double recovery_time(const GArray *curve, guint lowest, double floor)
+/* Returns the start of the first steady step after the lowest.  Single steps must reach `floor`, and the mean of all
+ * later ones `settled`, so that neither noise nor a pause between two falls counts as a recovery. */
+static double recovery_time(const GArray *curve, guint lowest, double floor, double settled)
 {
-    guint first = lowest;
-    for (guint i = lowest; i < curve->len && i < first + STEADY_STEPS; i++)
-        if (step_at(curve, i)->value < floor)
-            first = i + 1;
-    return first < curve->len ? step_at(curve, first - 1)->time : NAN;
+    double time = NAN;
+    double sum = 0;
+    guint steady = STEADY_STEPS;
+    for (guint i = curve->len - 1; i > lowest; i--) {
+        const Step *step = step_at(curve, i);
+        sum += step->smoothed;
+        steady = step->smoothed < floor ? 0 : steady + 1;
+        if (steady >= STEADY_STEPS && step->value >= floor && sum / (curve->len - i) >= settled)
+            time = step_at(curve, i - 1)->time;
+    }
+    return time;
 }
 
 /* The level leaves out the first step, and those that the failure hits in flight. */
@@ -137,20 +144,28 @@ static Dip dip_of(const GArray *curve, double start)
     double sum = 0;
     double squares = 0;
     for (guint i = 1; i <= count; i++) {
-        sum += step_at(curve, i)->value;
-        squares += pow(step_at(curve, i)->value, 2);
+        sum += step_at(curve, i)->smoothed;
+        squares += pow(step_at(curve, i)->smoothed, 2);
     }
 
-    guint lowest = after;
-    for (guint i = after; i < curve->len; i++)
-        if (step_at(curve, i)->value < step_at(curve, lowest)->value)
-            lowest = i;
-
     double level = sum / count;
-    double deviation = sqrt(fmax(squares / count - level * level, 0));
-    double floor = level - fmax(SMALLEST_FALL * level, DEVIATIONS * deviation);
-    return (Dip){ level, floor, step_at(curve, lowest)->value, step_at(curve, curve->len - 1)->value,
-                  recovery_time(curve, lowest, floor) - start };
+    double noise = DEVIATIONS * sqrt(fmax(squares / count - level * level, 0));
+    if (noise > LARGEST_NOISE * level)
+        return (Dip){ .level = NAN };
+
+    Dip dip = { level, .lowest = INFINITY, .last = step_at(curve, curve->len - 1)->smoothed };
+    guint lowest = after;
+    for (guint i = after; i < curve->len; i++) {
+        dip.lowest = fmin(dip.lowest, step_at(curve, i)->value);
+        if (step_at(curve, i)->smoothed < step_at(curve, lowest)->smoothed)
+            lowest = i;
+    }
+
+    double floor = level - fmax(SMALLEST_FALL * level, noise);
+    double settled = level - fmax(SMALLEST_FALL * level, noise / 2);
+    dip.falls = step_at(curve, lowest)->smoothed < floor;
+    dip.recovery = recovery_time(curve, lowest, floor, settled) - start;
+    return dip;
 }
 
 /* ---- the text ---- */
@@ -166,7 +181,7 @@ static char *dip_text(Dip dip, Scale scale, bool counts_late)
     g_autofree char *level = quantity_text(dip.level, scale);
     g_autofree char *lowest = quantity_text(dip.lowest, scale);
     g_autofree char *last = quantity_text(dip.last, scale);
-    if (dip.lowest >= dip.floor)
+    if (!dip.falls)
         return g_strdup_printf("does not fall below %s%s", lowest, counts_late ? " (late deliveries count)" : "");
     if (isnan(dip.recovery))
         return g_strdup_printf("falls from %s to %s, and does not recover (%s at the end)", level, lowest, last);
@@ -215,10 +230,12 @@ bool dip_add(Document *document, const Overview *overview)
             g_autoptr(GArray) curve = mean_curve(samples, row, name);
             smooth(curve, is_rate ? STEADY_STEPS : 1);
             Dip dip = dip_of(curve, failure_start(samples, row));
-            if (isnan(dip.level))
+
+            /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
+            if (isnan(dip.level) || (is_delivery && row_is_overloaded(samples, row)))
                 return false;
 
-            falls |= dip.lowest < dip.floor;
+            falls |= dip.falls;
             g_ptr_array_add(names, row_name(study, series, row));
             g_ptr_array_add(texts, dip_text(dip, scale, is_delivery && row_deadline(samples, row) == SIM_NEVER));
         }

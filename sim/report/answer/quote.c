@@ -194,26 +194,11 @@ static void add_cases(Answer *answer, const OverviewColumn *column)
 
 /* ---- other rows ---- */
 
-/* Of two times, the later one suffices if it is reached, and the earlier one if it is not reached either. */
-static bool is_spare_time(const Overview *overview, const GPtrArray *columns, guint index, RowId row)
-{
-    const OverviewColumn *column = columns->pdata[index];
-    for (guint c = 0; column->share && c < columns->len; c++) {
-        const OverviewColumn *other = columns->pdata[c];
-        if (c != index && other->share == column->share)
-            return (bool)isfinite(overview_number(overview, other, row)) == (c > index);
-    }
-    return false;
-}
-
 static char *row_sentence(const Overview *overview, const GPtrArray *columns, RowId row)
 {
     g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func(g_free);
     for (guint c = 0; c < columns->len; c++) {
         const OverviewColumn *column = columns->pdata[c];
-        if (is_spare_time(overview, columns, c, row))
-            continue;
-
         g_autofree char *heading = overview_heading(overview->samples, column, false);
         g_autofree char *value = answer_value(overview, column, row);
         if (account_counts_duplicates(column->metric))

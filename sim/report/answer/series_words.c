@@ -30,7 +30,7 @@ static bool is_idle(const Samples *samples, guint point, guint key)
         return true;
 
     for (guint k = 0; sweep_value(samples, point, key)->value == 0 && k < samples->keys->len; k++)
-        if (sweep_together(samples, key, k) && sweep_key(samples, k)->count > 1 &&
+        if (sweep_together(samples, key, k) && sweep_key(samples, k)->values[0].value == 0 &&
             sweep_value(samples, point, k)->value > 0)
             return true;
     return false;

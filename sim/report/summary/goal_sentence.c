@@ -48,6 +48,11 @@ char *goal_value_text(const Expect *expect, double value, guint marks, Scale sca
         return g_strdup("no value");
 
     bool agrees = expectation_holds(expect, value_as_printed(value, scale)) == expectation_holds(expect, value);
+    if (agrees && marks & MARKS_LOWER_BOUND) {
+        g_auto(CellText) bound = value_cell(&(Estimate){ .value = value, .cut = true }, scale, "");
+        return g_strconcat(bound.value, summary_symbols(marks & MARKS_AFTER_NUMBER), NULL);
+    }
+
     g_autofree char *number =
         agrees ? value_text(value, scale) : goal_digits(expectation_rounded(expect, value, MORE_DIGITS), scale);
     return g_strconcat(summary_symbols(marks & ~(guint)MARKS_AFTER_NUMBER), number,
@@ -229,12 +234,14 @@ static bool is_unproven(const Samples *samples, RowId row)
     return !goal_row(samples, row)->is_proven;
 }
 
-/* A miss names the value of the missed goal, and a success those of all goals. */
+/* A miss names the value of the missed goal, and a success those of all goals.  "Not met throughout" would seem to say
+ * that it is met somewhere. */
 static void append_stretch(const Sentence *sentence, const Stretch *stretch)
 {
     GString *text = stretch->out->text;
     g_string_append_printf(text, "%s%s", text->len ? "; " : "", is_met(stretch) ? "met" : "not met");
-    series_append_stretch(stretch->out, stretch->first, stretch->end);
+    if (is_met(stretch) || stretch->end - stretch->first < stretch->out->series->rows->len)
+        series_append_stretch(stretch->out, stretch->first, stretch->end);
     append_restriction(sentence, stretch);
 
     guint first = is_met(stretch) ? 0 : verdict_at(stretch, stretch->first)->goal;

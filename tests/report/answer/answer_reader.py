@@ -52,7 +52,7 @@ def numbers(line):
 
 def places(words, axis):
     """Returns the values that words such as "up to 3, at 5 and from 8 on" cover.  `axis` has all, ascending."""
-    if words.strip() == "throughout":
+    if words.strip() in ("throughout", ""):
         return list(axis)
 
     covered = []

@@ -122,7 +122,7 @@ def best_places(line, study):
 
 def stretches(line, study):
     found = []
-    for verdict, where, inside in re.findall(rf"(not met|met) ({PLACES}) \((.*?)\)", line):
+    for verdict, where, inside in re.findall(rf"(not met|met) (?:({PLACES}) )?\((.*?)\)", line):
         covered = places(where, study.values)
         doubt = re.search(r"not proven ?(.*)", inside)
         unproven = [] if not doubt else places(doubt[1], study.values) if doubt[1] else covered

@@ -108,6 +108,8 @@ def swept_values():
     block = by_hand("[sweep] zip = yes; overlay.nodes = 3, 3, 4; network.latency = 10 ms, 20 ms, 30 ms").blocks[0]
     equal([numbers(f"{name} {line}") for name, line in block.lines.items()], [[3, 10, 20], [3, 20, 40], [4, 30, 90]],
           "zipped keys name a setting together")
+    block = by_hand("[sweep] zip = yes; overlay.nodes = 3, 4; network.loss = 10 %, 0 %").blocks[0]
+    has(list(block.lines)[1], "nodes = 4 and no messages lost", "also with a zero")
     block = by_hand("[sweep] overlay.nodes = 3, 4; network.latency = 10 ms, 20 ms").blocks[0]
     equal([numbers(f"{name} {line}") for name, line in block.lines.items()], [[10, 20, 30], [20, 40, 60]],
           "without zip, the first key is the axis, and the second makes the series")
@@ -135,6 +137,8 @@ def swept_values():
         r"^falls from >.*; overloaded at 6 kbit/s$", "a bound keeps its mark")
     equal(course("[scenario] answer = latency_max_ms; [sweep] network.loss = 0 %, 100 %"),
           "is 20.0 ms at 0 %; without a value (no delivery) at 100 %", "a missing value has its reason")
+    has(course("[scenario] answer = latency_mean_ms; [overlay] nodes = 9; [sweep] network.loss = 0 %, 30 %"),
+        r"^goes from 45.0 ms to [1-3]\d.\d\* ms$", "a latency does not fall because distant receivers are missed")
     has(read(markdown("idle-workers")).blocks[0].title, "by clerk processes", "the key of a process has its name")
 
 
@@ -150,6 +154,10 @@ def cases():
     block = by_hand("[overlay] nodes = 5; [sweep] overlay.kind = chain, star, ring").blocks[0]
     equal((list(block.lines.values()), block.lead), (["40.0 ms", "10.0 ms", "20.0 ms"],
                                                      ["Proven to lead: overlay = star."]), "swept designs have a lead")
+
+    answer = by_hand("[network] loss = 5 %; [workload w] publications = 100; [sweep] overlay.kind = chain, ring")
+    check(all("time to 50 %" in line for line in answer.blocks[1].lines.values()),
+          "all designs are quoted with the same columns", answer.text)
 
 
 def subjects():
@@ -209,6 +217,33 @@ def dips():
     check("Delivery" in lines_of(answer), "the share says how much was lost")
     equal(by_hand(lines.replace("nodes = 2", "nodes = 3")).blocks, [], "a leaf causes no dip")
     equal(by_hand(lines.replace("at = 8 s", "at = 0 s")).blocks, [], "nor does a crash before the stream")
+
+    later = "; [scenario] replications = 2; [failure g] kind = crash; nodes = 1; at = uniform(15 s, 16 s)"
+    said = by_hand(lines + later).blocks[0].lines
+    has(said["back"], "does not recover .0.0 % at the end", "a pause between two falls is no recovery")
+    equal(by_hand(lines + "; [network] upload = 70 kbit/s").blocks, [], "an overloaded stream has no usual level")
+
+
+def dips_of_rates():
+    """No call completes while the server is down.  A step of the curve has 0.4 s."""
+    said = read(markdown("outage")).blocks[0].lines
+    for name, outage in ("short", 1), ("long", 6):
+        level, lowest, recovery = numbers(said[name])
+        check((level, lowest) == (20, 0) and outage <= recovery <= outage + 0.4, f"the {name} outage", said)
+
+    answer = read(other_markdown("outage", "arrivals = 50 ms", "arrivals = 20 /s"))
+    equal(answer.blocks, [], "one run with 40 random calls in five steps is too noisy to show a recovery")
+
+
+def bound_beside_goal():
+    """The server needs more time per call than lies between two calls."""
+    goal = "[expect e]\nmetric = completion_p99_ms\nop = lt\nvalue = 1 s\n"
+    variants = "".join(f"[variant v{ms}]\nrpc.api.service-time = {ms}.321 ms\n" for ms in range(56, 60))
+    server = Path(HERE, "studies/outage.ini").read_text(encoding="utf-8").partition("attempt-timeout")[0]
+    answer = read(text("compare", write("bound.ini", server + goal + variants), "--format", "md"))
+    for line, row in zip(answer.blocks[0].lines.values(), answer.table.rows, strict=True):
+        has(line, rf"^not met \({re.escape(row[-1])}", "a lower bound is rounded down, as in the table")
+        has(row[-1], "^>", "where it has its mark")
 
 
 def costs():
@@ -438,6 +473,8 @@ cases()
 subjects()
 plotted_delivery()
 dips()
+dips_of_rates()
+bound_beside_goal()
 costs()
 names()
 work()
