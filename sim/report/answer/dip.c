@@ -203,18 +203,19 @@ static const char *plotted_series(const Samples *samples)
     return *names && g_strv_contains(known, *names) ? g_intern_string(*names) : NULL;
 }
 
-static char *row_name(const Study *study, const Series *series, RowId row)
+static char *row_name(const Overview *overview, RowId row)
 {
-    g_autofree char *place = study_axis_phrase(study, row.point);
-    return g_strconcat(series->name, *series->name && *place ? ", " : "", place, NULL);
+    g_autofree char *variant = overview->samples->variants->len > 1 ? answer_name(overview, row) : g_strdup("");
+    g_autofree char *point = study_row_phrase(overview->samples, row);
+    return g_strconcat(variant, *variant && *point ? " with " : "", point, NULL);
 }
 
 bool dip_add(Document *document, const Overview *overview)
 {
     Samples *samples = (Samples *)overview->samples;
-    const Study *study = overview->study;
     const char *name = plotted_series(samples);
-    if (!name || samples->variants->len * samples->points->len > MAX_SERIES)
+    g_autoptr(GArray) rows = overview_rows(overview);
+    if (!name || rows->len > MAX_SERIES)
         return false;
 
     bool is_rate = g_str_equal(name, WORK_RATE);
@@ -223,22 +224,19 @@ bool dip_add(Document *document, const Overview *overview)
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     bool falls = false;
-    for (guint s = 0; s < study->series->len; s++) {
-        const Series *series = study->series->pdata[s];
-        for (guint i = 0; i < series->rows->len; i++) {
-            RowId row = series_row(series, i);
-            g_autoptr(GArray) curve = mean_curve(samples, row, name);
-            smooth(curve, is_rate ? STEADY_STEPS : 1);
-            Dip dip = dip_of(curve, failure_start(samples, row));
+    for (guint i = 0; i < rows->len; i++) {
+        RowId row = group_row(rows, i);
+        g_autoptr(GArray) curve = mean_curve(samples, row, name);
+        smooth(curve, is_rate ? STEADY_STEPS : 1);
+        Dip dip = dip_of(curve, failure_start(samples, row));
 
-            /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
-            if (isnan(dip.level) || (is_delivery && row_is_overloaded(samples, row)))
-                return false;
+        /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
+        if (isnan(dip.level) || (is_delivery && row_is_overloaded(samples, row)))
+            return false;
 
-            falls |= dip.falls;
-            g_ptr_array_add(names, row_name(study, series, row));
-            g_ptr_array_add(texts, dip_text(dip, scale, is_delivery && row_deadline(samples, row) == SIM_NEVER));
-        }
+        falls |= dip.falls;
+        g_ptr_array_add(names, row_name(overview, row));
+        g_ptr_array_add(texts, dip_text(dip, scale, is_delivery && row_deadline(samples, row) == SIM_NEVER));
     }
     if (!falls)
         return false;

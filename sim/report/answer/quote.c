@@ -140,19 +140,10 @@ static bool has_variants_at_one_point(const Overview *overview, QuotedPoint poin
     return point.rows->len > 1 && point.rows->len == overview->samples->variants->len;
 }
 
-/* Returns the swept values of a row; "" if there is no sweep.  Free the text. */
-static char *point_phrase(const Samples *samples, RowId row)
-{
-    g_autofree bool *varies = g_new0(bool, samples->keys->len + 1);
-    for (guint key = 0; key < samples->keys->len; key++)
-        varies[key] = sweep_key(samples, key)->count > 1;
-    return study_phrase(samples, row.point, varies);
-}
-
 static void add_ranked_lines(Answer *answer, const GPtrArray *columns, const GArray *rows)
 {
     const Overview *overview = answer->overview;
-    g_autofree char *phrase = point_phrase(overview->samples, group_row(rows, 0));
+    g_autofree char *phrase = study_row_phrase(overview->samples, group_row(rows, 0));
     if (*phrase) {
         add_conditions(answer); /* they concern the whole sweep */
         document_lead_in(answer->document, "With %s, the best first:", phrase);
@@ -184,7 +175,7 @@ static void add_cases(Answer *answer, const OverviewColumn *column)
         const GArray *group = overview->groups->pdata[g];
         const Wording bare = { "", "", { "", "" }, "", "", "" };
         bool is_tested;
-        g_autofree char *name = point_phrase(overview->samples, group_row(group, 0));
+        g_autofree char *name = study_row_phrase(overview->samples, group_row(group, 0));
         g_autofree char *text = answer_line(overview, column, bare, group, &is_tested);
         document_item(answer->document, name, text);
         if (!is_tested)
@@ -224,7 +215,7 @@ static void add_sentences(const Answer *answer, const GPtrArray *columns, Quoted
     const Overview *overview = answer->overview;
     const Study *study = overview->study;
     if (point.rows->len == 1) {
-        g_autofree char *phrase = point_phrase(overview->samples, group_row(point.rows, 0));
+        g_autofree char *phrase = study_row_phrase(overview->samples, group_row(point.rows, 0));
         g_autofree char *text = row_sentence(overview, columns, group_row(point.rows, 0));
         document_paragraph(answer->document, "With %s, %s.", phrase, text);
         return;

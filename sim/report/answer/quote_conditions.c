@@ -2,6 +2,7 @@
 /* The conditions that a reader of the answer must know before its values. */
 #include <math.h>
 
+#include "core/compare.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/setup/setup.h"
@@ -276,7 +277,7 @@ static void add_unequal_keys(GPtrArray *subjects, const GArray *differences, con
             g_ptr_array_add(keys, (gpointer)difference.key);
     }
 
-    answer_sort(keys);
+    g_ptr_array_sort(keys, compare_strings);
     g_autofree char *list = answer_list(keys);
     if (keys->len || lacks_section)
         g_ptr_array_add(subjects, g_strdup_printf(keys->len ? "the %s (%s)" : "the %s", type->name, list));

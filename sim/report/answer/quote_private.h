@@ -38,6 +38,7 @@ bool ranking_has_rank(const GArray *ranking, RowId row);
 
 typedef enum { ORDER_SHOWN, ORDER_UNTESTED, ORDER_MAY_BE_CHANCE } OrderEvidence;
 
+/* Both rows must have a number. */
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind);
 
 /* True if `ahead`, which has a rank, has a better printed value, and the test confirms this. */
@@ -77,8 +78,6 @@ char *answer_name(const Overview *overview, RowId row);
 
 /* True if a variant is called so.  A word such as "both" would then be taken for its name. */
 bool answer_word_is_name(const Overview *overview, const char *word);
-
-void answer_sort(GPtrArray *texts);
 
 /* Lists at most MAX_QUOTED texts, and then "others". */
 char *answer_list(const GPtrArray *texts);

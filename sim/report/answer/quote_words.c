@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/compare.h"
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
@@ -153,11 +152,6 @@ bool answer_word_is_name(const Overview *overview, const char *word)
         if (g_ascii_strcasecmp(samples_label(overview->samples, v), word) == 0)
             return true;
     return false;
-}
-
-void answer_sort(GPtrArray *texts)
-{
-    g_ptr_array_sort(texts, compare_strings);
 }
 
 char *answer_list(const GPtrArray *texts)

@@ -166,11 +166,6 @@ OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *colum
     if (lead_may_lack_outage(overview, column, ahead))
         return ORDER_MAY_BE_CHANCE;
 
-    /* A row that does not reach the level is placed by its share. */
-    bool falls_short = isinf(overview_cell(overview->samples, column, behind).estimate.value);
-    if (falls_short)
-        return test_pair(overview, column->share, ahead, behind);
-
     bool is_tail = column->level == OVERVIEW_NEARLY_ALL;
     return is_tail && may_fall_short(overview, column, ahead) ? ORDER_MAY_BE_CHANCE : ORDER_SHOWN;
 }

@@ -44,8 +44,8 @@ bool row_is_overloaded(const Samples *samples, RowId row);
 /* Describes the values of the keys k with selected[k] at a sweep point, in words that can follow "with". */
 char *study_phrase(const Samples *samples, guint point, const bool *selected);
 
-/* The same for the axis and the keys that are zipped with it. */
-char *study_axis_phrase(const Study *study, guint point);
+/* The same for all keys that vary; "" if there are none. */
+char *study_row_phrase(const Samples *samples, RowId row);
 
 /* Such as "fanout", and "fanout from 2 to 8".  They need an axis. */
 char *study_axis_heading(const Study *study);

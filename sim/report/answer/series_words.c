@@ -47,20 +47,20 @@ char *study_phrase(const Samples *samples, guint point, const bool *selected)
     return table_clean_unbroken(list);
 }
 
+char *study_row_phrase(const Samples *samples, RowId row)
+{
+    g_autofree bool *varies = g_new0(bool, samples->keys->len + 1);
+    for (guint key = 0; key < samples->keys->len; key++)
+        varies[key] = sweep_key(samples, key)->count > 1;
+    return study_phrase(samples, row.point, varies);
+}
+
 /* ---- the axis ---- */
 
 static bool is_on_axis(const Study *study, guint key)
 {
     const SweepKey *swept = sweep_key(study->samples, key);
     return study->axis && (swept == study->axis || (swept->zipped && study->axis->zipped && swept->count > 1));
-}
-
-char *study_axis_phrase(const Study *study, guint point)
-{
-    g_autofree bool *selected = g_new0(bool, study->samples->keys->len + 1);
-    for (guint key = 0; key < study->samples->keys->len; key++)
-        selected[key] = is_on_axis(study, key);
-    return study_phrase(study->samples, point, selected);
 }
 
 /* Zipped keys give "3 / 2", or only "3" if their values are equal. */
