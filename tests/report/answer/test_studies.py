@@ -218,9 +218,9 @@ def dips():
     equal(by_hand(lines.replace("nodes = 2", "nodes = 3")).blocks, [], "a leaf causes no dip")
     equal(by_hand(lines.replace("at = 8 s", "at = 0 s")).blocks, [], "nor does a crash before the stream")
 
-    later = "; [scenario] replications = 2; [failure g] kind = crash; nodes = 1; at = uniform(15 s, 16 s)"
-    said = by_hand(lines + later).blocks[0].lines
-    has(said["back"], "does not recover .0.0 % at the end", "a pause between two falls is no recovery")
+    later = "; [scenario] replications = 2; [failure g] kind = crash; nodes = 4; at = uniform(15 s, 16 s)"
+    said = by_hand(lines.replace("nodes = 4", "nodes = 6") + later).blocks[0].lines
+    has(said["back"], "to 25.0 %, and does not recover .75.0 % at the end", "a pause between two falls is no recovery")
     equal(by_hand(lines + "; [network] upload = 70 kbit/s").blocks, [], "an overloaded stream has no usual level")
 
 
