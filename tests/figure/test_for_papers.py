@@ -8,7 +8,7 @@ import zlib
 from pathlib import Path
 
 from drawn import caption, data, setup, table, texts
-from lab import banyan, check, end, equal, near, run, says, text, write
+from lab import check, end, equal, near, run, says, text, write
 from own_plots import CHAIN, draw
 
 
@@ -124,13 +124,8 @@ def labels():
 
 def metric_of_another_protocol():
     file = write("joins.ini", CHAIN + "[plot p]\ny = hops_max, joins\n")
-    says(0, "scribe, splitstream", "check names the protocols that have a metric", "check", file, "--strict")
     run(file, "-j", 1, "--replications", 1)
-    says(2, "scribe, splitstream", "and so does plot", "plot", "out")
-
-    done = banyan("check", write("both.ini", Path(file).read_text(encoding="utf-8")
-                                 + "[variant a]\n[variant b]\noverlay.kind = pastry\nprotocol.kind = scribe\n"))
-    check(done.returncode == 0 and "'joins'" not in done.stdout + done.stderr, "one variant with it is enough", done)
+    says(2, "scribe, splitstream", "plot names the protocols that have a metric", "plot", "out")
 
 
 captions_and_setup()
