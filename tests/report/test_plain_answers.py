@@ -59,11 +59,12 @@ def rare_failures():
     star = f"{FIXED}; loss = 1 %; [overlay]; kind = star; nodes = 21; [protocol]; kind = flood; {STREAM}"
     shows("the crash of a named leaf is not rare", "",
           said(f"{star}; [failure f]; kind = crash; nodes = 20", "--strict", "--format", "none"), never="replications")
-    shows("a line names the variants that need more runs",
+    shows("a line names the variants that meet a goal and need more runs",
           '"tree"',
           said(f"{RANDOM}; {ONE}; [overlay]; nodes = 121; [failure f]; kind = crash; count = 1; "
                "[variant tree]; overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
-               "[variant star]; overlay.kind = star; protocol.kind = tree"), never='"star"')
+               "[variant star]; overlay.kind = star; protocol.kind = tree; "
+               "[expect most]; metric = delivery_ratio; op = ge; value = 50 %"), never='"star"')
     compared = banyan("compare", "out")
     check("replications" not in compared.stderr, "compare does not repeat it on standard error", compared)
 
