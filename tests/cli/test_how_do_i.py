@@ -35,6 +35,7 @@ RECIPES = [
     ("routers", [0], "[record] {1}", lambda m: m["stress_mean"] > 1),
 
     ("a repaired tree", [0, 1, 2, 3], CRASHES, lambda m: m["delivery_ratio"] == 1),
+    ("nearby parents", [0, 1, 2], "", lambda m: m["delivery_ratio"] == 1 and m["out_degree_max"] <= 5),
     ("regains its shape", [0], f"; protocol.repair = grandparent [workload news] start = 60 s {OUTAGE} 10 s",
      lambda m: (m["delivery_ratio"], m["hops_max"]) == (1, 4)),
     ("standby parent", [0, 2], f"{LONGER} {OUTAGE} 1 h", lambda m: m["interruption_final_loss"] == 0),
@@ -55,6 +56,9 @@ RECIPES = [
     ("in rounds", [0, 1, 2, 3, 4], FIXED, lambda m: m["latency_max_ms"] % 200 == 10),
     ("anti-entropy", [0, 1, 2], "", is_complete_with_control),
     ("anti-entropy", [0, 1, 2, 3], "[network] sites = 3", is_complete_with_control),
+
+    ("several conditions", [0, 1], "", lambda m: m["failure_outage_nodes"] == 0.3 * NODES),
+    ("several conditions", [2], "", lambda m: m["dropped_loss"] > 0),
 
     ("a stream", [0, 1, 2], "[workload news] publications; interval", lambda m: m["publications"] == 60 * 25),
     ("error correction", [0, 1], "", lambda m: m["messages_per_delivery"] == 10),
