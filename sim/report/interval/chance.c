@@ -220,8 +220,7 @@ static unsigned chance_of_failure(const RunSet *runs, const Section *failure)
     return chance | CHANCE_DELAYS | (has_domains || runs->has_drawn_victims ? CHANCE_EXTENT : CHANCE_NONE);
 }
 
-/* A pause without an end is like a crash. */
-static bool only_delays(const Section *section)
+bool section_only_delays(const Section *section)
 {
     const Variant *kind = is_section(section, "failure") ? written_kind(section) : NULL;
     if (!is_built_in(kind) || !kind_always_has(kind, TRAIT_DELAYS))
@@ -501,7 +500,7 @@ unsigned chance_of_setting(const RunSet *runs)
     unsigned of_delays = CHANCE_NONE;
     for (guint i = 0; i < setting->sections->len; i++) {
         const Section *section = setting->sections->pdata[i];
-        if (only_delays(section))
+        if (section_only_delays(section))
             of_delays |= chance_of_section(runs, section);
         else
             chance |= chance_of_section(runs, section);

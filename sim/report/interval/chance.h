@@ -43,6 +43,9 @@ typedef enum {
 } Chance;
 
 unsigned chance_of_setting(const RunSet *runs);
+
+/* True for a failure that loses no message by itself.  A pause without an end is like a crash. */
+bool section_only_delays(const Section *section);
 unsigned chance_of_section(const RunSet *runs, const Section *section);
 
 /* The part of that which comes from the keys that differ from their defaults. */

@@ -159,11 +159,13 @@ static Risks risks_of_runs(const RunSet *runs, const GArray *rows, unsigned chan
 {
     bool has_deadline = settings_value(runs->setting, "scenario", "deadline") != NULL;
     bool is_near = has_deadline && !deadline_is_far(runs);
-    bool keeps_spared = is_near || chance & (CHANCE_TARGETS | CHANCE_CHURN);
+    bool keeps_spared = is_near || chance & CHANCE_CHURN;
     bool keeps_source = is_near || !has_deadline;
     for (guint i = 0; i < runs->setting->sections->len; i++) {
-        keeps_spared |= loses_copies(runs, runs->setting->sections->pdata[i]);
-        keeps_source |= may_silence_source(runs->setting->sections->pdata[i]);
+        const Section *section = runs->setting->sections->pdata[i];
+        bool may_cut_off = is_section(section, "failure") && (!section_only_delays(section) || chance & CHANCE_EXTENT);
+        keeps_spared |= loses_copies(runs, section) || (may_cut_off && chance & CHANCE_TARGETS);
+        keeps_source |= may_silence_source(section);
     }
 
     Risks risks = { 0 };
