@@ -160,13 +160,14 @@ static void an_account_has_the_outcomes_that_occur(void)
 static void headings_name_the_common_item(void)
 {
     g_autoptr(Samples) calls = invent("[rpc-client c]; [rpc-client d]; [process p]; messages: 1");
-    g_assert_true(g_str_has_suffix(work_heading(calls, WORK_TIME), " per call"));
+    g_assert_cmpstr(account_words(calls, "time per call or message"), ==, "time per call");
     g_assert_true(g_str_has_prefix(work_heading(calls, WORK_RATE), "calls "));
     g_assert_true(g_str_has_prefix(work_heading(calls, WORK_COMPLETED "[c]"), "calls "));
     g_assert_null(work_heading(calls, "messages"));
 
     g_autoptr(Samples) mixed = invent(SENDERS "messages: 1");
-    g_assert_null(work_heading(mixed, WORK_TIME));
+    g_assert_null(work_heading(mixed, WORK_RATE));
+    g_assert_cmpstr(account_words(mixed, "time per call or message"), ==, "time per call or message");
 }
 
 static void only_counters_of_packets_are_hidden(void)
