@@ -8,6 +8,7 @@
 #include "cli/simulate.h"
 #include "core/duration.h"
 #include "core/file.h"
+#include "experiment/settings.h"
 #include "experiment/version.h"
 #include "experiment/workers/budget.h"
 #include "report/format/table.h"
@@ -17,6 +18,7 @@
 #include "world/world.h"
 
 #define MEASURED "-measured"
+#define USUAL_RUNS "scenario.replications=5"
 
 static char **sets, *replications, *directory, *address;
 static gboolean fresh;
@@ -164,14 +166,24 @@ static bool invite(const Plan *plan, const Meeting *meeting, const char *const *
     return true;
 }
 
+static void replace_auto(char **overrides)
+{
+    for (char **line = overrides; *line; line++)
+        if (settings_override_key((const char *const[]){ *line, NULL }, "replications") &&
+            g_regex_match_simple("=\\s*auto\\s*$", *line, G_REGEX_CASELESS, 0)) {
+            g_free(*line);
+            *line = g_strdup(USUAL_RUNS);
+        }
+}
+
 static bool run(char **arguments, GError **error)
 {
     Meeting meeting = { .version = BANYAN_VERSION };
     if (!print_check(&order, error)) return false;
     if (address && !meeting_parse(address, true, &meeting, error)) return false;
     if (!plugins_load(error)) return false;
-    bool is_auto = replications && g_ascii_strcasecmp(replications, "auto") == 0;
-    g_auto(GStrv) overrides = overrides_new("scenario.replications=5", sets, NULL, is_auto ? NULL : replications);
+    g_auto(GStrv) overrides = overrides_new(USUAL_RUNS, sets, NULL, replications);
+    replace_auto(overrides);
     g_autoptr(Plan) plan = read_comparable_plan(arguments[0], &overrides, error);
     if (!plan) return false;
     g_autoptr(GArray) pairs = pairs_of(plan);

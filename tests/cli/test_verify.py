@@ -48,6 +48,14 @@ def like_with_like():
     says(0, "to compare with", "a plan without a pair gets a note", *VERIFY, "--set=scenario.run-on=sockets")
 
 
+def auto_is_not_written():
+    scenario("drain = 50 ms\nreplications = auto", workload="publications = 1")
+    for options in [], ["--replications=auto"], ["--set=scenario.replications = auto"]:
+        banyan("verify", "s.ini", "-o", "out", "--fresh", "--set=scenario.agents=1", *options)
+        equal(dict(query("out")("SELECT variant, count(*) FROM run GROUP BY 1")), {"simulated": 5, "measured": 5},
+              f"auto leaves the usual five runs {options}")
+
+
 def failback() -> None:
     """Node 2 moves to the root while node 1 is down, and is back below node 1 before the publication."""
     scenario("drain = 500 ms", "tree\nrepair = grandparent\nmax-degree = 0\nheartbeat = 100 ms\ntimeout = 700 ms",
@@ -119,6 +127,7 @@ def separate_compilations():
 
 
 like_with_like()
+auto_is_not_written()
 failback()
 burst_over_tcp()
 agents()
