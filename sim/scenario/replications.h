@@ -11,6 +11,7 @@ enum {
     REPLICATIONS_DEFAULT = 10,
     REPLICATIONS_AUTO_MOST = 400,
 };
+#define REPLICATIONS_MAX_DEFAULT 1000
 
 static inline bool replications_are_auto(const Plan *plan)
 {

@@ -56,7 +56,7 @@ bool goals_lack_runs(const Samples *samples)
     return false;
 }
 
-static bool auto_adds_runs(const Samples *samples)
+static bool auto_adds_runs(const Samples *samples, uint64_t most)
 {
     for (guint row = 0; row < row_count(samples); row++) {
         const Ini *settings = settings_of(samples, row / samples->points->len, row % samples->points->len);
@@ -64,22 +64,25 @@ static bool auto_adds_runs(const Samples *samples)
             return false;
     }
 
-    uint64_t most = REPLICATIONS_AUTO_MOST;
-    const char *written_most = settings_of_experiment(samples, "replications-max");
-    if (settings_of_experiment(samples, "first-replication") ||
-        (written_most && !parse_count(written_most, &most, NULL)))
+    if (settings_of_experiment(samples, "first-replication"))
         return false;
     return MIN(affordable_estimate(samples->db, row_count(samples)), most) > samples->replications;
 }
 
 char *more_runs_request(const Samples *samples, double needed)
 {
-    if (auto_adds_runs(samples))
+    uint64_t most = REPLICATIONS_MAX_DEFAULT;
+    const char *written_most = settings_of_experiment(samples, "replications-max");
+    if ((!written_most || parse_count(written_most, &most, NULL)) && auto_adds_runs(samples, most))
         return g_strdup("use --replications auto");
 
     needed = fmax(needed, outage_runs_needed(samples));
     for (guint row = 0; samples->goal_needs && row < row_count(samples); row++)
         needed = fmax(needed, samples->goal_needs[row].runs);
+
+    const char *precision = settings_of_experiment(samples, "precision");
+    if (needed > most && precision && g_ascii_strcasecmp(precision, "off") != 0)
+        return g_strdup_printf("use --replications %.0f --set scenario.replications-max=%.0f", needed, needed);
     return needed > 0 ? g_strdup_printf("use --replications %.0f", needed) : g_strdup("use more replications");
 }
 
@@ -88,5 +91,6 @@ char *more_runs_advice(const Samples *samples, double needed)
     g_autofree char *request = more_runs_request(samples, needed);
     GString *advice = g_string_new(request);
     g_string_replace(advice, "--replications ", "--replications" NO_BREAK, 1);
+    g_string_replace(advice, " --set ", NO_BREAK "--set" NO_BREAK, 1);
     return g_string_free(g_string_append_c(g_string_prepend(advice, "; "), '.'), FALSE);
 }

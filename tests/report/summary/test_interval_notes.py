@@ -27,8 +27,8 @@ def screen(keys, *options):
 
 def remedy_works(note, keys, *options):
     shown = screen(keys, *options)
-    advice = re.search(note + r"[^.]*; use (--replications) (\w+)", shown)
-    check(advice and note not in screen(keys, *options, *advice.groups()), f"{note}: the remedy works", shown)
+    advice = re.search(note + r"[^.]*; use (--replications \w+( --set \S+=\d+)?)", shown)
+    check(advice and note not in screen(keys, *options, *advice[1].split()), f"{note}: the remedy works", shown)
 
 
 OVERLOAD = ("[scenario] drain = 30 s; [network] latency = uniform(10 ms, 100 ms); upload = 20 kbit/s; "
@@ -45,6 +45,9 @@ TREE = "[overlay] kind = kary-tree; arity = 3; nodes = 40; [failure f] kind = cr
 NO_AUTO = "--set", "scenario.first-replication=0"
 remedy_works(RARE, TREE)
 remedy_works(RARE, TREE, *NO_AUTO)
+CAPPED = "replications-max = 10; precision = 1 %; " + TREE
+remedy_works(RARE, CAPPED)
+check("replications-max=" not in screen(CAPPED, "--set", "scenario.precision=off"), "only precision needs the maximum")
 
 
 def requests(shown):
