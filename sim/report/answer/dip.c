@@ -37,7 +37,7 @@ static sqlite3_stmt *query_row(Samples *samples, RowId row, const char *sql)
                      (gint64)samples->range.first, (gint64)samples->range.last);
 }
 
-/* Returns NaN unless exactly one failure begins in mid-stream at the same time in all runs. */
+/* Returns NaN unless exactly one failure begins in mid-stream at the same time in all runs; infinity if none occurs. */
 static double failure_start(Samples *samples, RowId row)
 {
     g_autoptr(sqlite3_stmt) found = query_row(
@@ -45,7 +45,8 @@ static double failure_start(Samples *samples, RowId row)
         "WITH starts AS (SELECT failure, min(time_s) AS start FROM run CROSS JOIN event ON event.run = run.id "
         "  WHERE " RUNS_OF_ROW " GROUP BY run.id, failure), "
         "fixed AS (SELECT min(start) AS start FROM starts GROUP BY failure HAVING min(start) = max(start)) "
-        "SELECT CASE WHEN min(start) = max(start) THEN min(start) END FROM fixed WHERE start > 0");
+        "SELECT CASE WHEN NOT EXISTS (SELECT 1 FROM starts) THEN 9e999 "
+        "  WHEN min(start) = max(start) THEN min(start) END FROM fixed WHERE start > 0");
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
@@ -218,6 +219,10 @@ bool dip_add(Document *document, const Overview *overview)
     if (!name || rows->len > MAX_SERIES)
         return false;
 
+    double earliest = INFINITY; /* a row without a failure is described from then on, if it does not fall */
+    for (guint i = 0; i < rows->len; i++)
+        earliest = fmin(earliest, failure_start(samples, group_row(rows, i)));
+
     bool is_rate = g_str_equal(name, WORK_RATE);
     bool is_delivery = g_str_equal(name, "delivery_ratio");
     Scale scale = is_rate ? (Scale){ 1, "/s", false } : measure_scale(name, 0);
@@ -228,10 +233,11 @@ bool dip_add(Document *document, const Overview *overview)
         RowId row = group_row(rows, i);
         g_autoptr(GArray) curve = mean_curve(samples, row, name);
         smooth(curve, is_rate ? STEADY_STEPS : 1);
-        Dip dip = dip_of(curve, failure_start(samples, row));
+        double start = failure_start(samples, row);
+        Dip dip = dip_of(curve, isinf(start) ? earliest : start);
 
         /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
-        if (isnan(dip.level) || (is_delivery && row_is_overloaded(samples, row)))
+        if (isnan(dip.level) || (isinf(start) && dip.falls) || (is_delivery && row_is_overloaded(samples, row)))
             return false;
 
         falls |= dip.falls;

@@ -224,6 +224,24 @@ def dips():
     equal(by_hand(lines + "; [network] upload = 70 kbit/s").blocks, [], "an overloaded stream has no usual level")
 
 
+def dips_beside_calm_rows():
+    """The crash cuts off one of the two remaining receivers."""
+    lines = ("[workload w] interval = 100 ms; publications = 200; [overlay] nodes = 4; [plot p] x = time; "
+             "y = delivery_ratio; ")
+    crash = "[case crash] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = 8 s; "
+    said = by_hand(lines + crash + "[case calm]").blocks[0].lines
+    has(said["case crash"], "^falls from 100.0 % to 50.0 %", "a calm case does not hide the dip of another")
+    has(said["case calm"], "^does not fall below 100.0 %", "and has its own line")
+
+    swept = "[failure f] kind = crash; at = 8 s; [overlay] nodes = 30; [sweep] failure.f.fraction = 0 %, 50 %"
+    calm, hit = by_hand(lines.replace("[overlay] nodes = 4; ", "") + swept).blocks[0].lines.values()
+    check(calm.startswith("does not fall") and "does not recover" in hit, "nor does 0 % in a sweep", (calm, hit))
+
+    unknown = "[case random] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = uniform(1 s, 2 s); "
+    answer = by_hand(lines + crash + unknown + "[scenario] replications = 2")
+    check("over time" not in answer.blocks[0].title, "a failure at a random time is not taken for none", answer.text)
+
+
 def dips_of_rates():
     """No call completes while the server is down.  A step of the curve has 0.4 s."""
     said = read(markdown("outage")).blocks[0].lines
@@ -473,6 +491,7 @@ cases()
 subjects()
 plotted_delivery()
 dips()
+dips_beside_calm_rows()
 dips_of_rates()
 bound_beside_goal()
 costs()
