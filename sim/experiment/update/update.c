@@ -133,8 +133,8 @@ void update_note_dropped_options(sqlite3 *db, const char *const *overrides)
         return;
 
     g_autofree char *shown = error_text(list->str);
-    g_printerr("note: the options of the previous results no longer apply (%s); to keep them, write them into the "
-               "scenario\n",
+    g_printerr("note: the options of the previous results no longer apply (%s); to keep them, give each again "
+               "with --set\n",
                shown);
 }
 

@@ -84,6 +84,12 @@ def edits():
         ends(banyan(*PLOT, write("s.ini", edited)), 0, "no longer apply (overlay.nodes=20)", "an edit drops them")
         equal(receivers(), wanted, "also if they would hide it")
 
+    cases = "[case calm]\n[case lossy]\nnetwork.loss = 5 %\n"
+    text("run", write("s.ini", STAR + cases), "--set", "case=calm", "--fresh")
+    edited = write("s.ini", STAR.replace("11", "31") + cases)
+    ends(banyan("run", edited), 0, "(case=calm); to keep them, give each again with --set", "no file can choose a case")
+    check("lossy" not in text("run", edited, "--set", "case=calm"), "but the option can again")
+
     for line in "[group g]\nmembers = {}\n", "[group g]\nmembers = 2\n[variant a]\ngroup.g.members = {}\n":
         text("run", write("s.ini", STAR + line.format("1")), *SMALLER, "--fresh")
         ends(banyan(*PLOT, write("s.ini", STAR + line.format("100 %"))), 0, "no longer apply", "1 is not 100 %")
