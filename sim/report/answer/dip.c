@@ -215,7 +215,7 @@ bool dip_add(Document *document, const Overview *overview)
 {
     Samples *samples = (Samples *)overview->samples;
     const char *name = plotted_series(samples);
-    g_autoptr(GArray) rows = overview_rows(overview);
+    const GArray *rows = overview->rows;
     if (!name || rows->len > MAX_SERIES)
         return false;
 

@@ -16,11 +16,6 @@ typedef struct {
     GPtrArray *untested; /* the labels of the lines whose order needs more runs for a test */
 } Answer;
 
-static bool is_subject(const Overview *overview, const OverviewColumn *column)
-{
-    return g_ptr_array_find(overview->subjects, column, NULL);
-}
-
 static void note_untested(Answer *answer, const char *label)
 {
     if (!g_ptr_array_find_with_equal_func(answer->untested, label, g_str_equal, NULL))
@@ -70,7 +65,7 @@ static Extremes extremes_of(const Overview *overview, const OverviewColumn *colu
 static bool says_something(const Answer *answer, const OverviewColumn *column, const GArray *rows)
 {
     const Overview *overview = answer->overview;
-    if (is_subject(overview, column))
+    if (g_ptr_array_find(overview->subjects, column, NULL))
         return !g_ptr_array_find(answer->told, column, NULL);
 
     for (guint i = 0; i < answer->told->len; i++)
@@ -238,8 +233,7 @@ static void add_sentences(const Answer *answer, const GPtrArray *columns, Quoted
 
 static bool is_level(const Overview *overview, const OverviewColumn *column)
 {
-    g_autoptr(GArray) rows = overview_rows(overview);
-    Extremes values = extremes_of(overview, column, rows);
+    Extremes values = extremes_of(overview, column, overview->rows);
     return values.least == values.most;
 }
 

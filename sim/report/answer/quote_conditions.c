@@ -143,8 +143,7 @@ static bool lacks_failure_period(const Samples *samples, RowId row)
 
 static char *describe_period(const Overview *overview)
 {
-    g_autoptr(GArray) group = overview_rows(overview);
-    if (!group_count_periods(overview->samples, group))
+    if (!group_count_periods(overview->samples, overview->rows))
         return NULL;
 
     g_autofree char *statement = g_strdup_printf("all publications count; for the rest, those sent %s.",
@@ -219,12 +218,11 @@ static bool has_several_senders(const Samples *samples, RowId row)
 
 static char *describe_workloads(const Overview *overview)
 {
-    g_autoptr(GArray) group = overview_rows(overview);
     const OverviewColumn *first = overview->columns->pdata[0];
     if (g_str_equal(first->metric, WORK_COMPLETED))
         return sentence_on_rows(overview, has_several_senders, "several senders are counted together." RUN_SHOWS_EACH);
 
-    g_autofree char *weights = common_weights(overview->samples, group);
+    g_autofree char *weights = common_weights(overview->samples, overview->rows);
     g_autofree char *statement =
         g_strconcat("several workloads are counted together", weights ? ", with the weights " : "",
                     weights ? weights : "", "." RUN_SHOWS_EACH, NULL);
@@ -233,7 +231,7 @@ static char *describe_workloads(const Overview *overview)
 
 static char *describe_deadline(const Overview *overview)
 {
-    g_autoptr(GArray) group = overview_rows(overview);
+    const GArray *group = overview->rows;
     const Samples *samples = overview->samples;
     g_autoptr(GPtrArray) limits = g_ptr_array_new_with_free_func(g_free);
     SimTime first = row_deadline(samples, group_row(group, 0));

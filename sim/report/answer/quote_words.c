@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "core/formatted.h"
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
 #include "report/setup/setup.h"
@@ -18,10 +19,7 @@
 
 G_GNUC_PRINTF(1, 2) static const char *interned(const char *format, ...)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    g_autofree char *text = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
+    g_autofree char *text = formatted_arguments(format);
     return g_intern_string(text);
 }
 

@@ -81,7 +81,7 @@ static int by_standing(gconstpointer a, gconstpointer b)
 /* A pair with the baseline has the verdict of the tables. */
 static Finding finding_of(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)
 {
-    bool baseline_is_behind = row_pair_is_one_row((RowPair){ behind, overview_baseline(overview, behind) });
+    bool baseline_is_behind = row_pair_is_one_row(overview_pairing(overview, behind)->rows);
     return overview_finding(overview, column,
                             baseline_is_behind ? (RowPair){ ahead, behind } : (RowPair){ behind, ahead });
 }

@@ -115,33 +115,16 @@ static Series *series_new(const Samples *samples, RowId row, const bool *designs
     return series;
 }
 
-/* The keys that tell the series of one variant apart.  It has no series for the values of a key that it ignores. */
-typedef struct {
-    bool *designs, *conditions;
-    guint *first_of_design; /* for each sweep point, the first with the same values of `designs` */
-} Roles;
-
-static Roles roles_new(const Samples *samples, guint variant, int axis)
+/* Selects the conditions, or the keys of the design, that tell the series of a variant apart.  It has no series for the
+ * values of a key of the design that it ignores.  Free the array. */
+static bool *keys_of_series(const Study *study, guint variant, bool of_design)
 {
-    Roles roles = { g_new0(bool, samples->keys->len + 1), g_new0(bool, samples->keys->len + 1), NULL };
-    for (guint k = 0; k < samples->keys->len; k++) {
-        if (sweep_key(samples, k)->count < 2 || (axis >= 0 && sweep_together(samples, (guint)axis, k)))
-            continue;
-
-        roles.conditions[k] = !key_is_of_design(samples, k);
-        roles.designs[k] = !roles.conditions[k] && sweep_concerns_variant(samples, variant, k);
-    }
-
-    roles.first_of_design = sweep_first_alike(samples, roles.designs);
-    return roles;
-}
-
-static void roles_clear(gpointer data)
-{
-    Roles *roles = data;
-    g_free(roles->designs);
-    g_free(roles->conditions);
-    g_free(roles->first_of_design);
+    const Samples *samples = study->samples;
+    bool *selected = g_new0(bool, samples->keys->len + 1);
+    for (guint k = 0; k < samples->keys->len; k++)
+        if (sweep_key(samples, k)->count > 1 && !study_has_on_axis(study, k) && key_is_of_design(samples, k) == of_design)
+            selected[k] = !of_design || sweep_concerns_variant(samples, variant, k);
+    return selected;
 }
 
 static guint place_of(const Study *study, RowId row)
@@ -159,30 +142,31 @@ static void add_series(Study *study, Series *series, GPtrArray **rivals)
     g_ptr_array_add(study->series, series);
 }
 
-static void collect_series(Study *study, int axis)
+static void collect_series(Study *study)
 {
     const Samples *samples = study->samples;
     guint variants = samples->variants->len;
-    g_autoptr(GArray) roles = g_array_new(FALSE, FALSE, sizeof(Roles));
-    g_array_set_clear_func(roles, roles_clear);
+    g_autoptr(GPtrArray) designs = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) first_of_design = g_ptr_array_new_with_free_func(g_free);
     for (guint v = 0; v < variants; v++) {
-        Roles own = roles_new(samples, v, axis);
-        g_array_append_val(roles, own);
+        g_ptr_array_add(designs, keys_of_series(study, v, true));
+        g_ptr_array_add(first_of_design, sweep_first_alike(samples, designs->pdata[v]));
     }
 
-    g_autofree guint *first_of_condition = sweep_first_alike(samples, g_array_index(roles, Roles, 0).conditions);
+    g_autofree bool *conditions = keys_of_series(study, 0, false);
+    g_autofree guint *first_of_condition = sweep_first_alike(samples, conditions);
     g_autofree GPtrArray **rivals = g_new0(GPtrArray *, samples->points->len);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GHashTable) filled = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; i < variants * samples->points->len; i++) {
+    for (guint i = 0; i < row_count(samples); i++) {
         RowId row = { i % variants, samples->order[i / variants] };
-        const Roles *own = &g_array_index(roles, Roles, row.variant);
+        guint design = ((const guint *)first_of_design->pdata[row.variant])[row.point];
         guint condition = first_of_condition[row.point];
-        g_autofree char *id = g_strdup_printf("%u %u %u", row.variant, own->first_of_design[row.point], condition);
+        g_autofree char *id = g_strdup_printf("%u %u %u", row.variant, design, condition);
 
         Series *series = g_hash_table_lookup(known, id);
         if (!series) {
-            series = series_new(samples, row, own->designs, own->conditions);
+            series = series_new(samples, row, designs->pdata[row.variant], conditions);
             g_hash_table_insert(known, g_strdup(id), series);
             add_series(study, series, &rivals[condition]);
         }
@@ -221,7 +205,7 @@ static Study *study_along(const Samples *samples, int axis)
         .rivals = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref),
     };
 
-    collect_series(study, axis);
+    collect_series(study);
     sort_rows(study);
     return study;
 }

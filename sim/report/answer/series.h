@@ -47,6 +47,9 @@ char *study_phrase(const Samples *samples, guint point, const bool *selected);
 /* The same for all keys that vary; "" if there are none. */
 char *study_row_phrase(const Samples *samples, RowId row);
 
+/* True for the axis, and for the keys that are zipped with it and vary. */
+bool study_has_on_axis(const Study *study, guint key);
+
 /* Such as "fanout", and "fanout from 2 to 8".  They need an axis. */
 char *study_axis_heading(const Study *study);
 char *study_axis_range(const Study *study);

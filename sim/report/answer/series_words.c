@@ -57,7 +57,7 @@ char *study_row_phrase(const Samples *samples, RowId row)
 
 /* ---- the axis ---- */
 
-static bool is_on_axis(const Study *study, guint key)
+bool study_has_on_axis(const Study *study, guint key)
 {
     const SweepKey *swept = sweep_key(study->samples, key);
     return study->axis && (swept == study->axis || (swept->zipped && study->axis->zipped && swept->count > 1));
@@ -71,7 +71,7 @@ static char *axis_value(const Study *study, RowId row)
     g_autoptr(GString) text = g_string_new("");
     bool are_equal = true;
     for (guint key = 0; key < samples->keys->len; key++) {
-        if (!is_on_axis(study, key))
+        if (!study_has_on_axis(study, key))
             continue;
 
         const char *value = sweep_prose_text(sweep_key(samples, key), sweep_value(samples, row.point, key));
@@ -86,7 +86,7 @@ char *study_axis_heading(const Study *study)
     GString *text = g_string_new("");
     for (guint key = 0; key < study->samples->keys->len; key++) {
         g_autofree char *heading = sweep_column_heading(sweep_key(study->samples, key));
-        if (is_on_axis(study, key))
+        if (study_has_on_axis(study, key))
             g_string_append_printf(text, "%s%s", text->len ? " / " : "", heading);
     }
     return g_string_free(text, FALSE);

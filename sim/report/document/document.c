@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/document/document_private.h"
 
+#include "core/formatted.h"
 #include "report/format/layout.h"
 
 static void block_free(gpointer data)
@@ -82,16 +83,9 @@ static Block *add_block(Document *document, BlockKind kind, const char *text)
     return append_block(current_section(document)->blocks, kind, text);
 }
 
-/* Declares the variable `text`, with the formatted arguments of the calling function. */
-#define FORMAT_TEXT(format) \
-    va_list arguments; \
-    va_start(arguments, format); \
-    g_autofree char *text = g_strdup_vprintf(format, arguments); \
-    va_end(arguments)
-
 void document_field(Document *document, const char *label, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_block(document, BLOCK_FIELD, text)->label = table_clean_unbroken(label);
 }
 
@@ -127,25 +121,25 @@ void document_keep_whole(Document *document)
 
 void document_title(Document *document, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_block(document, BLOCK_TITLE, text);
 }
 
 void document_paragraph(Document *document, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_block(document, BLOCK_PARAGRAPH, text);
 }
 
 void document_line(Document *document, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_block(document, BLOCK_LINE, text);
 }
 
 void document_lead_in(Document *document, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_block(document, BLOCK_PARAGRAPH, text)->is_lead_in = true;
 }
 
@@ -211,7 +205,7 @@ void document_html(Document *document, const char *html)
 
 void document_note(Document *document, const char *mark, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     (void)notices_add_footnote(current_section(document)->notes, mark, text);
 }
 
@@ -235,13 +229,13 @@ void document_drop_repeated_notes(Document *document)
 
 void document_closing(Document *document, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     append_block(document->closing, BLOCK_LINE, text);
 }
 
 void document_command(Document *document, const char *purpose, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     append_block(document->commands, BLOCK_LINE, purpose)->label = table_clean_unbroken(text);
 }
 
@@ -285,7 +279,7 @@ static void add_span(Passage *passage, Span span)
 
 void passage_text(Passage *passage, const char *format, ...)
 {
-    FORMAT_TEXT(format);
+    g_autofree char *text = formatted_arguments(format);
     add_span(passage, (Span){ .text = g_steal_pointer(&text) });
 }
 

@@ -16,9 +16,9 @@
 
 #define MEDIAN "latency_p50_ms"
 
-static guint row_index(const Samples *samples, RowId row)
+const Pairing *overview_pairing(const Overview *overview, RowId row)
 {
-    return row.variant * samples->points->len + row.point;
+    return &overview->pairings[row.variant * overview->samples->points->len + row.point];
 }
 
 /* ---- cells ---- */
@@ -96,7 +96,7 @@ static const Finding *findings_against(const Overview *overview, const OverviewC
     const Samples *samples = overview->samples;
     Baseline baseline = overview->baseline;
     baseline.variant = base.variant;
-    baseline.point = overview->pairings[row_index(samples, base)].setting;
+    baseline.point = overview_pairing(overview, base)->setting;
 
     guint rival = baseline.is_swept ? baseline.point : baseline.variant;
     Finding *findings = g_hash_table_lookup(column->findings, GUINT_TO_POINTER(rival));
@@ -119,11 +119,6 @@ static Finding finding_across_groups(const Samples *samples, const OverviewColum
     return finding;
 }
 
-static guint group_of(const Overview *overview, RowId row)
-{
-    return overview->pairings[row_index(overview->samples, row)].group;
-}
-
 Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows)
 {
     const Samples *samples = overview->samples;
@@ -131,8 +126,9 @@ Finding overview_finding(const Overview *overview, const OverviewColumn *column,
     if (metric < 0)
         return (Finding){ .rows = rows, .decision.obstacle = OBSTACLE_NO_PAIR };
 
-    Finding finding = group_of(overview, rows.base) == group_of(overview, rows.other)
-                          ? findings_against(overview, column, rows.base, (guint)metric)[row_index(samples, rows.other)]
+    guint other = rows.other.variant * samples->points->len + rows.other.point;
+    Finding finding = overview_pairing(overview, rows.base)->group == overview_pairing(overview, rows.other)->group
+                          ? findings_against(overview, column, rows.base, (guint)metric)[other]
                           : finding_across_groups(samples, column, rows, (guint)metric);
     g_assert(finding.rows.base.point == rows.base.point);
     if (column->kind != OVERVIEW_TIME)
@@ -332,38 +328,23 @@ static void select_subjects(Overview *overview)
 
 /* ---- rows ---- */
 
-RowId overview_baseline(const Overview *overview, RowId row)
-{
-    return overview->pairings[row_index(overview->samples, row)].rows.base;
-}
-
-bool overview_lacks_baseline(const Overview *overview, RowId row)
-{
-    return overview->pairings[row_index(overview->samples, row)].lacks_baseline;
-}
-
-GArray *overview_rows(const Overview *overview)
-{
-    GArray *rows = g_array_new(FALSE, FALSE, sizeof(RowId));
-    for (guint g = 0; g < overview->groups->len; g++) {
-        const GArray *group = overview->groups->pdata[g];
-        g_array_append_vals(rows, group->data, group->len);
-    }
-    return rows;
-}
-
 static void select_groups(Overview *overview)
 {
     const Samples *samples = overview->samples;
     g_autofree GArray **by_point = g_new0(GArray *, samples->points->len);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         RowId row = { i % samples->variants->len, samples->order[i / samples->variants->len] };
-        GArray **group = &by_point[overview->pairings[row_index(samples, row)].group];
+        GArray **group = &by_point[overview_pairing(overview, row)->group];
         if (!*group) {
             *group = g_array_new(FALSE, FALSE, sizeof(RowId));
             g_ptr_array_add(overview->groups, *group);
         }
         g_array_append_val(*group, row);
+    }
+
+    for (guint g = 0; g < overview->groups->len; g++) {
+        const GArray *group = overview->groups->pdata[g];
+        g_array_append_vals(overview->rows, group->data, group->len);
     }
 }
 
@@ -377,6 +358,7 @@ Overview *overview_new(const Comparison *comparison)
         .subjects = g_ptr_array_new(),
         .study = study_new(comparison->samples),
         .groups = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref),
+        .rows = g_array_new(FALSE, FALSE, sizeof(RowId)),
         .pairings = baseline_pairings(comparison->samples, comparison->baseline),
     };
 
@@ -392,6 +374,7 @@ void overview_free(Overview *overview)
     g_ptr_array_unref(overview->subjects);
     study_free(overview->study);
     g_ptr_array_unref(overview->groups);
+    g_array_unref(overview->rows);
     g_free(overview->pairings);
     g_free(overview);
 }

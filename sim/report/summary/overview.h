@@ -40,6 +40,7 @@ typedef struct {
     /* Each group is a GArray of the RowId that compete: the variants at one sweep point, or else the values of the
      * compared keys.  The groups are in the order of their swept values. */
     GPtrArray *groups;
+    GArray *rows; /* those of all groups, in the order of the table */
     Pairing *pairings;
 } Overview;
 
@@ -61,9 +62,6 @@ static inline RowId group_row(const GArray *group, guint index)
     return g_array_index(group, RowId, index);
 }
 
-/* Returns all rows (RowId), in the order of the table.  Free the array. */
-GArray *overview_rows(const Overview *overview);
-
 /* A time is in ms, and is infinite if the share stays below the level. */
 JudgedCell overview_cell(const Samples *samples, const OverviewColumn *column, RowId row);
 CellText overview_text(const Overview *overview, const OverviewColumn *column, RowId row);
@@ -78,9 +76,8 @@ char *overview_heading(const Samples *samples, const OverviewColumn *column, boo
  * Bonferroni's.  For a time, the difference is that of the shares at the earlier one. */
 Finding overview_finding(const Overview *overview, const OverviewColumn *column, RowPair rows);
 
-/* Returns the row of the baseline in the group of this row; the row itself if the group lacks it. */
-RowId overview_baseline(const Overview *overview, RowId row);
-bool overview_lacks_baseline(const Overview *overview, RowId row);
+/* Its rows.base is the baseline in the group of this row; the row itself if the group lacks it. */
+const Pairing *overview_pairing(const Overview *overview, RowId row);
 
 /* Adds the table with its notes, and the label "overview". */
 void overview_add_table(Document *document, const Overview *overview, bool has_title);

@@ -57,12 +57,12 @@ static void add_headings(Table *table, const Overview *overview)
 
 static void add_difference(Table *table, const Overview *overview, const OverviewColumn *column, RowId row)
 {
-    if (overview_lacks_baseline(overview, row)) {
+    if (overview_pairing(overview, row)->lacks_baseline) {
         table_add(table, "its baseline has no runs");
         return;
     }
 
-    RowPair rows = { row, overview_baseline(overview, row) };
+    RowPair rows = overview_pairing(overview, row)->rows;
     Finding finding = overview_finding(overview, column, rows);
     if (row_pair_is_one_row(rows) || finding.decision.obstacle != OBSTACLE_NONE) {
         table_add(table, row_pair_is_one_row(rows) ? "baseline" : "not comparable");
@@ -184,15 +184,12 @@ void overview_add_table(Document *document, const Overview *overview, bool has_t
     differences_add_label_columns(table, &content);
     add_headings(table, overview);
 
-    for (guint g = 0; g < overview->groups->len; g++) {
-        const GArray *group = overview->groups->pdata[g];
-        for (guint i = 0; i < group->len; i++) {
-            RowPair rows = { group_row(group, i), overview_baseline(overview, group_row(group, i)) };
-            add_labels(table, &content, rows.other);
-            add_row(table, overview, rows.other);
-            if (!row_pair_is_one_row(rows))
-                g_array_append_val(pairs, rows);
-        }
+    for (guint i = 0; i < overview->rows->len; i++) {
+        RowPair rows = overview_pairing(overview, group_row(overview->rows, i))->rows;
+        add_labels(table, &content, rows.other);
+        add_row(table, overview, rows.other);
+        if (!row_pair_is_one_row(rows))
+            g_array_append_val(pairs, rows);
     }
 
     add_notes(table, overview, &content);
