@@ -61,8 +61,8 @@ static bool change_may_be_chance(const Course *course, guint first, guint last)
 }
 
 /* `first` and `last` are the outermost rows that have a number.  With `are_tied`, the stricter test of the best setting
- * cannot tell them apart. */
-static void append_ends(Course *course, guint first, guint last, bool are_tied)
+ * cannot tell them apart.  With `turns`, the best value is between them, which "rises" or "falls" would hide. */
+static void append_ends(Course *course, guint first, guint last, bool are_tied, bool turns)
 {
     guint count = course->out.series->rows->len;
     if (is_level(course, first, last)) {
@@ -74,12 +74,12 @@ static void append_ends(Course *course, guint first, guint last, bool are_tied)
     }
 
     double change = number_at(course, last) - number_at(course, first);
-    bool is_doubtful = change != 0 && (are_tied || change_may_be_chance(course, first, last));
+    bool is_doubtful = change != 0 && !turns && (are_tied || change_may_be_chance(course, first, last));
 
     /* If the smaller end is a lower bound, or leaves out misses, it can really be the larger one. */
     guint marks =
         overview_cell(course->overview->samples, course->column, row_at(course, change > 0 ? first : last)).marks;
-    bool has_direction = change != 0 && !is_doubtful && !(marks & (MARKS_LOWER_BOUND | MARKS_STARRED));
+    bool has_direction = change != 0 && !turns && !is_doubtful && !(marks & (MARKS_LOWER_BOUND | MARKS_STARRED));
 
     const char *verb = change > 0 ? "rises from" : "falls from";
     append_end(course, has_direction ? verb : "goes from", first, 0);
@@ -182,18 +182,6 @@ static bool best_ties(const Best *best, guint one, guint other)
            ((best->is_equal[one] && best->is_tied[other]) || (best->is_tied[one] && best->is_equal[other]));
 }
 
-/* A bare "rises from A to B" would hide that the values turn in between. */
-static void append_turn(Course *course, const Best *best)
-{
-    guint last = course->out.series->rows->len - 1;
-    bool is_peak = ranking_direction(course->column) < 0;
-    g_autofree char *value = value_at(course, (guint)best->first);
-    append_end(course, is_peak ? "rises from" : "falls from", 0, 0);
-    g_string_append_printf(course->out.text, " to its best, %s,", value);
-    series_append_places(&course->out, best->is_equal);
-    append_end(course, is_peak ? ", then falls to" : ", then rises to", last, last);
-}
-
 static void append_best(Course *course, const Best *best)
 {
     g_autofree char *value = value_at(course, (guint)best->first);
@@ -201,6 +189,12 @@ static void append_best(Course *course, const Best *best)
     series_append_places(&course->out, best->is_equal);
     if (best->is_inside)
         g_string_append_printf(course->out.text, " (%s)", value);
+
+    if (best->has_tie) {
+        g_string_append_c(course->out.text, ';');
+        series_append_places(&course->out, best->is_tied);
+        g_string_append(course->out.text, ", not proven worse than the best");
+    }
 }
 
 static void append_first_enough(Course *course)
@@ -230,19 +224,10 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
         end--;
 
     g_auto(Best) best = best_of(&course);
-    bool turns = best.first >= 0 && best.is_inside && !best.passes_over_some && end - first == series->rows->len;
-    if (turns)
-        append_turn(&course, &best);
-    else if (first < end)
-        append_ends(&course, first, end - 1, best_ties(&best, first, end - 1));
-
-    if (best.first >= 0 && !turns)
+    if (first < end)
+        append_ends(&course, first, end - 1, best_ties(&best, first, end - 1), best.first >= 0 && best.is_inside);
+    if (best.first >= 0)
         append_best(&course, &best);
-    if (best.first >= 0 && best.has_tie) {
-        g_string_append_c(course.out.text, ';');
-        series_append_places(&course.out, best.is_tied);
-        g_string_append(course.out.text, ", not proven worse than the best");
-    }
 
     append_gaps(&course);
     if (overview->study->axis_is_design && column_is_success(column) && !overview->samples->goal_rows)

@@ -14,7 +14,8 @@ enum {
     DEVIATIONS = 4,   /* of the curve before the failure; a smaller fall is noise */
 };
 #define SMALLEST_FALL 0.01 /* of the level before the failure */
-#define LARGEST_NOISE 0.2  /* of that level; a noisier curve cannot show whether it recovers */
+#define LARGEST_NOISE 0.2  /* of that level; a noisier curve cannot show when it recovers */
+#define RATE_SCALE ((Scale){ 1, "/s", false })
 
 typedef struct {
     double time, value; /* at the end of a step, in seconds */
@@ -108,9 +109,10 @@ static void smooth(GArray *curve, guint width)
 /* ---- the dip ---- */
 
 typedef struct {
-    double level;  /* the mean before the failure; NaN if the curve is too noisy, or has too few steps on one side */
+    double level;  /* the mean before the failure; NaN if the curve has too few steps on one side */
     double lowest; /* after the failure, as the plot shows it */
-    double last;
+    double last;   /* of a noisy curve: the mean of the last quarter after the failure */
+    bool is_noisy; /* it then has only `level` and `last` */
     bool falls;      /* by more than noise */
     double recovery; /* the time from the failure until the curve is back at its level; NaN if it never is */
 } Dip;
@@ -132,6 +134,14 @@ static double recovery_time(const GArray *curve, guint lowest, double floor, dou
     return time;
 }
 
+static double mean_of_steps(const GArray *curve, guint first, guint count)
+{
+    double sum = 0;
+    for (guint i = first; i < first + count; i++)
+        sum += step_at(curve, i)->smoothed;
+    return sum / count;
+}
+
 /* The level leaves out the first step, and those that the failure hits in flight. */
 static Dip dip_of(const GArray *curve, double start)
 {
@@ -142,17 +152,15 @@ static Dip dip_of(const GArray *curve, double start)
         return (Dip){ .level = NAN };
 
     guint count = after - STEADY_STEPS;
-    double sum = 0;
+    double level = mean_of_steps(curve, 1, count);
     double squares = 0;
-    for (guint i = 1; i <= count; i++) {
-        sum += step_at(curve, i)->smoothed;
+    for (guint i = 1; i <= count; i++)
         squares += pow(step_at(curve, i)->smoothed, 2);
-    }
 
-    double level = sum / count;
+    guint quarter = (curve->len - after + 3) / 4;
     double noise = DEVIATIONS * sqrt(fmax(squares / count - level * level, 0));
     if (noise > LARGEST_NOISE * level)
-        return (Dip){ .level = NAN };
+        return (Dip){ level, .last = mean_of_steps(curve, curve->len - quarter, quarter), .is_noisy = true };
 
     Dip dip = { level, .lowest = INFINITY, .last = step_at(curve, curve->len - 1)->smoothed };
     guint lowest = after;
@@ -182,6 +190,8 @@ static char *dip_text(Dip dip, Scale scale, bool counts_late)
     g_autofree char *level = quantity_text(dip.level, scale);
     g_autofree char *lowest = quantity_text(dip.lowest, scale);
     g_autofree char *last = quantity_text(dip.last, scale);
+    if (dip.is_noisy)
+        return g_strdup_printf("has a mean of %s in its last quarter, against %s before the failure", last, level);
     if (!dip.falls)
         return g_strdup_printf("does not fall below %s%s", lowest, counts_late ? " (late deliveries count)" : "");
     if (isnan(dip.recovery))
@@ -190,6 +200,22 @@ static char *dip_text(Dip dip, Scale scale, bool counts_late)
     g_autofree char *time = digits_format("%.2g", dip.recovery);
     g_autofree char *seconds = digits_number(g_ascii_strtod(time, NULL));
     return g_strdup_printf("falls from %s to %s, and recovers after %s" NO_BREAK "s", level, lowest, seconds);
+}
+
+char *dip_of_rate(Samples *samples, RowId row)
+{
+    g_autoptr(sqlite3_stmt) first = query_row(
+        samples, row, "SELECT min(time_s) FROM run JOIN event ON event.run = run.id WHERE time_s > 0 AND " RUNS_OF_ROW);
+    double start = query_next(samples, first) ? query_number(first, 0) : NAN;
+
+    /* The level counts from the first completion. */
+    g_autoptr(GArray) curve = mean_curve(samples, row, WORK_RATE);
+    while (curve->len && step_at(curve, 0)->value == 0)
+        g_array_remove_index(curve, 0);
+
+    smooth(curve, STEADY_STEPS);
+    Dip dip = dip_of(curve, start);
+    return isnan(dip.level) ? NULL : dip_text(dip, RATE_SCALE, false);
 }
 
 /* Returns the series that the first [plot] draws over time, if it is one of deliveries or completions; else NULL. */
@@ -225,7 +251,7 @@ bool dip_add(Document *document, const Overview *overview)
 
     bool is_rate = g_str_equal(name, WORK_RATE);
     bool is_delivery = g_str_equal(name, "delivery_ratio");
-    Scale scale = is_rate ? (Scale){ 1, "/s", false } : measure_scale(name, 0);
+    Scale scale = is_rate ? RATE_SCALE : measure_scale(name, 0);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     bool falls = false;
@@ -237,7 +263,8 @@ bool dip_add(Document *document, const Overview *overview)
         Dip dip = dip_of(curve, isinf(start) ? earliest : start);
 
         /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
-        if (isnan(dip.level) || (isinf(start) && dip.falls) || (is_delivery && row_is_overloaded(samples, row)))
+        bool is_blurred = dip.is_noisy || (is_delivery && row_is_overloaded(samples, row));
+        if (isnan(dip.level) || is_blurred || (isinf(start) && dip.falls))
             return false;
 
         falls |= dip.falls;

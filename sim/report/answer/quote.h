@@ -6,3 +6,7 @@
 #include "report/summary/overview.h"
 
 void answer_add(Document *document, const Overview *overview);
+
+/* Returns words such as "falls from 50 /s to 0 /s, and recovers after 1.2 s" for the rate of completed work, from the
+ * first failure in any run on; NULL if the work has too few steps before or after it.  Free them. */
+char *dip_of_rate(Samples *samples, RowId row);

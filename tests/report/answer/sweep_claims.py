@@ -115,7 +115,7 @@ def leaders(block, study):
 
 def best_places(line, study):
     """Returns the places of the best value, and those that are not proven worse."""
-    best = re.search(rf"best(?:, [\d,.]+(?: %)?,)? ({PLACES})", line)
+    best = re.search(rf"best ({PLACES})", line)
     ties = re.search(rf"; ({PLACES}), not proven worse", line)
     return [places(found[1], study.values) if found else [] for found in (best, ties)]
 

@@ -121,7 +121,7 @@ def swept_values():
     # Each level of 13 nodes takes 10 ms, and 4 ms for each child.
     tree = ("[network] upload = 2 Mbit/s; [overlay] kind = kary-tree; nodes = 13; [protocol] kind = tree; "
             "[scenario] answer = latency_max_ms; [sweep] overlay.arity = 1, 3, 12")
-    equal(course(tree), "falls from 168 ms to its best, 44.0 ms, at children = 3, then rises to 58.0 ms",
+    equal(course(tree), "goes from 168 ms to 58.0 ms; best at children = 3 (44.0 ms)",
           "a best setting between the ends")
     equal(course(tree.replace("2 Mbit/s", "unlimited")), "falls from 120 ms to 10.0 ms; best at children = 12",
           "or at one of them")

@@ -16,6 +16,7 @@ from sweep_claims import (KEYS, SCALES, Study, best_places, leaders, named, read
 RUNS = 6
 T_SIGNIFICANT = 2.571  # Student's t for 5 % and five degrees of freedom
 T_CERTAIN = 12  # p < 0.0001, which no correction for the tests of these studies undoes
+INNER_BEST = rf"; best [^;(]*\(({NUMBER})"      # a best value between the ends
 seen = collections.Counter()
 
 
@@ -58,10 +59,11 @@ def check_ends(line, results, along):
         assert all(shows(level[1], results.mean(values)) for values in along.values())
         return
 
-    verb, low, turn, high = re.match(rf"(\w+) from ({NUMBER})(?: %)? (to its best, .*?, then \w+ )?to ({NUMBER})",
-                                     line).groups()
+    verb, low, high = re.match(rf"(\w+) from ({NUMBER})(?: %)? to ({NUMBER})", line).groups()
     assert shows(low, results.mean(first)) and shows(high, results.mean(last))
-    if not turn and low != high:
+    if re.search(INNER_BEST, line):
+        assert verb == "goes"
+    elif low != high:
         best, ties = best_places(line, results.study)
         ends = {min(along), max(along)}
         is_sure = (results.beats(first, last) or results.beats(last, first)) and not (ends & {*best} and ends & {*ties})
@@ -77,10 +79,10 @@ def check_best(line, results, along):
         assert line.startswith("stays") or not KEYS[study.axis].is_design
         return
 
-    seen.update(["best"] + ["tie"] * bool(ties) + ["turn"] * ("its best" in line))
+    seen.update(["best"] + ["tie"] * bool(ties) + ["turn"] * bool(re.search(INNER_BEST, line)))
     top = max(along, key=lambda place: study.sign * results.mean(along[place]))
     assert top in best
-    for printed in re.findall(f"its best, ({NUMBER})", line):
+    for printed in re.findall(INNER_BEST, line):
         assert all(shows(printed, results.mean(along[place])) for place in best)
 
     for place in set(along) - set(best):

@@ -111,8 +111,10 @@ def recovery():
         "deadline = 100 ms; [failure f]; kind = pause; nodes = 1; at = 2 s; "
         "[variant brief]; failure.f.until = 3 s; [variant endless]; failure.f.until = 20 s".split("; ")))
     made = Report(None)
-    check("at least four fifths of its mean before the failure for brief, but not for endless."
-          in made.above("completed-over-time"), "the text says which rate recovers", made.above("completed-over-time"))
+    said = " ".join(made.above("completed-over-time").split())
+    check(re.search(r"for brief falls from 50\S* /s to 0\S* /s, and recovers after 1(\.[0-2])? s\..* "
+                    r"for endless falls from 50\S* /s to 0\S* /s, and does not recover", said),
+          "the text says which rate recovers, and when", said)
     check("the calls over time (open, waiting at servers)" in made.above("waiting-over-time"),
           "and names the waiting calls")
 
