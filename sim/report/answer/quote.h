@@ -5,6 +5,10 @@
 #pragma once
 #include "report/summary/overview.h"
 
+/* Returns the indices (guint) of the metrics of choice_answer(), followed by those of the goals.  If there are none, it
+ * returns those that the first [plot] draws.  Free the array. */
+GArray *subject_metrics(const Samples *samples);
+
 void answer_add(Document *document, const Overview *overview);
 
 /* Returns words such as "falls from 50 /s to 0 /s, and recovers after 1.2 s" for the rate of completed work, from the

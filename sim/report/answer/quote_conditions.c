@@ -44,36 +44,19 @@ static char *passing_places(const Study *study, const Series *series, RowTest te
     return g_string_free(out.text, FALSE);
 }
 
-/* Rivals that pass at the same places are named together, by their condition.  Returns true if all their rows pass. */
-static bool name_passing_rivals(const Study *study, const GPtrArray *rivals, RowTest test, GPtrArray *names)
-{
-    const Series *first = rivals->pdata[0];
-    g_autofree char *common = passing_places(study, first, test);
-    guint earlier = names->len;
-    bool are_alike = common != NULL;
-    for (guint s = 0; s < rivals->len; s++) {
-        const Series *series = rivals->pdata[s];
-        g_autofree char *places = passing_places(study, series, test);
-        are_alike &= g_strcmp0(places, common) == 0;
-        if (places)
-            g_ptr_array_add(names, g_strconcat(series->name, places, NULL));
-    }
-    if (!are_alike)
-        return false;
-
-    g_ptr_array_set_size(names, (gint)earlier);
-    g_ptr_array_add(names, g_strconcat(*first->condition ? first->condition : "the rows", common, NULL));
-    return !*common;
-}
-
 /* Returns a sentence that names the rows which pass, unless these are all; NULL if there are none. */
 static char *sentence_on_test(const Overview *overview, RowTest test, const char *statement)
 {
     const Study *study = overview->study;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     bool holds_everywhere = true;
-    for (guint c = 0; c < study->rivals->len; c++)
-        holds_everywhere &= name_passing_rivals(study, study->rivals->pdata[c], test, names);
+    for (guint s = 0; s < study->series->len; s++) {
+        const Series *series = study->series->pdata[s];
+        g_autofree char *places = passing_places(study, series, test);
+        holds_everywhere &= places && !*places;
+        if (places)
+            g_ptr_array_add(names, g_strconcat(*series->name ? series->name : "the rows", places, NULL));
+    }
     if (!names->len)
         return NULL;
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/answer/subject.h"
-
+/* The subject of the answer is what the scenario cares about. */
 #include "report/answer/answer.h"
-#include "report/answer/series.h"
+#include "report/answer/quote.h"
 #include "report/stored/headline.h"
 #include "report/stored/look_up.h"
 #include "report/stored/settings.h"

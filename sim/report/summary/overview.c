@@ -5,7 +5,7 @@
 #include <math.h>
 
 #include "report/answer/answer.h"
-#include "report/answer/subject.h"
+#include "report/answer/quote.h"
 #include "report/judge/winner.h"
 #include "report/stored/account.h"
 #include "report/stored/headline.h"
