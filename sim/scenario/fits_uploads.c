@@ -30,22 +30,13 @@ static const Part *overlay_by_upload(const Scenario *scenario)
     return NULL;
 }
 
-static bool protocol_by_upload(const Scenario *scenario)
-{
-    const Part *part;
-    for (guint i = 0; (part = scenario_protocol_part(scenario, i)); i++)
-        if (part->config && part_has_trait(scenario, part, TRAIT_DEGREE_BY_UPLOAD))
-            return true;
-    return false;
-}
-
 void fits_uploads(Making *making)
 {
     Scenario *scenario = making->scenario;
     if (!scenario->overlay.config)
         return;
     const Part *overlay = overlay_by_upload(scenario);
-    if (!overlay && !protocol_by_upload(scenario))
+    if (!overlay && !protocol_has_trait(scenario, TRAIT_DEGREE_BY_UPLOAD))
         return;
 
     double rate = workloads_rate(scenario);

@@ -3,6 +3,7 @@
 
 #include "protocol/built_in.h"
 #include "protocol/parts/sample.h"
+#include "protocol/parts/star.h"
 
 typedef enum { OWN_SITE, OTHER_SITES, GROUPS } SiteGroup;
 
@@ -55,17 +56,12 @@ static void graph_index(SiteIndex *index, const Topology *overlay)
     }
 }
 
-static bool takes_part(const ProtocolScope *scope, NodeId node)
-{
-    return !scope->takes_part || scope->takes_part[node / 64] >> node % 64 & 1;
-}
-
 /* A counting sort. */
 static void complete_index(SiteIndex *index, const ProtocolScope *scope, const ScopeSites *sites)
 {
     index->first = g_new0(uint32_t, (size_t)sites->count + 1);
     for (NodeId v = 0; v < sites->nodes; v++)
-        index->first[sites->site_of[v] + 1] += takes_part(scope, v);
+        index->first[sites->site_of[v] + 1] += scope_takes_part(scope, v);
     for (uint32_t site = 0; site < sites->count; site++)
         index->first[site + 1] += index->first[site];
 
@@ -73,7 +69,7 @@ static void complete_index(SiteIndex *index, const ProtocolScope *scope, const S
     index->ranks = g_new(uint32_t, sites->nodes);
     index->position = g_new0(uint32_t, sites->nodes);
     for (NodeId v = 0; v < sites->nodes; v++) {
-        if (!takes_part(scope, v))
+        if (!scope_takes_part(scope, v))
             continue;
         index->position[v] = next[sites->site_of[v]]++;
         index->ranks[index->position[v]] = index->size++;

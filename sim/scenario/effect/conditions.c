@@ -330,7 +330,7 @@ bool protocol_has_trait(const Scenario *scenario, Trait trait)
 {
     const Part *protocol;
     for (guint i = 0; (protocol = scenario_protocol_part(scenario, i)); i++)
-        if (part_has_trait(scenario, protocol, trait))
+        if (protocol->config && part_has_trait(scenario, protocol, trait))
             return true;
     return false;
 }

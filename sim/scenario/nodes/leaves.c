@@ -14,11 +14,7 @@ enum { MAX_CHECKED_NODES = 1 << 20 }; /* the check must stay quick at every swee
 
 bool scenario_has_leaves(const Scenario *scenario)
 {
-    const Part *part;
-    for (guint i = 0; (part = scenario_protocol_part(scenario, i)); i++)
-        if (part->config && part_has_trait(scenario, part, TRAIT_LEAF))
-            return true;
-    return false;
+    return protocol_has_trait(scenario, TRAIT_LEAF);
 }
 
 bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes)
