@@ -19,3 +19,12 @@
 
 /* Checks the times of a failure.  If it has `recover_after`, sets *until, which is all that the run reads. */
 void span_resolve(const Keys *keys, SimTime at, const Distribution *recover_after, SimTime *until);
+
+/* The first member of a configuration with FAILURE_COMMON and SPAN_RECOVERY(SpanCommon). */
+typedef struct {
+    FailureCommon common;
+    Distribution recover_after;
+} SpanCommon;
+
+/* Reports an error if no key selects nodes, and calls span_resolve(). */
+void span_common_check(void *config, const Keys *keys);
