@@ -137,22 +137,12 @@ typedef struct {
     bool passes_over_some; /* a value without a rank looks better */
 } Best;
 
-static void best_clear(Best *best)
-{
-    g_free(best->is_equal);
-    g_free(best->is_tied);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Best, best_clear)
-
-static Best best_of(const Course *course)
+/* Fills the two arrays, which have a cleared flag for each row. */
+static Best best_of(const Course *course, bool *is_equal, bool *is_tied)
 {
     const Series *series = course->out.series;
     guint count = series->rows->len;
-    Best best = {
-        .first = course_best(course->overview, course->column, series),
-        .is_equal = g_new0(bool, count),
-        .is_tied = g_new0(bool, count),
-    };
+    Best best = { course_best(course->overview, course->column, series), .is_equal = is_equal, .is_tied = is_tied };
     if (best.first < 0)
         return best;
 
@@ -223,7 +213,9 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
     while (first < end && !isfinite(number_at(&course, end - 1)))
         end--;
 
-    g_auto(Best) best = best_of(&course);
+    g_autofree bool *is_equal = g_new0(bool, series->rows->len);
+    g_autofree bool *is_tied = g_new0(bool, series->rows->len);
+    Best best = best_of(&course, is_equal, is_tied);
     if (first < end)
         append_ends(&course, first, end - 1, best_ties(&best, first, end - 1), best.first >= 0 && best.is_inside);
     if (best.first >= 0)

@@ -109,10 +109,10 @@ static void smooth(GArray *curve, guint width)
 /* ---- the dip ---- */
 
 typedef struct {
-    double level;  /* the mean before the failure; NaN if the curve has too few steps on one side */
-    double lowest; /* after the failure, as the plot shows it */
-    double last;   /* of a noisy curve: the mean of the last quarter after the failure */
-    bool is_noisy; /* it then has only `level` and `last` */
+    double level;    /* the mean before the failure; NaN if the curve has too few steps on one side */
+    double lowest;   /* after the failure, as the plot shows it */
+    double last;     /* of a noisy curve: the mean of the last quarter after the failure */
+    bool is_noisy;   /* it then has only `level` and `last` */
     bool falls;      /* by more than noise */
     double recovery; /* the time from the failure until the curve is back at its level; NaN if it never is */
 } Dip;
@@ -252,7 +252,6 @@ bool dip_add(Document *document, const Overview *overview)
     bool is_rate = g_str_equal(name, WORK_RATE);
     bool is_delivery = g_str_equal(name, "delivery_ratio");
     Scale scale = is_rate ? RATE_SCALE : measure_scale(name, 0);
-    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     bool falls = false;
     for (guint i = 0; i < rows->len; i++) {
@@ -268,14 +267,15 @@ bool dip_add(Document *document, const Overview *overview)
             return false;
 
         falls |= dip.falls;
-        g_ptr_array_add(names, row_name(overview, row));
         g_ptr_array_add(texts, dip_text(dip, scale, is_delivery && row_deadline(samples, row) == SIM_NEVER));
     }
     if (!falls)
         return false;
 
     document_lead_in(document, "%s over time, from the start of the failure:", is_delivery ? "Delivered" : "Completed");
-    for (guint i = 0; i < texts->len; i++)
-        document_item(document, names->pdata[i], texts->pdata[i]);
+    for (guint i = 0; i < texts->len; i++) {
+        g_autofree char *label = row_name(overview, group_row(rows, i));
+        document_item(document, label, texts->pdata[i]);
+    }
     return true;
 }

@@ -21,29 +21,6 @@ typedef struct {
     guint marks;
 } RowTest;
 
-static bool passes(const Samples *samples, RowId row, RowTest test)
-{
-    return test.holds ? test.holds(samples, row) : marks_of_row(samples, row.variant, row.point) & test.marks;
-}
-
-/* Returns the places at which a series passes: "" for all; NULL for none. */
-static char *passing_places(const Study *study, const Series *series, RowTest test)
-{
-    g_autofree bool *chosen = g_new(bool, series->rows->len);
-    guint count = 0;
-    for (guint i = 0; i < series->rows->len; i++) {
-        chosen[i] = passes(study->samples, series_row(series, i), test);
-        count += chosen[i];
-    }
-    if (!count)
-        return NULL;
-
-    SeriesText out = { study, series, g_string_new(""), false };
-    if (count < series->rows->len)
-        series_append_places(&out, chosen);
-    return g_string_free(out.text, FALSE);
-}
-
 /* Returns a sentence that names the rows which pass, unless these are all; NULL if there are none. */
 static char *sentence_on_test(const Overview *overview, RowTest test, const char *statement)
 {
@@ -52,10 +29,22 @@ static char *sentence_on_test(const Overview *overview, RowTest test, const char
     bool holds_everywhere = true;
     for (guint s = 0; s < study->series->len; s++) {
         const Series *series = study->series->pdata[s];
-        g_autofree char *places = passing_places(study, series, test);
-        holds_everywhere &= places && !*places;
-        if (places)
-            g_ptr_array_add(names, g_strconcat(*series->name ? series->name : "the rows", places, NULL));
+        g_autofree bool *chosen = g_new(bool, series->rows->len);
+        guint count = 0;
+        for (guint i = 0; i < series->rows->len; i++) {
+            RowId row = series_row(series, i);
+            chosen[i] = test.holds ? test.holds(study->samples, row)
+                                   : marks_of_row(study->samples, row.variant, row.point) & test.marks;
+            count += chosen[i];
+        }
+        holds_everywhere &= count == series->rows->len;
+        if (!count)
+            continue;
+
+        SeriesText out = { study, series, g_string_new(*series->name ? series->name : "the rows"), false };
+        if (count < series->rows->len)
+            series_append_places(&out, chosen);
+        g_ptr_array_add(names, g_string_free(out.text, FALSE));
     }
     if (!names->len)
         return NULL;
@@ -264,11 +253,6 @@ static void add_unequal_keys(GPtrArray *subjects, const GArray *differences, con
         g_ptr_array_add(subjects, g_strdup_printf(keys->len ? "the %s (%s)" : "the %s", type->name, list));
 }
 
-static const Ini *settings_in_group(const Samples *samples, const GArray *group, guint i)
-{
-    return settings_of(samples, group_row(group, i).variant, group_row(group, i).point);
-}
-
 static double row_nodes(const Samples *samples, RowId row)
 {
     return timelines_cached(samples)[row_index(samples, row.variant, row.point)].nodes;
@@ -295,9 +279,10 @@ static bool counts_differ(const Samples *samples, const GArray *group, double (*
 static GArray *differences_in(const Samples *samples, const GArray *group)
 {
     GArray *differences = g_array_new(FALSE, FALSE, sizeof(SettingDifference));
+    const Ini *first = settings_of(samples, group_row(group, 0).variant, group_row(group, 0).point);
     for (guint i = 1; i < group->len; i++) {
-        g_autoptr(GArray) own = settings_differences(settings_in_group(samples, group, 0),
-                                                     settings_in_group(samples, group, i), MATCH_RENAMED);
+        const Ini *other = settings_of(samples, group_row(group, i).variant, group_row(group, i).point);
+        g_autoptr(GArray) own = settings_differences(first, other, MATCH_RENAMED);
         g_array_append_vals(differences, own->data, own->len);
     }
     return differences;

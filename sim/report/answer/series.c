@@ -122,7 +122,8 @@ static bool *keys_of_series(const Study *study, guint variant, bool of_design)
     const Samples *samples = study->samples;
     bool *selected = g_new0(bool, samples->keys->len + 1);
     for (guint k = 0; k < samples->keys->len; k++)
-        if (sweep_key(samples, k)->count > 1 && !study_has_on_axis(study, k) && key_is_of_design(samples, k) == of_design)
+        if (sweep_key(samples, k)->count > 1 && !study_has_on_axis(study, k) &&
+            key_is_of_design(samples, k) == of_design)
             selected[k] = !of_design || sweep_concerns_variant(samples, variant, k);
     return selected;
 }

@@ -23,11 +23,24 @@ static char *key_phrase(const Samples *samples, guint point, guint key)
     return g_strconcat(heading, NO_BREAK "=" NO_BREAK, sweep_prose_text(swept, value), NULL);
 }
 
+/* Zipped keys often switch on one failure per point, and the zeros of the others say nothing. */
+static bool is_idle(const Samples *samples, guint point, guint key)
+{
+    if (sweep_value_is_filler(samples, point, key))
+        return true;
+
+    for (guint k = 0; sweep_value(samples, point, key)->value == 0 && k < samples->keys->len; k++)
+        if (sweep_together(samples, key, k) && sweep_key(samples, k)->values[0].value == 0 &&
+            sweep_value(samples, point, k)->value > 0)
+            return true;
+    return false;
+}
+
 char *study_phrase(const Samples *samples, guint point, const bool *selected)
 {
     g_autoptr(GPtrArray) phrases = g_ptr_array_new_with_free_func(g_free);
     for (guint key = 0; key < samples->keys->len; key++)
-        if (selected[key] && !sweep_value_is_filler(samples, point, key))
+        if (selected[key] && !is_idle(samples, point, key))
             g_ptr_array_add(phrases, key_phrase(samples, point, key));
 
     g_autofree char *list = layout_list(phrases);

@@ -279,7 +279,7 @@ static void select_columns(Overview *overview, const GArray *detailed)
 
 static bool all_rows_have_number(const Overview *overview, const OverviewColumn *column)
 {
-    for (guint i = 0; i < overview->samples->variants->len * overview->samples->points->len; i++)
+    for (guint i = 0; i < row_count(overview->samples); i++)
         if (!isfinite(overview_number(overview, column, overview->pairings[i].rows.other)))
             return false;
     return true;
