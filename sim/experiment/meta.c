@@ -17,7 +17,6 @@
  * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
-#include "core/path.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -39,26 +38,15 @@ bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value,
     return done;
 }
 
-/* Returns NULL for a plan of one file. */
-static char *joined_files_of(const Plan *plan)
-{
-    GString *lines = g_string_new("");
-    for (const char *const *file = plan_joined_files(plan); file && *file; file++) {
-        g_autofree char *absolute = path_absolute(*file, NULL);
-        g_string_append_printf(lines, "%s%s", lines->len ? "\n" : "", absolute);
-    }
-    return g_string_free(lines, !lines->len);
-}
-
 bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error)
 {
     g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, plan->seed);
     g_autofree char *libraries = version_libraries();
-    g_autofree char *plugins = inputs_plugin_paths();
+    g_autofree char *plugins = inputs_absolute_lines(inputs_plugins);
     g_autofree char *supplied = plan_supplied_json(plan);
     g_autofree char *phrases = phrases_json(plan);
     g_autofree char *later_metrics = columns_later_json();
-    g_autofree char *files = joined_files_of(plan);
+    g_autofree char *files = plan_joined_files(plan) ? inputs_absolute_lines(plan_joined_files(plan)) : NULL;
     g_autofree char *origins = files && plan->layers->origins ? g_strjoinv("\n", plan->layers->origins) : NULL;
     const char *const rows[][2] = {
         { "scenario", plan->text },

@@ -3,7 +3,6 @@
 #include "core/children.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
-#include "scenario/sets/sets.h"
 
 uint32_t workload_topics_each(const Scenario *scenario, const Part *workload)
 {

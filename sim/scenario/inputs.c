@@ -146,10 +146,10 @@ void inputs_append_unread(char **inputs, const char *directory)
 
 char *inputs_plugin_checksums(void) { return lines_of(plugins, NULL, NULL); }
 
-char *inputs_plugin_paths(void)
+char *inputs_absolute_lines(const char *const *files)
 {
     GString *lines = g_string_new("");
-    for (const char *const *file = inputs_plugins; file && *file; file++) {
+    for (const char *const *file = files; file && *file; file++) {
         g_autofree char *path = path_absolute(*file, NULL);
         g_string_append_printf(lines, "%s%s", lines->len ? "\n" : "", path);
     }

@@ -42,8 +42,8 @@ GPtrArray *inputs_of_runs(void);
 /* The files of the option --plugin as the user has written them, ended by NULL; NULL if there are none. */
 extern const char *const *inputs_plugins;
 
-/* Returns their whole paths, one in each line.  Free the result. */
-char *inputs_plugin_paths(void);
+/* Returns the whole paths of such a list of files, one in each line.  Free the result. */
+char *inputs_absolute_lines(const char *const *files);
 
 /* Returns the SHA-256 of each plug-in and of the files that it imports, sorted.  Free the result. */
 char *inputs_plugin_checksums(void);

@@ -12,11 +12,6 @@
 
 enum { MAX_CHECKED_NODES = 1 << 20 }; /* the check must stay quick at every sweep point */
 
-bool scenario_has_leaves(const Scenario *scenario)
-{
-    return protocol_has_trait(scenario, TRAIT_LEAF);
-}
-
 bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes)
 {
     g_autoptr(GArray) profiles = g_array_new(FALSE, FALSE, sizeof(bool));
@@ -42,7 +37,7 @@ bool scenario_arranges_leaves(const Scenario *scenario)
 const Scenario *plan_first_with_leaves(const Plan *plan)
 {
     Scenario *const *with = plan->scenarios;
-    while (*with && !((*with)->sets && scenario_has_leaves(*with)))
+    while (*with && !((*with)->sets && protocol_has_trait(*with, TRAIT_LEAF)))
         with++;
     return *with;
 }
@@ -52,7 +47,7 @@ void note_unequal_leaves(Plan *plan)
     const Scenario *with = plan_first_with_leaves(plan);
     for (Scenario *const *other = plan->scenarios; with && *other; other++) {
         const Part *protocol = &(*other)->protocol;
-        if (protocol->variant == with->protocol.variant || scenario_has_leaves(*other) ||
+        if (protocol->variant == with->protocol.variant || protocol_has_trait(*other, TRAIT_LEAF) ||
             part_has_trait(*other, protocol, TRAIT_SOURCE_SENDS_ALL))
             continue;
 
@@ -104,7 +99,7 @@ static bool is_leaf_in(const Scenario *scenario, uint64_t sets)
 
 bool scenario_may_be_leaf(const Scenario *scenario, NodeId node)
 {
-    if (!scenario_has_leaves(scenario))
+    if (!protocol_has_trait(scenario, TRAIT_LEAF))
         return false;
 
     const NodeSets *sets = scenario->sets;
@@ -163,7 +158,7 @@ void note_unchecked_leaves(Plan *plan)
 {
     for (Scenario *const *each = plan->scenarios; *each; each++) {
         const Scenario *scenario = *each;
-        if (!scenario->sets || !scenario_has_leaves(scenario) || scenario_arranges_leaves(scenario) ||
+        if (!scenario->sets || !protocol_has_trait(scenario, TRAIT_LEAF) || scenario_arranges_leaves(scenario) ||
             leaves_are_checked(scenario))
             continue;
 
@@ -204,7 +199,8 @@ void fits_leaves(const Making *making)
 {
     const Scenario *scenario = making->scenario;
     const Protocol *protocol = (const Protocol *)scenario->protocol.variant;
-    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES || !scenario_has_leaves(scenario))
+    if (faults_count(making->faults) || scenario->nodes > MAX_CHECKED_NODES ||
+        !protocol_has_trait(scenario, TRAIT_LEAF))
         return;
 
     g_autofree bool *is_leaf = fixed_leaves(scenario);

@@ -3,9 +3,6 @@
 #pragma once
 #include "scenario/plan.h"
 
-/* True if some node can be a leaf. */
-bool scenario_has_leaves(const Scenario *scenario);
-
 /* Returns for each node whether it is a leaf; NULL if none is.  Free it.  `sets_of` has one bit per node set. */
 bool *scenario_leaves(const Scenario *scenario, const uint64_t *sets_of, uint32_t nodes);
 
