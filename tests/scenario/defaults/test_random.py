@@ -5,7 +5,7 @@ import itertools
 import random
 
 from lab import SLOW, check, end, query
-from scenarios import CHURN, CRASH, DYNAMIC, NICE, PULL, RELEASED, SCRIBE, Result, listed, scenario
+from scenarios import CHURN, CRASH, DYNAMIC, NICE, PULL, RELEASED, SCRIBE, Result, listed, of_kept_try, scenario
 
 COUNT = 200 if SLOW else 25
 TREES = ("kary-tree; overlay.arity = 2", "multi-tree; overlay.arity = 3; overlay.trees = 2", "random-tree", "chain",
@@ -58,7 +58,7 @@ for seed, parts in itertools.islice(valid, COUNT):
     supplied = Result(scenario(*parts))
     drains = [f"scenario.drain = {drain} s" for drain, in query("out")("SELECT drain_s FROM run_length")]
     written = Result(scenario(*parts, RELEASED, *listed("s.ini"), *drains))
-    check(supplied.runs and supplied.runs == written.runs, f"scenario {seed}",
+    check(supplied.runs and of_kept_try(supplied.runs) == of_kept_try(written.runs), f"scenario {seed}",
           "\n".join([*filter(None, parts), supplied.notices, written.notices]))
     tried += 1
 check(tried == COUNT, f"{COUNT} scenarios ran without the key", tried)
