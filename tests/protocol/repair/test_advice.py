@@ -119,8 +119,9 @@ follow("all of them publish",
        REALISM, "failure.f.spare")
 
 # A new note with such advice needs a case above.
+NOTE_CALL = r"(?:node_note\((?!Node )|run_remark\(world, REMARK_NOTE).*?\);\n"
 calls = [re.sub(r'"\s+"', "", call) for source in Path(HERE, "../../../sim").rglob("*.c")
-         for call in re.findall(r"(?:node_note\(|run_remark\(world, REMARK_NOTE).*?\);\n", source.read_text(), re.S)]
+         for call in re.findall(NOTE_CALL, source.read_text(), re.S)]
 advising = [call for call in calls if re.search(r"\w = [\w%]", call)]
 check(len(advising) >= 9, "the notes are found in the source", advising)
 equal([call for call in advising if not any(finding in call for finding in followed)], [], "each has a case")
