@@ -164,10 +164,12 @@ def a_messaging_sweep_shows_the_latency():
 
 
 def there_is_one_number_of_replications():
-    text = case("two-replication-counts", "--replications", 4)
-    note = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none", "--replications", 4)
-    needed, = re.findall(r"(\d+) replications", note)
-    assert re.findall(r"\d[\d,]*", text.rpartition("─")[2]).count(f"{int(needed):,}") == 1, text
+    """first-replication rules out the advice to use auto."""
+    options = "--replications", 4, "--set", "scenario.first-replication=0"
+    text = case("two-replication-counts", *options)
+    note = banyan("run", HERE / "cases/two-replication-counts.ini", "-o", "r", "--format", "none", *options)
+    needed, = re.findall(r"--replications (\d+)", note)
+    assert re.findall(r"--replications\s+(\w+)", text.rpartition("─")[2]) == [needed], text
 
 
 def phases_follow_the_scenario():
