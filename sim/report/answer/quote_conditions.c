@@ -113,9 +113,15 @@ static bool lacks_failure_period(const Samples *samples, RowId row)
     return row_facts(samples, row.variant, row.point)->due_during == 0;
 }
 
+/* Needed only if a line can compare rows with different periods.  Otherwise the legend of the table is enough. */
 static char *describe_period(const Overview *overview)
 {
-    if (!group_count_periods(overview->samples, overview->rows))
+    bool is_mixed = overview->study->axis && group_count_periods(overview->samples, overview->rows) > 0;
+    for (guint i = 0; i < overview->groups->len; i++) {
+        const GArray *group = overview->groups->pdata[i];
+        is_mixed |= group_count_periods(overview->samples, group) % group->len != 0;
+    }
+    if (!is_mixed)
         return NULL;
 
     g_autofree char *statement = g_strdup_printf("all publications count; for the rest, those sent %s.",

@@ -44,6 +44,7 @@ check(in_order(output.split("\n\n")[2], *LABELS), "the table keeps the order", o
 compared = screen("compare", STUDY)
 check(in_order(compared.split("\n\n")[1], *LABELS), "so does that of compare", compared)
 check(in_order(compared.split("\nDelivered")[-1], *(f"{label} " for label in LABELS)), "and its answer", compared)
+check("\nPeriod" not in compared, "the variants of a case share their period, so it needs no line", compared)
 check(in_order(text("why", "out").split("--point")[1], *LABELS), "why names the cases that can be chosen")
 check(in_order(text("why", "out", "--point=1"), "Why deliveries", "mass crash"), "and the one that it explains")
 
