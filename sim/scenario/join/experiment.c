@@ -109,6 +109,7 @@ static bool has_precision(const Join *join)
 
 static const JoinFile *file_with_auto(const Join *join)
 {
+    g_assert(join->files);
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++)
         if (g_ascii_strcasecmp(value_in(file, "replications"), "auto") == 0)
             return file;
