@@ -66,7 +66,7 @@ static const struct {
     { GOAL(messages, ne, 9) AGAINST, TEN_MORE, false, "7.52 to 12.5" },
     { GOAL(messages, ne, 7) AGAINST, TEN_MORE, true, NULL },
     { GOAL(messages, ne, 13) AGAINST, TEN_MORE, true, NULL },
-    { GOAL(messages, gt, 0) AGAINST, "messages: 1; row b; messages: 2", false, "add replications" },
+    { GOAL(messages, gt, 0) AGAINST, "messages: 1; row b; messages: 2", false, "no confidence interval" },
     { GOAL(delivery_ratio, gt, 0) AGAINST, "delivery_ratio: 1/2*4; row b; delivery_ratio: 2/2*4", true, "4 equal" },
     { GOAL(delivery_ratio, ge, 0) AGAINST, "delivery_ratio: 1/2*4; row b; delivery_ratio: 2/2*4", true, NULL },
     { GOAL(delivery_ratio, gt, 0) AGAINST, "delivery_ratio: 1/2*5; row b; delivery_ratio: 2/2*5", true, NULL },
