@@ -97,7 +97,8 @@ def sweeps():
     has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    has(answer.conditions["Period"], "^for a at .*0 and b at .*0, all publications count", "only a failure has a period")
+    has(answer.conditions["Period"], "^for a at .*0 and b at .*0, all publications count",
+        "only a failure has a period")
 
 
 def swept_values():

@@ -31,7 +31,8 @@ def series(name: str) -> list:
 def equals_written(what: str, path: str, *words: str) -> None:
     auto = Result(path, *words).runs
     written = Result(path, *words, f"--set=scenario.drain={lengths()[0][1]}s").runs
-    check(auto and of_kept_try(auto) == of_kept_try(written), f"{what}: the metrics are those of the stored drain", (auto, written))
+    check(auto and of_kept_try(auto) == of_kept_try(written), f"{what}: the metrics are those of the stored drain",
+          (auto, written))
     equal(Result(path, *words, "--threads", "2").runs, auto, "also with two threads")
 
 
