@@ -131,7 +131,7 @@ uint32_t stored_replications(const char *results, const Plan *plan)
     return count;
 }
 
-SampleRange stored_range(const char *results)
+char *stored_unchosen_runs(const char *results)
 {
     /* An earlier version that adds runs keeps the chosen number, but plans another. */
     static const char sql[] = "SELECT total(chosen.value) FROM meta AS chosen, meta AS planned "
@@ -142,7 +142,18 @@ SampleRange stored_range(const char *results)
     bool is_chosen = db && database_number(db, results, sql, &count, NULL) && count > 0 && count <= UINT32_MAX;
     sqlite3_close(db);
     sql_forget();
-    return is_chosen ? (SampleRange){ .last = (uint32_t)count - 1 } : SAMPLES_ALL;
+
+    SampleRange chosen = { .last = (uint32_t)count - 1 };
+    return is_chosen ? stored_runs_outside(results, chosen, &(uint64_t){ 0 }) : NULL;
+}
+
+Samples *stored_samples(const char *results, GError **error)
+{
+    /* Only a range of all replications gets the notes on missing and failed runs. */
+    g_autofree char *unchosen = stored_unchosen_runs(results);
+    SampleRange range = SAMPLES_ALL;
+    range.without = unchosen;
+    return samples_read(results, range, error);
 }
 
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished)

@@ -32,8 +32,11 @@ uint32_t stored_needs_other_drawn(sqlite3 *db, const char *results, const Plan *
 /* Like affordable_replications(); also 0 if the results are missing, or have other settings than the plan. */
 uint32_t stored_replications(const char *results, const Plan *plan);
 
-/* Returns the runs that a command means if it names the results: those that `auto` has chosen, or else all. */
-SampleRange stored_range(const char *results);
+/* Returns the ids of the runs beyond those that `auto` has chosen, for SampleRange.without; NULL if there are none. */
+char *stored_unchosen_runs(const char *results);
+
+/* Reads the runs that a command means if it names the results: those that `auto` has chosen, or else all. */
+Samples *stored_samples(const char *results, GError **error);
 
 /* Returns the ids of the runs that are not in the range, for SampleRange.without, and counts the finished ones. */
 char *stored_runs_outside(const char *results, SampleRange range, uint64_t *finished);

@@ -141,6 +141,14 @@ def test_failed_runs():
     done = banyan("run", write("s.ini", SMALL + refusing + "protocol.kind = flood\n"), "-o", "out")
     check(re.search(r"\d of 30 runs failed", done.stderr), "some of the first runs fail", done)
     equal(counts(query("out")), [10] * 3, "and then no row gets further runs")
+    says(0, "of 30 runs failed", "a command that names the results says so", "compare", "out")
+
+
+def test_missing_runs():
+    run(write("s.ini", SMALL))
+    alter("out", "DELETE FROM run WHERE replication >= 25")
+    for command in ("compare", "why"):
+        says(0, "10 of 60 runs are missing", f"`{command}` tells of an interruption after the choice", command, "out")
 
 
 def test_fewer_runs_leave_the_figures():
@@ -238,7 +246,7 @@ def test_joined_files():
 
 
 for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_results_of_earlier_versions,
-             test_failed_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
+             test_failed_runs, test_missing_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
              test_explanations_of_many_runs, test_interruptions, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)
     os.chdir(test.__name__)
