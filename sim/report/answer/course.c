@@ -137,18 +137,17 @@ typedef struct {
     bool passes_over_some; /* a value without a rank looks better */
 } Best;
 
-/* Fills the two arrays, which have a cleared flag for each row. */
-static Best best_of(const Course *course, bool *is_equal, bool *is_tied)
+/* `first` and `last` are as in append_ends().  Fills the two arrays, which have a cleared flag for each row. */
+static Best best_of(const Course *course, guint first, guint last, bool *is_equal, bool *is_tied)
 {
     const Series *series = course->out.series;
-    guint count = series->rows->len;
     Best best = { course_best(course->overview, course->column, series), .is_equal = is_equal, .is_tied = is_tied };
     if (best.first < 0)
         return best;
 
     g_autoptr(GArray) ranking = ranking_new(course->overview, course->column, series->rows);
     RowId winner = row_at(course, (guint)best.first);
-    for (guint i = 0; i < count; i++) {
+    for (guint i = first; i <= last; i++) {
         double lag = ranking_direction(course->column) * (number_at(course, i) - number_at(course, (guint)best.first));
         bool has_rank = ranking_has_rank(ranking, row_at(course, i));
         best.passes_over_some |= !has_rank && lag <= 0;
@@ -157,10 +156,10 @@ static Best best_of(const Course *course, bool *is_equal, bool *is_tied)
             has_rank && lag != 0 && !ranking_beats(course->overview, course->column, winner, row_at(course, i));
         best.has_tie |= best.is_tied[i];
     }
-    best.is_inside = !best.is_equal[0] && !best.is_equal[count - 1];
+    best.is_inside = !best.is_equal[first] && !best.is_equal[last];
 
     /* Among conditions, only a clear optimum between the ends is news. */
-    bool is_clear = best.is_inside && !best.passes_over_some && !best.is_tied[0] && !best.is_tied[count - 1];
+    bool is_clear = best.is_inside && !best.passes_over_some && !best.is_tied[first] && !best.is_tied[last];
     if (!course->out.study->axis_is_design && !is_clear)
         best.first = -1;
     return best;
@@ -215,7 +214,7 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
 
     g_autofree bool *is_equal = g_new0(bool, series->rows->len);
     g_autofree bool *is_tied = g_new0(bool, series->rows->len);
-    Best best = best_of(&course, is_equal, is_tied);
+    Best best = best_of(&course, first, end - 1, is_equal, is_tied);
     if (first < end)
         append_ends(&course, first, end - 1, best_ties(&best, first, end - 1), best.first >= 0 && best.is_inside);
     if (best.first >= 0)
