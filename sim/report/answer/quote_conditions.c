@@ -21,31 +21,56 @@ typedef struct {
     guint marks;
 } RowTest;
 
+/* Returns where the rows of a series pass, such as " from 4 on"; "" if all do, and NULL if none does. */
+static char *passing_places(const Study *study, const Series *series, RowTest test)
+{
+    g_autofree bool *chosen = g_new(bool, series->rows->len);
+    guint count = 0;
+    for (guint i = 0; i < series->rows->len; i++) {
+        RowId row = series_row(series, i);
+        chosen[i] = test.holds ? test.holds(study->samples, row)
+                               : marks_of_row(study->samples, row.variant, row.point) & test.marks;
+        count += chosen[i];
+    }
+    if (!count)
+        return NULL;
+
+    SeriesText out = { study, series, g_string_new(""), false };
+    if (count < series->rows->len)
+        series_append_places(&out, chosen);
+    return g_string_free(out.text, FALSE);
+}
+
+/* Rivals that pass at the same places are named together, by their condition.  Returns true if all their rows pass. */
+static bool name_passing_rivals(const Study *study, const GPtrArray *rivals, RowTest test, GPtrArray *names)
+{
+    const Series *first = rivals->pdata[0];
+    g_autofree char *common = passing_places(study, first, test);
+    guint earlier = names->len;
+    bool are_alike = common != NULL;
+    for (guint s = 0; s < rivals->len; s++) {
+        const Series *series = rivals->pdata[s];
+        g_autofree char *places = passing_places(study, series, test);
+        are_alike &= g_strcmp0(places, common) == 0;
+        if (places)
+            g_ptr_array_add(names, g_strconcat(series->name, places, NULL));
+    }
+    if (!are_alike)
+        return false;
+
+    g_ptr_array_set_size(names, (gint)earlier);
+    g_ptr_array_add(names, g_strconcat(*first->condition ? first->condition : "the rows", common, NULL));
+    return !*common;
+}
+
 /* Returns a sentence that names the rows which pass, unless these are all; NULL if there are none. */
 static char *sentence_on_test(const Overview *overview, RowTest test, const char *statement)
 {
     const Study *study = overview->study;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     bool holds_everywhere = true;
-    for (guint s = 0; s < study->series->len; s++) {
-        const Series *series = study->series->pdata[s];
-        g_autofree bool *chosen = g_new(bool, series->rows->len);
-        guint count = 0;
-        for (guint i = 0; i < series->rows->len; i++) {
-            RowId row = series_row(series, i);
-            chosen[i] = test.holds ? test.holds(study->samples, row)
-                                   : marks_of_row(study->samples, row.variant, row.point) & test.marks;
-            count += chosen[i];
-        }
-        holds_everywhere &= count == series->rows->len;
-        if (!count)
-            continue;
-
-        SeriesText out = { study, series, g_string_new(*series->name ? series->name : "the rows"), false };
-        if (count < series->rows->len)
-            series_append_places(&out, chosen);
-        g_ptr_array_add(names, g_string_free(out.text, FALSE));
-    }
+    for (guint c = 0; c < study->rivals->len; c++)
+        holds_everywhere &= name_passing_rivals(study, study->rivals->pdata[c], test, names);
     if (!names->len)
         return NULL;
 

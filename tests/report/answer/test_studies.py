@@ -97,8 +97,7 @@ def sweeps():
     has(block.lines["flood"], "overloaded (at 2.3|up to 3.5) Mbit/s$", "three copies of 1 Mbit/s fit into 5 Mbit/s")
 
     answer = by_hand("[failure f] kind = crash; at = 4.5 s; [variant a] [variant b] [sweep] failure.f.count = 0, 1")
-    has(answer.conditions["Period"], "^for a at .*0 and b at .*0, all publications count",
-        "only a failure has a period")
+    has(answer.conditions["Period"], "^for the rows at .*0, all publications count", "only a failure has a period")
 
 
 def swept_values():
@@ -317,6 +316,11 @@ def conditions():
 
     lines = study("source-crash")
     check(list(lines)[0] == "Source" and not numbers(lines["Delivery"]), "a source that is down comes first", lines)
+
+    cases = "[case calm] [case dead] failure.f.kind = crash; failure.f.nodes = 0; failure.f.at = 4.5 s; "
+    has(by_hand(RING + cases).conditions["Source"], "^for case dead, the", "a case is named once for all variants")
+    has(by_hand(RING + "workload.w.source = 1; " + cases).conditions["Source"], "^for a with case dead, the",
+        "but with the variant, if only one has this source")
 
     lines = study("nofail")
     check("healthy" in lines["Period"] and min(numbers(lines["Speed"])) > 10, "a variant without a failure", lines)
