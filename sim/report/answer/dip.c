@@ -18,8 +18,8 @@ enum {
 #define RATE_SCALE ((Scale){ 1, "/s", false })
 
 typedef struct {
-    double time, value; /* at the end of a step, in seconds */
-    double smoothed;
+    double start, time; /* of a step and of its end, in seconds */
+    double value, smoothed;
 } Step;
 
 static Step *step_at(const GArray *curve, guint index)
@@ -51,6 +51,17 @@ static double failure_start(Samples *samples, RowId row)
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
+/* Steps without a publication are not stored, so a step can start long after the end of the previous one. */
+static double step_length(Samples *samples, gint64 run, const char *name)
+{
+    g_autoptr(sqlite3_stmt) found =
+        query_new(samples,
+                  "SELECT coalesce((SELECT iif(?2 = 'delivery_ratio', first_length_s / 100, step_s) FROM run_length "
+                  "  WHERE run = ?1), (SELECT min(time_s) FROM series WHERE run = ?1 AND time_s > 0))",
+                  "is", run, name);
+    return query_next(samples, found) ? query_number(found, 0) : NAN;
+}
+
 /* A rate ends with the work. */
 static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
 {
@@ -60,9 +71,11 @@ static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
         "SELECT time_s, value FROM series WHERE run = ?1 AND name = ?2 AND value NOTNULL AND time_s <= ?3 ORDER BY 1",
         "isd", run, name, until);
 
+    double length = step_length(samples, run, name);
     GArray *curve = g_array_new(FALSE, FALSE, sizeof(Step));
     while (query_next(samples, rows)) {
         Step step = { .time = query_number(rows, 0), .value = query_number(rows, 1) };
+        step.start = step.time - length;
         if (isfinite(step.time) && isfinite(step.value))
             g_array_append_val(curve, step);
     }
@@ -129,7 +142,7 @@ static double recovery_time(const GArray *curve, guint lowest, double floor, dou
         sum += step->smoothed;
         steady = step->smoothed < floor ? 0 : steady + 1;
         if (steady >= STEADY_STEPS && step->value >= floor && sum / (curve->len - i) >= settled)
-            time = step_at(curve, i - 1)->time;
+            time = fmax(step->start, step_at(curve, i - 1)->time);
     }
     return time;
 }

@@ -102,6 +102,18 @@ static void the_curve_is_the_mean_of_the_runs(void)
         check_description(row, describe_dip);
 }
 
+static void the_recovery_begins_with_the_first_good_step(void)
+{
+#define SPARSE(steps) AFTER_10(steps) "DELETE FROM series WHERE value ISNULL OR value < 0;"
+    static const Described rows[] = {
+        { SPARSE("1*10 0.5 -1*3 1*6"), "* recovers after 4 s" },
+        { SPARSE("-1 1*9 0.5 -1*3 1*6") "series available: 1*20", "* recovers after 4 s" },
+        { SPARSE("-1 1*9 0.5 -1*3 1*6") "run_length(first_length_s, step_s) VALUES (100, 2)", "* recovers after 4 s" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_dip);
+}
+
 static void each_row_has_one_start_or_no_failure(void)
 {
     static const Described rows[] = {
@@ -204,6 +216,7 @@ int main(int argc, char **argv)
     CASE(the_level_omits_the_first_step_and_those_in_flight);
     CASE(a_recovery_lasts);
     CASE(the_curve_is_the_mean_of_the_runs);
+    CASE(the_recovery_begins_with_the_first_good_step);
     CASE(each_row_has_one_start_or_no_failure);
     CASE(the_first_plot_asks_for_it);
     CASE(a_rate_is_judged_by_the_mean_of_five_steps);
