@@ -4,7 +4,9 @@
 
 #include "report/answer/quote_private.h"
 #include "report/format/layout.h"
+#include "report/stored/account.h"
 #include "report/stored/latencies.h"
+#include "report/stored/lower_bound.h"
 #include "report/stored/query.h"
 #include "report/stored/work.h"
 #include "scenario/look.h"
@@ -51,6 +53,23 @@ static double failure_start(Samples *samples, RowId row)
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
+/* The end of a run cuts off the work that is in progress, which is no fall.  Returns the last step without such work,
+ * but goes back by at most twice the time that 99 % need: older work is stuck. */
+static double last_finished_step(Samples *samples, gint64 run)
+{
+    g_autoptr(sqlite3_stmt) found = query_new(
+        samples,
+        "WITH steps AS (SELECT time_s, max(time_s) OVER () - time_s AS rest, total(due.value * (1 - share.value)) "
+        "    OVER (ORDER BY time_s ROWS BETWEEN 1 FOLLOWING AND UNBOUNDED FOLLOWING) AS missed_later "
+        "  FROM series share JOIN series due USING (run, time_s) "
+        "  WHERE run = ?1 AND share.name = '" WORK_COMPLETED "' AND due.name = '" ACCOUNT_PLANNED "') "
+        "SELECT coalesce(max(time_s), 9e999) FROM steps "
+        "WHERE missed_later + 0.5 > (SELECT value FROM metric WHERE run = ?1 AND name = '" ACCOUNT_UNFINISHED "') "
+        "  OR rest > 2 * (SELECT value / 1000 FROM metric WHERE run = ?1 AND name = 'completion_p99_ms')",
+        "i", run);
+    return query_next(samples, found) ? query_number(found, 0) : INFINITY;
+}
+
 /* Steps without a publication are not stored, so a step can start long after the end of the previous one. */
 static double step_length(Samples *samples, gint64 run, const char *name)
 {
@@ -62,10 +81,14 @@ static double step_length(Samples *samples, gint64 run, const char *name)
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
-/* A rate ends with the work. */
 static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
 {
-    double until = g_str_equal(name, WORK_RATE) ? work_last_step(samples, run, name) : INFINITY;
+    double until = INFINITY;
+    if (g_str_equal(name, WORK_RATE))
+        until = work_last_step(samples, run, name);
+    else if (g_str_equal(name, WORK_COMPLETED))
+        until = last_finished_step(samples, run);
+
     g_autoptr(sqlite3_stmt) rows = query_new(
         samples,
         "SELECT time_s, value FROM series WHERE run = ?1 AND name = ?2 AND value NOTNULL AND time_s <= ?3 ORDER BY 1",
@@ -274,9 +297,11 @@ bool dip_add(Document *document, const Overview *overview)
         double start = failure_start(samples, row);
         Dip dip = dip_of(curve, isinf(start) ? earliest : start);
 
-        /* Behind a growing queue, a failure also hits the publications that were sent long before it. */
-        bool is_blurred = dip.is_noisy || (is_delivery && row_is_overloaded(samples, row));
-        if (isnan(dip.level) || is_blurred || (isinf(start) && dip.falls))
+        /* Behind a growing queue, a failure also hits the publications that were sent long before it.  Deliveries
+         * that are pending at the end look like a fall. */
+        bool is_blurred =
+            is_delivery && (row_is_overloaded(samples, row) || row_bound(samples, row, name) == BOUND_PENDING);
+        if (isnan(dip.level) || dip.is_noisy || is_blurred || (isinf(start) && dip.falls))
             return false;
 
         falls |= dip.falls;

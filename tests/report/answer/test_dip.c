@@ -114,6 +114,26 @@ static void the_recovery_begins_with_the_first_good_step(void)
         check_description(row, describe_dip);
 }
 
+/* Ten calls are due in each step. */
+static void the_end_of_the_run_is_no_fall(void)
+{
+#define CUT_OFF(steps, unfinished, p99_ms) \
+    PLOT(time, completed_ratio) \
+    COMPLETED(steps) FAILS(f, 10) "series work_planned: 10*20; work_unfinished: " #unfinished \
+                                  "; completion_p99_ms: " #p99_ms
+    static const Described rows[] = {
+        { CUT_OFF("1*10 0.8*2 1*7 0.5", 5, 50), "* to 80.0 %, and recovers after 2 s" },
+        { CUT_OFF("1*10 0.8*2 1*7 0.5", 0, 50), "* to 50.0 %, and does not recover *" },
+        { CUT_OFF("1*10 0.8*2 1*5 0.7 0.5 0", 18, 1200), "* to 80.0 %, and recovers after 2 s" },
+        { CUT_OFF("1*10 0.8*2 1*5 0.7 0.5 0", 18, 900), "* to 70.0 %, and does not recover *" },
+        { CUT_OFF("1*10 0.5*8 1 0.9", 1, 9000), "* to 50.0 %, and recovers after 8 s" },
+        { CUT_OFF("1*10 0*10", 100, 50), "* to 0.0 %, and does not recover (0.0 % at the end)" },
+        { AFTER_10("1*10 0.8*2 1*7 0.5") "delivery_ratio: 0.9" PENDING, "none" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_dip);
+}
+
 static void each_row_has_one_start_or_no_failure(void)
 {
     static const Described rows[] = {
@@ -217,6 +237,7 @@ int main(int argc, char **argv)
     CASE(a_recovery_lasts);
     CASE(the_curve_is_the_mean_of_the_runs);
     CASE(the_recovery_begins_with_the_first_good_step);
+    CASE(the_end_of_the_run_is_no_fall);
     CASE(each_row_has_one_start_or_no_failure);
     CASE(the_first_plot_asks_for_it);
     CASE(a_rate_is_judged_by_the_mean_of_five_steps);
