@@ -117,10 +117,8 @@ static void the_recovery_begins_with_the_first_good_step(void)
 /* Ten calls are due in each step. */
 static void the_end_of_the_run_is_no_fall(void)
 {
-#define CUT_OFF(steps, unfinished, p99_ms) \
-    PLOT(time, completed_ratio) \
-    COMPLETED(steps) FAILS(f, 10) "series work_planned: 10*20; work_unfinished: " #unfinished \
-                                  "; completion_p99_ms: " #p99_ms
+#define DUE "series work_planned: 10*20;" FAILS(f, 10) PLOT(time, completed_ratio)
+#define CUT_OFF(steps, open, p99_ms) DUE COMPLETED(steps) "work_unfinished: " #open "; completion_p99_ms: " #p99_ms
     static const Described rows[] = {
         { CUT_OFF("1*10 0.8*2 1*7 0.5", 5, 50), "* to 80.0 %, and recovers after 2 s" },
         { CUT_OFF("1*10 0.8*2 1*7 0.5", 0, 50), "* to 50.0 %, and does not recover *" },
