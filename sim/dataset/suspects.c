@@ -95,7 +95,8 @@ static bool contains_nodes(GHashTable *nodes, const char *name)
 
 static bool is_suspect(GHashTable *nodes, const char *name, bool all_end_alike)
 {
-    if (is_shortened(name) || is_punctuation(name) || contains_nodes(nodes, name))
+    bool is_assignment = strchr(name, '=') && last_byte(name) != '='; /* Base64 ends with this mark */
+    if (is_shortened(name) || is_punctuation(name) || is_assignment || contains_nodes(nodes, name))
         return true;
     return !all_end_alike && (ends_with_syntax(name) || has_two_quotes(name));
 }
