@@ -36,25 +36,25 @@ KEY_FACTS(params,
 
 uint32_t process_section_count(const void *config) { return config ? ((const Config *)config)->count : 0; }
 
+const Nodes *process_section_selection(const void *config) { return &((const Config *)config)->node; }
+
 NodeId *process_section_nodes(const void *config, uint32_t nodes, Random *random, uint32_t *places)
 {
-    return nodes_resolve(&((const Config *)config)->node, nodes, NULL, 0, random, places);
+    return nodes_resolve(process_section_selection(config), nodes, NULL, 0, random, places);
 }
 
 bool process_section_fits(const void *config, uint32_t nodes)
 {
-    const Nodes *node = &((const Config *)config)->node;
+    const Nodes *node = process_section_selection(config);
     NodeId largest = nodes_largest(node);
     return nodes && node->kind != NODES_MEMBERS && node->kind != NODES_EACH && (largest == NODE_NONE || largest < nodes);
 }
 
 static void note_unused_nodes(const Config *config, ModelCheck *check)
 {
-    uint32_t places, nodes = model_check_nodes(check);
+    uint32_t places = model_count_nodes(check, &config->node), nodes = model_check_nodes(check);
     if (config->has_count || config->node.kind == NODES_SET || !process_section_fits(config, nodes)) return;
 
-    Random random = random_stream(0, "check", 0);
-    g_free(process_section_nodes(config, nodes, &random, &places));
     if (places > 1)
         model_note(check, "node", "selects %u nodes, but only the first gets a process; set count = %u", places, places);
 }

@@ -10,6 +10,8 @@
 #include "scenario/make.h"
 #include "scenario/model_check.h"
 #include "scenario/node_names.h"
+#include "scenario/nodes/places.h"
+#include "scenario/sets/sets.h"
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name)
 {
@@ -80,6 +82,12 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
 }
 
+uint32_t model_count_nodes(const ModelCheck *check, const Nodes *set)
+{
+    uint32_t size = node_set_size(&(NodeSet){ .members = *set }, check->scenario->nodes);
+    return size == SET_SIZE_UNKNOWN ? check->scenario->nodes : size;
+}
+
 GArray *model_process_hosts(const ModelCheck *check, const char *names)
 {
     g_autoptr(GArray) hosts = g_array_new(FALSE, FALSE, sizeof(NodeId));
@@ -91,6 +99,7 @@ GArray *model_process_hosts(const ModelCheck *check, const char *names)
         g_autofree char *base = NULL, *fault = process_name_read(*name, &base, &low, &high);
         const void *config = fault ? NULL : model_config(check, "process", base);
         if (!config || !process_section_fits(config, nodes) || low >= process_section_count(config)) return NULL;
+        if (model_count_nodes(check, process_section_selection(config)) > FIXED_NODES_MOST) return NULL;
 
         Random random = random_stream(0, "check", 0);
         g_autofree NodeId *offered = process_section_nodes(config, nodes, &random, &places);

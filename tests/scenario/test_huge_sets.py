@@ -38,6 +38,28 @@ for keys in ("[failure f]\nkind = crash\ndomains = 10\ncount = 1", "[failure f]\
     check("one run needs about" in said and usage.ru_maxrss < small + 100_000,
           f"the estimate refuses a billion nodes before any is listed: {keys.splitlines()[-1]}", (usage, said))
 
+CALLS = """[scenario]
+duration = 1 s
+[network]
+latency = 10 ms
+[overlay]
+nodes = {}
+[process s]
+node = {}
+[process c]
+[rpc r]
+server = s
+[rpc-client k]
+processes = c
+rpc = r
+"""
+for nodes in HALF, "all", "random(500000000)", "nodes(few)\n[nodes few]\nmembers = 3":
+    said, usage = measured("check", write("s.ini", CALLS.format(1000000000, nodes)))
+    check("one run needs about" in said and usage.ru_maxrss < small + 100_000,
+          f"nor are those of a process: {nodes.splitlines()[0]}", (usage, said))
+said = measured("check", write("s.ini", CALLS.format(20, HALF)))[0]
+check("s.ini:8:" in said and "use 0 to 19" in said, "a range beyond the last node is refused at its line", said)
+
 ranges = "10..19, 0..4, 3..11, 15, 30..31"
 sources = len({*range(10, 20), *range(5), *range(3, 12), 15, 30, 31})
 said = measured("check", write("s.ini", TREE.format("nodes = 40") + f"source = {ranges}\n"))[0]
