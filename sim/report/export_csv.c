@@ -58,11 +58,11 @@ char *export_csv_of(const Samples *samples, const GArray *chosen)
         for (guint p = 0; p < samples->points->len; p++)
             for (guint i = 0; i < (chosen ? chosen->len : samples->metrics->len); i++) {
                 guint m = chosen ? g_array_index(chosen, guint, i) : i;
+                if (!samples_has_field(samples, v, p, m)) continue;
                 Estimate mean = samples_mean(samples, v, p, m);
                 double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
                                     samples_cell(samples, v, p, m)->pooled.value };
-                if (samples_has_field(samples, v, p, m))
-                    add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
+                add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }
     return g_string_free(out, FALSE);
 }

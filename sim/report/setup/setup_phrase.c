@@ -14,14 +14,6 @@
 #include "scenario/cases.h"
 #include "scenario/look.h"
 
-static bool any_row_has(const Description *setup, const Section *section)
-{
-    for (guint i = 0; i < setup->rows->len; i++)
-        if (settings_section(description_settings(setup, i), section->title))
-            return true;
-    return false;
-}
-
 /* Takes `rows`, of which each sweep point has `variants`.  Selects their sections from `candidates`. */
 static Description description_of_rows(const Samples *samples, GArray *rows, guint variants,
                                        const GPtrArray *candidates)
@@ -29,8 +21,15 @@ static Description description_of_rows(const Samples *samples, GArray *rows, gui
     Description setup = { .samples = samples, .rows = rows, .sections = g_ptr_array_new(), .text = g_string_new("") };
     setup.told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     setup.variants = rows->len ? variants : 0;
+
+    g_autoptr(GHashTable) titles = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < rows->len; i++) {
+        const GPtrArray *sections = description_settings(&setup, i)->sections;
+        for (guint s = 0; s < sections->len; s++)
+            g_hash_table_add(titles, (gpointer)((const Section *)sections->pdata[s])->title);
+    }
     for (guint i = 0; i < candidates->len; i++)
-        if (any_row_has(&setup, candidates->pdata[i]))
+        if (g_hash_table_contains(titles, ((const Section *)candidates->pdata[i])->title))
             g_ptr_array_add(setup.sections, candidates->pdata[i]);
 
     setup.transports = description_transports(&setup);
