@@ -24,6 +24,7 @@
 #include "experiment/statistics.h"
 #include "experiment/traces.h"
 #include "registry/quiet.h"
+#include "scenario/cases.h"
 #include "scenario/metrics.h"
 #include "scenario/rare_counts.h"
 
@@ -103,9 +104,15 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     recording.trace_drops = experiment->trace_drops;
     recording.threads = experiment->threads;
     g_auto(Quiet) quiet = quiet_begin(job & (DONE_BEFORE | JOB_REPEAT));
-    RunResult *result = (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
+    g_autoptr(RunResult) result =
+        (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
+    if (result && result_metric_row(result, CASE_KEY) && *course->plan->layers->cases) { /* an undeclared metric */
+        error_set(error, SIM_ERROR_RANGE, CASE_METRIC_CONFLICT " in its plug-in");
+        return NULL;
+    }
+
     if (result && !(job & JOB_REPEAT)) pack_result(result, course->plan->precision_metric);
-    return result;
+    return g_steal_pointer(&result);
 }
 
 static bool is_needed(const Course *course, uint64_t run)

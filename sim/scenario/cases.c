@@ -178,7 +178,6 @@ void cases_check(const Layers *layers, Faults *faults)
     if (*layers->cases && metric_find(CASE_KEY)) {
         const Section *own = ini_section(layers->file, section_kind("metric"), CASE_KEY);
         const Section *place = own ? own : case_section(layers, layers->cases[0]);
-        faults_add(faults, place->line, place->title, NULL,
-                   "a metric '" CASE_KEY "' conflicts with the column of the cases; rename the metric");
+        faults_add(faults, place->line, place->title, NULL, CASE_METRIC_CONFLICT);
     }
 }

@@ -6,6 +6,7 @@
 #include "scenario/layers.h"
 
 #define CASE_KEY "case"
+#define CASE_METRIC_CONFLICT "a metric '" CASE_KEY "' conflicts with the column of the cases; rename the metric"
 
 extern const Param case_params[]; /* the keys of [case NAME] that change only its look */
 

@@ -53,4 +53,28 @@ for field, notes in ("float", 2), ("double", 0):
 
 equal(query("double")("SELECT variant, value FROM metric JOIN run ON id = run WHERE name = 'missed_by_departure'"),
       [("own", 10 * 7)], "only the plug-in's variant has its counter")
+
+write("metric.c", r"""
+#include "metric/metric.h"
+BANYAN_PLUGIN
+
+static const MetricName names[] = { { DECLARED, "1", "own", BETTER_LOWER, 0, "own" }, METRIC_END };
+
+static void report(const Observation *seen, Report *report)
+{
+    report_value(report, "case", 7);
+}
+
+static const Metric own = { .variant = { .name = "own" }, .names = names, .report = report };
+const Metric *const banyan_metrics[] = { &own, NULL };
+""")
+for declared in "case", "other":
+    subprocess.run([*shlex.split(os.environ.get("CC", "cc")), "-shared", "-fPIC", f'-DDECLARED="{declared}"',
+                    f"-I{HERE}/../../sim", *GLIB, "metric.c", "-o", "metric.so"], check=True)
+    options = "-j", 1, "--plugin", "./metric.so"
+    done = banyan("run", scenario("[case calm] [case lossy] network.loss = 1 %"), "-o", "cases", *options)
+    check(done.returncode == 2 and "'case' conflicts" in done.stderr,
+          f"beside cases, a metric 'case' is refused if the plug-in declares '{declared}'", done)
+    banyan("run", scenario("[variant flood]"), "-o", declared, *options)
+    equal(query(declared)("SELECT value FROM metric WHERE name = 'case'"), [(7,)], "without cases, it is stored")
 end()
