@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The rack maps of Cassandra, Ambari, Slurm and Hadoop are node tables."""
+"""The rack maps of Cassandra, Slurm and Hadoop are node tables."""
 import csv
 import pathlib
 
@@ -68,29 +68,8 @@ equal(rows("[all:vars]\nproxy=gate:3128\ncache=gate:6379\nlog=gate:514\n[web]\no
 says(0, "links", "nor are the attributes of a graph", "topology",
      write("g.dot", 'graph {\na [\nlabel="a:80"\ncolor="red:blue"\ntooltip="x:y"\nURL="a:b"\nid="a:1"\n]\na -- b\n}\n'))
 
-AMBARI = """[network_topology]
-oak=/east/r1
-192.0.2.1=/east/r1
-192.0.2.2 = /east/r1
-192.0.2.3=/east/r1
-elm=/r2
-ash=/r2
-192.0.2.4=/r3
-"""
-HOSTS = ["host rack address", "oak /east/r1 192.0.2.1", "192.0.2.2 /east/r1", "192.0.2.3 /east/r1", "elm /r2",
-         "ash /r2", "192.0.2.4 /r3"]
-equal(rows(AMBARI), HOSTS, "Ambari's name and address of a host are one node")
-says(0, "the same node", "the description says so", "topology", "map.conf")
-equal(rows(AMBARI.partition("\n")[2]), HOSTS, "the title is optional")
-for form, found in saved_forms(AMBARI):
-    equal(found, HOSTS, f"also with {form}")
-
-write("mappings.data", "[network_topology]\na=/r1\n192.0.2.1=/r1\nb=/r1\n192.0.2.2=/r1\nc=/r2\n192.0.2.3=/r2\n")
-equal(crashed_nodes("mappings.data", "rack"), {1, 2}, "a rack fails with its hosts")
-refused(AMBARI + "fir=r3\n", "map.conf:9: 'fir=r3'", "a rack begins with a slash")
-equal(rows("[network_topology]\noak\nelm\n")[1].split()[0], "oak", "a group of Ansible can have the same title")
-says(0, "'oak=r1', 'elm=r2'", "a note lists the names of other maps, which are whole lines", "topology",
-     write("map.conf", "[racks]\noak=r1\nelm=r2\n"), "-o", "other.csv")
+says(0, "'oak=/r1', 'elm=/r2'", "a note lists the names of Ambari's map, which are whole lines", "topology",
+     write("map.conf", "[network_topology]\noak=/r1\nelm=/r2\n"), "-o", "other.csv")
 
 SLURM = """# two leaves
 SwitchName=s0 Nodes=h[08-10,7],login LinkSpeed=100  # the old rack

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Rack maps: Cassandra's cassandra-topology.properties, Ambari's topology_mappings.data, and Slurm's topology.conf. */
+/* Rack maps: the cassandra-topology.properties of Cassandra, and the topology.conf of Slurm. */
 #include <string.h>
 
 #include "core/spelling.h"
@@ -8,12 +8,10 @@
 #include "dataset/inventory/inventory_private.h"
 
 #define CASSANDRA_LINE "^([^ \t=,;\"]+)[ \t]*=[ \t]*\"?([^\t=:,;\"/]+):([^\t=:,;\"]+)\"?$"
-#define AMBARI_LINE "^([^ \t=,;\"]+)[ \t]*=(?:[ \t]|\u00a0)*\"?(/[^\t=,;\"]+)\"?$"
-#define AMBARI_TITLE "[network_topology]"
 #define SLURM_LINE "^(SwitchName|BlockName)\\s*="
 #define SLURM_SETTING "\\G ?(SwitchName|Nodes|Switches|LinkSpeed) ?= ?(\"?)([^ \"=;]+)\\2(?= |$)"
 
-enum { SECOND = 1, THIRD, WIDTH }; /* the columns after that of the hosts, such as dc and rack */
+enum { SECOND = 1, THIRD, WIDTH }; /* the columns after that of the hosts: dc and rack, or switch and parent */
 
 typedef struct {
     HostInventory *inventory;
@@ -41,7 +39,7 @@ static char *next_line(Text *text)
 
         line[strcspn(line, "#")] = '\0';
         line = blanks_trim(line);
-        if (*line && *line != '!' && g_ascii_strcasecmp(line, AMBARI_TITLE) != 0)
+        if (*line && *line != '!')
             return line;
     }
     return NULL;
@@ -70,7 +68,7 @@ static bool has_lines(const Text *text, const char *pattern)
 
 bool rack_map_is(const Text *text)
 {
-    return has_lines(text, SLURM_LINE) || has_lines(text, CASSANDRA_LINE) || has_lines(text, AMBARI_LINE);
+    return has_lines(text, SLURM_LINE) || has_lines(text, CASSANDRA_LINE);
 }
 
 static char *keep(const RackMap *map, const char *text)
@@ -121,7 +119,6 @@ static void tell_racks_apart(RackMap *map)
 static bool read_cassandra(RackMap *map)
 {
     g_autoptr(GRegex) form = regex_new(CASSANDRA_LINE);
-    map->inventory->origin->place = g_strdup("in a rack map of Cassandra");
     add_row(map, "host", "dc", "rack");
     for (const char *line; (line = next_line(map->inventory->text));) {
         g_autoptr(GMatchInfo) match = NULL;
@@ -139,31 +136,6 @@ static bool read_cassandra(RackMap *map)
     }
 
     tell_racks_apart(map);
-    return true;
-}
-
-/* ---- Ambari ---- */
-
-/* Ambari lists each host twice: by its name, and in the next line by its address. */
-static bool read_ambari(RackMap *map)
-{
-    g_autoptr(GRegex) form = regex_new(AMBARI_LINE);
-    map->inventory->origin->place = g_strdup("in a rack map of Ambari, where an address below a name is the same node");
-    add_row(map, "host", "rack", "address");
-    for (const char *line; (line = next_line(map->inventory->text));) {
-        g_autoptr(GMatchInfo) match = NULL;
-        if (!g_regex_match(form, line, 0, &match))
-            return inventory_fault(map->inventory, "'%s' is not a line of Ambari's rack map; write HOST=/RACK", line);
-
-        g_auto(GStrv) parts = g_match_info_fetch_all(match);
-        const char *host = blanks_trim(parts[1]);
-        char **above = map->lines->len ? row_at(map, map->lines->len - 1) : NULL;
-        bool lacks_address = above && !above[THIRD] && !g_hostname_is_ip_address(above[0]);
-        if (lacks_address && g_hostname_is_ip_address(host) && g_str_equal(above[SECOND], parts[2]))
-            above[THIRD] = keep(map, host);
-        else
-            add_row(map, host, parts[2], NULL);
-    }
     return true;
 }
 
@@ -256,7 +228,6 @@ static bool read_slurm(RackMap *map)
     g_autoptr(GPtrArray) children = g_ptr_array_new();
     SlurmReader reader = { map, setting, switches, switch_of, parent_of, children, .names = 0 };
 
-    map->inventory->origin->place = g_strdup("in a topology of Slurm");
     add_row(map, "host", "switch", "parent");
     for (const char *line; (line = next_line(text));) {
         g_autoptr(GString) whole = g_string_new(line);
@@ -286,12 +257,12 @@ bool rack_map_read(HostInventory *inventory, Sheet *sheet)
     g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
     RackMap map = { inventory, cells, lines };
     bool is_slurm = has_lines(inventory->text, SLURM_LINE);
-    bool is_ambari = has_lines(inventory->text, AMBARI_LINE);
-    if (!(is_slurm ? read_slurm(&map) : is_ambari ? read_ambari(&map) : read_cassandra(&map)))
+    if (!(is_slurm ? read_slurm(&map) : read_cassandra(&map)))
         return false;
     if (!lines->len)
         return inventory_fault(inventory, "the rack map has no hosts; add them");
 
+    inventory->origin->place = g_strdup(is_slurm ? "in a topology of Slurm" : "in a rack map of Cassandra");
     inventory->origin->is_labelled = true;
     inventory_replace_text(sheet, cells, WIDTH, &g_array_index(lines, unsigned, 0));
     for (guint i = 0; i < inventory->notes->len; i++)
