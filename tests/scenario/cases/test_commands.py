@@ -50,6 +50,14 @@ equal(values(runs(goals, "--set=case=lossy")), [row for row in values(whole) if 
 says(0, "summary.svg", "a plot of another case does not stop the figures", "plot", "out")
 equal(ask("tune", save(goals), "--set=case=lossy", "-j1")["best"]["point"], {"case": "lossy"}, "tune takes one case")
 
+swept = STUDY | {"sweep": {"failure.storm.fraction": "0.1, 50 %"}}
+equal(*([(row["failure.storm.fraction"], *values([row])) for row in rows if row["case"] == "lossy"]
+        for rows in (runs(swept, "--set=case=lossy"), runs(swept))),
+      "a case keeps its rows if the sweep concerns only another case")
+says(0, "'lossy'", "a note names the case that lacks the key", "check", save(swept), "--set=case=lossy")
+says(2, "failure.strom", "a wrong name is still refused", "check",
+     save(STUDY | {"sweep": {"failure.strom.fraction": "10 %, 50 %"}}), "--set=case=lossy")
+
 question = BASE | CASES | {"variant tree": STUDY["variant tree"]} | {
     title: keys for title, keys in goals.items() if title.startswith("expect")}
 text("choose", save(question), "--set=case=lossy", "-j1", "-o", "chosen")
