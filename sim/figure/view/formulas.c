@@ -287,6 +287,16 @@ static void explain_absence(PlotSheet *sheet, const Trace *trace, const char *na
         name);
 }
 
+static void note_lost_points(const Pen *pen, const GArray *places)
+{
+    bool has_lost = false;
+    for (guint i = 0; i < places->len; i++)
+        has_lost |= formula_exceeds_range(pen->trace->formula, g_array_index(places, double, i) / pen->trace->x_unit);
+    if (has_lost)
+        plot_sheet_note(pen->sheet, "The formula '%s' has no points where a step is too large or too small to compute.",
+                        pen->name);
+}
+
 void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, guint panels,
                    GArray *names)
 {
@@ -304,6 +314,7 @@ void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, cons
         Pen pen = { sheet, &trace, name.text, NAN };
         frame_block(sheet, name.look, true);
         write_points(&pen, places);
+        note_lost_points(&pen, places);
         if (isnan(pen.last)) {
             explain_absence(sheet, &trace, name.text);
             continue;
