@@ -367,13 +367,18 @@ if shutil.which("gnuplot"):
 check("circle.ini:" in refused([CHAIN, write("circle.ini", CHAIN + "degree = 2\n")])
       and "no scenario" in refused([]), "errors name the file")
 
-banyan.run(CHAIN, set={"scenario.replications": 25, "network.loss": 0.1}, output="auto")
-runs = banyan.run(CHAIN, set={"scenario.replications": "auto", "scenario.replications-max": 20, "network.loss": 0.1},
-                  output="auto")
+AUTO = {"scenario.replications": "auto", "scenario.replications-max": 20}
+runs = banyan.run(CHAIN, set=AUTO | {"network.loss": 0.1})
 equal((len(runs), (runs["events_total"] == runs["events"]).all()), (20, True), "replications = auto, and events_total")
-with contextlib.closing(sqlite3.connect("auto/results.db")) as database, database:
-    database.execute("UPDATE meta SET value = '1 0 25' WHERE key = 'planned'")
-equal(len(banyan.load("auto")), 25, "the chosen number hides no runs that an earlier version adds")
+
+for name, fewer in ("written", {"scenario.replications": 20}), ("auto", AUTO):
+    banyan.run(CHAIN, set={"scenario.replications": 25, "network.loss": 0.1}, output=name)
+    runs = banyan.run(CHAIN, set=fewer | {"network.loss": 0.1}, output=name)
+    with contextlib.redirect_stderr(io.StringIO()) as notes:
+        summary = banyan.load(name, "summary")
+    equal((len(runs), banyan.load(name, "series")["run"].nunique(), summary["n"].max(),
+           "20 of the 25" in notes.getvalue()), (25, 25, 20, True),
+          f"only the summary omits further stored runs, with a note: {name}")
 
 with tarfile.open(backend.build_sdist(".")) as archive:
     archive.extractall("source")

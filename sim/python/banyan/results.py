@@ -224,26 +224,20 @@ def _add_zeros(columns: pandas.DataFrame) -> None:
             columns[name] = columns[name].fillna(0 * columns[companion])
 
 
-# Runs beyond those that `replications = auto` has chosen are left out, unless an earlier version has planned them.
-_IS_CHOSEN = ("NOT EXISTS (SELECT 1 FROM meta AS chosen, meta AS planned WHERE chosen.key = 'auto_replications' "
-              "AND planned.key = 'planned' AND planned.value LIKE '% ' || chosen.value "
-              "AND run.replication >= 0 + chosen.value)")
-
-
 def _runs(database: Any, parameters: bool) -> pandas.DataFrame:
     import json
 
     from ._parameters import swept_values
     pd = _pandas()
     runs = pd.read_sql_query("SELECT id, variant, point, replication FROM run WHERE id IN (SELECT run FROM metric) "
-                             f"AND {_IS_CHOSEN} ORDER BY id", database, index_col="id")
+                             "ORDER BY id", database, index_col="id")
     points = pd.DataFrame([json.loads(point) for point in runs["point"]], index=runs.index)
 
     # In earlier schemas, a user's column such as run.value breaks the view `outcome`.
     has_zeros = database.execute("PRAGMA user_version").fetchone()[0] >= _SCHEMA_WITH_ZEROS
     stored = "SELECT run, name, value FROM metric WHERE run IN (SELECT id FROM run WHERE status = 'done')"
     metrics = pd.read_sql_query("SELECT run, metric AS name, value FROM outcome" if has_zeros else stored, database)
-    columns = metrics[metrics["run"].isin(runs.index)].pivot(index="run", columns="name", values="value")
+    columns = metrics.pivot(index="run", columns="name", values="value")
     if not has_zeros:
         _add_zeros(columns)
     columns = columns[_in_column_order(database, list(columns.columns))]
@@ -259,7 +253,7 @@ def _note_omitted_runs(summary: pandas.DataFrame, path: pathlib.Path) -> None:
 
     with contextlib.suppress(sqlite3.Error, KeyError), contextlib.closing(_connect(path)) as database:
         used = summary.groupby(["variant", "point"], dropna=False)["n"].max().sum()
-        stored, = database.execute(f"SELECT count(*) FROM run WHERE status = 'done' AND {_IS_CHOSEN}").fetchone()
+        stored, = database.execute("SELECT count(*) FROM run WHERE status = 'done'").fetchone()
         if used < stored:
             print(f'note: "summary" covers {used} of the {stored} stored runs, and the other tables cover all; to '
                   "include them, run the scenario with all its replications", file=sys.stderr)
