@@ -59,7 +59,8 @@ static void check_copy(const Topology *topology, const char *path, const char *e
 {
     g_autofree char *copy = g_strconcat(path, ending, NULL);
     GError *error = NULL;
-    bool ok = topology_write(topology, copy, &error);
+    g_auto(GraphCopy) extras = { 0 };
+    bool ok = topology_write_copy(topology, &extras, copy, &error);
     expect_answer(ok, error);
     if (!ok) return;
     error = NULL;

@@ -459,12 +459,6 @@ void graph_copy_clear(GraphCopy *copy)
     g_clear_pointer(&copy->lost, g_ptr_array_unref);
 }
 
-bool topology_write(const Topology *topology, const char *path, GError **error)
-{
-    g_auto(GraphCopy) copy = { 0 };
-    return topology_write_copy(topology, &copy, path, error);
-}
-
 bool topology_write_copy(const Topology *topology, GraphCopy *copy, const char *path, GError **error)
 {
     copy->changed = g_ptr_array_new_with_free_func(g_free);

@@ -16,12 +16,6 @@
 #include "graph/format/load.h"
 #include "graph/topology.h"
 
-/* Writes the topology to the file `path`, whose ending determines the format.  On failure returns false, sets *error,
- * and does not change an existing file.  The error is SIM_ERROR_UNKNOWN for an unknown ending, SIM_ERROR_TOPOLOGY for a
- * complete overlay of more than 20,000 nodes, SIM_ERROR_FILE if the file cannot be opened, or SIM_ERROR_MACHINE if the
- * disk is full or broken. */
-bool topology_write(const Topology *topology, const char *path, GError **error);
-
 /* What a topology from a file has in addition, and how its copy differs. */
 typedef struct {
     const NodeTable *nodes;     /* GraphDetails.nodes; may be NULL */
@@ -30,7 +24,10 @@ typedef struct {
     GPtrArray *changed, *lost;  /* texts for the user, set by topology_write_copy() */
 } GraphCopy;
 
-/* Like topology_write(), but also writes the attributes of the nodes.  Call graph_copy_clear() afterwards. */
+/* Writes the topology and the attributes of its nodes to the file `path`, whose ending determines the format.  Call
+ * graph_copy_clear() afterwards.  On failure returns false, sets *error, and does not change an existing file.  The
+ * error is SIM_ERROR_UNKNOWN for an unknown ending, SIM_ERROR_TOPOLOGY for a complete overlay of more than 20,000
+ * nodes, SIM_ERROR_FILE if the file cannot be opened, or SIM_ERROR_MACHINE if the disk is full or broken. */
 bool topology_write_copy(const Topology *topology, GraphCopy *copy, const char *path, GError **error);
 void graph_copy_clear(GraphCopy *copy);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(GraphCopy, graph_copy_clear)

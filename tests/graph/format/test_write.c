@@ -48,7 +48,8 @@ static char *written(const Topology *topology, const char *name)
     g_autofree char *path = path_of(name);
     g_autoptr(GError) error = NULL;
     char *text = NULL;
-    g_assert_true(topology_write(topology, path, &error));
+    g_auto(GraphCopy) extras = { 0 };
+    g_assert_true(topology_write_copy(topology, &extras, path, &error));
     g_assert_no_error(error);
     g_assert_true(g_file_get_contents(path, &text, NULL, NULL));
     return text;
@@ -201,7 +202,8 @@ static void assert_refused(const Topology *topology, const char *name, int code)
 {
     g_autofree char *path = path_of(name);
     g_autoptr(GError) error = NULL;
-    g_assert_false(topology_write(topology, path, &error));
+    g_auto(GraphCopy) extras = { 0 };
+    g_assert_false(topology_write_copy(topology, &extras, path, &error));
     g_assert_error(error, SIM_ERROR, code);
     g_assert_true(g_str_has_prefix(error->message, path));
 }
