@@ -14,9 +14,6 @@ typedef struct {
 /* Like faults_new(), for keys from a command line.  Messages have the form "COMMAND: key: PROBLEM; FIX". */
 Faults *faults_of_command(const char *command);
 
-/* Returns an empty list for the same file. */
-Faults *faults_new_like(const Faults *model);
-
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 

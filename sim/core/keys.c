@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/fault.h"
+#include "core/formatted.h"
 #include "core/key_note.h"
 #include "core/line_map.h"
 #include "core/param_text.h"
@@ -84,7 +85,8 @@ char *faults_place(const Faults *faults, int line)
     return g_strdup_printf("%s:%d", line_map_path(faults->map, origin.variant), origin.line);
 }
 
-Faults *faults_new_like(const Faults *model)
+/* Returns an empty list for the same file. */
+static Faults *faults_new_like(const Faults *model)
 {
     Faults *faults = faults_new(model->file);
     faults_set_line_map(faults, model->map);
@@ -134,9 +136,8 @@ unsigned faults_reports(const Faults *faults)
     return faults->reports;
 }
 
-static void add(Faults *faults, int line, const char *section, const char *key, const char *format, va_list args)
+static void add(Faults *faults, int line, const char *section, const char *key, const char *what)
 {
-    g_autofree char *what = g_strdup_vprintf(format, args);
     g_autoptr(GString) text = g_string_new(NULL);
     faults->reports++;
 
@@ -164,10 +165,8 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
 
 void faults_add(Faults *faults, int line, const char *section, const char *key, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    add(faults, line, section, key, format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
+    add(faults, line, section, key, what);
 }
 
 char *faults_text(const Faults *faults)
@@ -280,10 +279,8 @@ void keys_conflict(const Keys *a, const char *key_a, const Keys *b, const char *
     bool first = !b || (a && rank(a, key_a) > rank(b, key_b));
     const Keys *keys = first ? a : b;
     const char *key = first ? key_a : key_b;
-    va_list args;
-    va_start(args, format);
-    if (keys) add(keys->faults, keys_line(keys, key), keys->section, key, format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
+    if (keys) add(keys->faults, keys_line(keys, key), keys->section, key, what);
 }
 
 const char *keys_name(const Keys *keys, unsigned i)
@@ -293,24 +290,18 @@ const char *keys_name(const Keys *keys, unsigned i)
 
 void keys_fault(const Keys *keys, const char *key, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    add(keys->faults, keys_line(keys, key), keys->section, key, format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
+    add(keys->faults, keys_line(keys, key), keys->section, key, what);
 }
 
 void keys_warn(const Keys *keys, const char *key, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    add(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
+    add(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, what);
 }
 
 void keys_note(const Keys *keys, const char *key, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    add(faults_notes(keys->faults), keys_line(keys, key), keys->section, key, format, args);
-    va_end(args);
+    g_autofree char *what = formatted_arguments(format);
+    add(faults_notes(keys->faults), keys_line(keys, key), keys->section, key, what);
 }

@@ -118,12 +118,6 @@ static void append_once(GString *text, const char *sentence)
         g_string_append_printf(text, "%s%s", text->len ? " " : "", sentence);
 }
 
-static void G_GNUC_PRINTF(2, 0) add_once(GString *text, const char *format, va_list values)
-{
-    g_autofree char *sentence = g_strdup_vprintf(format, values);
-    append_once(text, sentence);
-}
-
 static void remove_sentence(GString *text, const char *sentence)
 {
     const char *found = strstr(text->str, sentence);
@@ -162,10 +156,8 @@ void plot_sheet_remark_hollow(PlotSheet *sheet, const char *meaning)
 
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    add_once(sheet->key, format, values);
-    va_end(values);
+    g_autofree char *sentence = formatted_arguments(format);
+    append_once(sheet->key, sentence);
 }
 
 void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
@@ -178,10 +170,8 @@ void plot_sheet_caveat(PlotSheet *sheet, const char *format, ...)
 
 void plot_sheet_warn(PlotSheet *sheet, const char *format, ...)
 {
-    va_list values;
-    va_start(values, format);
-    add_once(sheet->warnings, format, values);
-    va_end(values);
+    g_autofree char *sentence = formatted_arguments(format);
+    append_once(sheet->warnings, sentence);
 }
 
 void plot_sheet_advise(PlotSheet *sheet, const char *format, ...)

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/formatted.h"
 #include "core/spelling.h"
 
 enum { ATTRIBUTES_MOST = 500 };
@@ -247,9 +248,6 @@ DraftColumn *draft_column(Draft *draft, const char *name)
 
 void draft_note(Draft *draft, const char *format, ...)
 {
-    va_list args;
-    va_start(args, format);
-    g_string_append_vprintf(draft->notes, format, args);
-    va_end(args);
-    g_string_append_c(draft->notes, '\n');
+    g_autofree char *note = formatted_arguments(format);
+    g_string_append_printf(draft->notes, "%s\n", note);
 }
