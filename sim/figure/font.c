@@ -86,11 +86,11 @@ char *font_shorten(const char *text, double room, double size, bool is_bold)
 }
 
 /* Returns the end of the first line of a word that is wider than `room`: after a hyphen if possible. */
-static const char *word_break(const char *word, double room, double size, bool is_bold)
+static const char *word_break(const char *word, double room, double size)
 {
     const char *end = word, *hyphen = NULL;
     for (double width = 0; *end; end = g_utf8_next_char(end)) {
-        width += width_of(g_utf8_get_char(end), is_bold) * size / 1000;
+        width += width_of(g_utf8_get_char(end), false) * size / 1000;
         if (width > room && end > word) break;
         if (strchr("-_./(", *end) && end > word) hyphen = end + 1;
     }
@@ -100,7 +100,7 @@ static const char *word_break(const char *word, double room, double size, bool i
 /* A blank, unless it stands between a number and its unit. */
 #define LINE_BREAK "(?<![0-9])[ \t\n]|[ \t\n](?!(?:%|/s|(?:n|u|µ|m)?s|min|h|[kMG]?i?(?:B|bit))(?![0-9A-Za-z]))"
 
-char **font_wrap(const char *text, double room, double size, bool is_bold)
+char **font_wrap(const char *text, double room, double size)
 {
     g_auto(GStrv) words = g_regex_split_simple(LINE_BREAK, text, G_REGEX_RAW, 0);
     g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
@@ -108,12 +108,12 @@ char **font_wrap(const char *text, double room, double size, bool is_bold)
     for (guint i = 0; words[i]; i++) {
         if (!*words[i]) continue;
         g_autofree char *longer = g_strconcat(line->str, line->len ? " " : "", words[i], NULL);
-        if (line->len && font_width(longer, size, is_bold) > room) {
+        if (line->len && font_width(longer, size, false) > room) {
             g_strv_builder_add(lines, line->str);
             g_string_assign(line, words[i]);
         } else g_string_assign(line, longer);
-        while (font_width(line->str, size, is_bold) > room) {
-            gssize length = word_break(line->str, room, size, is_bold) - line->str;
+        while (font_width(line->str, size, false) > room) {
+            gssize length = word_break(line->str, room, size) - line->str;
             g_autofree char *start = g_strndup(line->str, (gsize)length);
             g_strv_builder_add(lines, start);
             g_string_erase(line, 0, length);

@@ -21,4 +21,4 @@ char *font_printable(const char *text);
 
 /* Breaks a text between words into lines that are at most `room` wide; a wider word is broken too.  Free with
  * g_strfreev(). */
-char **font_wrap(const char *text, double room, double size, bool is_bold);
+char **font_wrap(const char *text, double room, double size);

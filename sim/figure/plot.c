@@ -65,7 +65,7 @@ static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
         return NULL;
     }
     if (!sheet || sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
-    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT);
     g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet, sheet->width - 3, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);

@@ -121,7 +121,7 @@ char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const PlotSheet 
 
     g_autoptr(PlotCaption) caption = plot_caption(samples, ask, sheet);
     g_autofree char *text = plot_caption_text(caption, TABLE_PLAIN);
-    return font_wrap(text, room, size, false);
+    return font_wrap(text, room, size);
 }
 
 static void describe_drawing(PlotSheet *sheet, Samples *samples, const PlotAsk *ask, DrawnRows rows, const char *key)

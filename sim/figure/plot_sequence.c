@@ -364,7 +364,7 @@ PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant,
     double width = fmax((!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, needed), top = 0;
     g_autoptr(Canvas) canvas = canvas_new(width);
     canvas_paper(canvas, wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0);
-    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG);
     CanvasFont font = { .size = BIG, .colour = ink, .anchor = CANVAS_CENTER };
     for (guint i = 0; title[i]; i++, top += 13) canvas_text(canvas, width / 2, top + 11, &font, title[i]);
     g_autoptr(ChartPlan) plan = chart_plan_new(chart, width, top, widest_time(chart, &clock));

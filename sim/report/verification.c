@@ -5,7 +5,6 @@
 #include <math.h>
 
 #include "report/judge/survivor_bias.h"
-#include "report/export.h"
 #include "report/format/layout.h"
 #include "report/summary/cell_text.h"
 

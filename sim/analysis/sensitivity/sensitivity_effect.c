@@ -2,7 +2,6 @@
 /* Decides what one variation does to the metrics and to the order of the variants, with paired t-tests in two stages
  * and Bonferroni's correction. */
 #include <math.h>
-#include <string.h>
 
 #include "report/format/measure.h"
 #include "analysis/sensitivity/sensitivity.h"

@@ -236,7 +236,7 @@ static void draw_metric(Chart *chart, const char *metric)
 
 static void draw_note(Chart *chart, const char *text)
 {
-    g_auto(GStrv) lines = font_wrap(text, chart->width - 4, SIZE, false);
+    g_auto(GStrv) lines = font_wrap(text, chart->width - 4, SIZE);
     for (char **line = lines; *line; line++) {
         write_text(chart, 2, &(CanvasFont){ .size = SIZE, .colour = SOFT }, chart->width, *line);
         chart->y += LINE;

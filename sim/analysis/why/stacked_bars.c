@@ -174,7 +174,7 @@ double stacked_bars_draw(Canvas *canvas, const StackedBars *chart, double y)
 double stacked_bars_caption(Canvas *canvas, const char *text, double y)
 {
     g_autofree char *printable = font_printable(text);
-    g_auto(GStrv) lines = font_wrap(printable, BARS_WIDTH - 4, SMALL, false);
+    g_auto(GStrv) lines = font_wrap(printable, BARS_WIDTH - 4, SMALL);
     for (char **line = lines; *line; line++) {
         y += 12;
         canvas_text(canvas, 2, y, &(CanvasFont){ .size = SMALL, .colour = SOFT }, *line);

@@ -49,7 +49,7 @@ double frame_width(const char *text)
 static char **lines_of(const char *text, double room)
 {
     g_autofree char *clean = font_printable(text);
-    return font_wrap(clean, room + 1e-6, PLOT_FONT, false);
+    return font_wrap(clean, room + 1e-6, PLOT_FONT);
 }
 
 double frame_wrapped_width(const char *text, double room)
@@ -192,11 +192,6 @@ void frame_bound_on(PlotSheet *sheet, const PlotAxis *axis, double x, double y, 
         plot_sheet_explain(sheet, "A share of misses with an arrow is an upper bound.");
     else
         plot_sheet_explain(sheet, "A mark with an arrow is a lower bound.");
-}
-
-void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour)
-{
-    frame_bound_on(sheet, &(PlotAxis){ 0 }, x, y, upwards, colour);
 }
 
 void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb)

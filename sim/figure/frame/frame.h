@@ -65,10 +65,8 @@ void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb);
 
 void frame_ring(PlotSheet *sheet, double x, double y); /* a black ring around a mark */
 
-/* Draws an arrow from the mark of a lower bound towards greater values, which lie above it or to its right. */
-void frame_bound(PlotSheet *sheet, double x, double y, bool upwards, int colour);
-
-/* The same for a value on `axis`.  On an axis of misses, it is an upper bound, and the arrow is reversed. */
+/* Draws an arrow from the mark of a lower bound towards greater values, which lie above it or to its right.  On
+ * an axis of misses, the mark is an upper bound, and the arrow is reversed. */
 void frame_bound_on(PlotSheet *sheet, const PlotAxis *axis, double x, double y, bool vertical, int colour);
 
 void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, int colour);

@@ -71,7 +71,7 @@ static void draw_bounds(LabelPlacer *placer, PlotSheet *sheet, const PlotAxis *y
                   spot->y > box->top - slack && spot->y < box->top + box->height + slack;
 
     if (inside && spot->point->x_bound) {
-        frame_bound(sheet, spot->x, spot->y, false, spot->point->x_bound);
+        frame_bound_on(sheet, &(PlotAxis){ 0 }, spot->x, spot->y, false, spot->point->x_bound);
         placer_add_line(placer, spot->x, spot->y, spot->x + FRAME_BOUND, spot->y);
     }
 

@@ -115,7 +115,7 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
     /* Notes are to the right of the lifeline.  If the arrow comes from the right, move them below the arrow. */
     double y = end + (row->from > row->to ? 11 : 3.5);
     for (guint i = 0; row->notes && i < row->notes->len; i++) {
-        g_auto(GStrv) lines = font_wrap(row->notes->pdata[i], room, CHART_SMALL, false);
+        g_auto(GStrv) lines = font_wrap(row->notes->pdata[i], room, CHART_SMALL);
         for (guint k = 0; lines[k]; k++, y += CHART_LEAD) {
             g_autofree char *text = font_shorten(lines[k], room, CHART_SMALL, false);
             add_text(plan, flat ? row->begin : row->end, x + 11, y, text, &note_font);

@@ -61,7 +61,7 @@ double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, do
     bool counts = spread->order->shade != SPREAD_TOPOLOGY && spread->order->shade != SPREAD_DEGREE;
 
     g_autofree char *clean = font_printable(own->name);
-    g_auto(GStrv) name = font_wrap(clean, room, TEXT_BIG * PEN_MM_PER_PT, false);
+    g_auto(GStrv) name = font_wrap(clean, room, TEXT_BIG * PEN_MM_PER_PT);
     guint lines = MIN(g_strv_length(name), NAME_LINES_MOST);
     for (guint i = 0; pen && i < lines; i++) {
         g_autofree char *rest = g_strjoinv(" ", name + i);
@@ -163,7 +163,7 @@ SpreadForm spread_form(const SpreadOrder *order)
 double spread_remark(Canvas *canvas, const char *text, double width, double top)
 {
     g_autofree char *clean = font_printable(text);
-    g_auto(GStrv) lines = font_wrap(g_strchug(clean), width - 2 * SPREAD_MARGIN, TEXT_SMALL * PEN_MM_PER_PT, false);
+    g_auto(GStrv) lines = font_wrap(g_strchug(clean), width - 2 * SPREAD_MARGIN, TEXT_SMALL * PEN_MM_PER_PT);
 
     Pen *pen = pen_new();
     guint count = g_strv_length(lines);

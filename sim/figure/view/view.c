@@ -224,7 +224,7 @@ static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, 
 }
 
 /* The label of a final state, such as "not received", does not say what is counted. */
-static void name_items(PlotAxis *axis, const Samples *samples, const char *metric)
+static void name_items(PlotAxis *axis, const char *metric)
 {
     const MetricName *known = measure_find(metric);
     if (!metric_text(known, METRIC_PART_OF))
@@ -244,7 +244,7 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
         axis.scale.whole = cell_scale(samples, metric).whole;
     if (work_heading(samples, metric) && !strchr(metric, '[') && !axis.missed)
         axis_rename(&axis, work_heading(samples, metric));
-    name_items(&axis, samples, metric);
+    name_items(&axis, metric);
     axis_rename(&axis, account_words(samples, axis.noun));
 
     g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);

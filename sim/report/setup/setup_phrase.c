@@ -4,7 +4,6 @@
 
 #include "core/compare.h"
 #include "core/phrase.h"
-#include "registry.h"
 #include "report/format/layout.h"
 #include "report/stored/query.h"
 #include "report/stored/sweep.h"

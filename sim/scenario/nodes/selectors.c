@@ -4,12 +4,10 @@
 #include <string.h>
 
 #include "core/fault.h"
-#include "core/name_list.h"
 #include "failure/region.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/places.h"
-#include "scenario/nodes/rows.h"
 #include "scenario/sites.h"
 
 enum { NODES_SHOWN = 3, PLACES_SHOWN = 6 };

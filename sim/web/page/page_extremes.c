@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "core/duration.h"
-#include "figure/plot_parts.h"
 #include "report/answer/quote.h"
 #include "report/stored/work.h"
 #include "web/page/page_private.h"

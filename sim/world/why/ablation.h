@@ -188,9 +188,6 @@ int ablation_suspect_of(const Ablation *ablation, int traced);
 /* Returns Suspect.place; PLACE_HARMLESS for SUSPECT_NONE. */
 uint32_t ablation_place(const Ablation *ablation, int suspect);
 
-/* Returns the suspect if the set has exactly one; else SUSPECT_NONE. */
-int ablation_only_suspect(const Ablation *ablation, SuspectSet set);
-
 /* Returns the first of the references in which a node gets a publication or packet; NULL if there is none. */
 const WhyTrial *ablation_reference(const Ablation *ablation, uint32_t about, NodeId node);
 
