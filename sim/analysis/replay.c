@@ -158,7 +158,7 @@ void replay_recall(Samples *samples, const WhyRun *run, WhyMemo *memo)
     why_memo_add_result(memo, run, result);
 }
 
-static const Sample *runs_of(const Samples *samples, const WhyRun *run, const char *metric, guint *count)
+const Sample *replay_stored_runs(const Samples *samples, const WhyRun *run, const char *metric, guint *count)
 {
     int v = samples_find(samples->variants, run->plan->variants[run->variant]);
     int p = samples_find(samples->points, run->plan->points[run->point].json);
@@ -170,7 +170,7 @@ static const Sample *runs_of(const Samples *samples, const WhyRun *run, const ch
 double replay_stored_misses(const Samples *samples, const WhyRun *run)
 {
     guint count;
-    const Sample *list = runs_of(samples, run, "delivery_ratio", &count);
+    const Sample *list = replay_stored_runs(samples, run, "delivery_ratio", &count);
     for (guint i = 0; i < count; i++)
         if (list[i].replication == run->replication)
             return list[i].denominator - list[i].numerator;
@@ -180,7 +180,7 @@ double replay_stored_misses(const Samples *samples, const WhyRun *run)
 bool replay_is_faultless(const Samples *samples, const WhyRun *run, const char *ratio)
 {
     guint count;
-    const Sample *list = runs_of(samples, run, ratio, &count);
+    const Sample *list = replay_stored_runs(samples, run, ratio, &count);
     for (guint i = 0; i < count; i++)
         if (list[i].numerator != list[i].denominator)
             return false;
@@ -198,8 +198,7 @@ static double stored_latency(const Samples *samples, const WhyRun *run)
 {
     int v = samples_find(samples->variants, run->plan->variants[run->variant]);
     int p = samples_find(samples->points, run->plan->points[run->point].json);
-    int m = samples_find(samples->metrics, "latency_p99_ms");
-    return v < 0 || p < 0 || m < 0 ? NAN : samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+    return v < 0 || p < 0 ? NAN : samples_named(samples, (guint)v, (guint)p, "latency_p99_ms").value;
 }
 
 char *replay_table_differs(const Samples *samples, const MissTable *table)
@@ -230,7 +229,7 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan, uint32_t variant
             continue;
 
         guint count, least = 0;
-        const Sample *list = runs_of(samples, &run, "delivery_ratio", &count);
+        const Sample *list = replay_stored_runs(samples, &run, "delivery_ratio", &count);
 
         double sum = 0;
         for (guint i = 0; i < count; i++) {

@@ -51,6 +51,9 @@ char *replay_table_differs(const Samples *samples, const MissTable *table);
  * it. */
 char *replay_run_differs(const Samples *samples, const WhyRun *run, const WhyMemo *memo);
 
+/* Like samples_of(), for the variant and the sweep point of `run`; NULL if the results lack them or the metric. */
+const Sample *replay_stored_runs(const Samples *samples, const WhyRun *run, const char *metric, guint *count);
+
 /* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
 double replay_stored_misses(const Samples *samples, const WhyRun *run);
 

@@ -37,10 +37,8 @@ static void unify_separators(Text *text)
 /* Returns the size of a unit of time in ms; 1 for NULL. */
 static double unit_ms(const char *unit)
 {
-    g_autofree char *one = g_strconcat("1 ", unit ? unit : "ms", NULL);
-    double ns = SIM_MS;
-    parse_quantity(one, UNIT_TIME, &ns, NULL);
-    return ns / SIM_MS;
+    double ns = unit_size_of(unit, UNIT_TIME);
+    return ns > 0 ? ns / SIM_MS : 1;
 }
 
 static bool read_coordinate(Sheet *table, guint row, guint column, double scale, double *ms, GError **error)

@@ -17,14 +17,6 @@ enum {
 #define OUTAGE_DATE_TITLES "outagedate|downtimedate|incidentdate|faultdate|failuredate|crashdate"
 #define END_DATE_TITLES "enddate|stopdate"
 
-static double unit_ns(const char *unit)
-{
-    g_autofree char *one = g_strconcat("1 ", unit, NULL);
-    double ns = 0;
-    parse_quantity(one, UNIT_TIME, &ns, NULL);
-    return ns;
-}
-
 /* Returns the column other than that of the times whose title fits best, and better than `min_rank`; or SHEET_NONE. */
 static guint find_column(const TimeColumn *times, const char *names, int min_rank)
 {
@@ -56,10 +48,10 @@ static void take_stated_unit(TimeColumn *times)
     if (!unit && !times->draft->unit)
         return;
 
-    if (unit && times->draft->unit && unit_ns(unit) != times->draft->unit)
+    if (unit && times->draft->unit && unit_size_of(unit, UNIT_TIME) != times->draft->unit)
         sheet_note(times->table, TITLE_UNIT_CONFLICT, title_of(times), unit);
 
-    times->unit = times->draft->unit ? times->draft->unit : unit_ns(unit);
+    times->unit = times->draft->unit ? times->draft->unit : unit_size_of(unit, UNIT_TIME);
     times->assumed = NULL;
     times->days = false;
 }
@@ -80,7 +72,7 @@ static void guess_unit(TimeColumn *times, double first)
     for (size_t i = 0; i < G_N_ELEMENTS(unix_times); i++)
         if (first >= unix_times[i].from && first < unix_times[i].to) {
             times->assumed = unix_times[i].unit;
-            times->unit = unit_ns(times->assumed);
+            times->unit = unit_size_of(times->assumed, UNIT_TIME);
             sheet_note(times->table, "the times are read as %s since 1970", times->assumed);
         }
 
@@ -304,7 +296,7 @@ static bool read_number(const TimeColumn *times, guint row, SimTime *time)
                            "2024-03-25 12:00:00",
                            cell);
 
-    double unit = *rest ? unit_ns(rest) : times->unit;
+    double unit = *rest ? unit_size_of(rest, UNIT_TIME) : times->unit;
     bool is_day_among_dates = times->has_written_dates && is_likely_day(value);
     if (!*rest && times->assumed && !is_day_among_dates)
         times->draft->assumed = times->assumed;

@@ -3,13 +3,13 @@
 #include "core/declared.h"
 #include "figure/plot_messaging.h"
 #include "figure/view/curves.h"
-#include "registry.h"
 #include "report/answer/answer.h"
 #include "report/stored/headline.h"
 #include "report/stored/query.h"
 #include "report/stored/row_facts.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
+#include "report/stored/written.h"
 #include "scenario/ini.h"
 
 #define ROUNDING_ERROR 1e-9
@@ -75,19 +75,13 @@ static bool completes_before_failure(Samples *samples)
     return query_next(samples, row);
 }
 
-static bool kind_delays(const char *name)
-{
-    const Variant *kind = name ? category_find(category_of("failure"), name, NULL) : NULL;
-    return kind_trait_row(kind, TRAIT_DELAYS) != NULL;
-}
-
 /* Noise could hide the dip after any other failure. */
 static bool failures_only_delay(const Samples *samples)
 {
     const Ini *settings = settings_shared(samples, NULL);
     for (guint i = 0; i < settings->sections->len; i++) {
         const Section *section = settings->sections->pdata[i];
-        if (g_str_equal(section->kind, "failure") && !kind_delays(settings_value(settings, section->title, "kind")))
+        if (g_str_equal(section->kind, "failure") && !kind_trait_row(written_kind(section), TRAIT_DELAYS))
             return false;
     }
     return true;

@@ -2,6 +2,7 @@
 /* Computes the upload bandwidth per child, for overlays and protocols that choose a node's degree by its upload. */
 #include "core/children.h"
 #include "scenario/effect/effects.h"
+#include "scenario/groups.h"
 #include "scenario/make.h"
 
 uint32_t workload_topics_each(const Scenario *scenario, const Part *workload)
@@ -11,12 +12,8 @@ uint32_t workload_topics_each(const Scenario *scenario, const Part *workload)
     if (!name.param || name.param->type != PARAM_TEXT || !condition_holds(&subject, "to-topics = all"))
         return 1;
 
-    for (guint i = 0; i < scenario->groups->len; i++) {
-        const Group *group = scenario->groups->pdata[i];
-        if (g_strcmp0(group->name, *(char *const *)name.field) == 0 && group->topics != PARAM_NO_COUNT)
-            return group->topics;
-    }
-    return 1;
+    const Group *group = scenario_group(scenario, *(char *const *)name.field);
+    return group && group->topics != PARAM_NO_COUNT ? group->topics : 1;
 }
 
 /* Returns the overlay or its mesh, if one of them is built by upload; else NULL. */

@@ -6,19 +6,22 @@
 #include "scenario/make.h"
 #include "workload/publish.h"
 
-const Group *workload_group(const Scenario *scenario, const Part *workload)
+const Group *scenario_group(const Scenario *scenario, const char *name)
 {
-    const Param *key = params_find(workload->variant->params, "group");
-    if (!key || key->type != PARAM_TEXT)
-        return NULL;
-
-    const char *name = G_STRUCT_MEMBER(char *, workload->config, key->offset);
     for (guint i = 0; name && i < scenario->groups->len; i++) {
         const Group *group = scenario->groups->pdata[i];
         if (g_str_equal(group->name, name))
             return group;
     }
     return NULL;
+}
+
+const Group *workload_group(const Scenario *scenario, const Part *workload)
+{
+    const Param *key = params_find(workload->variant->params, "group");
+    if (!key || key->type != PARAM_TEXT)
+        return NULL;
+    return scenario_group(scenario, G_STRUCT_MEMBER(char *, workload->config, key->offset));
 }
 
 GroupOverlay scenario_group_overlay(const Scenario *scenario)
@@ -56,6 +59,7 @@ const Group *group_without_own_links(const Scenario *scenario)
         return NULL;
 
     const Group *group = scenario->groups->pdata[0];
+    g_assert(group != NULL);
     for (guint i = 0; i < scenario->workloads->len; i++)
         if (workload_group(scenario, scenario->workloads->pdata[i]) != group)
             return NULL;

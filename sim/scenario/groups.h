@@ -3,6 +3,9 @@
 #pragma once
 #include "scenario/scenario.h"
 
+/* Returns NULL if `name` is NULL, or if no group has it. */
+const Group *scenario_group(const Scenario *scenario, const char *name);
+
 /* Returns the group that the key `group` of a workload names; NULL: it publishes to all nodes. */
 const Group *workload_group(const Scenario *scenario, const Part *workload);
 

@@ -16,14 +16,14 @@
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
 
-static const Part *graph_part(const Scenario *scenario)
+const Part *scenario_graph(const Scenario *scenario)
 {
     return scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
 }
 
 const OverlayFile *scenario_file(const Scenario *scenario)
 {
-    return overlay_file_of(graph_part(scenario)->variant, graph_part(scenario)->config);
+    return overlay_file_of(scenario_graph(scenario)->variant, scenario_graph(scenario)->config);
 }
 
 const Names *scenario_names(const Scenario *scenario)

@@ -4,6 +4,9 @@
 #include "overlay/file.h"
 #include "scenario/scenario.h"
 
+/* Returns the overlay, or the mesh that it is made from. */
+const Part *scenario_graph(const Scenario *scenario);
+
 /* Returns the file of the overlay, or of the mesh below a tree; NULL if there is none. */
 const OverlayFile *scenario_file(const Scenario *scenario);
 

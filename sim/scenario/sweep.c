@@ -139,3 +139,11 @@ char **sweep_values(const char *text, ParamType type, bool zipped, GError **erro
     g_ptr_array_add(out, NULL);
     return (char **)g_ptr_array_free(g_steal_pointer(&out), FALSE);
 }
+
+int axis_index(const Axis *axes, const char *key)
+{
+    for (int i = 0; axes[i].key; i++)
+        if (g_str_equal(axes[i].key, key))
+            return i;
+    return -1;
+}

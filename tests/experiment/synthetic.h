@@ -88,7 +88,7 @@ static inline Plan *synthetic_plan(bool swept)
     plan->variants = g_strdupv(names);
     plan->variant_count = 2;
     plan->axis_count = swept;
-    plan->axes = g_new0(Axis, 1);
+    plan->axes = g_new0(Axis, 2);
     plan->axes[0] = (Axis){ .key = g_strdup("failure.crashes.fraction"), .values = g_strdupv(texts) };
     plan->point_count = swept ? 2 : 1;
     plan->points = g_new0(Point, plan->point_count);

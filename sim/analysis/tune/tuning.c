@@ -3,7 +3,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/tune/candidate.h"
 #include "core/error.h"
@@ -14,6 +13,7 @@
 #include "scenario/cases.h"
 #include "scenario/hint/metrics.h"
 #include "scenario/metrics.h"
+#include "scenario/sweep.h"
 
 enum { FIRST_RUNS = 3, EXACT_RUNS = 30 };
 
@@ -250,17 +250,9 @@ static bool run_round(Tuner *tuner, GError **error)
 
 /* ---- the whole search ---- */
 
-static bool is_swept(const Plan *plan, const char *key)
-{
-    for (uint32_t i = 0; i < plan->axis_count; i++)
-        if (strcmp(plan->axes[i].key, key) == 0)
-            return true;
-    return false;
-}
-
 bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
 {
-    if (!metric_find(metric) && !is_swept(plan, metric)) {
+    if (!metric_find(metric) && axis_index(plan->axes, metric) < 0) {
         g_autoptr(GPtrArray) names = metrics_of_scenario(plan->layers);
         for (uint32_t i = 0; i < plan->axis_count; i++)
             g_ptr_array_add(names, plan->axes[i].key);
@@ -380,7 +372,7 @@ static bool relax(Tuning *tuning)
 bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error)
 {
     uint32_t replications = plan->replications;
-    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
+    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = axis_index(plan->axes, metric) >= 0 };
     if (!can_search(plan, metric, error) || !search(experiment, plan, out, error))
         return false;
 

@@ -5,6 +5,7 @@
 
 #include "core/formatted.h"
 #include "model/model.h"
+#include "report/stored/written.h"
 
 enum {
     MAX_OF_ROLE = 24, /* further sections are only counted */
@@ -188,16 +189,9 @@ static void add_entry(GPtrArray *entries, const char *prefix, const GPtrArray *c
 /* True if a variant has several sections of this role, which then need their names. */
 static bool has_several(const Description *setup, MessagingRole role)
 {
-    for (guint v = 0; v < setup->variants; v++) {
-        const GPtrArray *sections = description_settings(setup, v)->sections;
-        guint count = 0;
-        for (guint i = 0; i < sections->len; i++) {
-            const KindRole *declared = section_role(((const Section *)sections->pdata[i])->kind);
-            count += declared && declared->role == role;
-        }
-        if (count > 1)
+    for (guint v = 0; v < setup->variants; v++)
+        if (written_count_role(description_settings(setup, v), role) > 1)
             return true;
-    }
     return false;
 }
 

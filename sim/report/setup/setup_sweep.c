@@ -8,6 +8,7 @@
 #include "report/stored/sweep.h"
 #include "report/stored/sweep_title.h"
 #include "report/setup/setup_private.h"
+#include "report/stored/written.h"
 
 /* Returns the first alternative of a phrase that needs no value; NULL if there is none.  Free it. */
 static char *general_phrase(const char *phrase)
@@ -40,7 +41,7 @@ static char *phrase_of_choice(const Param *param, const char *value,
 static char *explain_value(const Section *section, const Param *param, const char *value)
 {
     if (param == section->type->kind) {
-        const Variant *kind = section_variant(section);
+        const Variant *kind = written_kind(section);
         char *phrase = kind && !g_str_equal(section->kind, "failure") ? general_phrase(kind_phrase(kind)) : NULL;
         return phrase || !kind ? phrase : g_strdup(kind->summary);
     }

@@ -9,20 +9,9 @@
 #include "registry/plugins.h"
 #include "report/stored/settings.h"
 #include "report/stored/sweep_title.h"
+#include "report/stored/written.h"
 
 /* ---- keys ---- */
-
-static const Variant *variant_named(const Section *section, const char *name)
-{
-    const Category *category = name ? category_of(section->kind) : NULL;
-    return category ? category_find(category, name, NULL) : NULL;
-}
-
-const Variant *section_variant(const Section *section)
-{
-    const Entry *entry = section_entry(section, "kind");
-    return variant_named(section, entry ? entry->value : NULL);
-}
 
 /* Returns the section that a key such as protocol.fanout of a node set belongs to, or NULL, and shortens the key. */
 static const Section *owning_section(const Ini *settings, const Section *section, const char **key)
@@ -42,7 +31,7 @@ static const Param *mesh_param(const Section *section, const Variant *kind, cons
         return NULL;
 
     const Entry *entry = section_entry(section, "mesh");
-    const Variant *mesh = variant_named(section, entry ? entry->value : params_find(overlay_params, "mesh")->fallback);
+    const Variant *mesh = kind_named("overlay", entry ? entry->value : params_find(overlay_params, "mesh")->fallback);
     return mesh ? params_find(mesh->params, key) : NULL;
 }
 
@@ -52,7 +41,7 @@ const Param *setting_param(const Ini *settings, const Section *section, const ch
     if (!section)
         return NULL;
 
-    const Variant *kind = section_variant(section);
+    const Variant *kind = written_kind(section);
     const Param *own = kind ? params_find(kind->params, key) : NULL;
     if (own)
         return of_plugins || !registry_is_added(kind) || extension_inherits_key(kind, key) ? own : NULL;

@@ -3,9 +3,6 @@
 #pragma once
 #include "scenario/ini.h"
 
-/* Returns the kind that a section names; NULL if it has none, or if its plug-in is not loaded. */
-const Variant *section_variant(const Section *section);
-
 /* Returns the description of a key of a section of `settings`; NULL if it is unknown.  The keys of a plug-in count only
  * with `of_plugins`, because it need not be loaded when the results are read. */
 const Param *setting_param(const Ini *settings, const Section *section, const char *key, bool of_plugins);

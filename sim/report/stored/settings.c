@@ -310,8 +310,7 @@ const Entry *settings_entry(const Ini *settings, const char *title, const char *
 
 const char *settings_value(const Ini *settings, const char *title, const char *key)
 {
-    const Entry *entry = settings_entry(settings, title, key);
-    return entry ? entry->value : NULL;
+    return written_value(settings_section(settings, title), key);
 }
 
 char **settings_titles(const Ini *settings)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
-#include "registry.h"
+#include "report/stored/written.h"
 #include "scenario/sections.h"
 
 /* A key such as failure.storm.at.  `name` and `kind` may be NULL. */
@@ -74,8 +74,7 @@ static const char *words_in(const Term *terms, const KeyPath *path)
 /* Returns the key if it belongs to the kind; NULL if the whole section has it. */
 static const Param *param_of_kind(const KeyPath *path)
 {
-    const Category *category = path->kind ? category_of(path->section) : NULL;
-    const Variant *kind = category ? category_find(category, path->kind, NULL) : NULL;
+    const Variant *kind = kind_named(path->section, path->kind);
     return kind ? params_find(kind->params, path->key) : NULL;
 }
 

@@ -6,11 +6,15 @@
 #include "registry.h"
 #include "scenario/look.h"
 
+const Variant *kind_named(const char *section, const char *name)
+{
+    const Category *category = name ? category_of(section) : NULL;
+    return category ? category_find(category, name, NULL) : NULL;
+}
+
 const Variant *written_kind(const Section *section)
 {
-    const char *name = written_value(section, "kind");
-    const Category *category = name ? category_of(section->kind) : NULL;
-    return category ? category_find(category, name, NULL) : NULL;
+    return section ? kind_named(section->kind, written_value(section, "kind")) : NULL;
 }
 
 const char *written_or_default(const Section *section, const char *key)
@@ -30,4 +34,14 @@ double written_number(const Section *section, const char *key)
     double number;
     Unit unit;
     return text && look_value(text, &number, &unit) ? number : NAN;
+}
+
+guint written_count_role(const Ini *settings, MessagingRole role)
+{
+    guint count = 0;
+    for (guint i = 0; i < settings->sections->len; i++) {
+        const KindRole *declared = section_role(((const Section *)settings->sections->pdata[i])->kind);
+        count += declared && declared->role == role;
+    }
+    return count;
 }

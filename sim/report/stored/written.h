@@ -2,7 +2,11 @@
 /* Reads the merged sections of a scenario with the help of what their kinds declare.  It opens no data file. */
 #pragma once
 #include "core/declared.h"
+#include "model/role.h"
 #include "scenario/ini.h"
+
+/* Finds a kind, such as "crash" for the section "failure"; NULL if `name` is NULL or unknown. */
+const Variant *kind_named(const char *section, const char *name);
 
 /* Returns the kind of a section such as [failure NAME]; NULL if `section` is NULL, or its plug-in is not loaded. */
 const Variant *written_kind(const Section *section);
@@ -12,3 +16,6 @@ const char *written_or_default(const Section *section, const char *key);
 
 /* Returns the value as a number; NaN if it is not written, or is no number. */
 double written_number(const Section *section, const char *key);
+
+/* Returns the number of sections that have this role. */
+guint written_count_role(const Ini *settings, MessagingRole role);

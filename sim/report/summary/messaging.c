@@ -9,8 +9,8 @@
 #include "report/stored/account.h"
 #include "report/stored/settings.h"
 #include "report/stored/work.h"
+#include "report/stored/written.h"
 #include "report/summary/summary_private.h"
-#include "scenario/ini.h"
 
 enum { MAX_SECTIONS = 24 }; /* of one variant at one sweep point */
 
@@ -102,23 +102,13 @@ static double count_in(const Samples *samples, const SummaryRow *row, const char
     return account_count(samples, row->variant, row->point, metric, row->section);
 }
 
-static bool has_several_senders(const Ini *settings)
-{
-    guint senders = 0;
-    for (guint i = 0; i < settings->sections->len; i++) {
-        const KindRole *role = section_role(((const Section *)settings->sections->pdata[i])->kind);
-        senders += role && role->role == ROLE_SENDER;
-    }
-    return senders > 1;
-}
-
 /* A sender that plans nothing has no row, so the others need their names even if only one remains. */
 static void divide_by_sender(Draft *draft)
 {
     const Samples *samples = draft->view.samples;
     bool needs_names = false;
     for (guint v = 0; v < samples->variants->len; v++)
-        needs_names |= has_several_senders(settings_of_variant(samples, v));
+        needs_names |= written_count_role(settings_of_variant(samples, v), ROLE_SENDER) > 1;
 
     divide_rows(draft, account_senders, "sender", needs_names);
 }
@@ -128,7 +118,7 @@ static void add_plan(const Draft *draft)
     const Samples *samples = draft->view.samples;
     const char *common = account_common_item(samples);
     g_autofree char *heading = common ? g_strdup_printf("%ss in the workload", common) : g_strdup("workload");
-    SummaryColumn *column = column_with_heading(NULL, heading);
+    SummaryColumn *column = column_with_heading(heading);
     column->is_text = !common;
     g_ptr_array_add(draft->table->columns, column);
 
@@ -143,7 +133,7 @@ static void add_plan(const Draft *draft)
         const char *item = account_item(samples, row->variant, row->point, row->section);
         g_autofree char *count = value_text(planned, COUNTS);
         g_autofree char *text = g_strdup_printf("%s %s%s", count, item, planned == 1 ? "" : "s");
-        column_add_cell(column, common ? count : text, 0, NULL);
+        column_add_cell(column, common ? count : text);
     }
 }
 
@@ -174,7 +164,7 @@ static double active_time_in(const Draft *draft, guint index)
 static void add_active_time(const Draft *draft)
 {
     const Scale seconds = { .factor = 1, .unit = "s" };
-    g_autoptr(SummaryColumn) column = column_with_heading(NULL, "duration of the work (s)");
+    g_autoptr(SummaryColumn) column = column_with_heading("duration of the work (s)");
     bool has_value = false;
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
@@ -183,7 +173,7 @@ static void add_active_time(const Draft *draft)
         if (isnan(time))
             column_add_empty_cell(column, "");
         else
-            column_add_cell(column, text, 0, NULL);
+            column_add_cell(column, text);
         has_value |= !isnan(time);
     }
 
@@ -249,14 +239,14 @@ static void add_senders(Summary *summary)
 static void add_total(const Draft *draft)
 {
     const Samples *samples = draft->view.samples;
-    SummaryColumn *column = column_with_heading(NULL, "total");
+    SummaryColumn *column = column_with_heading("total");
     g_ptr_array_add(draft->table->columns, column);
 
     for (guint i = 0; i < draft->view.rows->len; i++) {
         const SummaryRow *row = summary_row(&draft->view, i);
         double total = count_in(samples, row, ACCOUNT_PLANNED) + count_in(samples, row, ACCOUNT_EXTRA);
         g_autofree char *text = value_text(total, COUNTS);
-        column_add_cell(column, text, 0, NULL);
+        column_add_cell(column, text);
     }
 }
 

@@ -7,8 +7,8 @@
 #include "core/defaults.h"
 #include "core/error.h"
 #include "registry/plugins.h"
+#include "scenario/advice.h"
 #include "scenario/defaults/defaults.h"
-#include "scenario/edit.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
 #include "scenario/node_names.h"
@@ -63,13 +63,6 @@ static const void *field_of(const Scenario *scenario, const Key *key)
             return setting.field;
     }
     return NULL;
-}
-
-static char *path_of(const Key *key)
-{
-    const Section *section = key->section;
-    return section->name ? g_strjoin(".", section->kind, section->name, key->name, NULL)
-                         : g_strjoin(".", section->kind, key->name, NULL);
 }
 
 /* ---- the keys that apply ---- */
@@ -158,7 +151,8 @@ static GHashTable *idle_keys(const VariationBuilder *builder, uint32_t variant, 
 /* Finds or creates the Variation that all variants share for this key and change. */
 static Variation *variation_of(VariationBuilder *builder, const Key *key, const char *how)
 {
-    g_autofree char *path = path_of(key), *id = g_strjoin(" ", path, how, NULL);
+    g_autofree char *path = advice_path(&(Edit){ key->section->kind, key->section->name, .key = key->name });
+    g_autofree char *id = g_strjoin(" ", path, how, NULL);
     Variation *variation = g_hash_table_lookup(builder->known, id);
     if (variation)
         return variation;

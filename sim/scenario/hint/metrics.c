@@ -14,6 +14,7 @@
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 #include "scenario/quantity.h"
+#include "scenario/sweep.h"
 
 enum { MAX_OFFERED = 5, MAX_WORDS = 8, MAX_SEARCHES = 20 };
 
@@ -217,21 +218,14 @@ char *metric_hint(const char *word, const GPtrArray *names)
     return g_strdup_printf("; did you mean '%s'? (or %s)", (char *)meant->pdata[0], others);
 }
 
-static bool is_swept(const Layers *layers, const char *name)
-{
-    for (const Axis *axis = layers ? layers->axes : NULL; axis && axis->key; axis++)
-        if (g_str_equal(axis->key, name))
-            return true;
-    return false;
-}
-
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
 {
     const MetricName *found = metric_find(name);
     if (found)
         return found;
 
-    if (is_swept(faults_layers(keys_faults(keys)), name)) {
+    const Layers *layers = faults_layers(keys_faults(keys));
+    if (layers && layers->axes && axis_index(layers->axes, name) >= 0) {
         keys_fault(keys, key,
                    "'%s' is a swept key, not a metric; name a metric, such as delivery_ratio.  A [plot] takes a swept "
                    "key in 'x', and two of them give a heat map",

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "overlay/overlay.h"
+#include "report/stored/written.h"
 #include "web/live/live_private.h"
 
 /* Values for keys that have no default, but that some kinds of overlays or protocols need. */
@@ -34,17 +35,11 @@ static bool is_ready(const char *section, const Variant *variant)
     return true;
 }
 
-static const Variant *kind_of(const char *section, const char *name)
-{
-    const Category *category = category_of(section);
-    return category && name ? category_find(category, name, NULL) : NULL;
-}
-
 bool live_choice_is_offered(const char *section, const char *key, const char *value)
 {
     if (!section || !key || !value) return false;
     if (strcmp(key, "kind") == 0 && (strcmp(section, "overlay") == 0 || strcmp(section, "protocol") == 0)) {
-        const Variant *kind = kind_of(section, value);
+        const Variant *kind = kind_named(section, value);
         return kind && is_ready(section, kind);
     }
     if (strcmp(section, "network") != 0) return false;
@@ -60,7 +55,7 @@ static void add_usual_values(GPtrArray *texts, const char *section, const Varian
 
     if (strcmp(section, "overlay") == 0 && ((const Overlay *)kind)->from_mesh) {
         g_ptr_array_add(texts, g_strdup("overlay.mesh=" USUAL_MESH));
-        add_usual_values(texts, section, kind_of(section, USUAL_MESH));
+        add_usual_values(texts, section, kind_named(section, USUAL_MESH));
     }
 }
 
@@ -68,7 +63,7 @@ char **live_choice_overrides(const LiveWorld *world, const char *section, const 
 {
     GPtrArray *texts = g_ptr_array_new();
     g_ptr_array_add(texts, g_strdup_printf("%s.%s=%s", section, key, value));
-    const Variant *kind = strcmp(key, "kind") == 0 ? kind_of(section, value) : NULL;
+    const Variant *kind = strcmp(key, "kind") == 0 ? kind_named(section, value) : NULL;
     if (kind)
         add_usual_values(texts, section, kind);
     if (strcmp(section, "overlay") == 0)        /* a file may have given the size */

@@ -2,9 +2,9 @@
 /* Follows the nodes that a failure names back to the set, the group or the placement that may have drawn them. */
 #include "core/share.h"
 #include "scenario/effect/effects.h"
+#include "scenario/groups.h"
 #include "scenario/nodes/places.h"
 #include "scenario/sites.h"
-#include "world/features/sets.h"
 #include "world/setup/failure_scope.h"
 
 static bool placement_is_drawn(const World *world, const char *const *patterns)
@@ -56,13 +56,8 @@ static bool named_set_is_drawn(const World *world, const char *name)
 
 static bool group_is_drawn(const World *world, const char *name)
 {
-    const GPtrArray *groups = world->scenario->groups;
-    for (guint i = 0; i < groups->len; i++) {
-        const Group *group = groups->pdata[i];
-        if (g_str_equal(group->name, name))
-            return nodes_are_drawn(world, &group->members);
-    }
-    return false;
+    const Group *group = scenario_group(world->scenario, name);
+    return group && nodes_are_drawn(world, &group->members);
 }
 
 bool nodes_are_drawn(const World *world, const Nodes *nodes)
