@@ -165,12 +165,6 @@ static Best best_of(const Course *course, guint first, guint last, bool *is_equa
     return best;
 }
 
-static bool best_ties(const Best *best, guint one, guint other)
-{
-    return best->first >= 0 &&
-           ((best->is_equal[one] && best->is_tied[other]) || (best->is_tied[one] && best->is_equal[other]));
-}
-
 static void append_best(Course *course, const Best *best)
 {
     g_autofree char *value = value_at(course, (guint)best->first);
@@ -215,9 +209,11 @@ static char *course_text(const Overview *overview, const OverviewColumn *column,
     g_autofree bool *is_equal = g_new0(bool, series->rows->len);
     g_autofree bool *is_tied = g_new0(bool, series->rows->len);
     Best best = best_of(&course, first, end - 1, is_equal, is_tied);
+    bool has_best = best.first >= 0;
     if (first < end)
-        append_ends(&course, first, end - 1, best_ties(&best, first, end - 1), best.first >= 0 && best.is_inside);
-    if (best.first >= 0)
+        append_ends(&course, first, end - 1, has_best && (is_tied[first] || is_tied[end - 1]),
+                    has_best && best.is_inside);
+    if (has_best)
         append_best(&course, &best);
 
     append_gaps(&course);

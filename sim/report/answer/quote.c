@@ -127,12 +127,12 @@ static GPtrArray *select_columns(Answer *answer, QuotedPoint point)
 
 /* ---- the variants at one point ---- */
 
-static bool has_variants_at_one_point(const Overview *overview, QuotedPoint point)
+static bool has_variants_at_one_point(QuotedPoint point)
 {
     for (guint i = 0; i < point.rows->len; i++)
         if (group_row(point.rows, i).point != group_row(point.rows, 0).point)
             return false;
-    return point.rows->len > 1 && point.rows->len == overview->samples->variants->len;
+    return point.rows->len > 1;
 }
 
 static void add_ranked_lines(Answer *answer, const GPtrArray *columns, const GArray *rows)
@@ -280,7 +280,7 @@ void answer_add(Document *document, const Overview *overview)
     QuotedPoint point = answer_select_point(overview);
     g_autoptr(GArray) rows = point.rows;
     g_autoptr(GPtrArray) columns = select_columns(&answer, point);
-    if (columns->len && has_variants_at_one_point(overview, point)) {
+    if (columns->len && has_variants_at_one_point(point)) {
         add_ranked_lines(&answer, columns, rows);
     } else {
         add_conditions(&answer);

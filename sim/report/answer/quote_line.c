@@ -220,7 +220,7 @@ static void append_result(const Line *line, const Tie *tie, bool is_first, bool 
 static void append_shortfall(const Line *line, const Tie *tie, bool is_first)
 {
     bool may_rise = share_may_rise(line->overview->samples, line->column->metric, placing_of_tie(line, tie)->row);
-    if (!may_rise && is_first && *line->words.verb.singular && line->column->level == OVERVIEW_HALF) {
+    if (!may_rise && is_first && line->column->level == OVERVIEW_HALF) {
         g_string_append(line->text, " never");
         append_verb(line, tie, line->words.verb);
         g_string_append(line->text, " half, and");

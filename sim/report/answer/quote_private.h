@@ -62,7 +62,7 @@ typedef struct {
 Wording answer_wording(const Samples *samples, const OverviewColumn *column, const GArray *group, bool follows_share);
 
 bool column_is_success(const OverviewColumn *column); /* a share of which more is better */
-bool column_is_latency(const OverviewColumn *column);
+bool column_is_latency(const OverviewColumn *column); /* a metric, as opposed to the time of a share */
 
 /* The heading of a column at the start of a sentence, with the publications that it covers. */
 char *answer_subject_name(const Overview *overview, const OverviewColumn *column);

@@ -101,12 +101,12 @@ Wording answer_wording(const Samples *samples, const OverviewColumn *column, con
 
 bool column_is_success(const OverviewColumn *column)
 {
-    return column->kind != OVERVIEW_TIME && measure_is_share(column->metric) && ranking_direction(column) < 0;
+    return measure_is_share(column->metric) && ranking_direction(column) < 0;
 }
 
 bool column_is_latency(const OverviewColumn *column)
 {
-    return column->kind == OVERVIEW_TIME || (measure_is_time(column->metric) && !is_interruption(column->metric));
+    return measure_is_time(column->metric) && !is_interruption(column->metric);
 }
 
 char *answer_subject_name(const Overview *overview, const OverviewColumn *column)

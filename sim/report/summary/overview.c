@@ -114,8 +114,7 @@ static Finding finding_across_groups(const Samples *samples, const OverviewColum
         column->kind == OVERVIEW_TIME ? test_times(samples, column, rows) : decided_finding(samples, rows, metric);
     double tests = samples->variants->len * samples->points->len - 1;
     finding.p = (finding.is_void ? finding.of_bounds : finding.paired).p * tests;
-    finding.decision.is_probable |=
-        winner_is_row(finding.decision.winner) && !finding.exact && finding.p >= 1 - SAMPLES_CONFIDENCE;
+    finding.decision.is_probable |= !finding.exact && finding.p >= 1 - SAMPLES_CONFIDENCE;
     return finding;
 }
 
