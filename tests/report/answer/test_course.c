@@ -38,6 +38,8 @@ static void a_direction_needs_evidence(void)
         { LATENCY NODES(MEAN(10), MEAN(20) OVERLOADED, MEAN(30) OVERLOADED),
           "*: rises from 10.0 ms to >30.0 ms; overloaded from nodes = 5 on." },
         { LATENCY NODES(MEAN(10), MEAN(20), MEAN(30) OVERLOADED) GOAL(latency_mean_ms, le, 15), "!*overloaded*" },
+        { NODES("delivery_ratio: 1*5", "delivery_ratio: 1*5", "delivery_ratio: 0.5*5" PENDING),
+          "*: goes from 100.0 % to >50.0 %." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -57,6 +59,7 @@ static void a_gap_has_its_reason_and_its_place(void)
           "*: is 10.0 ms at nodes = 6; without a value (not measured) at 4; without a value (no delivery) at 5." },
         { LATENCY AT(a, 4) MEAN(10) AT(a, 5) MEAN(10) AT(b, 4) NONE AT(b, 5) NONE,
           "*: a stays at 10.0 ms b without a value (not measured)" },
+        { LATENCY NODES(NONE, MEAN(10), NONE), "*: is 10.0 ms at nodes = 5; without * at 4; without * at 6." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -124,8 +127,25 @@ static void a_design_has_the_first_setting_with_99_percent(void)
         { LATENCY FANOUTS(MEAN(0.5), MEAN(1), MEAN(2)), "!*first*" },
         { ASK("completed_per_s") FANOUTS("completed_per_s: 0", "completed_per_s: 1", "completed_per_s: 2"),
           "!*first*" },
+        { ASK("connection_share") FANOUTS("connection_share: 0", "connection_share: 1", "connection_share: 1"),
+          "!*first*" },
         { ASK("upload_use_mean") FANOUTS("upload_use_mean: 0", "upload_use_mean: 1", "upload_use_mean: 1"),
           "!*first*" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe);
+}
+
+/* Two variants at two settings leave three other rows.  The differences 3, 4 and 6 give p = 0.039, and 4, 5 and 6 give
+ * p = 0.013. */
+static void the_test_of_a_setting_counts_all_other_rows(void)
+{
+#define TWICE(first, second) \
+    LATENCY GOSSIP FANOUT(a, 1) first FANOUT(a, 2) second FANOUT(b, 1) first FANOUT(b, 2) second
+    static const Described rows[] = {
+        { TWICE(ABOUT_20, "latency_mean_ms: 13 24 36"), "*; best at fanout 1; at 2, not proven worse than the best" },
+        { TWICE(ABOUT_20, "latency_mean_ms: 14 25 36"), "* b rises from 20.0 ms to 25.0 ms; best at fanout 1" },
+        { TWICE("latency_mean_ms: 1 1" EXACT, "latency_mean_ms: 2 2" EXACT), "* b rises *; best at fanout 1" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -136,12 +156,17 @@ static void neighbors_form_a_range(void)
 #define LOW MEAN(10)
 #define HIGH MEAN(20)
 #define SIX(a1, a2, a3, a4, a5, a6) LATENCY FANOUTS(a1, a2, a3) FANOUT(a, 4) a4 FANOUT(a, 5) a5 FANOUT(a, 6) a6
+#define LOSS(share) "; row a {\"network.loss\": " #share "};"
+#define ZIPPED GOSSIP "zip = yes; overlay.nodes = 4, 5"
+#define WITH_NODES(fanout, nodes) "; row a {\"protocol.fanout\": " #fanout ", \"overlay.nodes\": " #nodes "};"
     static const Described rows[] = {
         { SIX(LOW, LOW, HIGH, HIGH, LOW, LOW), "*; best up to fanout 2 and from 5 on." },
         { SIX(HIGH, LOW, LOW, HIGH, HIGH, HIGH), "*; best at fanout 2 and 3 (10.0 ms)." },
         { SIX(HIGH, LOW, LOW, LOW, HIGH, HIGH), "*; best from fanout 2 to 4 (10.0 ms)." },
         { SIX(LOW, LOW, HIGH, LOW, HIGH, LOW), "*; best up to fanout 2, at 4 and 6." },
         { SIX(LOW, HIGH, LOW, LOW, LOW, HIGH) FANOUT(a, 7) LOW, "*; best at fanout 1, from 3 to 5 and at 7." },
+        { LATENCY LOSS(0) LOW LOSS(0.1) LOW OVERLOADED, "*; overloaded at 10 %." },
+        { LATENCY ZIPPED WITH_NODES(1, 4) LOW WITH_NODES(2, 5) LOW OVERLOADED, "*; overloaded at 2 / 5." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -153,6 +178,10 @@ static void neighbors_form_a_range(void)
 
 static void a_leader_beats_all_rivals(void)
 {
+#define IN_CASE(variant, name) "; row " #variant " {\"case\": \"" #name "\"};"
+#define CASES(variant, in_calm, in_storm) \
+    IN_CASE(variant, calm) in_calm IN_CASE(variant, storm) \
+    in_storm
     static const Described rows[] = {
         { LATENCY PAIR(a, LOW, LOW) SLOW(b), "* Proven to lead: a throughout." },
         { LATENCY PAIR(a, HIGH, LOW) PAIR(b, LOW, HIGH), "* Proven to lead: b at nodes = 4; a at 5." },
@@ -165,6 +194,9 @@ static void a_leader_beats_all_rivals(void)
         { LATENCY PAIR(a, LOW, LOW) ELEVEN_SLOW SLOW(m), "* from 4 to 5: Proven to lead: a throughout." },
         { LATENCY SLOW(a) ELEVEN_SLOW SLOW(m), "* m stays at 20.0 ms" },
         { LATENCY "row a" LOW FOUR(x, HIGH) FOUR(y, HIGH) FOUR(z, HIGH), "* z4 20.0 ms Proven to lead: a." },
+        { PAIR(a, STOPS_AT(90, 10), STOPS_AT(90, 10)) PAIR(b, STOPS_AT(90, 30), STOPS_AT(90, 30) PENDING),
+          "Time to 50 %, * Proven to lead: a at nodes = 4." },
+        { LATENCY CASES(a, LOW, HIGH) CASES(b, HIGH, LOW), "* Proven to lead with case calm: a. With case storm: b." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -181,6 +213,7 @@ int main(int argc, char **argv)
     CASE(a_condition_has_a_best_value_only_clearly_inside);
     CASE(a_design_always_has_its_best_setting);
     CASE(a_design_has_the_first_setting_with_99_percent);
+    CASE(the_test_of_a_setting_counts_all_other_rows);
     CASE(neighbors_form_a_range);
     CASE(a_leader_beats_all_rivals);
     return g_test_run();

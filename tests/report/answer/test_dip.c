@@ -95,7 +95,7 @@ static void the_curve_is_the_mean_of_the_runs(void)
         { AFTER_10("1*20 | 1*10 0.5*2"), "* does not recover (75.0 % at the end)" },
         { AFTER_10("- | 1*10 0.5 1*9 | - | 1*20"), "* to 75.0 %, and recovers after 1 s" },
         { AFTER_10("1*10 - 0.5 1*8"), "* to 50.0 %, and recovers after 2 s" },
-        { AFTER_10("1*10 0.5 1e999 0.5 1*7"), "* to 50.0 %, and recovers after 3 s" },
+        { AFTER_10("1*3 1e999 1*6 0.5*3 1*7"), "* to 50.0 %, and recovers after 3 s" },
         { AFTER_10("1*10 0.5 1*9 | 0*20") "UPDATE run SET status = 'failed' WHERE id > 100", "* 100.0 % to 50.0 %, *" },
     };
     EACH_ROW (row, rows)
@@ -174,6 +174,7 @@ static void a_rate_is_judged_by_the_mean_of_five_steps(void)
 {
     static const Described rows[] = {
         { RATE_AFTER_10("20*10 0*3 20*12"), "Completed * from 20.0 /s to 0 /s, and recovers after 3 s" },
+        { RATE_AFTER_10("20*10 0*3 19.9*12"), "* recovers after 3 s" },
         { RATE_AFTER_10("20*10 0*5 10 30 20*12"), "* recovers after 6 s" },
         { RATE_AFTER_10("20*10 0*5 5 15 10 5 15"), "* does not recover (10.0 /s at the end)" },
         { RATE_AFTER_10("10 30 20*3 10 30 20*3 0*5 20*9"), "* from 20.0 /s to 0 /s, and recovers after 5 s" },
@@ -219,6 +220,8 @@ static void the_dip_is_the_subject_unless_there_is_a_goal(void)
         { ASK("latency_mean_ms") OVER_TIME SWEPT, "Delivered over time, * by nodes from 4 to 5: rises from 10.0 ms *" },
         { RATE_AFTER_10("20*10 0*9") "completed_per_s: 10; row b" RATE("20*19") "completed_per_s: 20",
           "* b does not fall below 20.0 /s" },
+        { OVER_TIME HIT "bytes_per_byte: 1/1; row b" FLAT "bytes_per_byte: 1/1", "!*Cost*" },
+        { OVER_TIME HIT "UPDATE metric SET value = 0.9; row b" FLAT, "* Other results, the best first: Delivery b *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);

@@ -39,6 +39,12 @@ static void the_subject_is_what_the_scenario_cares_about(void)
         { AT(a, 4) STOPS_AT(40, 10) AT(a, 5) STOPS_AT(40, 30), "Delivered, *: stays at 40.0 %." },
         { AT(a, 4) OF_200(198) AT(a, 5) OF_200(197), "Time to 50 %, *" },
         { ALL COST(1) "row b" REACHES(30, 40) COST(2), "The answer, the best first: Delivery * Speed * Tail * Cost *" },
+        { AT(a, 4) ALL COST(1) AT(a, 5) ALL COST(2), "Time to 99 %, *" },
+        { "[plot p]; x = cdf(degree)" ALL "row b" ALL, "The answer, the best first: Delivery *" },
+        { "[plot p]; x = cdf(hops)" ALL HOPS(1) "row b" ALL HOPS(2), "!*hops*" },
+        { AT(a, 4) "messages: 1" EXACT AT(a, 5) "messages: 1" EXACT, "Delivered, *: without a value *" },
+        { ASK("consumer_taken[reader]") AT(a, 4) "consumer_taken[reader]: 1" AT(a, 5) "consumer_taken[reader]: 2",
+          "reader*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -60,6 +66,13 @@ static void a_line_must_say_something(void)
         { AT(a, 4) ALL AT(a, 5) REACHES(30, 40),
           "* With nodes = 5, delivered is 100.0 % and time to 50 % is 30.0 ms." },
         { AT(a, 4) ALL AT(a, 5) STOPS_AT(90, 30), "* With nodes = 5, time to 50 % is 30.0 ms." },
+        { ALL "interruption_ms: 20; row b" REACHES(30, 40) "interruption_ms: 40", "!*Interruption*" },
+        { ALL "interruption_ms: 20; row b" REACHES(30, 40) "interruption_ms: 50", "* Interruption *" },
+        { PLOT(variant, hops_max) ALL HOPS(1) "row b" REACHES(30, 40) HOPS(2),
+          "* Speed a reaches half of the receivers within *" },
+        { "latency_p99_ms: 1; messages_per_delivery: 3; row b; latency_p99_ms: 2; messages_per_delivery: 3",
+          "!*Cost*" },
+        { "messages: 0; row b; messages: 0", "!*vents*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -94,7 +107,9 @@ static void the_other_columns_stand_at_one_point(void)
 {
 #define THREE(row, first, second, third) row(a, 1) first COST(1) row(a, 2) second COST(2) row(a, 3) third COST(3)
 #define UNSHARED(value) "latency_p99_ms: " #value "; messages_per_delivery: 1" #value
+#define SENDS(count) STOPS_AT(90, 1) "messages: " #count
 #define UP_TO_5 GOAL(hops_max, le, 5)
+#define DAMAGE(loss, count) "; row a {\"network.loss\": " #loss ", \"failure.f.count\": " #count "};"
     static const Described rows[] = {
         { THREE(AT, ALL HOPS(1), ALL HOPS(2), ALL HOPS(9)) UP_TO_5, "With nodes = 2, *" },
         { THREE(AT, ALL HOPS(9), ALL HOPS(2), ALL HOPS(1)) UP_TO_5, "With nodes = 2, *" },
@@ -117,6 +132,13 @@ static void the_other_columns_stand_at_one_point(void)
         { GOSSIP FANOUT_AT(1, 4) STOPS_AT(50, 1) FANOUT_AT(1, 5) STOPS_AT(60, 1) FANOUT_AT(2, 4) STOPS_AT(70, 1)
               FANOUT_AT(2, 5) STOPS_AT(80, 1),
           "* With fanout = 2 and nodes = 4, *" },
+        { ASK("bytes_per_byte, messages") GOSSIP THREE(FANOUT, SENDS(3), SENDS(2), SENDS(1)), "* With fanout = 1, *" },
+        { FANOUT_AT(1, 4) ALL FANOUT_AT(1, 5) STOPS_AT(60, 1), "* With nodes = 5, *" },
+        { GOSSIP FANOUT_AT(1, 4) STOPS_AT(60, 1) FANOUT_AT(2, 4) ALL FANOUT_AT(1, 5) STOPS_AT(70, 1) FANOUT_AT(2, 5)
+              STOPS_AT(70, 1),
+          "* With fanout = 2 and nodes = 4, *" },
+        { DAMAGE(0, 0) ALL DAMAGE(0, 2) STOPS_AT(60, 1) DAMAGE(0.1, 0) ALL DAMAGE(0.1, 2) ALL,
+          "* With no messages lost and * = 2, *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -160,6 +182,7 @@ static void swept_words_get_a_line_each(void)
         { ASK("latency_mean_ms, latency_max_ms, hops_max") "latency_mean_ms: 1" WORST(2)
               HOPS(1) "row b; latency_mean_ms: 3" WORST(4) HOPS(2),
           "* too few for a test, so the order in Time and Result may be chance." },
+        { WORDS(ALL OVERLOADED, ALL OVERLOADED), "Time to 99 %, * both need at least 20.0 ms. overlay = star *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);

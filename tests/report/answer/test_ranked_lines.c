@@ -81,6 +81,7 @@ static void a_value_without_a_rank_has_its_reason(void)
 static void a_level_that_is_not_reached_gives_no_order(void)
 {
 #define RANDOM_ALL "; delivery_ratio: 10/10*5; histogram latency: " FIVE_TIMES("10e6*10")
+#define PLANNED "; work_planned: 10;"
     static const Described rows[] = {
         { ALL "row b" STOPS_AT(70, 10), "* Tail a reaches 99 % within 20.0 ms; b stays at 70.0 %." },
         { ALL "row b" STOPS_AT(70, 10) PENDING, "* Tail a * b ends the run at >70.0 %." },
@@ -90,6 +91,11 @@ static void a_level_that_is_not_reached_gives_no_order(void)
         { "[network]; loss = 1 %" RANDOM_ALL "row b" STOPS_AT(70, 10), "* Reaching 99 % is not proven for a.*" },
         { "[network]; loss = 1 %" RANDOM_ALL "row b" RANDOM_ALL, "!*Reaching*" },
         { "delivery_ratio: 99/100; histogram latency: 10e6*99" EXACT "row b" STOPS_AT(70, 10), "!*Reaching*" },
+        { "[network]; loss = 1 %" RANDOM_ALL FOUR(x, RANDOM_ALL) "row y" RANDOM_ALL "row z" STOPS_AT(70, 10),
+          "* is not proven for a, x1, x2, x3 and x4.*" },
+        { PLANNED "completed_ratio: 9/10; work_completed: 9; work_unfinished: 1; row b" PLANNED
+                  "completed_ratio: 10/10",
+          "* a 90.0 %. The rest is still in progress.*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -100,10 +106,12 @@ static void a_lead_in_the_tail_needs_a_share_that_is_near_the_level(void)
 {
 #define RUNS(count, ms) "; delivery_ratio: " #count "/" #count "*5; histogram latency: " FIVE_TIMES(#ms "e6*" #count)
 #define LOSSY "[network]; loss = 1 %"
+#define HALF(ms) "; delivery_ratio: 1/2*5; histogram latency: " FIVE_TIMES(#ms "e6")
     static const Described rows[] = {
         /* Without a miss among n trials, the interval begins near 1 - 3.7 / n. */
         { LOSSY RUNS(4, 10) "row b" RUNS(4, 12), "* b within 12.0 ms. Tail * The order of a and b may be chance." },
         { LOSSY RUNS(40, 10) "row b" RUNS(40, 12), "!*chance*" },
+        { LOSSY HALF(10) "row b" HALF(12), "!*chance*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);
@@ -156,6 +164,25 @@ static void a_condition_names_its_rows(void)
         check_description(row, describe_answer);
 }
 
+static void only_different_designs_are_unequal(void)
+{
+#define DIFFER(of_b) "[protocol]; kind = flood; [variant a]; [variant b]; " of_b ALL "row b" ALL
+#define MORE_WORK_AT(nodes) \
+    "[protocol]; kind = flood; [variant a]; [variant b]; protocol.kind = tree;" LINE(a) LINE( \
+        b) "INSERT INTO metric(run, name, value) SELECT id, 'work_planned', 1 + (variant = 'a' AND point LIKE '%" #nodes \
+           "%') FROM run"
+    static const Described rows[] = {
+        { DIFFER("protocol.kind = tree; network.upload = 1 Mbit/s; network.loss = 1 %"),
+          "* Unequal the variants differ in the network (loss and upload). *" },
+        { DIFFER("network.loss = 1 %; record.deliveries = yes"), "!*Unequal*" },
+        { DIFFER("network.loss = 1 %; protocol.over = connection"), "!*Unequal*" },
+        { MORE_WORK_AT(4), "* Unequal the variants differ in the number of calls or messages. *" },
+        { MORE_WORK_AT(5), "* Unequal the variants differ in the number of calls or messages. *" },
+    };
+    EACH_ROW (row, rows)
+        check_description(row, describe_answer);
+}
+
 static void the_period_of_a_failure_is_named(void)
 {
 #define CALM MEAN(10) "delivery_ratio: 1*5; delivery_ratio_failure: 1*5; hops_max: 1*5;"
@@ -163,7 +190,7 @@ static void the_period_of_a_failure_is_named(void)
     static const Described rows[] = {
         { HIT "row b" CALM, "* Period for b, all publications count; *" },
         { HIT "row b" HIT, "!*Period*" },
-        { AT(a, 4) CALM AT(a, 5) HIT AT(b, 4) CALM AT(b, 5) HIT, "* Period for a at nodes = 4 and b at nodes = 4, *" },
+        { AT(a, 4) CALM AT(a, 5) HIT AT(b, 4) CALM AT(b, 5) HIT, "* Period for the rows at nodes = 4, *" },
         { AT(a, 4) CALM AT(a, 5) CALM, "!*Period*" },
         { "row a {\"overlay.kind\": \"ring\"}" CALM "row b {\"overlay.kind\": \"ring\"}" CALM
           "row a {\"overlay.kind\": \"star\"}" HIT "row b {\"overlay.kind\": \"star\"}" HIT,
@@ -192,6 +219,7 @@ int main(int argc, char **argv)
     CASE(a_lead_in_the_tail_needs_a_share_that_is_near_the_level);
     CASE(the_cost_of_direct_copies_says_what_counts);
     CASE(a_condition_names_its_rows);
+    CASE(only_different_designs_are_unequal);
     CASE(the_period_of_a_failure_is_named);
     return g_test_run();
 }

@@ -56,6 +56,10 @@ static void only_designs_under_one_condition_are_rivals(void)
         { FLOOD_AND_GOSSIP GRID(a, NODES(4), NODES(5), OF(1), OF(2)) GRID(b, NODES(4), NODES(5), OF(1), OF(2)),
           "nodes from 4 to 5 | a vs b, fanout = 1 vs b, fanout = 2" },
         { POINT(a, "\"case\": \"calm\"") POINT(a, "\"case\": \"storm\""), "no axis | case calm | case storm" },
+        { "[variant a]; [variant b]; failure.f.kind = crash; [sweep]; failure.f.count = 1, 2" GRID(
+              a, NODES(4), NODES(5), CRASHED(f, 1), CRASHED(f, 2))
+              GRID(b, NODES(4), NODES(5), CRASHED(f, 1), CRASHED(f, 2)),
+          "* | a with * = 1 vs b with * = 1 | a with * = 2 vs b with * = 2" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -79,6 +83,8 @@ static void zipped_keys_are_one_axis_if_they_rise_together(void)
         { FAILURES("0, 2, 0", "0, 0, 3") BOTH(CRASHED(f, 0), CRASHED(g, 0)) BOTH(CRASHED(f, 2), CRASHED(g, 0))
               BOTH(CRASHED(f, 0), CRASHED(g, 3)),
           "no axis | * f = 0 and * g = 0 | nodes crashed in g = 3 | nodes crashed in f = 2" },
+        { WITH_NODES GRID(a, "\"case\": \"calm\"", "\"case\": \"storm\"", OF(1) "," NODES(4), OF(2) "," NODES(5)),
+          "fanout / nodes from 1 / 4 to 2 / 5 | case calm | case storm" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);

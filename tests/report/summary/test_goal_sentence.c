@@ -90,12 +90,14 @@ static void the_interval_proves_a_hit_or_a_miss(void)
         { "delivery_gap_max_ms: 5 5; delivery_gap_open: 0 1" GOAL(e, delivery_gap_max_ms, le, 9), "*; not proven)." },
         { "delivery_ratio: 10/100*30" GOAL(e, delivery_ratio, ge, 0.9), "*: not met (10.0 %)." },
         { "delivery_ratio: 10/100*30" PENDING GOAL(e, delivery_ratio, ge, 0.9), "*: not met (*; not proven)." },
+        { "outage_ms: 9.001*3; recovered_share: 1 0 1" GOAL(e, outage_ms, le, 9), "*: not met (>9.001 ms)." },
+        { MET "overloaded_nodes: 1*3" FAST, "*: met with a latency that is still growing (*97.0 ms; overloaded)." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
 }
 
-/* 0.05 ^ (1 / 10) = 1 - 1 / 3.9, and 0.05 ^ (1 / 100) = 1 - 1 / 33.9. */
+/* 0.05 ^ (1 / 5) = 1 - 1 / 2.2, 0.05 ^ (1 / 10) = 1 - 1 / 3.9, and 0.05 ^ (1 / 100) = 1 - 1 / 33.9. */
 static void random_runs_only_bound_the_rate_of_misses(void)
 {
     static const Described rows[] = {
@@ -109,6 +111,7 @@ static void random_runs_only_bound_the_rate_of_misses(void)
         { "delivery_ratio: 9/9" ALL, "*: met (*; not proven)." },
         { "delivery_ratio: 9/9 8/9" ALL, "*: not met (94.4 %)." },
         { "delivery_ratio: 9/9*10" GOAL(e, delivery_ratio, ge, 0.1), "*: met (100.0 %)." },
+        { "delivery_ratio: 9/9*5" ALL, "* of the 5 runs * once in 2 runs." },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -124,6 +127,8 @@ static void a_latency_names_the_share_that_it_covers(void)
           "*: met (latency p99 97.0* ms, delivery ratio 98.2 %)." },
         { AT(a, 4) MET "delivery_ratio: 0.9*3" AT(a, 5) JUST_MET "delivery_ratio: 0.8*3" FAST,
           "*: met throughout only for the 80.0 to 90.0 % that arrive (at worst 98.0* ms at nodes = 5; not proven at 5)." },
+        { "completion_mean_ms: 5*3; completed_ratio: 0.5*3" GOAL(e, completion_mean_ms, le, 9),
+          "*: met only for 50.0 % of the cases (*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
@@ -178,6 +183,8 @@ static void each_series_gets_its_borders(void)
           "*: nodes = 4 and children = 2* not met (103 ms) nodes = 5 and children = 3* met (97.0 ms)" },
         { BOTH(4, 2) MET BOTH(5, 2) MISSED FAST,
           "*. By nodes from 4 to 5: met at nodes = 4 (97.0 ms); not met at 5 (103 ms)." },
+        { AT(a, 4) MET AT(a, 5) JUST_MISSED AT(b, 4) MET AT(b, 5) MET FAST,
+          "* 100 ms. By nodes from 4 to 5: a met at nodes = 4 (97.0 ms); not met at 5 (102 ms; not proven) b met *" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe);
