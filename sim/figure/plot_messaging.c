@@ -6,7 +6,6 @@
 #include "report/stored/query.h"
 #include "report/stored/work.h"
 
-#define ACCOUNT_UNFINISHED "work_unfinished"
 #define CALLS_AT_SERVERS "rpc_line_mean"
 
 /* False if failures begin and end only at time 0, or when all work is completed. */

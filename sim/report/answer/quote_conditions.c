@@ -160,15 +160,8 @@ static double expected_of(const Samples *samples, RowId row, const Section *sect
     if (section->type != section_kind("workload"))
         return 0;
 
-    g_autofree char *ratio = g_strdup_printf("delivery_ratio[workload.%s]", section->name);
-    int metric = samples_find(samples->metrics, ratio);
-    guint count = 0;
-    const Sample *runs = metric < 0 ? NULL : samples_of(samples, row.variant, row.point, (guint)metric, &count);
-
-    double expected = 0;
-    for (guint i = 0; i < count; i++)
-        expected += runs[i].denominator;
-    return expected;
+    g_autofree char *part = g_strdup_printf("[workload.%s]", section->name);
+    return ratio_cases(samples, row.variant, row.point, "delivery_ratio", part);
 }
 
 /* Returns a text such as `"video" 95 %` for each workload of a row, with its share of the expected deliveries. */
@@ -363,7 +356,8 @@ static char *inequality_in(const Overview *overview, const GArray *group)
         list_unequal_settings(samples, group, differences, subjects);
 
     int over = sweep_find(samples, "protocol.over");
-    if (!(over >= 0 && overview_compares_key(overview, (guint)over)) && setup_transports_differ(samples, group))
+    bool compares_transports = over >= 0 && baseline_compares_key(samples, overview->baseline, (guint)over);
+    if (!compares_transports && setup_transports_differ(samples, group))
         g_ptr_array_add(subjects, g_strdup("the transport"));
     if (!subjects->len)
         return NULL;

@@ -44,12 +44,6 @@ typedef struct {
     Pairing *pairings;
 } Overview;
 
-/* True if the rows of a group differ in this swept key. */
-static inline bool overview_compares_key(const Overview *overview, guint key)
-{
-    return baseline_compares_key(overview->samples, overview->baseline, key);
-}
-
 /* The delivered or completed share of all senders together; NULL if the study has none. */
 const char *overview_share(const Samples *samples);
 
