@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "core/fault.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
 #include "scenario/partial.h"
@@ -124,20 +123,6 @@ void cases_choose(Ini *file, const char *const *overrides, Faults *faults)
         name = g_utf8_validate(overrides[i], -1, NULL) ? case_named_by(overrides[i]) : NULL;
     if (name)
         keep_case(file, name, faults);
-}
-
-bool cases_of_text_set(const char *text, const Section *section)
-{
-    g_autoptr(Faults) ignored = faults_new("");
-    g_autoptr(Ini) file = ini_parse(text, strlen(text), ignored);
-    g_autofree char *prefix = g_strdelimit(g_strconcat(section->title, ".", NULL), " ", '.');
-    for (guint i = 0; i < file->sections->len; i++) {
-        const Section *other = file->sections->pdata[i];
-        for (guint k = 0; g_str_equal(other->kind, "case") && k < other->entries->len; k++)
-            if (g_str_has_prefix(g_array_index(other->entries, Entry, k).key, prefix))
-                return true;
-    }
-    return false;
 }
 
 void cases_refuse_several(const Layers *layers, const char *command, Faults *faults)

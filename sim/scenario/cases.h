@@ -37,9 +37,6 @@ bool case_line_is_foreign(const Layers *layers, const Ini *lines, const Ini *set
 /* Applies the last --set case=NAME: removes the other cases from the file, with their goals and plots. */
 void cases_choose(Ini *file, const char *const *overrides, Faults *faults);
 
-/* True if a case in the text of a scenario sets a key of this section, even if cases_choose() has removed the case. */
-bool cases_of_text_set(const char *text, const Section *section);
-
 /* Reports a repeated label, a key that both a case and a variant set, and a metric with the name CASE_KEY. */
 void cases_check(const Layers *layers, Faults *faults);
 
