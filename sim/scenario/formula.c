@@ -7,7 +7,6 @@
  *     operand = NUMBER [ UNIT ] | "x" | [ FUNCTION ] "(" sum ")" */
 #include "scenario/formula.h"
 
-#include <fenv.h>
 #include <math.h>
 #include <string.h>
 
@@ -397,12 +396,6 @@ static Values evaluate(const Formula *formula, double a, double b)
 double formula_value(const Formula *formula, double x)
 {
     return evaluate(formula, x, x).a;
-}
-
-bool formula_exceeds_range(const Formula *formula, double x)
-{
-    feclearexcept(FE_OVERFLOW | FE_UNDERFLOW);
-    return isnan(formula_value(formula, x)) && fetestexcept(FE_OVERFLOW | FE_UNDERFLOW);
 }
 
 bool formula_connects(const Formula *formula, double a, double b)

@@ -23,9 +23,6 @@ GPtrArray *formulas_parse(const char *text, gsize *offset, GError **error);
 /* Returns NaN if the result is not finite, or a step is undefined, as in ln(0) or 1 / (1 / 0).  A step may overflow. */
 double formula_value(const Formula *formula, double x);
 
-/* True if the formula has no value at `x` because a step leaves the range of numbers, as in exp(1000) / exp(999). */
-bool formula_exceeds_range(const Formula *formula, double x);
-
 /* True if the formula has a value at `a` and at `b`, and no divisor changes its sign between them.  This finds the pole
  * of 1 / (x - 2.5), which no sample needs to hit. */
 bool formula_connects(const Formula *formula, double a, double b);

@@ -132,7 +132,7 @@ formula = root: sqrt((x - 3) * (x - 5)) / 3, pole: 0.5 + 1e-9 / (x - 2.501), far
 [plot overflow]
 x = depth
 at = 10 ms, 20 %
-formula = huge: exp(200 * x) / (1 + exp(200 * x)), tiny: exp(-200 * x) / exp(-200 * x), fine: 1 / (1 + exp(200 * x))
+formula = huge: exp(200 * x) / (1 + exp(200 * x)), fine: 1 / (1 + exp(200 * x))
 [plot line]
 x = depth
 at = 10 ms, 20 %
@@ -151,8 +151,8 @@ left, right = pieces("gaps", "root")
 check(abs(left[-1][0] - 3) < 1e-3 and abs(right[0][0] - 5) < 1e-3, "a root has a gap where it is undefined")
 equal([round(part[0][0], 3) for part in pieces("gaps", "pole")], [1, 2.501], "a pole between two samples is a gap")
 check("'far' lies outside" in notes and "'never' is undefined" in notes, "a curve that is not drawn gets a note", notes)
-equal([name for name in ("huge", "tiny", "fine", "root", "pole") if f"'{name}'" in notes], ["huge", "tiny"],
-      "so does a curve that loses points to the range of numbers")
+equal([name for name in ("huge", "fine", "root", "pole") if f"'{name}'" in notes], ["huge", "root"],
+      "so does one that lacks more than a point")
 check(math.isclose(max(y for _, y in curve("grows", "high")), 2800), "the axis grows to show a formula")
 check(all(math.isclose(y, 10 + x) for x, y in curve("nines", "share")) and curve("nines", "share"),
       "on the scale of misses, a formula still describes the share")

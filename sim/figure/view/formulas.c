@@ -195,7 +195,8 @@ typedef struct {
     PlotSheet *sheet;
     const Trace *trace;
     const char *name;
-    double last; /* the place of the last point; NaN: there is none */
+    double last;     /* the place of the last point; NaN: there is none */
+    guint undefined; /* segments at both ends of which the formula has no value */
 } Pen;
 
 static void write_point(Pen *pen, double x)
@@ -212,6 +213,7 @@ static void write_point(Pen *pen, double x)
 static void write_segment(Pen *pen, double from, double to)
 {
     const Trace *trace = pen->trace;
+    pen->undefined += from < to && isnan(trace_value(trace, from)) && isnan(trace_value(trace, to));
     if (is_visible(trace, from) && reaches(trace, from, to)) {
         write_point(pen, to);
         return;
@@ -287,16 +289,6 @@ static void explain_absence(PlotSheet *sheet, const Trace *trace, const char *na
         name);
 }
 
-static void note_lost_points(const Pen *pen, const GArray *places)
-{
-    bool has_lost = false;
-    for (guint i = 0; i < places->len; i++)
-        has_lost |= formula_exceeds_range(pen->trace->formula, g_array_index(places, double, i) / pen->trace->x_unit);
-    if (has_lost)
-        plot_sheet_note(pen->sheet, "The formula '%s' has no points where a step is too large or too small to compute.",
-                        pen->name);
-}
-
 void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, const PlotAxis *y, guint panels,
                    GArray *names)
 {
@@ -311,14 +303,16 @@ void formulas_draw(PlotSheet *sheet, const PlotAsk *ask, const PlotAxis *x, cons
     for (guint i = 0; i < formulas->len; i++) {
         FrameName name = name_of(sheet, formulas->pdata[i], i);
         Trace trace = trace_new(formulas->pdata[i], x, y);
-        Pen pen = { sheet, &trace, name.text, NAN };
+        Pen pen = { sheet, &trace, name.text, NAN, 0 };
         frame_block(sheet, name.look, true);
         write_points(&pen, places);
-        note_lost_points(&pen, places);
         if (isnan(pen.last)) {
             explain_absence(sheet, &trace, name.text);
             continue;
         }
+
+        if (pen.undefined)
+            plot_sheet_note(sheet, "The formula '%s' has no points where it is undefined or overflows.", name.text);
 
         frame_formula(sheet, name.look, panels);
         name.panel = panels - 1;
