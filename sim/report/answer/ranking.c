@@ -4,6 +4,7 @@
 
 #include "core/declared.h"
 #include "report/answer/quote_private.h"
+#include "report/interval/delivery_interval.h"
 #include "report/stored/model_use.h"
 
 #define NOTABLE_PENDING 0.05 /* of all deliveries */
@@ -151,11 +152,15 @@ static bool lead_may_lack_outage(const Overview *overview, const OverviewColumn 
            marks_of_row(overview->samples, ahead.variant, ahead.point) & 1U << MARK_FEW_RUNS;
 }
 
-/* True if the interval of a row's share reaches so far below a level that the row may never reach it. */
+/* True if the interval of a row's share reaches so far below a level that the row may never reach it.  That of calls
+ * and messages allows for the loss of a whole run even if nothing fails, which says nothing about their times. */
 static bool may_fall_short(const Overview *overview, const OverviewColumn *column, RowId row)
 {
     const double far_below = 0.05;
-    return samples_named(overview->samples, row.variant, row.point, column->metric).low < column->level - far_below;
+    const Samples *samples = overview->samples;
+    return samples_named(samples, row.variant, row.point, column->metric).low < column->level - far_below &&
+           (is_delivery_ratio(column->metric) ||
+            samples_exposure(samples, row.variant, row.point, column->metric).has_failures);
 }
 
 OrderEvidence ranking_test(const Overview *overview, const OverviewColumn *column, RowId ahead, RowId behind)

@@ -13,8 +13,8 @@ access = 200 us; sites = 3; [overlay]; nodes = 72; kind = random-regular; [proto
 """.replace("; ", "\n"))
 
 
-def tail(*options):
-    return " ".join(re.search(r"^Tail .*(\n .*)*", text("compare", "racks.ini", "-j", 1, *options), re.M)[0].split())
+def tail(*options, name="racks.ini"):
+    return " ".join(re.search(r"^Tail .*(\n .*)*", text("compare", name, "-j", 1, *options), re.M)[0].split())
 
 
 share = ask("run", "racks.ini", "-j", 1)["variants"][0]["metrics"]["delivery_ratio"]
@@ -25,4 +25,14 @@ check(line.startswith("Tail sparse") and "chance" in line, "so the lead may be c
 
 line = tail("--set=failure.racks.probability=0")
 check(line.startswith("Tail sparse") and "chance" not in line, "without the failure, it is not", line)
+
+# Two M/M/1 queues: 99 % take at most ln(100) / (mu - lambda), which is 77 ms and 10 ms.
+write("calls.ini", """[scenario]; defaults = 3; duration = 20 s; [network]; latency = 1 ms; [overlay]; nodes = 2
+[process shop]; node = 0; [process office]; node = 1; [rpc orders]; server = office
+[rpc-client caller]; processes = shop; rpc = orders; loop = open; calls = 10000; arrivals = 40 /s
+[variant slow]; rpc.orders.service-time = exponential(10 ms)
+[variant fast]; rpc.orders.service-time = exponential(2 ms)
+""".replace("; ", "\n"))
+line = tail(name="calls.ini")
+check(line.startswith("Tail fast") and "chance" not in line, "nor is it among random calls without a failure", line)
 end()
