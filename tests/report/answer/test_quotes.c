@@ -13,6 +13,10 @@
 
 static void the_subject_is_what_the_scenario_cares_about(void)
 {
+#define SENDERS "[rpc-client one]; calls = 10; [rpc-client two]; calls = 10"
+#define COMPLETE(one, two) \
+    "completed_ratio: 1; work_planned: 20; work_planned[one]: 10; work_planned[two]: 10; completed_ratio[one]: " #one \
+    "; completed_ratio[two]: " #two
 #define OF_200(count) "delivery_ratio: " #count "/200; histogram latency: 10e6*" #count
 #define GROWING AT(a, 4) ALL HOPS(1) WORST(20) AT(a, 5) STOPS_AT(90, 30) HOPS(2) WORST(30)
     static const Described rows[] = {
@@ -40,8 +44,10 @@ static void the_subject_is_what_the_scenario_cares_about(void)
         { AT(a, 4) OF_200(198) AT(a, 5) OF_200(197), "Time to 50 %, *" },
         { ALL COST(1) "row b" REACHES(30, 40) COST(2), "The answer, the best first: Delivery * Speed * Tail * Cost *" },
         { AT(a, 4) ALL COST(1) AT(a, 5) ALL COST(2), "Time to 99 %, *" },
+        { SENDERS AT(a, 4) COMPLETE(1, 1) AT(a, 5) COMPLETE(0.9, 0.8),
+          "one*, by nodes * to 90.0 %* two*, by nodes * to 80.0 %*" },
         { "[plot p]; x = cdf(degree)" ALL "row b" ALL, "The answer, the best first: Delivery *" },
-        { "[plot p]; x = cdf(hops)" ALL HOPS(1) "row b" ALL HOPS(2), "!*hops*" },
+        { "[plot p]; x = cdf(latency)" ALL WORST(21) "row b" ALL WORST(22), "The answer, the best first: Delivery *" },
         { AT(a, 4) "messages: 1" EXACT AT(a, 5) "messages: 1" EXACT, "Delivered, *: without a value *" },
         { ASK("consumer_taken[reader]") AT(a, 4) "consumer_taken[reader]: 1" AT(a, 5) "consumer_taken[reader]: 2",
           "reader*" },
@@ -72,7 +78,7 @@ static void a_line_must_say_something(void)
           "* Speed a reaches half of the receivers within *" },
         { "latency_p99_ms: 1; messages_per_delivery: 3; row b; latency_p99_ms: 2; messages_per_delivery: 3",
           "!*Cost*" },
-        { "messages: 0; row b; messages: 0", "!*vents*" },
+        { "events_total: 5; row b; events_total: 6", "!* 5*" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_answer);

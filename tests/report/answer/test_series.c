@@ -72,6 +72,9 @@ static void zipped_keys_are_one_axis_if_they_rise_together(void)
     "[failure f]; kind = crash; [failure g]; kind = crash;" ZIP("failure.f.count = " f "; failure.g.count = " g)
     static const Described rows[] = {
         { WITH_NODES BOTH(OF(1), NODES(4)) BOTH(OF(2), NODES(5)), "fanout / nodes from 1 / 4 to 2 / 5 | " },
+        { GOSSIP "network.loss = 0, 0.1; overlay.nodes = 4, 5; zip = network.loss, overlay.nodes" GRID(
+              a, OF(1), OF(2), LOSS(0) "," NODES(4), LOSS(0.1) "," NODES(5)),
+          "fanout from 1 to 2 (design) | *nodes = 4 | *nodes = 5" },
         { WITH_NODES BOTH(OF(4), NODES(4)) BOTH(OF(4.5), NODES(5)), "fanout / nodes from 4 to 4.5 / 5 | " },
         { WITH_NODES BOTH(OF(1), NODES(4)) BOTH(OF(2), NODES(4)), "fanout from 1 to 2* | " },
         { WITH_NODES BOTH(OF(1), NODES(5)) BOTH(OF(2), NODES(4)),
