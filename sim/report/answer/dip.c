@@ -54,7 +54,7 @@ static double failure_start(Samples *samples, RowId row)
 }
 
 /* The end of a run cuts off the work that is in progress, which is no fall.  Returns the last step without such work,
- * but goes back by at most twice the time that 99 % need: older work is stuck. */
+ * but goes back by at most twice the time that 99 % need: older work is stuck.  Infinity if no step has such work. */
 static double last_finished_step(Samples *samples, gint64 run)
 {
     g_autoptr(sqlite3_stmt) found = query_new(
@@ -63,7 +63,7 @@ static double last_finished_step(Samples *samples, gint64 run)
         "    OVER (ORDER BY time_s ROWS BETWEEN 1 FOLLOWING AND UNBOUNDED FOLLOWING) AS missed_later "
         "  FROM series share JOIN series due USING (run, time_s) "
         "  WHERE run = ?1 AND share.name = '" WORK_COMPLETED "' AND due.name = '" ACCOUNT_PLANNED "') "
-        "SELECT coalesce(max(time_s), 9e999) FROM steps "
+        "SELECT iif(min(rest) > 0, max(time_s), 9e999) FROM steps "
         "WHERE missed_later + 0.5 > (SELECT value FROM metric WHERE run = ?1 AND name = '" ACCOUNT_UNFINISHED "') "
         "  OR rest > 2 * (SELECT value / 1000 FROM metric WHERE run = ?1 AND name = 'completion_p99_ms')",
         "i", run);
@@ -81,14 +81,10 @@ static double step_length(Samples *samples, gint64 run, const char *name)
     return query_next(samples, found) ? query_number(found, 0) : NAN;
 }
 
+/* A rate ends with the work. */
 static GArray *curve_of_run(Samples *samples, gint64 run, const char *name)
 {
-    double until = INFINITY;
-    if (g_str_equal(name, WORK_RATE))
-        until = work_last_step(samples, run, name);
-    else if (g_str_equal(name, WORK_COMPLETED))
-        until = last_finished_step(samples, run);
-
+    double until = g_str_equal(name, WORK_RATE) ? work_last_step(samples, run, name) : INFINITY;
     g_autoptr(sqlite3_stmt) rows = query_new(
         samples,
         "SELECT time_s, value FROM series WHERE run = ?1 AND name = ?2 AND value NOTNULL AND time_s <= ?3 ORDER BY 1",
@@ -122,13 +118,19 @@ static GArray *mean_curve(Samples *samples, RowId row, const char *name)
     g_autoptr(sqlite3_stmt) runs =
         query_row(samples, row, "SELECT id FROM run WHERE " RUNS_OF_ROW " ORDER BY replication");
     GArray *mean = g_array_new(FALSE, FALSE, sizeof(Step));
+    double until = INFINITY;
     for (guint count = 0; query_next(samples, runs);) {
         g_autoptr(GArray) curve = curve_of_run(samples, sqlite3_column_int64(runs, 0), name);
         if (!count)
             g_array_append_vals(mean, curve->data, curve->len);
         if (curve->len)
             include_run(mean, count++, curve);
+        if (g_str_equal(name, WORK_COMPLETED))
+            until = fmin(until, last_finished_step(samples, sqlite3_column_int64(runs, 0)));
     }
+
+    while (mean->len && step_at(mean, mean->len - 1)->time > until)
+        g_array_set_size(mean, mean->len - 1);
     return mean;
 }
 
@@ -302,6 +304,11 @@ bool dip_add(Document *document, const Overview *overview)
         bool is_blurred =
             is_delivery && (row_is_overloaded(samples, row) || row_bound(samples, row, name) == BOUND_PENDING);
         if (isnan(dip.level) || dip.is_noisy || is_blurred || (isinf(start) && dip.falls))
+            return false;
+
+        /* The steps of unfinished work are missing, and the fall may have gone on in them. */
+        if (g_str_equal(name, WORK_COMPLETED) && isnan(dip.recovery) &&
+            step_at(curve, curve->len - STEADY_STEPS)->time <= start && isfinite(start))
             return false;
 
         falls |= dip.falls;

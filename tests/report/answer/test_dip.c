@@ -126,6 +126,11 @@ static void the_end_of_the_run_is_no_fall(void)
         { CUT_OFF("1*10 0.8*2 1*5 0.7 0.5 0", 18, 900), "* to 70.0 %, and does not recover *" },
         { CUT_OFF("1*10 0.5*8 1 0.9", 1, 9000), "* to 50.0 %, and recovers after 8 s" },
         { CUT_OFF("1*10 0*10", 100, 50), "* to 0.0 %, and does not recover (0.0 % at the end)" },
+        { CUT_OFF("1*10 0.5 0*9", 95, 4400), "none" },
+        { CUT_OFF("1*10 0.5 0*9", 95, 2400), "* to 0.0 %, and does not recover *" },
+        { DUE COMPLETED("1*10 0.8*2 1*8 | 1*10 0.8*2 1*7 0") "series work_planned: - | 10*20; work_unfinished: 0 10;"
+                                                             "completion_p99_ms: 50 50",
+          "* to 80.0 %, and recovers after 2 s" },
         { AFTER_10("1*10 0.8*2 1*7 0.5") "delivery_ratio: 0.9" PENDING, "none" },
     };
     EACH_ROW (row, rows)
