@@ -2,6 +2,7 @@
 """`banyan why` counts no node and no time twice, and does not take chance for a cause."""
 from pathlib import Path
 
+from by_hand import scenario
 from lab import HERE, NETWORK, ask, check, end, equal, run, text, write
 
 PLUGIN = "--plugin", f"{HERE}/cases/delays.py"
@@ -92,4 +93,8 @@ queue_at_the_end()
 partition_at_the_end()
 lost_copy_at_the_end()
 bad_luck()
+
+# The last of eight nodes is seven hops away in a chain, and four in a ring.
+run(scenario("[overlay] nodes = 8; [variant ring] overlay.kind = ring; [variant chain]"), "-j", 1)
+equal(ask("why", "out", "-j", 1)["variant"], "chain", "if nothing is missed, the slower variant is explained")
 end()

@@ -66,6 +66,10 @@ draw(REPAIRED + "[variant a] [variant b] network.upload = 2 Mbit/s")
 has("p", "upload 2 Mbit/s (where it applies)", "the limit of one variant is not given as that of all")
 draw(REPAIRED + "[network] rate = 3 Mbit/s; burst = 10 kB")
 has("p", "rate limit 3 Mbit/s", "a token bucket is a bandwidth, too")
+draw("[plot p] y = bars(delivery_ratio); " + "".join(
+    f"[nodes s{i}] members = {i}..{i}; network.upload = 1 Mbit/s; network.download = 2 Mbit/s; " for i in range(3)))
+equal(caption("p").count("Mbit/s"), 4, "of six limits, a caption names four")
+has("p", "and 2 further limits", "and counts the others")
 
 # ---- calls or messages ----
 
@@ -108,6 +112,15 @@ for sentence in "Tree vs. GossipSub under loss.", "Trees (e.g. Scribe) lose.", "
     text("plot", "s.ini", "-o", "figures", "-j", 1)
     tex = Path("figures/p.caption.tex").read_text(encoding="utf-8")
     check(tex.startswith(f"\\caption[{{{sentence}}}]"), f"the short caption is: {sentence}", tex)
+
+# ---- series ----
+
+with open(scenario("[workload v] kind = publish"), "a", encoding="utf-8") as file:
+    file.write("[plot p]\nx = time\ny = delivery_ratio[workload.w]\n")
+run("s.ini", "-j", 1)
+done = banyan("plot", "out")
+check(done.returncode != 0 and "remove x = time" in done.stderr and "--update" not in done.stderr,
+      "no further run would record a single workload over time", done.stderr)
 
 # ---- sequence charts ----
 

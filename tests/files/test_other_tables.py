@@ -51,6 +51,8 @@ for what, name, table, shown in [
     ("so does the title of the end", "outage.csv", DATES.format("start,logout"), "up 20 %"),
     ("also as one word", "outage.csv", DATES.format("jointime,end"), "up 20 %"),
     ("so does a state", "outage.csv", "node,start,end,state\na,0,10,up\na,90,100,up\n", "up 20 %"),
+    ("the note credits the state, not the name", "outage.csv", "node,start,end,state\na,0,10,down\na,90,100,down\n",
+     "read as outages; nodes are up 80 %"),
     ("a name that ends with its denial", "outage-free.csv", DATES.format("start,end"), "up 20 %"),
     ("a name that denies nothing", "outages_between_2020_2021.csv", DATES.format("started,ended"), "up 80 %"),
     ("a name with its year", "downtime2020.csv", DATES.format("start,end"), "up 80 %"),

@@ -103,6 +103,16 @@ text("plot", "out")
 equal(["fanout = 2" in one_line(read(f"out/plots/{name}.caption.md")) for name in ("tree", "gossip")], [False, True],
       "a caption omits a key of a case that its variants lack")
 
+runs(BASE | VARIANTS | {f"case c{i}": {} for i in range(4)} | {"sweep": {"network.loss": "0 %, 5 %, 10 %"}})
+text("plot", "out")
+titles = re.findall(r"^text\t(.*?)\t(.*?)\t.*\tcase: c\d\t", read("out/plots/data/summary.layout.tsv"), re.M)
+equal((len(titles), len({y for _, y in titles})), (4, 4), "with a sweep, each of four cases has its own line of panels")
+
+runs(BASE | VARIANTS | {f"case c{i}": {"network.loss": f"{i} %"} for i in range(7)})
+text("plot", "out")
+caption = one_line(read("out/plots/summary.caption.md"))
+check(caption.count('Case "') == 6 and "all 7 cases" in caption, "a caption counts the cases beyond six", caption)
+
 # ---- names stay text ----
 
 NAMES = ["10", "007", "1e1", "off", "+a", "<i>"]

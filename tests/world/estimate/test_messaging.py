@@ -55,6 +55,12 @@ for name, keys in [("a closed loop", f"{CALLS}calls"), ("a producer of a remote 
     ratio = seconds(keys + ENDLESS) / seconds(f"{keys} = 250000;arrivals = 0 s")
     check(3.3 < ratio < 4.5, f"{name} is limited by its waits", ratio)
 
+# Four servers complete four times as many calls as the one that `pick-first` uses.
+BUSY = (CALLS.replace("node = 0;", "node = 0;count = 4;").replace("node = 1;", "node = 1;count = 40;")
+        .replace("server = s;", "server = s;service-time = 10 ms;") + f"calls{ENDLESS}spread = ")
+ratio = seconds(BUSY + "random") / seconds(BUSY + "pick-first")
+check(3.3 < ratio < 4.5, "a closed loop is limited by the servers that it uses", ratio)
+
 FLOOD = f"{CALLS}loop = open;calls{ENDLESS}"
 for command in "check", "run":
     says(1, "[rpc-client k] calls: ", f"{command} refuses too many open calls", command, scenario(FLOOD))
