@@ -47,6 +47,8 @@ def model_replicas(c, _):
         """The first call connects to all servers.  Once some have accepted, only these take turns."""
         connected_at = k.answers_at.setdefault("all", clock.now + round_trip)
         alive = [server for server in k.ring if server not in c.dead]
+        is_refused = k.ring[0] in c.dead and k.ring[0] not in c.silent and clock.now < connected_at
+        count["ties"] += is_refused and len(alive) > 1  # all servers answer at once, so any can be the first to accept
         if alive:
             count[f"rpc_executions[{alive[0]}]"] += 1
             latencies.append(max(0, connected_at - clock.now) + round_trip)
@@ -88,5 +90,7 @@ def model_replicas(c, _):
                 clock.after(number * k.gap, make_waiting_call if c.waits else make_call, k)
 
     clock.run(c.end)
-    names = ["rpc_unavailable", "rpc_retries", *(f"rpc_executions[{server}]" for server in c.servers)]
+    executions = [f"rpc_executions[{server}]" for server in c.servers]
+    count["rpc_executions"] = sum(count[name] for name in executions)
+    names = ["rpc_unavailable", "rpc_retries", "rpc_executions", *([] if count["ties"] else executions)]
     return dict({name: count[name] for name in names}, rpc_ok=len(latencies), rpc_latency_mean_ms=mean_ms(latencies))
