@@ -248,7 +248,7 @@ class Figure:
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]
                 assert min(ratios) < 0.99, f"{metric} leaves out no deliveries"
-            if not values or (difference and row[2] == "NaN" and "has no mark" in self.caption):
+            if not values or (difference and row[2] == "NaN" and "No mark: " in " ".join(self.texts)):
                 continue
             is_pooled = metric in POOLED and not difference
             mean = factor * self.pooled(row[0], point, metric) if is_pooled else statistics.fmean(values)

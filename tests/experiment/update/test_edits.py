@@ -9,6 +9,7 @@ from document_reader import without_next_commands
 from lab import SLOW, check, end, query, text
 from stored import exports, rows_by_run, run
 
+FIGURE_TABLES = "node", "link", "site", "publication", "delivery"
 COMMON = {
     ("scenario", "replications"): [3, 1, 2, 4],
     ("scenario", "first-replication"): [None, None, 1],
@@ -102,7 +103,11 @@ def figure_data(directory):
     return {file.name: file.read_text() for file in Path(directory).glob("plots/data/*.tsv")}
 
 
-def differences(updated, fresh, with_figures):
+def drawn_run(directory):
+    return query(directory)("SELECT value FROM meta WHERE key = 'drawn'")
+
+
+def differences(updated, fresh, with_figures, drawn_before):
     if updated.returncode or fresh.returncode:
         return [updated.stderr, fresh.stderr]
 
@@ -110,6 +115,11 @@ def differences(updated, fresh, with_figures):
     found = [key for key in {*got, *wanted} if (key[0], "run") in wanted and got.get(key) != wanted.get(key)]
     has_surplus = any((run_id, "run") not in wanted for run_id, _ in got)
     meta = "SELECT * FROM meta"
+
+    # A look at some of the stored runs keeps the run that the figures of all show.
+    if has_surplus and drawn_run("r") == drawn_before != drawn_run("f"):
+        found = [(run_id, table) for run_id, table in found if table not in FIGURE_TABLES]
+        meta += " WHERE key != 'drawn'"
 
     same = {"meta": query("r")(meta) == query("f")(meta),
             "exports": exports("r") == exports("f"),
@@ -131,8 +141,9 @@ def chain(name, family, seed):
         draft.edit()
         Path("links.csv").write_text(draft.links)
         shutil.rmtree("f", ignore_errors=True)
+        drawn_before = drawn_run("r")
         updated = run(draft.text(), "r", "--update")
-        found = differences(updated, run(draft.text(), "f"), step == 1)
+        found = differences(updated, run(draft.text(), "f"), step == 1, drawn_before)
         check(not found, f"{name}, seed {seed}, edit {step}", f"{found}\n{draft.text()}")
         reused += sum(map(int, re.findall(r"(\d+) of .* runs reused", updated.stderr)))
     check(reused > 0, f"{name}, seed {seed}: {reused} runs were reused")

@@ -43,10 +43,14 @@ def banyan(*arguments):
 
 
 def usual_tables(screen, scenario):
-    """Returns the tables of the screen without that of `answer`, which it checks.  That one comes first."""
+    """Returns the tables of the screen without that of `answer`, which it checks.  That one comes first, and leaves out
+    the metrics of the main table."""
     tables = screen_tables(screen)
     if answer := re.search(r"^answer = (.*)", Path(scenario).read_text(), re.M):
-        assert match_table(tables.pop(0), answer[1].replace(",", ""), stored_rows()), screen
+        asked = tables.pop(0)
+        shown = check_tables(tables)
+        names = " ".join(name + "?" * (name in shown) for name in answer[1].split(", "))
+        assert match_table(asked, names, stored_rows()), screen
     return tables
 
 
