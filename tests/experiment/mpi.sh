@@ -62,16 +62,18 @@ cut_off 1 lonely > out 2> err
 cut_off 2 partly > out 2> err && grep -q '^warning: 1 of the 2 .*rank 2' err && cmp -s one.rows <(rows partly)
 outcome $? "and a warning if other ranks can do the runs"
 
-# After a rank is killed, the same command continues.
+# After a rank is killed, the same command continues.  If it was a worker, the other one goes on until mpirun ends the job.
 for victim in 1 ${slow:+2}; do
-    mpirun $options -n 3 "$BANYAN" run two.ini -o cut$victim --replications 800 --format none > out 2> err & pid=$!
+    replications=$((victim == 1 ? 800 : 8000))
+    runs=$((4 * replications))
+    mpirun $options -n 3 "$BANYAN" run two.ini -o cut$victim --replications $replications --format none > out 2> err & pid=$!
     await_runs cut$victim $pid
     kill -KILL "$(pgrep -P $pid | sed -n ${victim}p)"; wait $pid; status=$?
     kept=$(sqlite3 cut$victim/results.db "SELECT count(*) FROM run")
-    ranks 3 run two.ini -o cut$victim --replications 800 --format none > out 2> err
+    ranks 3 run two.ini -o cut$victim --replications $replications --format none > out 2> err
     again=$?
-    [ $status != 0 ] && [ "$kept" -gt 0 ] && [ "$kept" -lt 3200 ] && [ $again = 0 ] &&
-        [ "$(sqlite3 cut$victim/results.db "SELECT count(*) FROM run WHERE status = 'done'")" = 3200 ]
+    [ $status != 0 ] && [ "$kept" -gt 0 ] && [ "$kept" -lt $runs ] && [ $again = 0 ] &&
+        [ "$(sqlite3 cut$victim/results.db "SELECT count(*) FROM run WHERE status = 'done'")" = $runs ]
     outcome $? "after a killed rank the same command continues ($kept runs stored)"
 done
 
