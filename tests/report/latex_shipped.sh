@@ -19,10 +19,11 @@ smallest_font() {
         sed -nE 's/.*<fontspec.* size="([0-9]+)" family="[^"]*(CMR|LMRoman).*/\1/p' | sort -n | head -1
 }
 
-# Prints what is wrong with NAME.tex.
+# Prints what is wrong with NAME.tex.  In a listing, LaTeX takes < and > from its math font, with a harmless warning.
 faults_of() {
     pdflatex -halt-on-error -interaction=batchmode "$1.tex" > /dev/null || echo "$1 does not compile"
-    grep -aH -A1 '^!\|^Overfull\|Float too large\|undefined\|multiply defined' "$1.log"
+    grep -av 'Font shape .OML/cmtt' "$1.log" |
+        grep -aH --label="$1.log" -A1 '^!\|^Overfull\|Float too large\|undefined\|multiply defined'
     [[ $(smallest_font "$1.pdf") -ge 21 ]] || echo "$1 has text below 7 pt"
 }
 
