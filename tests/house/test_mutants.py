@@ -53,4 +53,8 @@ with start("--only", "2", "--tests", "tests/test_endless.py") as interrupted:
     interrupted.send_signal(signal.SIGINT)
     interrupted.communicate()
 equal((interrupted.returncode, files()), (130, before), "also if it is interrupted")
+
+write("tree/sim/main.c", 'int main(int argc, char **argv)\n{\n    argv[0] = "; or";\n    return 0;\n}\n')
+output, _ = start("--tests", "tests/test_status.py").communicate()
+check('without `argv[0] = "; or";`' in output, "a semicolon in quotes ends no statement", output)
 end()

@@ -15,7 +15,8 @@ TOKEN = re.compile(r'''(?P<ignored> /\*.*?\*/ | //[^\n]* | ^\#(?:\\\n|[^\n])* )
                        | "(?:\\.|[^"\\])*" | '(?:\\.|[^'\\])*'
                        | \d[\d.]*e[-+]\d+ | [\w.]+
                        | -> | \+\+ | -- | && | \|\| | <<=? | >>=? | [-+*/%&|^<>=!]= | \S''', re.S | re.M | re.X)
-STATEMENT = re.compile(r"(continue|[*a-z][\w.>\[\]-]*(\+\+|--| [-+*/|&]?= [^;{]*|\([^;{]*\)));")
+EXPRESSION = r'''(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^;{"'])*'''     # a semicolon in quotes does not end it
+STATEMENT = re.compile(rf"(continue|[*a-z][\w.>\[\]-]*(\+\+|--| [-+*/|&]?= {EXPRESSION}|\({EXPRESSION}\)));")
 RELEASES_MEMORY = re.compile(r"free|unref|destroy|g_auto|g_clear|_clear\(")
 IGNORED_LINE = re.compile(r"assert|static |for \(")
 
