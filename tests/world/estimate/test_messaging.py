@@ -61,6 +61,10 @@ BUSY = (CALLS.replace("node = 0;", "node = 0;count = 4;").replace("node = 1;", "
 ratio = seconds(BUSY + "random") / seconds(BUSY + "pick-first")
 check(3.3 < ratio < 4.5, "a closed loop is limited by the servers that it uses", ratio)
 
+# That server needs 400 ms for a call of each client, so shorter pauses leave it as busy.
+ratio = seconds(BUSY.replace("arrivals = 0 s", "arrivals = 300 ms") + "pick-first") / seconds(BUSY + "pick-first")
+check(0.9 < ratio < 1.1, "a pause replaces time in its queue", ratio)
+
 FLOOD = f"{CALLS}loop = open;calls{ENDLESS}"
 for command in "check", "run":
     says(1, "[rpc-client k] calls: ", f"{command} refuses too many open calls", command, scenario(FLOOD))

@@ -80,4 +80,8 @@ for name, failure, client, runs in [("a closed loop", CRASH, RPC, 2), ("a socket
                                     ("an open loop", CRASH, RPC + "loop = open\n", 1), ("no failure", "", RPC, 1)]:
     ratio = seconds(HOSTS + failure + client) / seconds(HOSTS + failure)
     equal(round(ratio), runs, f"{name}: the number of runs")
+
+REAL = ("[scenario]\nrun-on = sockets\nreplications = 1\nsettle = 10 s\nduration = 20 s\n[network]\nlatency = 1 ms\n"
+        "[overlay]\nkind = ring\nnodes = 3\n[protocol]\nkind = flood\n")
+check(30 <= seconds(REAL) <= 35, "a run on sockets takes as long as it settles and lasts", seconds(REAL))
 end()
