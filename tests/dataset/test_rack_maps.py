@@ -102,10 +102,16 @@ refused("SwitchName=a Nodes=g\nSwitchName=a Nodes=h\n", "map.conf:2: the switch 
 for line in "SwitchName=b", "SwitchName=b Nodes=h1, h2", "SwitchName=b,Nodes=h", "Nodes=h", "BlockName=b Nodes=h":
     refused(f"SwitchName=a Nodes=g\n{line}\n", f"map.conf:2: '{line}' is not a switch", f"{line} is refused")
 
+for content, words in (CASSANDRA, "3 nodes in a rack map of Cassandra;"), (SLURM, "10 nodes in a topology of Slurm;"):
+    says(0, words, "topology names the form, and no column of names", "topology", write("map.conf", content))
+refused(f"SwitchName={'s' * 100} Nodes=h[1-900000]\n", "64 MiB", "the name of the switch counts for each host")
+equal(rows('a="east:r1"\n')[1:], ["a east r1"], "a place can be in quotes")
+
 OFFER = "node-table = table(racks.data, name = 1)"
 for racks in ("/east/r1", "/east/r1", "/east/r1"), ("/r1", "/r2", "/r3"), ("/east/r1", "/east/r1", "/west/r1"):
     shown = text("topology", write("racks.data", "".join(f"h{i} {rack}\n" for i, rack in enumerate(racks))))
     check(OFFER in shown and "domains = column(2)" in shown, f"Hadoop's {racks} are offered as domains", shown)
 equal(crashed_nodes("table(racks.data, name = 1)", 2), {1, 2}, "and that advice reads them")
 check("node-table" not in text("topology", write("paths.txt", "/a /b\n/b /c\n")), "links between paths are only links")
+check(OFFER not in text("topology", write("racks.data", "a /r1 1\nb /r1 2\nc /r2 3\n")), "three columns are not")
 end()
