@@ -2,6 +2,7 @@
 """Which runs the commands use with `replications = auto`.  experiment/test_auto_replications.py checks the rule."""
 import os
 import shutil
+from pathlib import Path
 
 from by_hand import scenario
 from lab import ask, banyan, check, end, equal, query, says, text
@@ -19,9 +20,13 @@ def printed(*words):
 def drawn_runs(*words):
     """Returns the counts of runs that a caption names, of those that this test uses."""
     text("plot", *words, "--metric=messages", "-o", "drawn")
-    with open("drawn/metric-messages.caption.md", encoding="utf-8") as file:
-        caption = " ".join(file.read().split())
+    caption = " ".join(Path("drawn/metric-messages.caption.md").read_text(encoding="utf-8").split())
     return [count for count in range(1, 20) if f" {count} runs" in caption]
+
+
+def drawn_map(*options):
+    text("plot", "s.ini", *options, "-j1")
+    return Path("results/s/plots/overlay.svg").read_bytes()
 
 
 # ---- before any run ----
@@ -45,17 +50,39 @@ check(not os.path.exists("results/s/results.db"), "and stores no results")
 
 text("run", scenario(AUTO), "--replications=15", "-j1")
 said = printed("run", "s.ini", "-j1")
-check("12 runs" in said and "--replications 1" not in said,
-      "run takes the chosen number, and the next commands need no option for it", said)
+check("12 runs" in said and "--replications 1" not in said and "left out" not in said,
+      "run takes the chosen number, which needs neither a note nor an option", said)
 equal(query("results/s")("SELECT count(*) FROM run"), [(2 * 15,)], "the further runs stay")
 equal(ask("compare", "results/s")["replications"], 12, "a command that names the results leaves them out")
 equal([ask("why", source, "-j1")["mechanisms"] for source in ("s.ini", "results/s")], [twelve["mechanisms"]] * 2,
       "so does why")
 
-if shutil.which("gnuplot"):
-    equal([drawn_runs(source) for source in ("s.ini", "results/s")], [[12], [12]], "and so does plot")
+WORST = "worst", "s.ini", "--crash=1", "-j1"
+with_auto = ask(*WORST)
+scenario(LOSSY + "[scenario] replications = 10")
+equal(with_auto, ask(*WORST), "a search takes auto for the default of ten runs")
 
-    text("run", scenario(LOSSY + "[scenario] replications = 5"), "--fresh", "--replications=7", "-j1")
-    equal([drawn_runs("s.ini"), drawn_runs("s.ini", "--replications=6")], [[7], [6]],
-          "with a written number, it draws all stored runs, unless an option selects some")
+if shutil.which("gnuplot"):
+    scenario(AUTO)
+    equal([drawn_runs(source) for source in ("s.ini", "results/s")], [[12], [12]], "plot draws the chosen runs")
+
+# ---- a written number ----
+
+FIVE = LOSSY + "[scenario] replications = 5"
+check("--replications" not in printed("run", scenario(FIVE), "--fresh", "-j1"), "all stored runs need no option")
+
+if shutil.which("gnuplot"):
+    equal(drawn_runs(scenario(LOSSY + "[scenario] replications = 7")), [7], "plot simulates the missing runs")
+    equal(drawn_runs(scenario(FIVE)), [7], "it draws all stored runs")
+    equal(drawn_runs("s.ini", "--replications=6"), [6], "unless an option selects some")
+
+    # The map shows the typical one of the runs that are drawn.
+    shutil.rmtree("results")
+    few, many = drawn_map("--replications=1"), drawn_map("--replications=9")
+    check(few != many, "the first run is not the typical one of nine")
+    equal([drawn_map("--replications=1"), drawn_map()], [few, many], "a map does not depend on earlier commands")
+
+text("run", "s.ini", "--replications=9", "-j1")
+said = printed("run", scenario(FIVE), "-j1")
+check("8 stored runs" in said and "--replications 5" in said, "run says how to repeat a part of the stored runs", said)
 end()

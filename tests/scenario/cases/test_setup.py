@@ -69,6 +69,10 @@ said = setup(CRASH + "[sweep] failure.f.domains = off, 3; network.loss = 0 %, 1 
 has(said["Failures"], "either 1 node", "or 1 of 3 equal blocks", what="nodes and blocks share no sentence")
 equal(said["Failures"].count("crashes"), 2, "and further rows add none")
 
+said = setup("[overlay] nodes = 12; [case a] [case b] failure.f.kind = crash; failure.f.count = 1; "
+             "[sweep] failure.f.domains = off, 3")
+check("or 1 of 3" in said["b"] and "crash" not in said["a"], "also in a case", said)
+
 has(setup(CRASH + "domains = 3; nodes = all")["Failures"], "1 of 3 equal blocks",
     what="if all nodes can fail, so can each block")
 
