@@ -55,12 +55,16 @@ check('"api"' not in said["Receivers"] and '"client"' not in said["Workload"], "
 said = setup("[protocol] over = connection")
 equal(said["Protocol"].count("connection"), 1, "the transport is told once")
 
+said = setup("[variant p] [variant q] overlay.kind = ring; protocol.kind = gossip")
+equal(places(said, "kind ="), [], "the lines of the variants describe their kinds, so no field repeats the key")
+
 # ---- failures ----
 
 CRASH = "[overlay] nodes = 12; [failure f] kind = crash; count = 1; at = 1 s; "
 
 said = setup(CRASH + "[case a] [case b] network.loss = 5 %")
 equal(places(said, "crash"), ["Failures"], "a failure of all cases is told once")
+equal(places(said, "either"), [], "and in one form")
 
 said = setup(CRASH + "[case a] [case b] failure.g.kind = pause; failure.g.count = 2; failure.g.until = 3 s")
 equal((places(said, "crash"), places(said, "3 s")), (["a", "b"], ["b"]), "unless a case adds another")
