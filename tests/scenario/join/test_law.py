@@ -101,7 +101,7 @@ check(holds("a line break in an option", pair, ["--set=scenario.title=One\nTwo"]
 
 # ---- shipped scenarios
 def rename_section(rng, text):
-    names = re.findall(r"^\[(?!variant|plot|expect|metric)\S+ ([a-z]+)", text, re.M)
+    names = re.findall(r"^\[(?!variant|case|plot|expect|metric)\S+ ([a-z]+)", text, re.M)
     names = [name for name in names if f".{name}" not in text.partition("\n[sweep]")[2]]     # the sweeps must be equal
     return re.sub(rf"(?<=[ .\[(]){rng.choice(names)}\b(?![-=]| =)", "renamed", text) if names else text
 
