@@ -55,6 +55,8 @@ def expression(depth):
 def value(python, x):
     try:
         result = eval(python, {"x": float(x), **NAMES})  # pylint: disable=eval-used
+    except OverflowError:       # Python has no value, although the formula can have one, as 1 / exp(1000) has
+        return math.inf
     except (ArithmeticError, ValueError, TypeError):
         return math.nan
     return result if isinstance(result, float) else math.nan
@@ -105,8 +107,8 @@ def check_generated():
             drawn = curve(name, f"f{i}")
             if len(drawn) < 20 or f"f{i} = {ours}" not in caption(name):
                 wrong.append((ours, len(drawn)))
-            wrong += [(ours, x, y) for x, y in drawn
-                      if not math.isclose(y * y_unit, value(python, x * x_unit), rel_tol=1e-5, abs_tol=1e-5)]
+            wrong += [(ours, x, y) for x, y in drawn if value(python, x * x_unit) != math.inf
+                      and not math.isclose(y * y_unit, value(python, x * x_unit), rel_tol=1e-5, abs_tol=1e-5)]
         check(not wrong, f"six formulas have Python's values, and are quoted: {name}", str(wrong[:3]))
 
 
