@@ -19,7 +19,7 @@ nm -u "$objects/sim/registry.o" > needed
 grep -q ' protocol_flood$' needed && ! grep -q ' command_' needed
 outcome $? "the registry links the kinds, but no command"
 
-(cd "$tree" && find sim tests -name '*.h' ! -path 'tests/released/*') > headers
+(cd "$tree" && find sim tests -name '*.h') > headers
 grep -rhE --include='*.[ch]' '^ *\* |/\*' "$tree/sim" | grep -v '#include <' | grep -oE '\b[a-z_]+(/[a-z_]+)+\.h\b' | sort -u > named
 awk 'NR == FNR { do known[$0]; while (sub(/^[^\/]*\//, "")); next } !($0 in known) { print "# " $0 }' headers named | tee unknown
 [ -s named ] && [ ! -s unknown ]

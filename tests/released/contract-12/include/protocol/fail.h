@@ -1,1 +1,0 @@
-../../../contract-9/include/protocol/fail.h

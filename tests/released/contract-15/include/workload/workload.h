@@ -1,1 +1,0 @@
-../../../contract-11/include/workload/workload.h

@@ -1,1 +1,0 @@
-../../../contract-13/include/core/message_kinds.h

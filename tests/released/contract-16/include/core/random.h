@@ -1,1 +1,0 @@
-../../../contract-8/include/core/random.h

@@ -1,1 +1,0 @@
-../../../contract-15/include/protocol/connection.h

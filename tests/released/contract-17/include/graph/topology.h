@@ -1,1 +1,0 @@
-../../../contract-14/include/graph/topology.h

@@ -1,1 +1,0 @@
-../../../contract-12/include/protocol/dropped.h

@@ -1,1 +1,0 @@
-../../../contract-9/include/core/warning.h

@@ -1,1 +1,0 @@
-../../../contract-17/include/metric/metric.h

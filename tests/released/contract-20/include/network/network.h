@@ -1,1 +1,0 @@
-../../../contract-19/include/network/network.h

@@ -1,1 +1,0 @@
-../../../contract-15/include/protocol/protocol.h

@@ -1,1 +1,0 @@
-../../../contract-10/include/protocol/repeat.h

@@ -1,1 +1,0 @@
-../../../contract-20/include/protocol/gossipsub.h

@@ -1,1 +1,0 @@
-../../../contract-21/include/metric/metric.h

@@ -1,1 +1,0 @@
-../../../contract-19/include/overlay/overlay.h
