@@ -33,9 +33,9 @@ static void attack_takes_the_highest_degrees(gconstpointer overlay)
 {
 #define FIRST \
     "[overlay]\nnodes = 60\nkind = %s\n" NETWORK FLOOD "[failure first]\nkind = attack\ncount = 3\nat = 20 s\n"
-    g_autoptr(RunResult) before = run(0, "[scenario]\nduration = 39999999999 ns\n" FIRST, (const char *)overlay);
+    g_autoptr(RunResult) before = run(0, "[scenario]\nsettle = 0 s\nduration = 39999999999 ns\n" FIRST, (const char *)overlay);
     g_autoptr(RunResult) after = run(0,
-                                     "[scenario]\nduration = 41 s\n[failure second]\nkind = attack\ncount = 6\n"
+                                     "[scenario]\nsettle = 0 s\nduration = 41 s\n[failure second]\nkind = attack\ncount = 6\n"
                                      "at = 40 s\n" FIRST,
                                      (const char *)overlay);
     bool down[NODES] = { false }, again[NODES] = { false }, victim[NODES] = { false };
@@ -101,7 +101,7 @@ static void flap_keeps_its_periods(void)
 static char *links_with_seed(const char *overlay, int seed, uint32_t replication)
 {
     g_autoptr(RunResult) result = run(replication,
-                                      "[scenario]\nduration = 15 s\n[network]\nlatency = 20 ms\n" FLOOD
+                                      "[scenario]\nsettle = 0 s\nduration = 15 s\n[network]\nlatency = 20 ms\n" FLOOD
                                       "[overlay]\nkind = %s\nnodes = 60\nseed = %d\njoin = uniform(0 s, 5 s)\n",
                                       overlay, seed);
     GString *text = g_string_new(NULL);
@@ -121,7 +121,7 @@ static void seed_fixes_the_overlay(gconstpointer overlay)
 
 static void all_join_through_the_contact(void)
 {
-    g_autoptr(RunResult) result = run(0, "[scenario]\nduration = 1 ms\n" NETWORK FLOOD "[overlay]\nkind = hyparview\n"
+    g_autoptr(RunResult) result = run(0, "[scenario]\nsettle = 0 s\nties = by-number\nduration = 1 ms\n" NETWORK FLOOD "[overlay]\nkind = hyparview\n"
                                          "nodes = 60\ncontact = 9\n");
     g_assert_cmpuint(result->links->len, ==, NODES - 1);
     for (guint i = 0; i < result->links->len; i++) {
@@ -135,10 +135,10 @@ static double reached_after_split(const char *rejoin, uint32_t replication)
 {
     g_autoptr(RunResult) result =
         run(replication,
-            NETWORK "connection-timeout = 1 s\n" FLOOD
-                    "[overlay]\nkind = hyparview\nnodes = 60\njoin = uniform(0 s, 5 s)\npassive = 10\n"
-                    "contact = 0\nshuffle-period = 2 s\nkeep-alive = 2 s\nrejoin = %s\n[workload w]\nkind = publish\n"
-                    "start = 180 s\n[failure split]\nkind = partition\nat = 20 s\nuntil = 150 s\n",
+            "[scenario]\nties = by-number\n" NETWORK "connection-timeout = 1 s\n" FLOOD
+            "[overlay]\nkind = hyparview\nnodes = 60\njoin = uniform(0 s, 5 s)\npassive = 10\n"
+            "contact = 0\nshuffle-period = 2 s\nkeep-alive = 2 s\nrejoin = %s\n[workload w]\nkind = publish\n"
+            "start = 180 s\n[failure split]\nkind = partition\nat = 20 s\nuntil = 150 s\n",
             rejoin);
     return metric_value(result, "delivery_ratio");
 }

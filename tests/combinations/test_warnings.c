@@ -12,6 +12,7 @@
 #define SCRIBE "[overlay]\nkind = pastry\nnodes = 40\n[protocol]\nkind = scribe\n"
 #define GOSSIPSUB NETWORK "[overlay]\nkind = complete\nnodes = 40\n[protocol]\nkind = gossipsub\n"
 #define BASE NETWORK TREE WORK
+#define UNSETTLED "[scenario]\nsettle = 0 s\n" NETWORK
 #define CRASH "[failure f]\nkind = crash\n"
 #define ON_NOBODY "[nodes few]\nmembers = 0 %\n[failure f]\nnodes = nodes(few)\n"
 #define RPC \
@@ -96,16 +97,18 @@ static const Case remarks[] = {
     { NETWORK WORK "publications = 1\n[overlay]\nkind = chain\nnodes = 4\n[protocol]\nkind = flood\n" CRASH
                    "nodes = 1\nrecover-after = 1 us\n[failure g]\nkind = crash\nnodes = 2\n",
       NULL },
-    { NETWORK WORK LIVE, "before the overlay has formed" },
-    { NETWORK WORK "start = 20 s\n" LIVE, NULL },
-    { NETWORK WORK "start = 10 ms\n" LIVE, "up to 10 ms missed nodes" },
-    { NETWORK WORK TREE "repair = root\njoin = latency\n", "still forming" },
-    { NETWORK WORK SCRIBE, "up to 0 s missed nodes" },
-    { NETWORK WORK "start = 2 s\n" SCRIBE, NULL },
-    { NETWORK WORK "start = 2 s\n" SCRIBE "[failure f]\nkind = partition\nat = 2010 ms\nuntil = 2500 ms\n", NULL },
-    { NETWORK WORK "publications = 1\n" MESH "kind = gossip\nmode = pull\nfanout = 1\ninterval = 4 s\n",
+    { UNSETTLED WORK LIVE, "before the overlay has formed" },
+    { UNSETTLED WORK "start = 20 s\n" LIVE, NULL },
+    { UNSETTLED WORK "start = 10 ms\n" LIVE, "up to 10 ms missed nodes" },
+    { UNSETTLED WORK TREE "repair = root\njoin = latency\n", "still forming" },
+    { UNSETTLED WORK SCRIBE, "up to 0 s missed nodes" },
+    { UNSETTLED WORK "start = 2 s\n" SCRIBE, NULL },
+    { UNSETTLED WORK "start = 2 s\n" SCRIBE "[failure f]\nkind = partition\nat = 2010 ms\nuntil = 2500 ms\n", NULL },
+    { "[scenario]\ndrain = 10 s\n" NETWORK WORK "publications = 1\n" MESH
+      "kind = gossip\nmode = pull\nfanout = 1\ninterval = 4 s\n",
       "ended too early" },
-    { NETWORK WORK MESH "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n", NULL },
+    { "[scenario]\ncost-window = run\n" NETWORK WORK MESH
+      "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n", NULL },
     { "[scenario]\ndrain = 50 ms\n" BASE, "ended too early: at 9.05 s, 1 publication was" },
     { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
     { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },

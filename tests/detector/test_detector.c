@@ -6,7 +6,7 @@ static const char *const detectors[] = { "detector = heartbeat", "detector = swi
 
 static char *meshed(const char *overlay, const char *rest)
 {
-    return g_strdup_printf("[scenario]\nseed = 3\nduration = 60 s\n[network]\nlatency = 10 ms\n[overlay]\n"
+    return g_strdup_printf("[scenario]\nseed = 3\nduration = 60 s\n[network]\ncrashed-nodes = reset\nlatency = 10 ms\n[overlay]\n"
                            "kind = hyparview\n"
                            "nodes = 100\nshuffle-period = 1 h\n%s\n[protocol]\nkind = flood\n%s\n", overlay, rest);
 }

@@ -8,14 +8,14 @@
 static void an_attack_crashes_the_root_first(void)
 {
     g_autoptr(RunResult) result = failing(KARY, "kind = attack\nby = root\ncount = 3\nat = 2 s\nevery = 1 s\n"
-                                                "recover-after = 9 s");
+                                                "recover-after = 9 s\nspare = none");
     g_autofree char *events = events_text(result);
     g_assert_true(g_str_has_prefix(events, "down 0 2, down "));
     g_assert_nonnull(strstr(events, "down 1 "));
     g_assert_nonnull(strstr(events, "down 2 "));
     g_assert_nonnull(strstr(events, "up 0 11"));
     g_autoptr(RunResult) all = failing("kind = chain\nnodes = 6", "kind = attack\nby = root\ncount = 6\nat = 1 s\n"
-                                                                  "every = 1 s");
+                                                                  "every = 1 s\nspare = none");
     assert_events(all, "down 0 1, down 1 2, down 2 3, down 3 4, down 4 5, down 5 6");
     /* 2 of 14 */
     g_autoptr(RunResult) spared = failing(KARY, "kind = attack\nby = root\nbudget = 14 %\nspare = source");
@@ -47,10 +47,10 @@ static void an_attack_by_degree_or_betweenness(void)
     g_autofree char *path = given_file("stars.edgelist", edges->str, -1);
     g_string_free(edges, TRUE);
     g_autofree char *overlay = g_strdup_printf("kind = file\nformat = edgelist\npath = %s", path);
-    g_autoptr(RunResult) degree = failing(overlay, "kind = attack\ncount = 2\nat = 1 s");
+    g_autoptr(RunResult) degree = failing(overlay, "kind = attack\ncount = 2\nat = 1 s\nspare = none");
     g_autofree char *events = events_text(degree);
     g_assert_cmpstr(events, ==, "down 0 1, down 10 1");
-    g_autoptr(RunResult) between = failing(overlay, "kind = attack\nby = betweenness\ncount = 3\nat = 1 s");
+    g_autoptr(RunResult) between = failing(overlay, "kind = attack\nby = betweenness\ncount = 3\nat = 1 s\nspare = none");
     g_autofree char *three = events_text(between);
     g_assert_cmpstr(three, ==, "down 0 1, down 10 1, down 20 1");
 }
@@ -60,9 +60,10 @@ static void an_adaptive_attack_recomputes_degrees(void)
 {
     g_autofree char *path = given_file("a.edgelist", "0 1\n0 2\n0 3\n1 2\n1 3\n4 5\n4 6\n", -1);
     g_autofree char *overlay = g_strdup_printf("kind = file\nformat = edgelist\npath = %s\ndisconnected = keep", path);
-    g_autoptr(RunResult) plain = failing(overlay, "kind = attack\ncount = 2\nat = 1 s");
+    g_autoptr(RunResult) plain = failing(overlay, "kind = attack\ncount = 2\nat = 1 s\nspare = none");
     assert_events(plain, "down 0 1, down 1 1");
-    g_autoptr(RunResult) adaptive = failing(overlay, "kind = attack\nadaptive = yes\ncount = 3\nat = 1 s\nevery = 1 s");
+    g_autoptr(RunResult) adaptive = failing(overlay, "kind = attack\nadaptive = yes\ncount = 3\nat = 1 s\nevery = 1 s\n"
+                                                     "spare = none");
     g_autofree char *events = events_text(adaptive);
     g_assert_nonnull(strstr(events, "down 4 "));            /* it still has 2 links */
     assert_fault("kind = attack", "number of nodes missing; set 'fraction' or 'count'");

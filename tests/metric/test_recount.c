@@ -7,7 +7,7 @@ enum { NODES = 60, SPLIT_FROM = 40, MOST_AGES = 8, MOST_DEPTHS = 32, REPLICATION
 
 /* A sparse mesh with churn, crashes, cut links, a partition and loss.  Nodes pull publications after a restart. */
 #define TEXT(protocol) \
-    "[scenario]\nduration = 25 s\n[network]\nlatency = 10 ms\nloss = 2 %\n[overlay]\nkind = random-regular\ndegree = 4\nnodes = 60\n" \
+    "[scenario]\nsettle = 0 s\nties = by-number\ncost-window = run\nduration = 25 s\n[network]\nlatency = 10 ms\nloss = 2 %\n[overlay]\nkind = random-regular\ndegree = 4\nnodes = 60\n" \
     "[protocol]\n" protocol "\n" \
     "[workload often]\nkind = publish\npublications = 40\ninterval = 500 ms\nsize = 100 B\n" \
     "[workload seldom]\nkind = publish\nsource = 1\npublications = 6\ninterval = 3 s\nstart = 250 ms\nsize = 700 B\n" \
@@ -246,12 +246,12 @@ static void deliveries_and_latencies(void)
 /* Classes are counted on their own.  A class of all nodes has the values of the run. */
 static void a_class_of_all_nodes(void)
 {
-    static const char head[] = "[scenario]\nduration = 25 s\n[network]\n";
+    static const char head[] = "[scenario]\nsettle = 0 s\nties = by-number\ncost-window = run\nduration = 25 s\n[network]\n";
     static const char *const settings[] = { "", "warmup = 7 s\n", "deadline = 25 ms\n" };
     g_autofree char *path = given_file("classes.csv", "100 %, unlimited, unlimited, all\n", -1);
     for (size_t i = 0; i < 2 * G_N_ELEMENTS(settings); i++) {
         const char *rest = (i % 2 ? pulling : text) + strlen(head);
-        g_autofree char *with = g_strdup_printf("[scenario]\nduration = 25 s\n%s[network]\nclasses = %s\n%s",
+        g_autofree char *with = g_strdup_printf("[scenario]\nsettle = 0 s\nties = by-number\ncost-window = run\nduration = 25 s\n%s[network]\nclasses = %s\n%s",
                                                 settings[i / 2], path, rest);
         g_autoptr(RunResult) result = run_text(with, 0);
         guint compared = 0;

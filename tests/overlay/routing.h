@@ -113,7 +113,7 @@ static inline RunResult *routing_run(uint32_t nodes, const char *scenario, const
                                      int random_keys)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\n%s\n[network]\nlatency = %d ms\n[overlay]\nnodes = %u\n%s\n[protocol]\nkind = flood\n"
+        "[scenario]\n%s\n[network]\ncrashed-nodes = reset\nlatency = %d ms\n[overlay]\nnodes = %u\n%s\n[protocol]\nkind = flood\n"
         "%s\n", scenario, LATENCY_MS, nodes,
         overlay, extra);
     g_autoptr(Plan) plan = plan_text(text);

@@ -11,7 +11,7 @@
 static char *text_of(const char *uploads, const char *keys, const char *rest)
 {
     g_auto(GStrv) rates = g_strsplit(uploads, " ", -1);
-    GString *text = g_string_new("[network]\nlatency = 10 ms\n[protocol]\nkind = tree\n");
+    GString *text = g_string_new("[scenario]\nties = by-number\n[network]\nlatency = 10 ms\n[protocol]\nkind = tree\n");
     for (guint v = 0; rates[v]; v++)
         g_string_append_printf(text, "[nodes n%u]\nmembers = %u..%u\nnetwork.upload = %s Mbit/s\n", v, v, v, rates[v]);
     g_string_append_printf(text, "[overlay]\nkind = upload-tree\nnodes = %u\n%s\n%s", g_strv_length(rates), keys, rest);

@@ -113,7 +113,8 @@ static void a_prune_carries_its_backoff(void)
     for (int deployed = 0; deployed < 2; deployed++) {
         g_autoptr(RunResult) result = run("latency = 10 ms", "kind = complete\nnodes = 2", "prune-backoff = 1 s\n",
                                           deployed ? "real-sizes = yes" : "",
-                                          ONE "[nodes alone]\nmembers = 0..0\nprotocol.d = 0\nprotocol.d-low = 0\n"
+                                          ONE "[scenario]\nsettle = 0 s\n"
+                                              "[nodes alone]\nmembers = 0..0\nprotocol.d = 0\nprotocol.d-low = 0\n"
                                               "protocol.d-high = 0\nprotocol.prune-backoff = 1 h\n");
         g_assert_cmpfloat(metric_value(result, "prunes"), ==, 1);
     }

@@ -6,7 +6,7 @@
 
 #define PUBLISH "[workload w]\nkind = publish\nstart = 10 s\n"
 #define ONE PUBLISH "publications = 1\n"
-#define UNTIL(time) "[scenario]\nduration = " time "\n[workload w]\nkind = publish\npublications = 1"
+#define UNTIL(time) "[scenario]\nsettle = 0 s\nduration = " time "\n[workload w]\nkind = publish\npublications = 1"
 #define PAIR "kind = complete\nnodes = 2"
 #define TRIANGLE "kind = complete\nnodes = 3"
 #define NO_MESH "d = 0\nd-low = 0\nd-high = 0\nd-out = 0\nflood-publish = no\n"

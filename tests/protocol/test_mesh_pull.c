@@ -8,7 +8,7 @@
 /* The arguments are added to the sections [scenario], [network], [overlay] and [protocol]. */
 static char *text_of(const char *before, const char *network, const char *overlay, const char *keys, const char *rest)
 {
-    return g_strdup_printf("[scenario]\n%s\n[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = mesh-pull\n%s\n"
+    return g_strdup_printf("[scenario]\nties = by-number\n%s\n[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = mesh-pull\n%s\n"
                            "%s\n", before, network,
                            overlay, keys, rest);
 }
@@ -31,8 +31,9 @@ static void every_node_receives_each_piece_once(void)
         { "kind = kary-tree\narity = 3\nnodes = 40", 40, 39 },
     };
     /* Timeouts that never expire. */
-    static const char *const keys[] = { "timeout = 1 h", "timeout = 1 h\nschedule = rarest-first\nrequests = 1",
-                                        "timeout = 1 h\noverride = no" };
+    static const char *const keys[] = { "announce = immediate\ntimeout = 1 h",
+                                        "announce = immediate\ntimeout = 1 h\nschedule = rarest-first\nrequests = 1",
+                                        "announce = immediate\ntimeout = 1 h\noverride = no" };
     static const double pieces = 20;
     for (size_t i = 0; i < G_N_ELEMENTS(rows) * G_N_ELEMENTS(keys); i++) {
         const char *overlay = rows[i / G_N_ELEMENTS(keys)].overlay, *with = keys[i % G_N_ELEMENTS(keys)];
@@ -76,12 +77,13 @@ static void lost_pieces_are_requested_again(void)
 {
     static const char mesh[] = "kind = random-regular\ndegree = 6\nnodes = 300", chain[] = "kind = chain\nnodes = 6";
     static const struct { const char *overlay, *keys; double least, most; } rows[] = {
-        { mesh, "timeout = 500 ms", 0.999, 1 },         /* all six announcements are lost once in 16,000 cases */
-        { mesh, "announce = both\ntimeout = 500 ms", 1, 1 },
+        /* All six announcements are lost once in 16,000 cases. */
+        { mesh, "announce = immediate\ntimeout = 500 ms", 0.999, 1 },
+        { mesh, "announce = both\nperiod = 1 s\ntimeout = 500 ms", 1, 1 },
         { mesh, "announce = periodic\ntimeout = 500 ms", 1, 1 },
-        { mesh, "timeout = 100 s", 0.1, 0.9 },
-        { chain, "announce = both\ntimeout = 500 ms", 1, 1 },
-        { chain, "timeout = 500 ms", 0.1, 0.9 },
+        { mesh, "announce = immediate\ntimeout = 100 s", 0.1, 0.9 },
+        { chain, "announce = both\nperiod = 1 s\ntimeout = 500 ms", 1, 1 },
+        { chain, "announce = immediate\ntimeout = 500 ms", 0.1, 0.9 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_test_message("%s %s", rows[i].overlay, rows[i].keys);

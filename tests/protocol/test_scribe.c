@@ -12,7 +12,7 @@ static const char *const overlays_with_keys[] = {
 static RunResult *run_over(const char *overlay, uint32_t nodes, const char *before, const char *rest)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\n%s\n[network]\nlatency = uniform(5 ms, 50 ms)\n[overlay]\n%s\nnodes = %u\n[protocol]\n"
+        "[scenario]\n%s\n[network]\ncrashed-nodes = reset\nlatency = uniform(5 ms, 50 ms)\n[overlay]\n%s\nnodes = %u\n[protocol]\n"
         "kind = scribe\nheartbeat = 2 s\ntimeout = 6 s\n%s\n",
         before, overlay, nodes, rest);
     g_test_message("%s", overlay);
@@ -82,7 +82,7 @@ static void each_link_costs_two_messages_per_heartbeat(void)
 /* Of two nodes, one is the root, and the other joins below it. */
 static void joins_and_parents_are_counted(void)
 {
-    g_autoptr(RunResult) result = run_over("kind = pastry\nkeep-alive = 1 h", 2, "duration = 60 s",
+    g_autoptr(RunResult) result = run_over("kind = pastry\nkeep-alive = 1 h", 2, "settle = 0 s\nduration = 60 s",
                                            "[workload w]\nkind = publish\npublications = 1\n");
     g_assert_cmpfloat(metric_value(result, "joins"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "forwarding_share"), ==, 0.5);
@@ -134,7 +134,7 @@ static void the_tree_follows_a_new_root_at_once(void)
     static const char *const keys[] = { "", "max-degree = 3" };
     for (uint32_t i = 0; i < 8; i++) {
         g_autofree char *text = g_strdup_printf(
-            "[scenario]\nduration = 100 s\nwarmup = 50 s\n[network]\nlatency = 20 ms\n[overlay]\nkind = pastry\n"
+            "[scenario]\nsettle = 0 s\nduration = 100 s\nwarmup = 50 s\n[network]\nlatency = 20 ms\n[overlay]\nkind = pastry\n"
             "nodes = 32\nids = even\n[workload w]\nkind = publish\nsource = 7\npublications = 500\ninterval = 100 ms\n"
             "start = 40 s\n[failure late]\nkind = crash\nnodes = 28\nat = 0 s\nrecover-after = 60 s\n[protocol]\n"
             "kind = scribe\n%s\n", keys[i % 2]);
@@ -147,7 +147,7 @@ static void the_tree_follows_a_new_root_at_once(void)
 static void a_limit_by_upload_prevents_overload(void)
 {
     static const struct { const char *keys; double least, most; } rows[] = {
-        { "", 0, 0.6 }, { "max-degree = upload", 1, 1 }, { "max-degree = 2", 1, 1 },
+        { "max-degree = 0", 0, 0.6 }, { "max-degree = upload", 1, 1 }, { "max-degree = 2", 1, 1 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *text = g_strdup_printf(

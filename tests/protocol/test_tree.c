@@ -7,12 +7,16 @@
 
 #define ADD(name) g_test_add_func("/tree/" #name, name)
 
-/* Heartbeats at whole seconds; 10 ms per hop. */
+/* Heartbeats at whole seconds; 10 ms per hop.  Repair elects no new root, and limits the degree only if `keys` do. */
 static char *text_of(const char *before, const char *overlay, const char *keys, const char *rest)
 {
-    return g_strdup_printf("[scenario]\n%s\n[network]\nlatency = 10 ms\n[overlay]\n%s\n[protocol]\nkind = tree\n"
-                           "clock = synchronous\n%s\n"
-                           "%s\n", before, overlay, keys, rest);
+    bool repairs = strstr(keys, "repair = ") && !strstr(keys, "repair = none");
+    const char *root = repairs ? "new-root = no\n" : "";
+    const char *degree = repairs && !strstr(keys, "max-degree") ? "max-degree = 0\n" : "";
+
+    return g_strdup_printf("[scenario]\nsettle = 0 s\nties = by-number\n%s\n[network]\nlatency = 10 ms\n[overlay]\n%s\n"
+                           "[protocol]\nkind = tree\nclock = synchronous\n%s%s%s\n%s\n",
+                           before, overlay, root, degree, keys, rest);
 }
 
 static const char binary[] = "kind = kary-tree\narity = 2\nnodes = 15";
@@ -448,8 +452,8 @@ static void searches_shorten_the_hops(void)
     static const char *const periods[] = { "1 h", "2 s" };
     double hop[2];
     for (int i = 0; i < 2; i++) {
-        g_autofree char *text = g_strdup_printf("[scenario]\nduration = 160 s\n[network]\nlatency = euclidean(100 ms)\n"
-                                                "[overlay]\n"
+        g_autofree char *text = g_strdup_printf("[scenario]\nties = by-number\nduration = 160 s\n"
+                                                "[network]\nlatency = euclidean(100 ms)\n[overlay]\n"
             "kind = complete\nnodes = 100\njoin = uniform(0 s, 20 s)\n[protocol]\nkind = tree\nrepair = grandparent\n"
             "join = latency\n"
             "max-degree = 4\nimprove = %s\n[workload w]\nkind = publish\npublications = 1200\nstart = 30 s\n"

@@ -22,11 +22,11 @@ static RunResult *run_lines(const char *text, uint32_t replication)
 static RunResult *restart_run(const char *start, const char *keys)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario];duration = 40 s;[network];latency = 10 ms;[overlay];kind = kary-tree;arity = 2;nodes = 7;"
+        "[scenario];settle = 0 s;duration = 40 s;[network];latency = 10 ms;[overlay];kind = kary-tree;arity = 2;nodes = 7;"
         "[workload w];kind = publish;publications = 1;start = %s;"
         "[failure f];kind = crash;nodes = 1;at = 1 ns;recover-after = 6 s;"
-        "[protocol];kind = tree;repair = grandparent;%s;",
-        start, keys);
+        "[protocol];kind = tree;repair = grandparent;%s;%s;",
+        start, strstr(keys, "max-degree") ? "" : "max-degree = 0", keys);
     return run_lines(text, 0);
 }
 

@@ -14,7 +14,7 @@ class Mine(banyan.Protocol):
     def at_end(self):
         self.send(self.neighbors[0], self.new_publication())
 """)
-file = write("s.ini", f"[scenario]\nreplications = 1\n{NETWORK}[overlay]\nkind = chain\nnodes = 2\n"
+file = write("s.ini", f"[scenario]\ncost-window = run\nreplications = 1\n{NETWORK}[overlay]\nkind = chain\nnodes = 2\n"
              "[protocol]\nkind = mine\n[workload w]\nkind = publish\npublications = 1\n")
 
 rows = run(file, *PLUGIN)

@@ -32,7 +32,7 @@ static const Protocol probe = {
 static RunResult *run(const char *more)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 4\n[protocol]\nkind = flood\n"
+        "[scenario]\nsettle = 0 s\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 4\n[protocol]\nkind = flood\n"
         "[workload w]\nkind = publish\npublications = 1\n[failure f]\nkind = crash\nnodes = 1\nat = 3 s\nrecover-after = 1 s\n%s", more);
     g_autoptr(Plan) plan = plan_text(text);
     memset(has, 0, sizeof has);

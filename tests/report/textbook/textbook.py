@@ -122,7 +122,7 @@ def hops(edges, down=()):
 
 INNER, ROOT = "crash; nodes = 1; at = 9.5 s", "crash; nodes = 0; at = 9.5 s"
 ALL, BACK = "crash; fraction = 100 %; at = 9.5 s", "; recover-after = 5 s"
-HALF = scenario(fail="crash; fraction = 50 %; at = 9.5 s", runs=10, defaults=None)  # it may hit the source
+HALF = scenario(fail="crash; fraction = 50 %; at = 9.5 s; spare = none", runs=10)  # it may hit the source
 
 
 def mean_of_live_sources():

@@ -63,6 +63,7 @@ static void receive(Node *self, NodeId from, const Message *message)
 static const Protocol batches = { .variant = { .name = "batches" }, .publish = publish, .receive = receive };
 
 #define RING(nodes) \
+    "[scenario]\nsettle = 0 s\n" \
     "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = " #nodes "\n[protocol]\nkind = batches\n" \
     "[workload w]\nkind = publish\npublications = 3\nsize = 100 B\n"
 

@@ -93,8 +93,9 @@ static const Protocol protocol = {
 static RunResult *run_tested_on(const char *network, const char *keys, const char *extra)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\nduration = 1 s\n[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = hyparview\nnodes = %d\n%s\n"
-        "[protocol]\nkind = flood\n%s\n", network, NODES, keys, extra);
+        "[scenario]\nsettle = 0 s\nduration = 1 s\n[network]\nlatency = 10 ms\n%s\n%s\n"
+        "[overlay]\nkind = hyparview\nnodes = %d\n%s\n[protocol]\nkind = flood\n%s\n",
+        strstr(network, "crashed-nodes") ? "" : "crashed-nodes = reset", network, NODES, keys, extra);
     g_autoptr(Plan) plan = plan_text(text);
     Scenario *scenario = (Scenario *)plan->scenarios[0];
     const Variant *kept = scenario->overlay.variant, *kept_protocol = scenario->protocol.variant;
@@ -203,7 +204,7 @@ static void all_neighbors_can_be_replaced(void)
     static const LiveOverlay replacing = { .state_size = 1, .start = start_with_many, .receive = receive, .timer = timer };
     static const Overlay kind = { .variant = { .name = "tested" }, .live = &replacing };
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\nduration = 1 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = hyparview\nnodes = %d\n"
+        "[scenario]\nsettle = 0 s\nduration = 1 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = hyparview\nnodes = %d\n"
         "[protocol]\nkind = flood\n", MANY);
     g_autoptr(Plan) plan = plan_text(text);
     const Variant *kept = plan->scenarios[0]->overlay.variant;

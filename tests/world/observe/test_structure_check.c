@@ -9,7 +9,7 @@
 #include "world/publications.h"
 
 #define COMMON \
-    "[scenario]\nduration = 20 s\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nsource = 0\n" \
+    "[scenario]\nties = by-number\nduration = 20 s\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nsource = 0\n" \
     "publications = 3\ninterval = 3 s\n"
 
 /* Node 1 has the parent 0, and the children 3 and 4.  Node 6 is down from 1 s on. */

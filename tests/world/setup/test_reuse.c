@@ -24,7 +24,7 @@ static const Case cases[] = {
     { "latency", UNIFORM MESH LOAD TWO "network.latency = uniform(10 ms, 90 ms)\n", { 2, 0, 0 } },
     { "asymmetric", UNIFORM MESH LOAD TWO "network.asymmetric = yes\n", { 2, 0, 0 } },
     { "access", UNIFORM MESH LOAD "[sweep]\nnetwork.access = 0 ms, 1 ms, 2 ms\n", { 4, 4, 0 } },
-    { "long", "[network]\nlatency = uniform(1 s, 9 s)\n" MESH LOAD TWO, { 2, 2, 0 } },
+    { "long", "[scenario]\ndrain = 10 s\n[network]\nlatency = uniform(1 s, 9 s)\n" MESH LOAD TWO, { 2, 2, 0 } },
     { "override",
       UNIFORM "[overlay]\nkind = ring\nnodes = 40\n" LOAD "[link 0-1]\nlatency = 1 ms\n"
               "[sweep]\nlink.0-1.latency = 1 ms, 2 ms\n",

@@ -23,6 +23,7 @@ static SimTime delivered(const RunResult *result, guint i)
 static RunResult *converge(const char *network, const char *rest)
 {
     g_autofree char *text = g_strdup_printf(
+        "[scenario]\nties = by-number\n"
         "[network]\n%s\n[overlay]\nkind = star\nnodes = 5\n[protocol]\nkind = flood\nhop-limit = 1\n[workload w]\n"
         "kind = publish\nsource = 1..4\npublications = 4\ninterval = 0 s\n%s\n", network, rest);
     return run_text(text, 0);

@@ -8,7 +8,7 @@ CONNECTED = "[protocol] over = connection; [network] upload = 20 Mbit/s; "
 # A node sends at most 11 copies of 128 kB per second, which is 56 % of its uplink.
 CHURN = (CONNECTED + "latency = uniform(10 ms, 100 ms); [scenario] replications = 4; deadline = 3 s; warmup = 5 s; "
          "[overlay] kind = random-regular; degree = 12; nodes = 200; [workload w] size = 128 kB; publications = 15; "
-         "[failure f] kind = churn; session = exponential(15 s); downtime = exponential(10 s)")
+         "[failure f] kind = churn; session = exponential(15 s); downtime = exponential(10 s); spare = none")
 
 # The hub of a star sends 4 Mbit/s to each of four leaves.  Leaf 1 loses power at 1 s.
 STAR = (CONNECTED + "upload = 100 Mbit/s; crashed-nodes = silent; queue = unlimited; "

@@ -114,7 +114,7 @@ static double series_at(const RunResult *result, const char *name, double time)
  * come 1, 2, 2, 3, 3. */
 static void test_by_hand(void)
 {
-    g_autoptr(RunResult) result = run_text("[scenario]\nduration = 4 s\n" TEN_NODES, 0);
+    g_autoptr(RunResult) result = run_text("[scenario]\nsettle = 0 s\nduration = 4 s\n" TEN_NODES, 0);
     IS("level_mean", 1.5 * 2.5);
     IS("level_min", -12);
     IS("level_max", 24);
@@ -139,7 +139,7 @@ static void test_by_hand(void)
 static void test_warmup_and_crash(void)
 {
     g_autoptr(RunResult) result = run_text(
-        "[scenario]\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n", 0);
+        "[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = 3 s\n" TEN_NODES "[failure f]\nkind = crash\nnodes = 9\nat = 2.5 s\n", 0);
     IS("level_mean", 1 * 3.5);
     IS("level_max", 20);
     IS("ticks", 18 + 900);
@@ -151,7 +151,7 @@ static void test_warmup_and_crash(void)
 static void test_sets_and_ratios(void)
 {
     g_autoptr(RunResult) result = run_text(
-        "[scenario]\nduration = 4 s\n" TEN_NODES "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
+        "[scenario]\nsettle = 0 s\nduration = 4 s\n" TEN_NODES "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
         "[metric each]\nof = ticks\nper = linked\n[metric twice]\nof = level_max\nper = each\n"
         "[metric gain]\nof = level_max[nodes.others]\nper = level_max[nodes.middle]\n"
         "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n",
@@ -195,7 +195,7 @@ static void test_built_in_counter(void)
 static void test_threads(void)
 {
     static const char text[] =
-        "[scenario]\nduration = 4 s\nwarmup = 500 ms\n[network]\nlatency = uniform(5 ms, 50 ms)\n"
+        "[scenario]\nsettle = 0 s\nduration = 4 s\nwarmup = 500 ms\n[network]\nlatency = uniform(5 ms, 50 ms)\n"
         "[overlay]\nkind = random-regular\nnodes = 400\ndegree = 6\n[protocol]\nkind = meter\n"
         "[workload news]\nkind = publish\npublications = 8\ninterval = 300 ms\nsource = random\n"
         "[failure f]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(1 s)\n"
