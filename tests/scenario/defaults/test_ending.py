@@ -97,7 +97,7 @@ def restarts() -> None:
 
 def overload() -> None:
     path = f"{HERE}/window/overload.ini"
-    Result(path, "--replications", 2, "--set=failure.crashes.fraction=0")
+    Result(path, "--replications", 2, "--set=failure.crashes.fraction=0", "--set=scenario.drain=10667 ms")
     # The source sends 4 copies of 107 ms each per 160 ms, so by 30.5 s it has sent those of the first 11.4 s.
     for name in DELIVERY, "latency_p50_ms":
         last, = rows("SELECT max(time_s) FROM series WHERE name = ?", name)[0]
@@ -110,7 +110,7 @@ def overload() -> None:
           "why names the link, and does not advise a longer drain", said)
     check(re.search(r"from a longer run, which delivers [\d,]+ more", said), "it says where its times are from", said)
 
-    Result(path, "--replications", 1)
+    Result(path, "--replications", 1, "--set=scenario.drain=10667 ms")
     equal(rows("SELECT value FROM metric WHERE name = 'delivery_recovered' AND value NOTNULL"), [],
           "pending deliveries are no drop")
 

@@ -32,7 +32,6 @@ typedef struct Ending {
     bool goes_on;          /* members that stayed up were reached in the second half of the drain */
     bool misses_are_final; /* no longer try can deliver more (quiescence.h) */
     bool awaits_contacts;  /* later random contacts would reach members that lack a publication (slow_contacts.h) */
-    bool overloaded;       /* by a stream, whose backlog says more than a longer run would */
     bool fails_idle;       /* failures after the last delivery may have changed the cost, or who stayed up */
     bool awaits_restarts;  /* members lack publications that a node may fetch when it restarts after the end */
     bool awaits_accidents; /* members lack publications that they may fetch after a false suspicion (slow_contacts.h) */

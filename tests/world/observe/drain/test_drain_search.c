@@ -107,7 +107,6 @@ static void the_drain_doubles_while_publications_spread(void)
         { "40 80", 80, .reports = { { IN_FLIGHT }, { MORE } } },
         { "40 80", 40, .reports = { { SPREADS }, { SPREADS } } },
         { "40 80 160", 160, .reports = { { IN_FLIGHT }, { IN_FLIGHT }, { MORE } } },
-        { "40", 40, .reports = { { IN_FLIGHT, .overloaded = true } } },
         { "40", 40, .reports = { { .left.either.members = 1 } } },
         { "40 80", 40, .reports = { { .left.either.members = 1, .goes_on = true } } },
         { "40", 40, .reports = { { .left = { .expected_bytes = 1000, .under_way.bytes = 10 } } } },
@@ -189,7 +188,6 @@ static void failures_in_the_idle_time_cut_the_drain(void)
         { "40 10", 40, .reports = { { DISTORTED }, { TOO_LARGE } } },
         { "40 39", 39, .reports = { { DISTORTED, .needed = 38 * SIM_S } } },
         { "40", 40, .reports = { { DISTORTED, .needed = 39 * SIM_S } } },
-        { "40", 40, .reports = { { DISTORTED, IN_FLIGHT, .overloaded = true } } },
         { "40 80 10", 10, .reports = { { DISTORTED, IN_FLIGHT } } },
     };
     check(rows, G_N_ELEMENTS(rows));
@@ -210,7 +208,6 @@ static void another_try_replaces_the_first(void)
         { "40 20 10 80", 10, { [1] = { .deliveries = 1 }, [3] = { DISTORTED } }, CHURN },
 
         { "40 100", 100, { [1] = { .events = 20000000 } }, CONFIRMED },
-        { "40 100 40", 40, { [1] = { .overloaded = true } }, .uncounted = 2, CONFIRMED },
         { "40 100 40 100", 100, { [2] = { COSTS(100) } }, .uncounted = 2, .failing = 2, CONFIRMED },
         { "40 100 40 100", 100, { [1] = { TOO_LARGE }, { COSTS(100) } }, .uncounted = 2, CONFIRMED },
         { "40 100 40 100", 100, { [1] = { TOO_LARGE, .returned = 1 }, { COSTS(100) } }, .uncounted = 2, CONFIRMED },

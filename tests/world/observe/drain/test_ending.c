@@ -285,19 +285,6 @@ static void a_copy_for_a_crashed_node_reaches_nobody(void)
     }
 }
 
-/* One of two publications is half of all bytes.  The queues of such a transfer end by themselves. */
-static void only_a_stream_is_overloaded(void)
-{
-    for (int is_stream = 0; is_stream < 2; is_stream++) {
-        g_autoptr(World) world = staged_new(is_stream ? "" : "workload.w.publications = 2", PULL CHURN(3, 1));
-        const NodeUse uses[3] = { { .overloaded = true } };
-        world->seen.uses = g_memdup2(uses, sizeof uses);
-
-        Ending ending = completed(world, (Ending){ .left.open.members = 1 });
-        g_assert_true(ending.overloaded == is_stream && ending.awaits_restarts != is_stream);
-    }
-}
-
 #define CASE(name) g_test_add_func("/ending/" #name, name)
 
 int main(int argc, char **argv)
@@ -315,6 +302,5 @@ int main(int argc, char **argv)
     CASE(a_checkpoint_finds_who_lacks_a_publication);
     CASE(a_miss_is_final_if_no_answer_can_come);
     CASE(a_copy_for_a_crashed_node_reaches_nobody);
-    CASE(only_a_stream_is_overloaded);
     return g_test_run();
 }
