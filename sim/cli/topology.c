@@ -14,7 +14,6 @@
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"
-#include "graph/numbers.h"
 #include "figure/plot_picture.h"
 #include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
@@ -172,18 +171,6 @@ static void print_columns(const Topology *topology)
     }
 }
 
-/* Says so if a scenario would count the nodes differently from the file. */
-static void print_numbers(const Topology *topology)
-{
-    g_autofree uint64_t *numbers = topology_numbers(topology);
-    NodeId node = 0;
-    while (numbers && node < topology->nodes && numbers[node] == node) node++;
-    if (!numbers || node == topology->nodes) return;
-    row("numbers", "node %u of a scenario is node %" G_GUINT64_FORMAT " of the file, unless you write:", node,
-        numbers[node]);
-    row("in [overlay]", "numbers = file");
-}
-
 /* Prints the line for a column of losses or bandwidths, if all its cells can be read. */
 static void print_quantity(const OverlayFile *file, Unit kind)
 {
@@ -280,7 +267,6 @@ static bool run(char **arguments, GError **error)
     if (drawing && !draw(topology, arguments[0], error)) return false;
     print_figures(topology, &figures);
     print_columns(topology);
-    if (topology->found.links && !arguments[1] && figures.components == 1) print_numbers(topology);
     if (topology->found.links) print_advice(topology, file, path, figures.components == 1);
     if (output) print_differences(&copy);
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);

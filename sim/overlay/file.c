@@ -30,9 +30,9 @@ static const Param params[] = {
       "path of the file; gzip is supported; table(FILE, from = COLUMN, to = COLUMN) selects the ends of links", NULL },
     { "format", PARAM_CHOICE, FIELD(format), "auto", 0, 0,
       "format of the file; auto: detect it from the name and the first lines", TOPOLOGY_FORMATS },
-    { "numbers", PARAM_CHOICE, FIELD(numbering), "position", 0, 0,
-      "meaning of node numbers in the scenario, its other files and the output; position: nodes are numbered from 0; "
-      "file: nodes keep their numbers from the file, and the lowest is the default source",
+    { "numbers", PARAM_CHOICE, FIELD(numbering), "file", 0, 0,
+      "meaning of node numbers in the scenario, its other files and the output; file: if the file numbers all nodes, they "
+      "keep these numbers, and the lowest is the default source; position: nodes are counted from 0",
       "position|file" },
     { "directed", PARAM_BOOL, FIELD(file.directed), "no", 0, 0,
       "publications follow the arrows, from the first node of a link to its second; control messages go both ways",
@@ -75,15 +75,28 @@ static void check_components(const Topology *topology, const Keys *keys)
                pair, *notes ? "; note that " : "", notes);
 }
 
-/* Sorts the nodes by the numbers of the file.  Then node 0, the default of many keys, is the file's lowest. */
-static void sort_nodes(Config *c, const Keys *keys)
+static bool are_positions(const uint64_t *numbers, uint32_t nodes)
+{
+    for (NodeId v = 0; v < nodes; v++)
+        if (numbers[v] != v)
+            return false;
+    return true;
+}
+
+/* Sorts the nodes by the numbers of the file.  Then node 0, the default of many keys, is the file's lowest.  If there
+ * is nothing to translate, the nodes are counted instead. */
+static void sort_nodes(Config *c, const Keys *keys, bool drops_nodes)
 {
     g_autofree uint64_t *numbers = topology_numbers(c->topology);
-    if (!numbers) {
+    bool is_written = keys_given(keys, "numbers");
+    if (!numbers && is_written)
         keys_warn(keys, "numbers", "has no effect, because the file does not give each node a whole number; number all "
                   "nodes in the file, or remove this key and write names or positions, counted from 0");
+    if (!numbers || (!is_written && !drops_nodes && are_positions(numbers, c->topology->nodes))) {
+        c->numbering = NUMBERS_POSITION;
         return;
     }
+
     g_autoptr(Topology) read = c->topology;
     c->topology = topology_sorted(read, numbers);
 }
@@ -167,8 +180,9 @@ static void check(void *config, const Keys *keys)
     check_components(c->topology, keys);
     check_arrows(c, keys);
     check_no_link(c, keys);
-    if (c->numbering == NUMBERS_FILE) sort_nodes(c, keys);
-    if (g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0) c->largest = topology_largest(c->topology);
+    bool keeps_largest = g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0;
+    if (c->numbering == NUMBERS_FILE) sort_nodes(c, keys, keeps_largest);
+    if (keeps_largest) c->largest = topology_largest(c->topology);
     index_nodes(c);
     g_autofree char *name = g_path_get_basename(c->file.path);
     g_autofree char *all = notes_in_one_line(c->topology);

@@ -144,7 +144,6 @@ static NodeId node_called(const OverlayFile *file, NodeId number)
 
 static bool is_renumbered(const OverlayFile *file, NodeId node)
 {
-    if (file->numbers) return file->numbers[node] != node;
     NodeId namesake = node_called(file, node);
     return namesake != NODE_NONE && namesake != node;
 }
@@ -177,32 +176,19 @@ static NodeId find_renumbered(const Making *making, const OverlayFile *file)
     return node;
 }
 
-static void note_mixed_names(const OverlayFile *file, NodeId node)
+static void note_mixed_names(const Making *making)
 {
+    const OverlayFile *file = scenario_file(making->scenario);
+    if (!file || file->numbers || !file->names) return;
+    const char *numbering = keys_value(making_keys(making, "overlay", NULL), "numbers");
+    if (g_strcmp0(numbering, "position") == 0 || !parts_first(making->parts, file, NULL)) return;
+    NodeId node = find_renumbered(making, file);
+    if (node == NODE_NONE) return;
+
     g_autofree char *name = error_text(file->used->names[node]);
     g_autofree char *note = g_strdup_printf("Banyan counts the nodes from 0, so node %u of the scenario is node %s of "
                                             "the file, which mixes numbers and names; for the file's node %u, write "
-                                            "%u, or number all nodes and write 'numbers = file' in [overlay]",
-                                            node, name, node, node_called(file, node));
-    file_note(file->path, note, "");
-}
-
-static void note_numbers(const Making *making)
-{
-    const OverlayFile *file = scenario_file(making->scenario);
-    if (!file || (!file->numbers && !file->names)) return;
-    const char *numbering = keys_value(making_keys(making, "overlay", NULL), "numbers");
-    bool settled = numbering && (file->numbers || strcmp(numbering, "position") == 0);
-    if (settled || !parts_first(making->parts, file, NULL)) return;
-    NodeId node = find_renumbered(making, file);
-    if (node == NODE_NONE) return;
-    if (!file->numbers) {
-        note_mixed_names(file, node);
-        return;
-    }
-    g_autofree char *note = g_strdup_printf("Banyan counts the nodes from 0, so node %u of the scenario is node %"
-                                            G_GUINT64_FORMAT " of the file; to use the numbers of the file, write "
-                                            "'numbers = file' in [overlay]", node, file->numbers[node]);
+                                            "%u, or number all nodes", node, name, node, node_called(file, node));
     file_note(file->path, note, "");
 }
 
@@ -253,7 +239,7 @@ static void name_failure(const Making *making, Keys *keys, const Variant *kind)
 
 void making_name_nodes(Making *making)
 {
-    note_numbers(making);
+    note_mixed_names(making);
     making->names = scenario_names(making->scenario);
     for (guint s = 0; s < making->setting->sections->len; s++) {
         const Section *section = making->setting->sections->pdata[s];

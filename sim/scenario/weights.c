@@ -107,13 +107,7 @@ static bool rows_match(const Making *making, const Weighted *rows, const char *p
     if (rows_try(making, rows, BY_NAME) < all)
         return positions && rows_try(making, rows, BY_NUMBER) == all;
 
-    guint same = 0;
-    while (same < all && node_of(making, rows, same, BY_NAME) == node_of(making, rows, same, BY_NUMBER))
-        same++;
-    if (positions && !own && same < all)
-        note_rows(path, "its numbers are read as the ids in the overlay's file; if they count the nodes from 0, write "
-                        "'numbers = position' in [overlay]");
-    else if (rows->guessed && !own)
+    if (rows->guessed && !own)
         note_rows(path, "each row belongs to the node that it names");
     return true;
 }

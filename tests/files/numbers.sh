@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# With `numbers = file`, results and answers have the numbers of the file.  g.gml is the chain 10 - 20 - 30 - 40 - 50,
+# Results and answers have the numbers of the file.  g.gml is the chain 10 - 20 - 30 - 40 - 50,
 # with 10 ms per link.
 program=$(realpath "${BANYAN:-./banyan}")
 here=$(realpath "$(dirname "$0")")
@@ -16,7 +16,7 @@ shows 0 '^200 right' "arrival times are those of Dijkstra" "$here/arrivals.py" "
     echo ']'
 } > g.gml
 printf '%s\n' '[scenario]' 'replications = 1' '[network]' 'latency = 10 ms' '[overlay]' 'kind = file' 'path = g.gml' \
-    'numbers = file' > chain.ini
+    > chain.ini
 { cat chain.ini; printf '%s\n' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1'; } > g.ini
 crash=(--set failure.c.kind=crash --set 'failure.c.at=0 s' --set failure.c.nodes=30)
 json() { "$program" "$@" --format json | tr -d ' \n'; }
