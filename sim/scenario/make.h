@@ -40,6 +40,7 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 /* What the supplied defaults need to know besides the sections. */
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
+    SimTime last_failure;       /* DefaultBasis.last_failure */
     const Ini *stored;          /* the values that another version has supplied, in place of the rules; may be NULL */
 } DefaultsContext;
 
@@ -100,6 +101,7 @@ uint32_t workload_topics_each(const Scenario *scenario, const Part *workload);
 
 /* sets/sets.c: the sections [nodes NAME].  Call fits_sets() when the number of nodes is known. */
 void making_set(Making *making, const Section *section);
+void making_set_defaults(Making *making, const Section *section);      /* needs Making.basis */
 void fits_sets(Making *making);
 uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
 double making_set_share(const Making *making, const char *name);        /* of all nodes; an estimate in that case */

@@ -69,6 +69,7 @@ typedef struct {
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
     const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
     const char *settle_obstacle;        /* why `defaults` does not supply `settle` (static text), or NULL */
+    SimTime last_failure;       /* DefaultBasis.last_failure */
     GPtrArray *stored_defaults; /* NULL unless the plan repeats results of another version (defaults/stored.h) */
     GHashTable *known_drains;   /* what drain = auto has chosen in earlier runs (defaults/stored.h); may be NULL */
     Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */

@@ -270,7 +270,7 @@ static bool has_own_keys(const RunSet *runs, const Section *set)
     for (guint i = 0; i < set->entries->len; i++) {
         const Entry *entry = &g_array_index(set->entries, Entry, i);
         const Param *param = vocabulary_find(&words, entry->key);
-        if (!param || (param->type != PARAM_MEMBERS && !limit_is_far(runs, set, param, entry->value)))
+        if (!param || (!params_find(nodes_params, entry->key) && !limit_is_far(runs, set, param, entry->value)))
             return true;
     }
     return false;

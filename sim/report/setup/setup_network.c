@@ -171,12 +171,28 @@ static void add_members(Description *setup, const Section *section, const char *
         description_tell(setup, section->title, "members");
 }
 
+static void add_held_source(Description *setup, const Section *section)
+{
+    g_autofree char *metric = g_strdup_printf("sources[nodes.%s]", section->name);
+    size_t holding = 0, runs = 0;
+    for (guint i = 0; i < setup->rows->len; i++) {
+        const RowId *row = description_row(setup, i);
+        holding += samples_named(setup->samples, row->variant, row->point, metric).count;
+        runs += samples_named(setup->samples, row->variant, row->point, "events").count;
+    }
+
+    if (holding)
+        g_string_append_printf(setup->text, ", with %s source%s", setup_only_source(setup) ? "the" : "a",
+                               holding < runs ? " in some runs" : "");
+}
+
 static void add_node_set(Description *setup, const Section *section)
 {
     phrase_new_line(setup);
     g_string_append(setup->text, "; ");
     (void)add_node_set_subject(setup, section);
     add_members(setup, section, "members");
+    add_held_source(setup, section);
     phrase_other_keys(setup, section);
 }
 

@@ -312,6 +312,8 @@ static Subject subject_of(const Scenario *scenario, const Section *section, guin
         subject.config = &scenario->network.links[index];
     else if (strcmp(section->kind, "group") == 0)
         subject.config = scenario->groups->pdata[index];
+    else if (section_borrows(section->type))
+        subject.config = &scenario->sets->list[index];
     else
         (void)subject_unnamed(scenario, section->kind, &subject);
 

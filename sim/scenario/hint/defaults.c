@@ -5,6 +5,7 @@
 #include "core/duration.h"
 #include "core/error.h"
 #include "registry/plugins.h"
+#include "scenario/defaults/defaults.h"
 #include "scenario/effect/effects.h"
 #include "scenario/hint/hint.h"
 #include "scenario/sets/sets.h"
@@ -32,7 +33,8 @@ static bool is_written(const Ini *setting, const char *type, const char *name, c
 static char *short_workload_note(const Scenario *scenario, const Ini *setting, const Part *workload)
 {
     PublishSchedule schedule;
-    if (scenario->settings.duration < 0 || !publish_schedule(workload->variant, workload->config, &schedule) ||
+    if (scenario->settings.duration < 0 || scenario_supplied(scenario, "workload", workload->name, "publications") ||
+        !publish_schedule(workload->variant, workload->config, &schedule) ||
         is_written(setting, "workload", workload->name, "publications") ||
         is_written(setting, "workload", workload->name, "duration"))
         return NULL;

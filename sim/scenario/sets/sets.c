@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/condition.h"
 #include "core/name_list.h"
 #include "core/share.h"
 #include "core/suggest.h"
+#include "scenario/defaults/supply.h"
 #include "scenario/node_names.h"
 #include "scenario/nodes/make.h"
 #include "scenario/nodes/places.h"
@@ -20,8 +22,19 @@ const Param nodes_params[] = {
       "with the largest weights; place(NAME, …): the nodes at these places or sites, where `*` at the end matches any "
       "text; where(COLUMN = VALUE, …): the nodes with these values in the node table",
       NULL },
+    { "spare", PARAM_CHOICE, offsetof(NodeSet, spare), "none", 0, 0,
+      "nodes that a random draw of the members takes last: none, or all sources", "none|source" },
     PARAM_END
 };
+
+KEY_CONDITIONS(nodes_params, { "spare", "the set is drawn at random and the scenario has workloads" })
+
+KEY_DEFAULTS(nodes_params, { 3, "spare", DEFAULT_SPARE_TEXT, default_spare })
+
+bool node_set_is_drawn(const NodeSet *set)
+{
+    return !set->places && !set->heaviest && nodes_are_random(&set->members);
+}
 
 const char *key_of_section(const char *key, const char *section)
 {
@@ -181,7 +194,7 @@ static void members_read(const Making *making, NodeSet *set, const Keys *keys)
     else if (word || (call && strcmp(call, "random") != 0))
         keys_fault(keys, "members", "'%s' is not supported here; " FORMS, text);
     else
-        params_fill(nodes_params, keys, set);
+        params_fill((const Param[]){ nodes_params[0], PARAM_END }, keys, set);
 }
 
 void making_set(Making *making, const Section *section)
@@ -208,7 +221,17 @@ void making_set(Making *making, const Section *section)
     NodeSet *set = &sets->list[sets->count++];
     set->name = section->name;
     members_read(making, set, section->keys);
+    params_fill(nodes_params + 1, section->keys, set); /* all keys except `members` */
     set_link_fill(set, section->keys);
+}
+
+void making_set_defaults(Making *making, const Section *section)
+{
+    NodeSets *sets = making->scenario->sets;
+    int index = node_set_index(sets, section->name);
+    if (index >= 0 && (uint32_t)index < sets->count)
+        defaults_apply(defaults_supply(making, section, nodes_params, sizeof(NodeSet)), section->keys,
+                       &sets->list[index]);
 }
 
 static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)

@@ -14,6 +14,7 @@ typedef struct {
     const char *name;
     Nodes members;
     uint32_t size;           /* the result of node_set_size() for all nodes of the scenario */
+    int spare;               /* 1: a random draw takes the sources last */
     bool heaviest;           /* true if the share or count in `members` takes the nodes with the largest weights */
     char **places;           /* the members are the nodes at these places; NULL: `members` selects them */
     bool names_sites;        /* true if `places` can be sites; the numbers among them are only sites */
@@ -44,6 +45,8 @@ int node_set_index(const NodeSets *sets, const char *name);
 
 /* Returns the end of an error about an unknown set, such as "; did you mean 'a'?".  Free it. */
 char *node_set_hint(const NodeSets *sets, const char *name);
+
+bool node_set_is_drawn(const NodeSet *set);
 
 /* Returns the number of members among `nodes` nodes; SET_SIZE_UNKNOWN if only a run can tell. */
 uint32_t node_set_size(const NodeSet *set, uint32_t nodes);
