@@ -104,7 +104,7 @@ def rates() -> None:
     # M/D/1, busy for 14 ms per message.  A message takes 12 ms if it does not wait.
     crowd = (QUEUE, "network: latency = 1 ms", "scenario: duration = 400 s", "process a: count = 100",
              "consumer c: service-time = 10 ms; ack = manual")
-    near(simulate(*crowd, "producer p: arrivals = 0.1 /s")["completion_mean_ms"], 12.9, 0.04,
+    near(simulate(*crowd, "producer p: arrivals = 0.1 /s; count = 10")["completion_mean_ms"], 12.9, 0.04,
          "with a rate, the producers do not begin together")
     screen, rows = run(file(*crowd, "producer p: arrivals = exponential(10 s)"))
     check(rows[0]["queue_depth_max[q]"] == 100 and "first at once" in screen, "with a duration, they do", screen)
@@ -122,8 +122,6 @@ def wrong_rates() -> None:
                           ("arrivals = 20 /s", (QUEUE, "producer p: arrivals = poisson(20 /s)")),
                           ("arrivals = 20 /s", (OPEN, "rpc-client k: arrivals = 20 calls/s"))):
         says(2, remedy, f"{lines[1]} is refused", "check", file(*lines))
-    says(0, "calls =", "a rate for a single call gets a note", "check", "--strict",
-         file(OPEN, "rpc-client k: arrivals = 20 /s"))
 
 
 def growing_times() -> None:

@@ -63,6 +63,18 @@ def length():
     equal(values(chain(CRASH + "at = 991 s", "duration = 1001 s")), [1001], "the advice works")
 
 
+def rates():
+    # A Poisson process of 100 /s has 1,000 arrivals in 10 s, give or take 32.
+    pair = ("[scenario]\ndefaults = 3\nreplications = 1\nduration = 10 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\n"
+            "nodes = 2\n[process near]\nnode = 0\n[process far]\nnode = 1\n")
+    calls = "[rpc s]\nserver = far\n[rpc-client c]\nprocesses = near\nrpc = s\nloop = open\n"
+    messages = "[queue q]\nnode = 1\n[consumer c]\nprocesses = far\nfrom = q\n[producer p]\nprocesses = near\nto = q\n"
+    for sender, limit in (calls, "calls = 3"), (messages, "count = 3"):
+        endless, = values(write("rate.ini", f"{pair}{sender}arrivals = 100 /s\n"), "work_planned")
+        near(endless, 1000, "a rate keeps up until the end", absolute=100)
+        equal(values(write("rate.ini", f"{pair}{sender}arrivals = 100 /s\n{limit}\n"), "work_planned"), [3], limit)
+
+
 def overload():
     # The source needs 2 s for each publication, so number i waits for i seconds, and the last arrives 31 s after it is made.
     pair = "[overlay] nodes = 2; [network] upload = 4 kbit/s; latency = 0 ms; [workload w] publications = 30; "
@@ -76,5 +88,6 @@ def overload():
 
 
 length()
+rates()
 overload()
 end()
