@@ -14,6 +14,10 @@ typedef struct {
 /* Like faults_new(), for keys from a command line.  Messages have the form "COMMAND: key: PROBLEM; FIX". */
 Faults *faults_of_command(const char *command);
 
+/* Like faults_new(), for the scenario of stored results.  It may name what only an earlier release had. */
+Faults *faults_of_stored(const char *file);
+bool faults_are_of_stored(const Faults *faults);
+
 /* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
 const Fault *faults_at(const Faults *faults, unsigned i);
 

@@ -19,6 +19,7 @@ struct Faults {
     GHashTable *hints;
     unsigned reports;
     bool of_command;                /* `file` is a command, so lines and sections mean nothing to the user */
+    bool of_stored;
     const struct Layers *layers;    /* not owned; may be NULL */
     LineMap *map;                   /* NULL unless the scenario is generated */
     Faults *warnings;               /* NULL until faults_warnings() is called */
@@ -39,6 +40,18 @@ Faults *faults_new(const char *file)
     faults->texts = g_hash_table_new(g_str_hash, g_str_equal);
     faults->hints = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     return faults;
+}
+
+Faults *faults_of_stored(const char *file)
+{
+    Faults *faults = faults_new(file);
+    faults->of_stored = true;
+    return faults;
+}
+
+bool faults_are_of_stored(const Faults *faults)
+{
+    return faults->of_stored;
 }
 
 Faults *faults_of_command(const char *command)

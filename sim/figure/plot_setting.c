@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "experiment/database/blocks.h"
-#include "report/judge/cell.h"
 #include "report/stored/settings.h"
 #include "scenario/metrics.h"
 
@@ -12,7 +11,7 @@ int plot_metric(Samples *samples, const char *name)
 {
     int metric = samples_find(samples->metrics, name);
     double least, most;
-    if (metric >= 0 && (samples_extremes(samples, (guint)metric, &least, &most) || cell_is_median(samples, name)))
+    if (metric >= 0 && samples_extremes(samples, (guint)metric, &least, &most))
         return metric;
     return query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", name), -1;
 }

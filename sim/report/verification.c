@@ -169,9 +169,7 @@ static void write_table(const Samples *samples, const Block *block, Document *do
         Scale scale = cell_scale(samples, finding->metric);
         g_auto(CellText) difference = difference_of(block, finding, scale);
 
-        /* These values are means, also where `run` shows a median. */
-        table_take(table, cell_is_median(samples, finding->metric) ? measure_heading(finding->metric, scale)
-                                                                   : cell_heading(samples, finding->metric, scale));
+        table_take(table, cell_heading(samples, finding->metric, scale));
         add_mean(table, samples, finding->rows.base, finding->metric, finding->base);
         add_mean(table, samples, finding->rows.other, finding->metric, finding->other);
         table_add_value(table, &difference, has_intervals);

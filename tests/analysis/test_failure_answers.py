@@ -59,14 +59,14 @@ def silenced_source() -> None:
           "a partition is such a failure until a run has shown its cost")
 
 
-def drop_as_goal() -> None:
+def interruption_as_goal() -> None:
     variants = "[variant plain]\n[variant repaired]\nprotocol.repair = grandparent\n"
     by_chance = BASE.replace("nodes = 1\n", "count = 1\n") + TREE + variants
-    status, answer, _ = search("tune", write("s.ini", by_chance + GOAL.format("delivery_drop_ms", "lt", "6000")))
+    status, answer, _ = search("tune", write("s.ini", by_chance + GOAL.format("interruption_ms", "lt", "6000")))
     equal([(setting["variant"], setting["verdict"]) for setting in answer["settings"]],
-          [("plain", "misses"), ("repaired", "meets")], "tune rejects a setting whose drop does not always end")
+          [("plain", "misses"), ("repaired", "meets")], "tune rejects a setting whose interruption does not always end")
 
-    goals = GOAL.format("delivery_drop_ms", "lt", "6000") + GOAL.format("delivery_ratio_failure", "ge", "50 %").replace(
+    goals = GOAL.format("interruption_ms", "lt", "6000") + GOAL.format("delivery_ratio_failure", "ge", "50 %").replace(
         " e]", " f]")
     own = BASE + TREE + variants + goals
     status, answer, said = search("choose", write("s.ini", own))
@@ -108,7 +108,7 @@ def remedies() -> None:
     check(re.search(r"(?s)none.*repair = grandparent.*with.*recover = yes", screen), "the screen says so", screen)
 
 
-for test in strict, silenced_source, drop_as_goal, whole_stream, remedies:
+for test in strict, silenced_source, interruption_as_goal, whole_stream, remedies:
     test()
 if SLOW:
     packets()

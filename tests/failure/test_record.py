@@ -27,7 +27,8 @@ def lacks(what, text, words):
 
 for name, keys in (("a mute of nobody", "kind = mute; fraction = 0 %; at = 1 s"),
                    ("a crash of a node that is down", "kind = crash; nodes = 1; at = 11 s; recover-after = 1 s")):
-    expect(f"{name} is not averaged into the recovery", CRASH + "[failure idle] " + keys, recovery_ms=5000)
+    expect(f"{name} does not change the period", CRASH + "[failure idle] " + keys, delivery_ratio_failure=0,
+           delivery_gap_max_ms=5020)
 
 # Node 2 misses all five publications during the crash of its parent.  Nodes 4 and 5 are outside the overlay.
 OUTSIDERS = "[overlay] nodes = 6; [workload w] group = g; [group g] members = 1, 2; overlay = members; "
@@ -36,7 +37,7 @@ for keys in ("link-cut; links = 0-2", "link-down; target = 0-2", "link-loss; tar
              "loss; nodes = 4; loss = 50 %", "partition; nodes = 4, 5", "free-rider; nodes = 4",
              "delayer; nodes = 4; delay = 1 s", "spike; nodes = 4; extra = 1 s"):
     expect(f"{keys}: a failure outside the overlay has no period",
-           f"{OUTSIDERS}{CRASH}[failure idle] at = 2 s; kind = {keys}", delivery_ratio_failure=0, recovery_ms=5000)
+           f"{OUTSIDERS}{CRASH}[failure idle] at = 2 s; kind = {keys}", delivery_ratio_failure=0, delivery_gap_max_ms=5020)
 
 # The source sends to each node directly, so only the run shows whether a cut is used.
 DIRECT = STREAM + ("[overlay] nodes = 4; [protocol] kind = unicast; [failure real] kind = link-loss; target = 0-1; "
@@ -60,7 +61,7 @@ expect("nor are the losses of the network",
        delivery_ratio_failure=metrics(LOSSY_TREE)["delivery_ratio_failure"])
 
 expect("alone, a section with 0 % keeps its values", STREAM + "[failure f] kind = mute; fraction = 0 %; at = 1 s",
-       recovery_ms=0, recovered_share=1, delivery_gap_max_ms=20, delivery_ratio_failure=1)
+       interruption_ms=0, delivery_gap_max_ms=20, delivery_ratio_failure=1)
 expect("alone, churn keeps its period in a run that it spares",
        STREAM + "[failure f] kind = churn; begin = up; session = 1 h; downtime = 1 s; at = 5 s",
        delivery_ratio_during=1)

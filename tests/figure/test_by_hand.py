@@ -90,17 +90,9 @@ def failure_bands():
 
 
 def judged_values():
-    rows = draw("scenario.replications=10; workload w.publications=30; protocol.kind=tree; failure f.kind=crash",
-                "failure f.count=1; failure f.at=10 s; variant static.label=static",
-                "variant repaired.protocol.repair=grandparent; plot drop.y=delivery_drop_ms",
-                "scenario.answer=delivery_drop_ms", report=True)
-    (endless,), = rows("SELECT count(*) FROM metric WHERE name = 'delivery_recovered' AND value = 0")
-    check(5 <= endless < 10 and "to the end" in texts("drop"), "an endless drop is not averaged away", texts("drop"))
-    check(any("to the end" in row and not row[3] for row in page_rows("comparison")), "nor on the page",
-          page_rows("comparison"))
-    check(all("median" in text("compare", "out", *options) for options in ([], ["--all"])),
-          "compare tells medians from means")
-    check(any("to the end" in row and ", median" in row[0] for row in page_rows("comparison")), "so does the page")
+    draw("scenario.replications=10; workload w.publications=30; protocol.kind=tree; failure f.kind=crash",
+         "failure f.count=1; failure f.at=10 s; variant static.label=static",
+         "variant repaired.protocol.repair=grandparent", report=True)
     check("rare large outage" not in caption("summary"), "a caption has no advice on runs", caption("summary"))
     check("rare large outage" in page()[0], "the report says if they are too few")
 

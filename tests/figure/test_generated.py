@@ -32,7 +32,7 @@ CELLS = """SELECT variant, CAST(round(100 * json_extract(point, '$."network.loss
 LABELS = {  # the first match counts
     "latency p99 during": "latency_failure_p99_ms", "busiest sender": "out_degree_max",
     "during failure": "delivery_ratio_failure", "delivery ratio": "delivery_ratio",
-    "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms", "longest dip": "delivery_drop_ms",
+    "latency p99": "latency_p99_ms", "latency p50": "latency_p50_ms",
     "interruption": "interruption_ms",
     "all messages per delivery": "all_messages_per_delivery", "per byte": "bytes_per_byte",
     "payload messages per": "messages_per_delivery", "control messages per node": "control_per_node_s",
@@ -110,10 +110,7 @@ class Results:
         """In the unit that the label of an axis names."""
         how = "1.0 * sum(numerator) / sum(denominator)" if metric in POOLED else "avg(value)"
         (value,), = self.rows(f"SELECT {how} FROM metric WHERE run IN ({RUNS}) AND name = ?4", *cell, metric)
-        if metric == "delivery_drop_ms":
-            ended = self.of_runs(cell, metric)
-            value = statistics.median_high(ended.get(r, math.inf) for r in self.of_runs(cell, "delivery_recovered"))
-        if value in (None, math.inf):
+        if value is None:
             return None
         return self.factor(label) * (1 - value if re.search("missed|100 minus", label) else value)
 

@@ -23,14 +23,13 @@ BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 FILES = {
     "nodes-reached": "delivery_ratio", "messages-per-node-reached": "all_messages_per_delivery",
     "latency-p99": "latency_p99_ms", "control-messages-per-node-per-second": "control_per_node_s",
-    "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "recovery_ms", "messages": "messages",
+    "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "interruption_ms", "messages": "messages",
     "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
     "bytes-sent-per-byte-delivered": "bytes_per_byte", "latency-p50": "latency_p50_ms",
 }
 # A released file name can show another metric if a failure begins in mid-stream.  The title of its axis says so.
-TITLES = {"during failure": "delivery_ratio_failure", "longest dip": "delivery_drop_ms",
-          "interruption": "interruption_ms"}
+TITLES = {"during failure": "delivery_ratio_failure", "interruption": "interruption_ms"}
 POOLED = {"all_messages_per_delivery", "messages_per_delivery", "bytes_per_byte"}
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 NAMES = re.compile("p50|p99|back at 99 %")      # the digits in the names of metrics
@@ -241,9 +240,6 @@ class Figure:
             else:
                 point = self.point if in_rows else self.point_at(row[1])
                 values = [factor * (1 - value if missed else value) for value in self.runs(row[0], point, metric)]
-            if metric == "delivery_drop_ms" and not difference:
-                endless = [math.inf] * self.runs(row[0], point, "delivery_recovered").count(0)
-                values = [statistics.median_high(values + endless)] if len(values) > len(endless) else []
             if difference and "*" in row[7]:
                 ratios = [statistics.fmean(self.runs(variant, point, ratio) or [1]) for variant in self.variants
                           for ratio in ("delivery_ratio", "delivery_ratio_failure")]

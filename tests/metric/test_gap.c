@@ -22,14 +22,14 @@ static void a_stall_is_a_gap_even_if_nothing_is_lost(void)
     /* The last heartbeat arrives at 9.03 s.  After the timeout, the repair and the request take two round trips. */
 #define RESEND TREE REPAIR "timeout = 30 s\nrecover = yes\n" STREAM CRASH
     g_assert_cmpfloat(value_of(RESEND, GAP), ==, 9030 + 30000 + 4 * 30 - 10000);
-    g_assert_cmpfloat(value_of(RESEND, "recovery_ms"), ==, 0);
+    g_assert_cmpfloat(value_of(RESEND, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(value_of(RESEND "[scenario]\ndeadline = 1 ms\n", GAP), ==, value_of(RESEND, GAP));
 }
 
 static void an_open_wait_ends_at_the_last_publication(void)
 {
     g_assert_cmpfloat(value_of(TREE STREAM CRASH, GAP), ==, 59000 - 10000);
-    g_assert_cmpfloat(value_of(TREE STREAM CRASH, "recovered_share"), ==, 0);
+    g_assert_cmpfloat(value_of(TREE STREAM CRASH, "delivery_gap_open"), ==, 1);
     g_assert_cmpfloat(value_of(TREE STREAM CRASH "[scenario]\nwarmup = 20 s\n", GAP), ==, 59000 - 20000);
 }
 
@@ -38,7 +38,7 @@ static void a_partition_is_a_gap_for_gossip_that_loses_nothing(void)
     const char *text = "[network]\nlatency = 30 ms\n"
                        "[overlay]\nkind = complete\nnodes = 20\n[protocol]\nkind = gossip\nmode = push-pull\n" STREAM
                        "[failure f]\nkind = partition\nat = 5 s\nuntil = 10 s\n[scenario]\ndrain = 30 s\n";
-    g_assert_cmpfloat(value_of(text, "outage_ms"), ==, 0);
+    g_assert_cmpfloat(value_of(text, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(value_of(text, GAP), >, 5000);
 }
 
@@ -66,19 +66,6 @@ static void immediate_deliveries_leave_no_gap(void)
     const char *text = "[network]\nlatency = 0 ms\n"
                        "[overlay]\nkind = star\nnodes = 3\n[protocol]\nkind = flood\n" STREAM CRASH;
     g_assert_cmpfloat(value_of(text, GAP), ==, 0);
-}
-
-static void publications_in_flight_at_the_end_are_no_outage(void)
-{
-    double drained = value_of(TREE REPAIR VIDEO CRASH, "outage_ms");
-    g_assert_cmpfloat(drained, <, 3500);
-
-#define CUT_SHORT VIDEO CRASH "[scenario]\nduration = 60 s\n"
-    g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT, "outage_ms"), ==, drained);
-    g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT, "recovered_share"), ==, 1);
-    g_assert_cmpfloat(value_of(TREE REPAIR CUT_SHORT "deadline = 1 s\n", "outage_ms"), ==, drained);
-    /* The publication at 59.96 s has had less than the latency of 60 ms, so that at 59.92 s is the last. */
-    g_assert_cmpfloat(value_of(TREE CUT_SHORT, "outage_ms"), ==, 59920 - 10000);
 }
 
 enum { NODES = 130, GROUP_LAST = 69 };
@@ -199,7 +186,6 @@ int main(int argc, char **argv)
     CASE(only_a_failure_after_the_first_publication_gives_a_value);
     CASE(members_that_join_before_the_stream_count);
     CASE(immediate_deliveries_leave_no_gap);
-    CASE(publications_in_flight_at_the_end_are_no_outage);
     CASE(the_gap_follows_from_the_stored_deliveries);
     CASE(a_failure_after_the_end_changes_nothing);
     return g_test_run();

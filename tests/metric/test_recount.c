@@ -22,7 +22,6 @@ static const char pulling[] = TEXT("kind = gossip\nmode = push-pull\nfanout = 2\
 static const struct { const char *workload; uint32_t count, source; double start, gap, size; } streams[] = {
     { "often", 40, 0, 0, 0.5, 100 }, { "seldom", 6, 1, 0.25, 3, 700 },
 };
-static const char *const sections[] = { "churn", "crash", "cut", "split" };
 
 /* One publication: numbers of members, and latencies of those reached, ms. */
 typedef struct {
@@ -321,55 +320,6 @@ static void messages_from_the_trace(void)
     }
 }
 
-/* Time of the first failure of a section; INFINITY: none. */
-static double first_failure(const RunResult *result, const char *failure)
-{
-    double first = INFINITY;
-    for (guint i = 0; i < result->events->len; i++) {
-        const EventRow *row = &g_array_index(result->events, EventRow, i);
-        bool failed = strcmp(row->kind, "down") == 0 || strcmp(row->kind, "cut") == 0 || strcmp(row->kind, "part") == 0;
-        if (failed && strcmp(row->failure, failure) == 0) first = fmin(first, row->time_s);
-    }
-    return first;
-}
-
-/* Searches backwards for the last and the first incomplete publication after each failure. */
-static void recovery(void)
-{
-    double recovered_runs = 0, other_runs = 0;
-    g_autofree char *permanent = g_strndup(text, strlen(text) - strlen("until = 11 s\n"));
-    for (uint32_t r = 0; r < 8; r++) {
-        g_autoptr(RunResult) result = run_text(r % 2 ? permanent : text, r);
-        Recount all;
-        double times = 0, outages = 0, recovered = 0;
-        recount(&all, result);
-        for (size_t f = 0; f < G_N_ELEMENTS(sections); f++) {
-            double at = first_failure(result, sections[f]), first = NAN, back = NAN;
-            bool incomplete = false;
-            for (guint i = all.pub_count; i-- > 0 && all.pubs[i].at >= at; ) {
-                const Pub *pub = &all.pubs[i];
-                if (pub->delivered >= 0.99 * pub->expected) continue;
-                first = pub->at;
-                if (isnan(back) && !incomplete) {
-                    incomplete = i + 1 == all.pub_count;
-                    back = incomplete ? pub->at : all.pubs[i + 1].at;
-                }
-            }
-            outages += isnan(first) ? 0 : back - first;
-            recovered += !incomplete;
-            times += incomplete || isnan(first) ? 0 : back - at;
-        }
-        g_test_message("replication %u: %g of 4 recovered", r, recovered);
-        g_assert_cmpfloat_with_epsilon(metric_value(result, "outage_ms"), outages / 4 * 1000, 1e-6);
-        g_assert_cmpfloat(metric_value(result, "recovered_share"), ==, recovered / 4);
-        if (recovered > 0) g_assert_cmpfloat_with_epsilon(metric_value(result, "recovery_ms"), times / recovered * 1000, 1e-6);
-        else g_assert_null(metric_row(result, "recovery_ms"));
-        recovered_runs += recovered > 0 && times > 0, other_runs += recovered < 4;
-    }
-    g_assert_cmpfloat(recovered_runs, >, 0);            /* both cases occur */
-    g_assert_cmpfloat(other_runs, >, 0);
-}
-
 /* Whether the link works at `time`: it is not cut, and its ends are up and in the same part of the partition. */
 static bool works(const RunResult *result, const LinkRow *link, const bool *up, double time)
 {
@@ -435,7 +385,6 @@ int main(int argc, char **argv)
     CASE(deliveries_and_latencies);
     CASE(a_class_of_all_nodes);
     CASE(messages_from_the_trace);
-    CASE(recovery);
     CASE(connected_part);
     return g_test_run();
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Recovery, connected part, and deliveries by depth and age, computed by hand. */
+/* Times without a source, connected part, and deliveries by depth and age, computed by hand. */
 #include "run_text.h"
 
 /* A run of 20 s with 10 ms latency; node 0 publishes at 0, 1, 2, … 19 s. */
@@ -33,27 +33,26 @@ static double series_at(const RunResult *result, const char *name, double time_s
 /* Two nodes are in another part from 4.5 s to 9.5 s and miss publications 5 to 9. */
 #define SPLIT "[failure split]\nkind = partition\nnodes = 2..3\nat = 4500 ms\nuntil = 9500 ms\n"
 
-static void recovery_and_outage(void)
+static void a_calm_run_has_no_connected_part(void)
 {
-    g_autoptr(RunResult) result = run(CHAIN, SPLIT);
-    g_assert_cmpfloat(metric_value(result, "recovery_ms"), ==, 5500);       /* 4.5 to 10 */
-    g_assert_cmpfloat(metric_value(result, "outage_ms"), ==, 5000);         /* 5 to 10 */
-    g_assert_cmpfloat(metric_value(result, "recovered_share"), ==, 1);
     g_autoptr(RunResult) none = run(CHAIN, "");
-    g_assert_null(metric_row(none, "recovered_share"));
     g_assert_null(metric_row(none, "connected_mean"));
 }
 
-static void failures_without_recovery(void)
+#define SOURCE_CRASH "[failure f]\nkind = crash\nnodes = 0\nat = 4500 ms\n"
+
+static void a_series_says_when_no_source_is_up(void)
 {
-    g_autoptr(RunResult) result = run(CHAIN, "[failure f]\nkind = crash\nnodes = 1\nat = 4500 ms\n");
-    g_assert_null(metric_row(result, "recovery_ms"));
-    g_assert_cmpfloat(metric_value(result, "recovered_share"), ==, 0);
-    g_assert_cmpfloat(metric_value(result, "outage_ms"), ==, 14000);        /* 5 to 19, the last publication */
-    g_autoptr(RunResult) leaf = run(CHAIN, "[failure f]\nkind = crash\nnodes = 3\nat = 4500 ms\n");
-    g_assert_cmpfloat(metric_value(leaf, "recovery_ms"), ==, 0);            /* members that are down are not expected */
-    g_autoptr(RunResult) two = run(CHAIN, SPLIT "[failure f]\nkind = crash\nnodes = 1\nat = 14500 ms\n");
-    g_assert_cmpfloat(metric_value(two, "recovered_share"), ==, 0);         /* at the end publications do not reach all members */
+    g_autoptr(RunResult) back = run(CHAIN, SOURCE_CRASH "recover-after = 2 s");
+    g_assert_cmpfloat(series_at(back, "source_down", 5), ==, 1);
+    g_assert_true(isnan(series_at(back, "source_down", 6)));
+    g_assert_cmpfloat(series_at(back, "source_down", 7), ==, 0);
+
+    g_autoptr(RunResult) lost = run(CHAIN, SOURCE_CRASH);
+    g_assert_cmpfloat(series_at(lost, "source_down", 19), ==, 0);
+
+    g_autoptr(RunResult) two = run(CHAIN, SOURCE_CRASH "[workload v]\nkind = publish\nsource = 3\nstart = 0.5 s");
+    g_assert_true(isnan(series_at(two, "source_down", 5)));
 }
 
 static void the_connected_part(void)
@@ -118,8 +117,8 @@ static void fairness_and_useful_bytes(void)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    CASE(recovery_and_outage);
-    CASE(failures_without_recovery);
+    CASE(a_calm_run_has_no_connected_part);
+    CASE(a_series_says_when_no_source_is_up);
     CASE(the_connected_part);
     CASE(by_depth_and_age);
     CASE(depths_without_failures);

@@ -94,7 +94,11 @@ static void orphans_ask_the_configured_candidate(void)
         g_assert_cmpfloat(latency_at(result, 19, 7, &hops), >, 0);
         g_assert_cmpfloat(metric_value(result, "detection_max_ms"), ==, rows[i].detected);
         g_assert_cmpfloat(metric_value(result, "repair_max_ms"), ==, rows[i].repaired);
-        g_assert_cmpfloat(metric_value(result, "recovery_ms"), ==, rows[i].recovered);
+
+        /* `recovered` runs from the crash to the next complete publication.  The gap begins 250 ms after the crash, and
+         * ends when that publication has made up to three hops. */
+        double last_hops_ms = metric_value(result, "delivery_gap_max_ms") - (rows[i].recovered - 250);
+        g_assert_true(last_hops_ms >= 10 && last_hops_ms <= 30);
         g_assert_cmpuint(hops, ==, rows[i].hops);
         g_assert_cmpfloat(metric_value(result, "duplicates"), ==, 0);
     }
@@ -131,7 +135,7 @@ static void orphans_recover_missing_publications_once(void)
         g_assert_cmpfloat(latency_at(result, 10, 3, NULL), ==, 3050);
         g_assert_cmpfloat(latency_at(result, 10, 7, NULL), ==, 3060);
         g_assert_cmpfloat(latency_at(result, 13, 3, NULL), ==, 50);
-        g_assert_cmpfloat(metric_value(result, "recovery_ms"), ==, 0);
+        g_assert_cmpfloat(metric_value(result, "delivery_gap_max_ms"), ==, 3060);
     }
 }
 

@@ -7,7 +7,6 @@ import math
 import os
 import re
 import sqlite3
-import statistics
 import sys
 from pathlib import Path
 
@@ -33,7 +32,6 @@ RARE = """[scenario]\ndefaults = 3\nreplications = 10\nduration = 10 s\n[network
 [consumer out]\nprocesses = p\nfrom = q\nservice-time = exponential(60 ms)
 [variant short]\n[variant long]\nproducer.in.ttl = 1 h\n"""
 POOLED = re.compile("per_delivery|bytes_per_byte")       # the screen says that it pools costs
-DROP = "delivery_drop_ms"
 FACTORS = [100, *(1000.0**power / seconds for power in range(-4, 3) for seconds in (1, 60, 3600))]  # of shown units
 
 
@@ -70,16 +68,6 @@ def differing(one, other):
             if not math.isclose(one.get(row, math.nan), other.get(row, math.nan), rel_tol=1e-9, abs_tol=1e-12)]
 
 
-def median_drops():
-    """Returns the finite medians of the rows.  A run that has not recovered has an endless drop."""
-    rows = {}
-    for *row, drop in lab.query("r")("SELECT variant, point, (SELECT value FROM metric WHERE run = outcome.run AND "
-                                     f"name = '{DROP}') FROM outcome WHERE metric = 'delivery_recovered' "
-                                     "AND value NOT NULL"):
-        rows.setdefault(tuple(row), []).append(math.inf if drop is None else drop)
-    return list(filter(math.isfinite, map(statistics.median_high, rows.values())))
-
-
 def from_screen(screen, labels):
     """Returns for each metric its cells, as (number, size of the last digit)."""
     for table in markdown_tables(screen):
@@ -107,8 +95,6 @@ def agree(scenario, *options):
         by_name.setdefault(row[2], []).append(pooled.get(row, mean) if POOLED.search(row[2]) else mean)
 
     printed = lab.banyan(*words, "--format=markdown", *(f"--metric={name}" for name in by_name)).stdout
-    if re.search(r"^\*\*delivery\\_drop\\_ms:.*median", printed, re.M):
-        by_name[DROP] = median_drops()
 
     labels = len(json.loads(next(iter(means))[1])) + (len({row[0] for row in means}) > 1)
     screen = dict(zip(by_name, from_screen(printed, labels)))

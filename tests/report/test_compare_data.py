@@ -20,7 +20,7 @@ ZEROMQ = ("[zmq out]; type = {}; process = a; bind = a.out; [zmq in]; type = {};
 # The metrics that release 1.1.0 wrote for each scenario.
 RELEASED = [
     ("multicast", OUTAGES,
-     "delivery_ratio latency_p99_ms all_messages_per_delivery recovery_ms latency_p50_ms atomic_ratio messages "
+     "delivery_ratio latency_p99_ms all_messages_per_delivery latency_p50_ms atomic_ratio messages "
      "latency_max_ms bytes_per_byte"),
     ("calls", CALLS,
      "completed_ratio due_to_done_mean_ms rpc_success_ratio rpc_retransmissions rpc_executions "

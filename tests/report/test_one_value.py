@@ -37,7 +37,7 @@ def precision():
         equal(delivery(TREE + CRASH + f"nodes = {crashed}\n", "--set=scenario.precision=1 %")[0], 10,
               f"an exact ratio needs no more runs, with the nodes {crashed} down")
 
-    for metric, has_value in ("recovery_ms", False), ("amqp_expired", False), ("wall_s", True):
+    for metric, has_value in ("interruption_ms", False), ("amqp_expired", False), ("wall_s", True):
         notes = banyan("run", write("calm.ini", TREE), "--fresh", "-j", 1, "--replications", 2,
                        "--set=scenario.replications-max=3", "--set=scenario.precision=0.0001 %",
                        f"--set=scenario.precision-metric={metric}").stderr

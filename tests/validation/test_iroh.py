@@ -21,6 +21,14 @@ TOLERANCES: dict[str, Callable[[float, float], bool]] = {
 }
 SAMPLE = ("one", "many", "closed30", "churn")
 
+# The mean time from the first failure until all later publications reach 99 % of their receivers.
+RECOVERY = """
+    WITH failed AS (SELECT run, min(time_s) AS start FROM event JOIN run ON run = id WHERE variant = ? GROUP BY run),
+    missed AS (SELECT run, start, (SELECT max(published_s) FROM publication WHERE run = failed.run
+        AND published_s >= start AND delivered < 0.99 * expected) AS last FROM failed)
+    SELECT coalesce(avg(iif(last IS NULL, 0, (SELECT min(published_s) FROM publication WHERE run = missed.run
+        AND published_s > last) - start)), 9e999) FROM missed"""
+
 
 def library() -> dict[tuple[str, int, str], float]:
     lines = pathlib.Path(HERE, "iroh/reference.csv").read_text(encoding="utf-8").splitlines()
@@ -37,7 +45,8 @@ def scenario() -> str:
 
 
 def simulated(nodes: int) -> dict[tuple[str, int, str], float]:
-    rows = run(scenario(), f"--set=overlay.nodes={nodes}", "--set=scenario.drain=10 s")
+    rows = run(scenario(), f"--set=overlay.nodes={nodes}", "--set=scenario.drain=10 s",
+               "--set=record.deliveries=yes")
     values = {}
     for (variant,) in rows("SELECT DISTINCT variant FROM run"):
         mean = dict(rows("SELECT name, avg(value) FROM metric JOIN run ON run = id WHERE variant = ? GROUP BY name",
@@ -50,7 +59,7 @@ def simulated(nodes: int) -> dict[tuple[str, int, str], float]:
             "latency_p99_ms": mean["latency_p99_ms"],
             "copies_per_delivery": mean["payload_messages"] / mean["deliveries"],
             "control_messages": mean["control_messages"] - pings,
-            "recovery_s": (mean["recovery_ms"] if mean.get("recovery_ms") is not None else float("inf")) / 1000,
+            "recovery_s": rows(RECOVERY, variant)[0][0],
         }
         values.update({(variant, nodes, metric): value for metric, value in ours.items()})
     return values

@@ -106,7 +106,7 @@ def shift(s):
         return changed(s, {"overlay": f"join={t} s", "scenario": f"duration={40 + t} s",
                            "workload w": f"start={20 + t} s", "failure a": f"at={22 + t} s",
                            "failure b": f"at={23 + t} s"})
-    return dict(a=by(1), b=by(61), metrics=OUTCOME + "|messages$|outage_ms|recovery_ms")
+    return dict(a=by(1), b=by(61), metrics=OUTCOME + "|messages$|interruption_ms|delivery_gap_max_ms")
 
 
 def scale_size(s):
@@ -177,7 +177,7 @@ RELATIONS = {
                      both={"network": "latency=0 ms;access=uniform(5 ms, 40 ms)"}),
     "site-per-node": same({"network": f"sites={NODES}"}),
     "observe": same({"record": "nodes=yes;guarantees=yes;shape=yes", "nodes half": "members=50 %"}),
-    "warm-up": same({"scenario": "warmup=10 s"}, metrics=OUTCOME + "|outage_ms|recovery_ms"),
+    "warm-up": same({"scenario": "warmup=10 s"}, metrics=OUTCOME + "|interruption_ms|delivery_gap_max_ms"),
     "group-of-all": group_of_all,
     "threads": same({}, options=("--threads", "2")),
 }

@@ -173,13 +173,6 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
     return &key->values[key->places[point]];
 }
 
-/* True if the metric of a goal needs a value in each run, and a run of the setting or of its baseline has none. */
-static bool lacks_runs(const Tuning *tuning, const Candidate *setting, const Expect *goal)
-{
-    return expectation_needs_all_runs(goal->metric) &&
-           estimate_of(tuning, setting, goal, SAMPLES_CONFIDENCE).count < setting->runs;
-}
-
 static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expect *goal)
 {
     RowId row;
@@ -190,8 +183,6 @@ static bool lacks_end(const Tuning *tuning, const Candidate *setting, const Expe
 
 static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
 {
-    if (!tuning->of_key && lacks_runs(tuning, setting, &(Expect){ .metric = (char *)tuning->metric }))
-        return (Estimate){ .value = NAN, .low = NAN, .high = NAN };
     if (!tuning->of_key)
         return candidate_mean(tuning, setting, tuning->metric);
     double value = tuning_key_value(tuning, setting)->value;
@@ -309,7 +300,7 @@ void candidate_judge(const Tuner *tuner, Candidate *setting)
         if (!expectation_applies(goal, plan, setting->variant, setting->point))
             continue;
 
-        setting->endless = lacks_runs(tuner->tuning, setting, goal) || lacks_end(tuner->tuning, setting, goal);
+        setting->endless = lacks_end(tuner->tuning, setting, goal);
         if (setting->endless) {
             setting->state = CANDIDATE_MISSES;
             setting->goal = goal;

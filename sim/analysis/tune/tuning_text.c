@@ -377,12 +377,8 @@ static void add_endless(Document *document, const Tuning *tuning)
             continue;
 
         const MetricName *declared = measure_find(s->goal->metric);
-        if (expectation_needs_all_runs(s->goal->metric))
-            document_note(document, "", "%s has no value in runs that %s, and its goal needs one in every run.",
-                          s->goal->metric, metric_text(declared, METRIC_ENDLESS));
-        else
-            document_note(document, "", "%s has no upper limit if some runs %s, so such a setting misses its goal.",
-                          s->goal->metric, metric_text(declared, METRIC_UNENDED));
+        document_note(document, "", "%s has no upper limit if some runs %s, so such a setting misses its goal.",
+                      s->goal->metric, metric_text(declared, METRIC_UNENDED));
         return;
     }
 }

@@ -241,7 +241,7 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet)
     int steps = writer.stairs ? STEPS_STAIRS : STEPS_NONE;
     plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? STEPS_HISTOGRAM : steps);
 
-    if (writer.gaps && !cell_is_median(chart->samples, chart->ask->y))
+    if (writer.gaps)
         plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     g_autofree char *with_key = g_strconcat(heading, *heading ? "; " : "", "grey: other curves", NULL);
     if (chart->split && chart->kind != CURVES_HISTOGRAM)

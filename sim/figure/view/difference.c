@@ -230,8 +230,6 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 
     g_autoptr(GArray) means = rows_means(&rows);
     rows_set_axis(&rows, means);
-    if (cell_is_median(samples, ask->y)) /* differences are means, run by run */
-        axis_rename(&rows.frame.axis, measure_find(ask->y)->label);
     RunCount pairs = add_rows(&rows);
     name_difference(&rows);
 

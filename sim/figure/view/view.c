@@ -247,9 +247,6 @@ PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metr
     name_items(&axis, metric);
     axis_rename(&axis, account_words(samples, axis.noun));
 
-    g_autofree char *median = g_strconcat(axis.noun, ", median", NULL);
-    if (cell_is_median(samples, metric))
-        axis_rename(&axis, median);
     name_deadline(&axis, samples, ask, limited_as(samples, metric));
     return axis;
 }
@@ -419,8 +416,8 @@ void view_statistics(PlotSheet *sheet, RunCount runs, const char *intervals)
 
     if (runs.most < 2)
         g_string_assign(sheet->statistics, "One run.");
-    else if (runs.are_medians || !intervals)
-        g_string_printf(sheet->statistics, "%s of %s.", runs.are_medians ? "Medians" : "Means", run_count_text(runs));
+    else if (!intervals)
+        g_string_printf(sheet->statistics, "Means of %s.", run_count_text(runs));
     else
         g_string_printf(sheet->statistics, "Means of %s; %s show 95\u00a0%% confidence intervals.",
                         run_count_text(runs), intervals);

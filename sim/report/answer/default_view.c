@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "report/answer/answer_private.h"
+#include "report/stored/headline.h"
 #include "report/stored/settings.h"
 
 enum { MAX_MODEL_METRICS = 6 };
@@ -83,7 +84,7 @@ static bool is_often_late(const Samples *samples, guint point)
 }
 
 /* Selects the metrics for a scenario without `answer`: the delivery ratio and the primary metric, then, where they
- * apply, latency, recovery time, a deviating node set or other part, and cost. */
+ * apply, latency, interruption, a deviating node set or other part, and cost. */
 static void add_usual(const Samples *samples, guint subject, guint point, GArray *wanted)
 {
     int cost = samples_find(samples->metrics, "all_messages_per_delivery");
@@ -94,7 +95,7 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
 
     if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
-    int recovery = samples_find(samples->metrics, "recovery_ms");
+    int recovery = samples_find(samples->metrics, headline_recovery(samples));
     if (samples_find(samples->metrics, PHASE_BEFORE) >= 0 && recovery >= 0 &&
         choice_any_value(samples, (guint)recovery))
         add_once(wanted, recovery);

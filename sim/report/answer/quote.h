@@ -6,11 +6,7 @@
 #include "report/summary/overview.h"
 
 /* Returns the indices (guint) of the metrics of choice_answer(), followed by those of the goals.  If there are none, it
- * returns those that the first [plot] draws.  Free the array. */
+ * returns those that the first [plot] draws, after the measures of recovery if it runs over time.  Free the array. */
 GArray *subject_metrics(const Samples *samples);
 
 void answer_add(Document *document, const Overview *overview);
-
-/* Returns words such as "falls from 50 /s to 0 /s, and recovers after 1.2 s" for the rate of completed work, from the
- * first failure in any run on; NULL if the work has too few steps before or after it.  Free them. */
-char *dip_of_rate(Samples *samples, RowId row);

@@ -110,7 +110,7 @@ typedef struct {
 
 QuotedPoint answer_select_point(const Overview *overview);
 
-/* ---- course.c, lead.c and dip.c ---- */
+/* ---- course.c and lead.c ---- */
 
 void course_add(Document *document, const Overview *overview, const OverviewColumn *column);
 
@@ -119,6 +119,3 @@ int course_best(const Overview *overview, const OverviewColumn *column, const Se
 
 /* Returns NULL if no design is proven to lead anywhere. */
 char *lead_sentence(const Overview *overview, const OverviewColumn *column);
-
-/* Returns false, and adds nothing, unless the scenario plots a curve over time that falls after a failure. */
-bool dip_add(Document *document, const Overview *overview);

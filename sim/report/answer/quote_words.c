@@ -69,6 +69,8 @@ static Wording wording_of_metric(const Samples *samples, const char *metric, con
         return (Wording){ "Cost", "", { "sends", "send" }, "", "", " bytes per byte delivered" };
     if (is_interruption(metric))
         return (Wording){ "Interruption", "", has, "", "", " per receiver" };
+    if (g_str_equal(metric, HEADLINE_GAP) && measure_is_built_in(metric))
+        return (Wording){ "Longest gap", "", has, "", "", " at the worst receiver" };
 
     g_autofree char *heading = cell_heading(samples, metric, (Scale){ .unit = "" });
     if (account_counts_duplicates(metric))

@@ -22,14 +22,31 @@ static void add_goals(const Samples *samples, GArray *found)
     }
 }
 
+static void add_recovery(const Samples *samples, GArray *found)
+{
+    static const char *const measures[] = { HEADLINE_INTERRUPTION, HEADLINE_GAP };
+    for (size_t i = 0; i < G_N_ELEMENTS(measures); i++)
+        if (headline_has(samples, measures[i]))
+            (void)look_up_stored(samples, measures[i], found);
+}
+
 /* A plot of values over the nodes, such as their load, asks for the largest. */
 static void add_plotted(const Samples *samples, GArray *found)
 {
     const char *x = study_plot_value(samples, "x");
     const char *y = study_plot_value(samples, "y");
     g_auto(GStrv) names = look_metrics(y ? y : "", &(bool){ false });
-    for (char **name = names; *name; name++)
-        (void)look_up_stored(samples, g_str_equal(*name, "delivery_ratio") ? headline_metric(samples) : *name, found);
+    if (g_strcmp0(x, "time") == 0)
+        add_recovery(samples, found);
+
+    /* The measures of recovery sum up a curve of the delivery ratio. */
+    bool has_recovery = found->len > 0;
+    for (char **name = names; *name; name++) {
+        if (!g_str_equal(*name, "delivery_ratio"))
+            (void)look_up_stored(samples, *name, found);
+        else if (!has_recovery)
+            (void)look_up_stored(samples, headline_metric(samples), found);
+    }
 
     g_autofree char *argument = NULL;
     g_autofree char *function = x ? parse_call(x, &argument) : NULL;

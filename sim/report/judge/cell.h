@@ -30,7 +30,6 @@ typedef enum {
     MARK_ROUNDS_LEFT,
     MARK_BACKLOG,
     MARK_QUEUEING,
-    MARK_ENDLESS,
     MARK_OVERLOADED,
     MARK_BRIEF_OVERLOAD,
     MARK_LOAD_UNCHECKED,
@@ -67,9 +66,6 @@ const char *cell_why_empty(const Samples *samples, guint variant, guint point, c
 /* True if all of several runs have the same value, although something in them is random. */
 bool cell_has_equal_runs(const JudgedCell *cell);
 
-/* True if the cells of this metric are medians.  A mean would have to leave out the drops that never end. */
-bool cell_is_median(const Samples *samples, const char *metric);
-
 guint marks_of_row(const Samples *samples, guint variant, guint point);
 
 /* Returns the symbols that follow a value that stands alone, with those of its row.  Adds its marks to *used. */
@@ -78,7 +74,6 @@ const char *cell_symbols(const Samples *samples, guint variant, guint point, con
 /* The fewest and the most runs behind some values. */
 typedef struct {
     guint least, most;
-    bool are_medians;
 } RunCount;
 
 void run_count_include(RunCount *count, guint runs); /* ignores 0 */

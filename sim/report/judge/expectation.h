@@ -54,9 +54,6 @@ GPtrArray *expectation_notes(const Plan *plan, const Samples *samples, const GAr
  * it. */
 char *expectation_stream_note(const Plan *plan, const Samples *samples);
 
-/* True if a goal on this metric is missed as soon as one run has no value, as for a drop that never ends. */
-bool expectation_needs_all_runs(const char *metric);
-
 /* True if the goal sets an upper limit, which a period without an end exceeds (time_lacks_end()). */
 bool expectation_needs_end(const Expect *expect);
 

@@ -4,8 +4,6 @@
 #include "core/metric_text.h"
 
 enum {
-    MARKS_UNFINISHED = MARKS_LOWER_BOUND | 1U << MARK_ENDLESS,
-
     /* Exports, goals and searches keep a latency under overload, because a scenario may accept the overload. */
     MARKS_CUT_SHORT = MARKS_LOWER_BOUND & ~(1U << MARK_QUEUEING),
 };
@@ -13,8 +11,8 @@ enum {
 /* The marks that matter.  A growing interruption is complete for its stream, so it can be compared.  Goals check the
  * share of their cases by themselves (expectation_share()). */
 static const guint relevant_marks[] = {
-    [FOR_VERDICT] = (MARKS_UNFINISHED | MARKS_STARRED) & ~(1U << MARK_GROWING),
-    [FOR_EXPORT] = (MARKS_CUT_SHORT | 1U << MARK_ENDLESS) & ~(1U << MARK_GROWING),
+    [FOR_VERDICT] = (MARKS_LOWER_BOUND | MARKS_STARRED) & ~(1U << MARK_GROWING),
+    [FOR_EXPORT] = MARKS_CUT_SHORT & ~(1U << MARK_GROWING),
     [FOR_GOAL] = MARKS_CUT_SHORT | 1U << MARK_UNTIL_RESTART,
     [FOR_COST] = MARKS_CUT_SHORT | 1U << MARK_UNTIL_RESTART | MARKS_PARTIAL,
 };
@@ -27,8 +25,8 @@ Flaw cell_flaw(JudgedCell cell, const char *metric, Purpose purpose)
         marks &= ~(guint)MARKS_PARTIAL;
 
     bool can_fall = marks & MARKS_STARRED & ~(omits_slowest ? (guint)MARKS_PARTIAL : 0);
-    if (marks & MARKS_UNFINISHED)
-        return can_fall || marks & 1U << MARK_ENDLESS ? FLAW_UNFINISHED : FLAW_LOWER_BOUND;
+    if (marks & MARKS_LOWER_BOUND)
+        return can_fall ? FLAW_UNFINISHED : FLAW_LOWER_BOUND;
     if (can_fall)
         return FLAW_OMITS_CASES;
     return marks ? FLAW_OMITS_TAIL : FLAW_NONE;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/fault.h"
 #include "experiment/meta.h"
 #include "report/stored/joined.h"
 #include "report/stored/plugins.h"
@@ -21,7 +22,7 @@ Plan *stored_plan(Samples *samples, GError **error)
 
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(GError) fault = NULL;
-    Faults *faults = faults_new(path);
+    Faults *faults = faults_of_stored(path);
     joined_name_lines(samples->db, faults);
     g_autoptr(Plan) plan = plan_parse_with(faults, text, strlen(text), path, (const char *const *)overrides, &fault);
     if (!plan) {

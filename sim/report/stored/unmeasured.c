@@ -37,7 +37,7 @@ static Lack lack_of(const Samples *samples, guint variant, guint point, const ch
 {
     g_autofree char *base = measure_base(metric);
     const Ini *settings = settings_of(samples, variant, point);
-    bool declares_needs = metric_text(metric_find(base), METRIC_NEEDS) != NULL;
+    bool declares_needs = metric_text(measure_find(base), METRIC_NEEDS) != NULL;
     if (!declares_needs && model_is_unused(samples, variant, point, metric))
         return LACKS_SECTION;
     if (is_of_other_protocols(settings, base))
@@ -53,7 +53,7 @@ static char *lack_text(Lack lack, const char *metric)
 {
     g_autofree char *base = measure_base(metric);
     g_autofree char *owners = metric_protocols(base);
-    const char *needs = metric_text(metric_find(base), METRIC_NEEDS);
+    const char *needs = metric_text(measure_find(base), METRIC_NEEDS);
 
     switch (lack) {
     case LACKS_SECTION:

@@ -103,8 +103,6 @@ char *cell_heading(const Samples *samples, const char *metric, Scale scale)
     if (object)
         g_string_printf(heading, "%s: ", object);
     g_string_append(heading, own_heading ? own_heading : account_words(samples, label));
-    if (cell_is_median(samples, metric))
-        g_string_append(heading, ", median");
     if (*scale.unit)
         g_string_append_printf(heading, " (%s)", scale.unit);
     return table_clean(heading->str);

@@ -87,7 +87,7 @@ static char *metric_name(const Samples *samples, const char *metric)
 /* Says how the judged value differs from that which the tables show first. */
 static const char *difference_to_tables(const Samples *samples, const Expect *goal)
 {
-    if (expectation_has_mean_cost(goal, samples) || cell_is_median(samples, goal->metric))
+    if (expectation_has_mean_cost(goal, samples))
         return " (mean of the runs)";
 
     g_autofree char *cases = measure_base(cases_of(goal->metric));

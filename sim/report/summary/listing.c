@@ -155,8 +155,6 @@ static void add_list_row(Table *table, const Summary *summary, const SummaryColu
 
     if (has_meanings(layout))
         table_take(table, column_heading(summary->samples, column->metric));
-    else if (layout.has_names && summary->samples->replications > 1 && cell_is_median(summary->samples, column->metric))
-        table_note(table, "", "The value of %s is the median of the runs.", column->metric);
 }
 
 static void add_list(Listing *listing, const char *title, const GArray *metrics, ListLayout layout)

@@ -5,11 +5,13 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/fault.h"
 #include "core/metric_text.h"
 #include "core/suggest.h"
 #include "core/synonym.h"
 #include "core/word_search.h"
+#include "metric/built_in.h"
 #include "scenario/hint/hint.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
@@ -221,6 +223,8 @@ char *metric_hint(const char *word, const GPtrArray *names)
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
 {
     const MetricName *found = metric_find(name);
+    if (!found && faults_are_of_stored(keys_faults(keys)))
+        found = metric_in_table(retired_metrics, name);
     if (found)
         return found;
 

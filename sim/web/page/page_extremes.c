@@ -3,8 +3,6 @@
 #include <math.h>
 
 #include "core/duration.h"
-#include "report/answer/quote.h"
-#include "report/stored/work.h"
 #include "web/page/page_private.h"
 
 enum {
@@ -61,27 +59,4 @@ void page_state_extremes(Passage *passage, const ReportFigure *figure)
         passage_text(passage, " This includes the step in which the failure begins, whose publications can also miss "
                               "receivers that fail while a copy is in flight.");
     passage_next_paragraph(passage);
-}
-
-void page_state_recovery(const Page *page, Passage *passage, const ReportFigure *figure)
-{
-    Samples *samples = page->samples;
-    const PlotEntry *entry = figure->entry;
-    bool shows_rate = entry->rank == PLOT_MAIN && entry->make == plot_time && g_str_equal(entry->y, WORK_RATE);
-    if (!shows_rate || samples->points->len > 1 || samples->variants->len > MAX_VALUES)
-        return;
-
-    for (guint v = 0; v < samples->variants->len; v++) {
-        g_autofree char *course = dip_of_rate(samples, (RowId){ .variant = v });
-        if (!course)
-            continue;
-
-        passage_next_sentence(passage);
-        passage_text(passage, "From the start of the failure, the rate");
-        if (samples->variants->len > 1) {
-            passage_text(passage, " for ");
-            passage_emphasis(passage, samples_label(samples, v));
-        }
-        passage_text(passage, " %s.", course);
-    }
 }

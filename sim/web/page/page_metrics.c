@@ -131,9 +131,8 @@ static void add_metric(JsonBuilder *json, const MetricChart *chart)
     add_cells(json, chart, footnotes);
 
     RunCount runs = run_count_of_all(chart->samples, chart->metric);
-    const char *interval = chart->has_intervals && !runs.are_medians ? " with its 95\u00a0% confidence interval" : "";
-    g_autofree char *of_runs =
-        g_strdup_printf("%s of %s%s.", runs.are_medians ? "Median" : "Mean", run_count_text(runs), interval);
+    const char *interval = chart->has_intervals ? " with its 95\u00a0% confidence interval" : "";
+    g_autofree char *of_runs = g_strdup_printf("Mean of %s%s.", run_count_text(runs), interval);
     json_add(json, "runs: %s, notes: [", runs.most > 1 ? of_runs : "");
     for (guint i = 0; i < footnotes->len; i++) {
         g_autofree char *line = notice_line(footnotes->pdata[i]);

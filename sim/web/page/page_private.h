@@ -42,9 +42,6 @@ typedef struct {
     bool is_added; /* by page_add_first_figure() */
 } ReportFigure;
 
-/* Adds sentences on whether the rate of completed work returns to its level before the failure, if the figure shows that. */
-void page_state_recovery(const Page *page, Passage *passage, const ReportFigure *figure);
-
 /* Returns the first column with this metric, or NULL. */
 const SummaryColumn *page_find_column(const Summary *summary, const char *metric);
 

@@ -137,7 +137,6 @@ static void add_group(const Page *page, GPtrArray *group, Passage *introduction)
     guint first = document_count(page->document, FLOAT_FIGURE) + 1;
     introduce(introduction, group->pdata[0], first, first + group->len - 1);
     for (guint i = 0; i < group->len; i++) {
-        page_state_recovery(page, introduction, group->pdata[i]);
         page_state_extremes(introduction, group->pdata[i]);
         add_figure(page, group->pdata[i]);
     }

@@ -65,8 +65,6 @@ static const FigureCase names[] = {
       "draws within 2 s; omits percentile" },
     { "equal labels stand once", "x = variant; y = zmq_queued, queue_queued; zmq_queued: 1; queue_queued: 2",
       "draws zmq_queued; draws queue_queued; omits end and messages" },
-    { "a median", ONE(delivery_drop_ms, "-", "1 2 9") "delivery_recovered: 1*3",
-      "mean: 2; draws , median; says Medians of 3; omits is missing" },
     { "a fixed value", "x = variant; y = messages; at = 10;" PAIR(a, messages, "1", "2"),
       "value: 1; says . Nodes: 10" },
     { "a pooled cost", ONE(bytes_per_byte, "1/1 9/3", "1/1*2"), "mean: 2.5 1" },

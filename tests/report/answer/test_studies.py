@@ -203,54 +203,20 @@ def plotted_delivery():
         equal("whole stream" in caption, covers_stream, "and the caption says if the figure covers more")
 
 
-def dips():
-    """The crash cuts off one of the two remaining receivers for 3 s, or for ever."""
+def plot_over_time():
+    """The crash cuts off one of the two remaining receivers for 3 s, or for ever.  It is three hops from the source."""
     lines = ("[workload w] interval = 100 ms; publications = 200; [overlay] nodes = 4; [plot p] x = time; "
-             "y = delivery_ratio; [failure f] kind = crash; nodes = 2; at = 8 s; [variant dead] [variant star] "
+             "y = delivery_ratio; [failure f] kind = crash; nodes = 2; at = 8.05 s; [variant star] "
              "overlay.kind = star; [variant back] failure.f.recover-after = 3 s")
-    answer = by_hand(lines)
-    said = answer.blocks[0].lines
-    equal(said["dead"], "falls from 100.0 % to 50.0 %, and does not recover (50.0 % at the end)", "a lasting dip")
-    equal(numbers(said["back"])[:2], [100, 50], "a passing one")
-    near(numbers(said["back"])[2], 3, "recovers with the restart, within a step of the curve", absolute=0.3)
-    has(said["star"], "^does not fall below 100.0 %", "a curve without a dip")
-    check("Delivery" in lines_of(answer), "the share says how much was lost")
-    equal(by_hand(lines.replace("nodes = 2", "nodes = 3")).blocks, [], "a leaf causes no dip")
-    equal(by_hand(lines.replace("at = 8 s", "at = 0 s")).blocks, [], "nor does a crash before the stream")
+    (first, interruption), (second, gap), *others = by_hand(lines).points[0].lines
+    equal((first, second), ("Interruption", "Longest gap"), "the two measures of recovery lead")
+    near(numbers(interruption)[1], 1500, "half of the receivers miss 3 s", relative=0.01)
+    near(numbers(gap)[1], 3030, "and one of them waits so long", relative=0.01)
+    check("Delivery" in dict(others), "the share says how much was lost", others)
 
-    later = "; [scenario] replications = 2; [failure g] kind = crash; nodes = 4; at = uniform(15 s, 16 s)"
-    said = by_hand(lines.replace("nodes = 4", "nodes = 6") + later).blocks[0].lines
-    has(said["back"], "to 25.0 %, and does not recover .75.0 % at the end", "a pause between two falls is no recovery")
-    equal(by_hand(lines + "; [network] upload = 70 kbit/s").blocks, [], "an overloaded stream has no usual level")
-
-
-def dips_beside_calm_rows():
-    """The crash cuts off one of the two remaining receivers."""
-    lines = ("[workload w] interval = 100 ms; publications = 200; [overlay] nodes = 4; [plot p] x = time; "
-             "y = delivery_ratio; ")
-    crash = "[case crash] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = 8 s; "
-    said = by_hand(lines + crash + "[case calm]").blocks[0].lines
-    has(said["case crash"], "^falls from 100.0 % to 50.0 %", "a calm case does not hide the dip of another")
-    has(said["case calm"], "^does not fall below 100.0 %", "and has its own line")
-
-    swept = "[failure f] kind = crash; at = 8 s; [overlay] nodes = 30; [sweep] failure.f.fraction = 0 %, 50 %"
-    calm, hit = by_hand(lines.replace("[overlay] nodes = 4; ", "") + swept).blocks[0].lines.values()
-    check(calm.startswith("does not fall") and "does not recover" in hit, "nor does 0 % in a sweep", (calm, hit))
-
-    unknown = "[case random] failure.f.kind = crash; failure.f.nodes = 2; failure.f.at = uniform(1 s, 2 s); "
-    answer = by_hand(lines + crash + unknown + "[scenario] replications = 2")
-    check("over time" not in answer.blocks[0].title, "a failure at a random time is not taken for none", answer.text)
-
-
-def dips_of_rates():
-    """No call completes while the server is down.  A step of the curve has 0.4 s."""
-    said = read(markdown("outage")).blocks[0].lines
-    for name, outage in ("short", 1), ("long", 6):
-        level, lowest, recovery = numbers(said[name])
-        check((level, lowest) == (20, 0) and outage <= recovery <= outage + 0.4, f"the {name} outage", said)
-
-    answer = read(other_markdown("outage", "arrivals = 50 ms", "arrivals = 20 /s"))
-    equal(answer.blocks, [], "one run with 40 random calls in five steps is too noisy to show a recovery")
+    equal(by_hand(lines.replace("x = time", "x = variant")).points[0].lines[0][0], "Delivery",
+          "another plot keeps the share first")
+    check("Longest gap" not in lines_of(by_hand(lines.replace("8.05 s", "0 s"))), "so does a crash before the stream")
 
 
 def bound_beside_goal():
@@ -495,9 +461,7 @@ swept_values()
 cases()
 subjects()
 plotted_delivery()
-dips()
-dips_beside_calm_rows()
-dips_of_rates()
+plot_over_time()
 bound_beside_goal()
 costs()
 names()

@@ -38,6 +38,7 @@ static void a_cell_has_its_marks(void)
         { "latency_p99_ms: 5 5; delivery_ratio: 99/110*2; missed_by_departure: 10 10", 0 },
         { "latency_p99_ms: 5 5; delivery_ratio: 99/110*2; missed_by_departure: 10 9", MARK(DELIVERED_ONLY) },
         { "latency_failure_p99_ms: 5; delivery_ratio_failure: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", 0 },
+        { "delivery_drop_ms: 9 1 -; delivery_recovered: 1 1 0", MARK(PARTIAL) },
         { "recovery_ms: 5; recovered_share: 1/2; delivery_ratio: 8/9; missed_by_departure: 1", MARK(PARTIAL) },
 
         { "latency_p99_ms: 5 -; delivery_ratio: 1/1 -", MARK(SOME_RUNS) },
@@ -149,32 +150,10 @@ static void an_empty_cell_has_a_reason(void)
         { "completion_p99_ms", "completed_ratio: 2/2; [rpc-client c]", "not measured" },
         { "completion_p99_ms[c]", "completed_ratio: 2/2; [rpc-client d]", "not used" },
         { "recovery_ms", "recovered_share: 0/1", "no case" },
-        { "delivery_drop_ms", "delivery_drop_ms: 5 -; delivery_recovered: 1 0", "to the end" },
     };
     EACH_ROW (row, rows) {
         g_autoptr(Samples) samples = invent_last_row(row->results);
         g_assert_cmpstr(cell_why_empty(samples, 1, 1, row->metric), ==, row->reason);
-    }
-}
-
-static void a_dip_without_an_end_is_the_longest(void)
-{
-    static const struct {
-        const char *results;
-        double value;
-        guint marks;
-    } rows[] = {
-        { "delivery_drop_ms: 9 1 2; delivery_recovered: 1*3", 2, 0 },
-        { "delivery_drop_ms: 9 1 2; delivery_recovered: 1*3; [scenario]; answer = delivery_drop_ms", 4, 0 },
-        { "delivery_drop_ms: 9 1 -; delivery_recovered: 1 1 0; [scenario]; answer = delivery_drop_ms", 9,
-          MARK(ENDLESS) },
-    };
-    EACH_ROW (row, rows) {
-        g_autoptr(Samples) samples = invent_last_row(row->results);
-        JudgedCell cell = cell_judge(samples, 1, 1, "delivery_drop_ms");
-        g_assert_cmpfloat(cell.estimate.value, ==, row->value);
-        g_assert_cmpuint(cell.estimate.count, ==, 3);
-        g_assert_cmphex(cell.marks, ==, row->marks);
     }
 }
 
@@ -279,15 +258,14 @@ static void the_failure_leads_if_its_times_are_equal(void)
 static void describe_run_count(Samples *samples, GString *out)
 {
     RunCount count = run_count_of_all(samples, samples_metric(samples, 0));
-    g_string_printf(out, "%s of %s", count.are_medians ? "medians" : "means", run_count_text(count));
+    g_string_assign(out, run_count_text(count));
 }
 
 static void runs_count_if_they_have_a_value(void)
 {
     static const Described rows[] = {
-        { "messages: 1 1 -; row b; bytes: 1", "means of 2 runs" },
-        { "messages: 1*3; row b; messages: 1*2; row c; messages: 1*4", "means of 2 to 4 runs" },
-        { "delivery_drop_ms: 1 1 -; delivery_recovered: 1 1 0", "medians of 3 runs" },
+        { "messages: 1 1 -; row b; bytes: 1", "2 runs" },
+        { "messages: 1*3; row b; messages: 1*2; row c; messages: 1*4", "2 to 4 runs" },
     };
     EACH_ROW (row, rows)
         check_description(row, describe_run_count);
@@ -353,7 +331,6 @@ int main(int argc, char **argv)
     CASE(a_cell_has_its_marks);
     CASE(a_row_has_the_marks_of_most_runs);
     CASE(an_empty_cell_has_a_reason);
-    CASE(a_dip_without_an_end_is_the_longest);
     CASE(a_footnote_counts_the_absences);
     CASE(a_caveat_names_the_lowest_share);
     CASE(catching_up_is_frequent_and_late);

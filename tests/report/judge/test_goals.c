@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* When a goal is met or a difference is significant, and when such a verdict is in doubt. */
+#include "core/fault.h"
 #include "report/described.h"
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
@@ -97,9 +98,6 @@ static const struct {
     { GOAL(delivery_drop_ms, le, 9), "row b; delivery_drop_ms: 5 5; delivery_recovered: 1 1", true, NULL },
     { GOAL(delivery_drop_ms, le, 9), "row b; delivery_drop_ms: 5 - -; delivery_recovered: 1 0 0", false,
       "2 of 3 runs" },
-    { GOAL(delivery_drop_ms, le, 9) AGAINST,
-      "delivery_drop_ms: 5 5 -; delivery_recovered: 1 1 0; row b; delivery_drop_ms: 5*3; delivery_recovered: 1*3",
-      false, "1 of 3 runs of a" },
     { GOAL(bytes_per_byte, le, 2), "row b; bytes_per_byte: 3/1" ROUNDS_LEFT, false, "lower bound" },
     { GOAL(bytes_per_byte, ge, 1) AGAINST, "bytes_per_byte: 1/1*2" ROUNDS_LEFT "; row b; bytes_per_byte: 3/1*2", true,
       "lower bound" },
@@ -190,7 +188,7 @@ static Plan *plan_with(const char *goal)
     g_strdelimit(text, ";", '\n');
 
     g_autoptr(GError) error = NULL;
-    Plan *plan = plan_parse(text, strlen(text), "s.ini", NULL, &error);
+    Plan *plan = plan_parse_with(faults_of_stored("s.ini"), text, strlen(text), "s.ini", NULL, &error);
     g_assert_no_error(error);
     return plan;
 }

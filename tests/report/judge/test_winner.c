@@ -88,8 +88,6 @@ static const struct {
     { "latency_p50_ms: 1" B "latency_p50_ms: 2" HALF, OBSTACLE_STAR },
     { "delivery_gap_max_ms: 1" B "delivery_gap_max_ms: 2" OPEN, OBSTACLE_TOO_GOOD },
     { "delivery_gap_max_ms: 1" OPEN B "delivery_gap_max_ms: 2" OPEN, OBSTACLE_UNFINISHED },
-    { "delivery_drop_ms: 1*3; delivery_recovered: 1*3" B "delivery_drop_ms: 8 9 -; delivery_recovered: 1 1 0",
-      OBSTACLE_UNFINISHED },
 
     { "latency_p99_ms: 1" DEPARTED B "latency_p99_ms: 2" CATCHES_UP, OBSTACLE_CATCH_UP },
     { "latency_p99_ms: 1" DEPARTED B "latency_p99_ms: 2" HALF CATCHES_UP, OBSTACLE_CATCH_UP },

@@ -25,8 +25,6 @@ lacks '\(%\).*\(%\)' "crashes at the start have no phases"
 says latency-of-survivors 'tree [0-9. to]*[0-9]\* .* \* ' "the latency of few nodes has a mark" --set overlay.nodes=200
 shows 0 '[0-9]\* .* \* ' "also in compare" joined compare results/latency-of-survivors --metric latency_p99_ms
 shows 0 '>\* ' "also on the page" document results/latency-of-survivors
-says recovery-time-omits-never '[0-9]\* .* \* ' \
-    "a time that many runs never reach has a caveat" --metric recovery_ms
 says detector-results-not-printed 'default .* [1-9][0-9.]+ +patient .* 0 +[^ 0-9]' "detectors are compared"
 says variants-hide-received 'hwm-1 +58 .*conflate +58 .*conflate +530 ' "equal counts stay in the table"
 says metric-needs-section-name 'consumer_last_s\[work\]' "--metric finds the sections" --metric consumer_last_s

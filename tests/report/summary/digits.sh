@@ -31,18 +31,4 @@ variants() {
 equals() { [ "$1" = "$2" ]; outcome $? "$3: $1"; }
 variants 24 > many.ini
 equals "$("$BANYAN" run many.ini -j 1 | grep -cE '^v[0-9]+  ')" 24 "each variant has a row"
-
-# recovery FAILURE-LINE...: prints the time to recover of runs.csv, or "no column".  The source publishes each second.
-recovery() {
-    printf '%s\n' "${base[@]}" 'publications = 30' 'start = 0.5 s' 'interval = 1 s' '[scenario]' 'replications = 1' \
-        '[overlay]' 'kind = random-regular' 'degree = 6' 'nodes = 8' '[failure f]' 'at = 5 s' "$@" > recover.ini
-    "$BANYAN" run recover.ini --fresh --format none -j 1 2> /dev/null
-    awk -F , 'NR == 1 { for (i = 1; i <= NF; i++) if ($i == "recovery_ms") c = i } NR == 2 { print c ? $c : "no column" }' \
-        results/recover/runs.csv
-}
-sessions=('kind = churn' 'session = exponential(10 s)' 'downtime = exponential(1 s)' 'spare = source')
-equals "$(recovery "${sessions[@]}")" "" "churn has an empty time to recover"
-equals "$(recovery 'kind = flap' 'up = exponential(5 s)' 'down = exponential(1 s)')" "" "and so have links that flap"
-equals "$(recovery 'kind = crash' 'nodes = 3')" 0 "one crash in a dense overlay is over at once"
-[[ $(recovery "${sessions[@]}" 'until = 15 s') = [0-9]* ]]; outcome $? "churn that ends has a time"
 echo "1..$n"

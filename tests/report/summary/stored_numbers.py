@@ -2,12 +2,10 @@
 """Compares printed tables with summary.csv.  A difference raises an AssertionError.
 
 Of a heading, only the unit is read.  The columns must have the values of the expected metrics, in their order."""
-import contextlib
 import csv
 import json
 import math
 import re
-import sqlite3
 
 from document_reader import INTERVAL, VALUE, Table, number
 from screen_reader import tables
@@ -15,7 +13,7 @@ from screen_reader import tables
 TARGETS = [50, 90, 95, 99, 99.9, 100]       # a percentage is never rounded up to these
 FACTORS = {"%": 100, "µs": 1e3, "s": 1e-3, "min": 1 / 60e3, "kB": 1e-3, "MB": 1e-6}
 COSTS = ["all_messages_per_delivery", "bytes_per_byte"]
-RUNS, DIP = "runs", "delivery_drop_ms"
+RUNS = "runs"
 
 # The columns of the leading tables.  "?" marks those that depend on the scenario.
 COST_COLUMNS = f"{COSTS[0]} {COSTS[1]}?"
@@ -25,17 +23,6 @@ IN_MID_STREAM = [f"delivery_ratio_failure {RUNS}? latency_failure_p99_ms? interr
                  f"latency_p99_ms? {COST_COLUMNS}"]
 
 
-def median_dips(directory):
-    """The upper median of each row.  A dip without an end is the longest."""
-    dips = {}
-    with contextlib.closing(sqlite3.connect(f"{directory}/results.db")) as db:
-        for *row, dip in db.execute("SELECT point, variant, (SELECT value FROM metric WHERE run = id AND name = ?) "
-                                    "FROM run JOIN metric ON run = id WHERE name = 'delivery_recovered' "
-                                    "AND value IS NOT NULL", (DIP,)):
-            dips.setdefault(tuple(row), []).append(math.inf if dip is None else dip)
-    return {row: sorted(values)[len(values) // 2] for row, values in dips.items()}
-
-
 def stored_rows(directory="r"):
     """The metrics of each variant and sweep point, in the order of the tables."""
     points = {}
@@ -43,11 +30,6 @@ def stored_rows(directory="r"):
         for row in csv.DictReader(file):
             if row["mean"]:
                 points.setdefault(row["point"], {}).setdefault(row["variant"], {})[row["metric"]] = row
-
-    for (point, variant), median in median_dips(directory).items():
-        points[point][variant].pop(DIP, None)
-        if median < math.inf:
-            points[point][variant][DIP] = {"mean": median, "pooled": "", "ci_low": ""}
     return [row for variants in points.values() for row in variants.values()]
 
 

@@ -70,7 +70,7 @@ def results_without_phases():
     """As releases before 0.7.0 stored them.  Their only table has all 72 of 96 deliveries."""
     run(write("s.ini", CHAIN + "[failure f]\nkind = crash\nnodes = 4\nat = 6 s\n"))
     for metric in ("delivery_ratio_before", "delivery_ratio_during", "delivery_gap_open", "publication_interval_max_ms",
-                   "delivery_ratio_failure", "delivery_recovered", "delivery_ratio_end"):
+                   "delivery_ratio_failure", "delivery_ratio_end"):
         store(metric, default=[None] * 3)
 
     shown = summary()

@@ -14,7 +14,7 @@ ROOT = Path(HERE).parents[2]
 OF_FAILURE = {"before": ("delivery_ratio_before", 100), "during": ("delivery_ratio_failure", 100),
               "after": ("delivery_ratio_after", 100), "end": ("delivery_ratio_end", 100),
               "overall": ("delivery_ratio", 100), "p99": ("latency_failure_p99_ms", 1),
-              "dip": ("delivery_drop_ms", 1e-3)}
+              "gap": ("delivery_gap_max_ms", 1e-3)}
 
 
 def screen(scenario, *options):
@@ -49,24 +49,24 @@ def expect(name, what, *rows):
 
 def failure_tables():
     """Most cases have a ternary tree of 40 nodes with 10 ms per hop, in which node 1 has 12 descendants."""
-    _, recover = expect("gap-favours-dead-tree", "26 of 38", dict(before=100, during=68.4, end=68.4, p99=30, dip=None),
-                        dict(before=100, during=100, end=100, dip=0))
+    _, recover = expect("gap-favours-dead-tree", "26 of 38", dict(before=100, during=68.4, end=68.4, p99=30),
+                        dict(before=100, during=100, end=100))
     check(2000 <= recover["p99"] < 4000, "the recovered publications are late", recover)
 
-    outage = dict(before=100, during=66.7, after=100, end=100, overall=86.7, p99=30, dip=4)
+    outage = dict(before=100, during=66.7, after=100, end=100, overall=86.7, p99=30, gap=4)
     expect("outage-erased-by-deadline", "26 of 39", outage, outage)
-    expect("outage-of-two-failures", "the time between them does not count", {**outage, "dip": 5, "overall": 94.4})
-    expect("phase-since-drops-the-loss", "the next burst comes after 30 s", dict(end=100, dip=29.9))
+    expect("outage-of-two-failures", "the time between them does not count", {**outage, "gap": 5, "overall": 94.4})
+    expect("phase-since-drops-the-loss", "the next burst comes after 30 s", dict(end=100, gap=29.9))
     expect("recovery-threshold", "one of 198 is cut off for good",
-           dict(before=100, during=99.5, end=99.5, dip=0, overall=99.7))
+           dict(before=100, during=99.5, end=99.5, overall=99.7))
 
     for name in "outage-with-background-loss", "restart-stretches-outage":
         case(name)
-        first, second, *_ = [row["delivery_drop_ms"]["mean"] for row in stored_rows("out")]
+        first, second, *_ = [float(row["delivery_gap_max_ms"]["mean"]) for row in stored_rows("out")]
         check(first == second and 2000 <= first < 5000,
               f"{name}: both rows need the timeout of 2.5 to 3.5 s, and up to an interval", (first, second))
 
-    short = dict(before=100, during=38.9, after=100, end=100, dip=2)
+    short = dict(before=100, during=38.9, after=100, end=100, gap=2)
     expect("phases-short-failure", "7 of 18", {**short, "overall": 99.8})
     expect("phases-figure-differs", "7 of 18", short)
 
@@ -79,8 +79,6 @@ def failure_tables():
     has(case("gap-favours-dead-tree", "--set", "scenario.answer=delivery_gap_max_ms, repair_ms"),
         r"static >2\.00 not measured recover [23]\.\d\d (\S+ to \S+|\D+) [23]\.\d\d ",
         "answer shows the gap and the time to repair")
-    has(case("recovery-threshold", "--metric", "outage_ms", "--metric", "recovery_ms"),
-        r"outage_ms: .*99 % \(m?s\).* recovery_ms: .*99 % \(m?s\)", "the labels name the threshold")
 
 
 def costs():

@@ -76,27 +76,10 @@ def one_study() -> None:
         "compare subtracts the headlines")
 
 
-def drops() -> None:
-    shown = case("random-time", "--set", "workload.w.duration=90 s", "--replications", 4,
-                 "--metric", "delivery_drop_ms")
-    below = query("out")("SELECT 500.0 * sum(delivered < 0.99 * expected AND published_s >= (SELECT min(time_s) FROM "
-                         "event WHERE run = id)) / count(DISTINCT run) FROM publication JOIN run ON id = run "
-                         "GROUP BY variant ORDER BY min(id)")
-    equal(means("delivery_drop_ms"), [length for length, in below], "the drop is measured in each run")
-    _, _, (median,), _ = query("out")("SELECT value / 1000 FROM metric JOIN run ON id = run "
-                                      "WHERE name = 'delivery_drop_ms' AND variant = 'random-time' ORDER BY 1")
-    has(figures(shown), rf"random-time {median:.2f}\b", "and its table shows the upper median")
-
-    case("loss-only", "--replications", 3)
-    equal(means("delivery_drop_ms")[0], 0, "loss alone is no drop")
-
-    source = Path(HERE, "failure/repair-time.ini").read_text() + "[plot p]\ny = delivery_drop_ms\nx = variant\n"
+def default_figure() -> None:
+    source = Path(HERE, "failure/repair-time.ini").read_text()
     text("run", write("s.ini", source), "-o", "out", "--fresh", "-j", 1, "--replications", 4)
     text("plot", "out")
-    tree, mesh = means("delivery_drop_ms")
-    check(tree == means("outage_ms")[0] > 1000 and mesh == 0, "there is one repair time", (tree, mesh))
-    median = sorted(query("out")("SELECT value FROM metric WHERE name = 'delivery_drop_ms' AND value > 0"))[4 // 2][0]
-    equal([round(1000 * seconds) for seconds in drawn("p")], [median, 0], "its figure has the median")
     check(any(abs(factor * drawn("time-to-recover")[0] - means("interruption_ms")[0]) < 0.1 for factor in (1, 1000)),
           "the default figure has the interruption", drawn("time-to-recover"))
 
@@ -106,11 +89,11 @@ def expectations() -> None:
     base = ("[scenario]\nreplications = 12\n[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\narity = 3\n"
             "nodes = 13\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n"
             "[failure f]\nkind = crash\ncount = 1\nspare = source\nat = 4.5 s\n[expect e]\n")
-    done = banyan("run", write("s.ini", base + "metric = delivery_drop_ms\nop = lt\nvalue = 5000\n"), "-o", "out",
+    done = banyan("run", write("s.ini", base + "metric = interruption_ms\nop = lt\nvalue = 5000\n"), "-o", "out",
                   "--fresh", "-j", 1)
     (inner,), = query("out")("SELECT count(*) FROM event WHERE node <= 3")
     check(done.returncode == 3 and 0 < inner < 12 and f"{inner} of 12 runs never recover" in done.stderr,
-          "one drop without an end fails an expectation", done)
+          "one interruption without an end fails an expectation", done)
 
     done = banyan("run", write("s.ini", base + "metric = delivery_ratio\nop = ge\nvalue = 50 %\n"), "-o", "whole")
     check(done.returncode == 0 and re.search("note: .*whole stream.*delivery_ratio_failure", done.stderr),
@@ -156,17 +139,6 @@ def marks() -> None:
     equal(hollow, ["relay"], "hollow marks follow the headline too")
 
 
-def partial_recovery() -> None:
-    """One of the nodes 1 to 4 crashes.  That cuts no node off in a star, and in a chain unless it is the last."""
-    study = ("[scenario]\nreplications = 12\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 5\n[protocol]\n"
-             "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\ncount = 1\nspare = source\n"
-             "at = 4.5 s\n[variant chain]\noverlay.kind = chain\n[variant star]\noverlay.kind = star\n")
-    shown = text("run", write("s.ini", study), "-o", "out", "--fresh", "-j", 1, "--metric", "delivery_drop_ms")
-    cut = len(query("out")("SELECT run FROM metric WHERE name = 'delivery_ratio' AND value < 1"))
-    check(6 <= cut < 12 and re.search(r"^chain to the end \| star 0\b", figures(shown)),
-          "the median counts a drop without an end as the longest", shown)
-
-
 def catch_up() -> None:
     case("catch-up")
     check(means("caught_up")[0] > 0 == means("caught_up")[1], "a protocol without a key for it does not catch up",
@@ -179,8 +151,7 @@ def earlier_results() -> None:
     whole = 100 * means("delivery_ratio")[0]
     for runs in 1, 4:
         with closing(sqlite3.connect("out/results.db")) as db, db:
-            db.execute("DELETE FROM metric WHERE run <= ? AND name IN "
-                       "('delivery_ratio_failure', 'delivery_drop_ms', 'delivery_recovered')", (runs,))
+            db.execute("DELETE FROM metric WHERE run <= ? AND name = 'delivery_ratio_failure'", (runs,))
         has(figures(text("merge", "out", "-o", f"merged-{runs}")), rf"^repaired-tree {whole:.1f} .* repaired-tree ",
             f"if {runs} of 4 runs lack them, the headline covers the whole stream")
 
@@ -188,7 +159,7 @@ def earlier_results() -> None:
 def own_names() -> None:
     base = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 5\n[protocol]\n"
             "kind = flood\n[workload w]\nkind = publish\n[failure f]\nkind = crash\nnodes = 3\nat = 4.5 s\n")
-    for name in "delivery_ratio_failure", "delivery_drop_ms", "delivery_recovered", "delivery_ratio_end":
+    for name in "delivery_ratio_failure", "delivery_drop_ms", "delivery_ratio_end":
         own = f"[metric {name}]\nof = deliveries\nper = publications\n[expect e]\nmetric = {name}\nop = eq\nvalue = 3\n"
         done = banyan("run", write("s.ini", base + own), "-o", "out", "--fresh", "--strict")
         check(done.returncode == 0 and means(name) == [3] and not re.search(r"\b300\.0|6 of 2", done.stdout),
@@ -199,7 +170,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-for test in (headline, one_study, drops, expectations, comparison, marks, partial_recovery, catch_up, earlier_results,
+for test in (headline, one_study, default_figure, expectations, comparison, marks, catch_up, earlier_results,
              own_names):
     test()
 end()

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The lines on goals, for invented results. */
+#include "core/fault.h"
 #include "report/described.h"
 #include "report/judge/goal_rows.h"
 #include "report/summary/goal_sentence.h"
@@ -33,7 +34,7 @@ static void describe(Samples *samples, GString *out)
     g_strdelimit(text, ";", '\n');
 
     g_autoptr(GError) error = NULL;
-    g_autoptr(Plan) plan = plan_parse(text, strlen(text), "s.ini", NULL, &error);
+    g_autoptr(Plan) plan = plan_parse_with(faults_of_stored("s.ini"), text, strlen(text), "s.ini", NULL, &error);
     g_assert_no_error(error);
 
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);

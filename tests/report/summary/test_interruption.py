@@ -254,21 +254,21 @@ def a_detected_warmup_can_hide_the_failure():
 
 
 def goals_need_a_recovery():
-    for metric in "interruption_ms", "recovery_ms", "outage_ms":
-        done = banyan("run", scenario(SOMETIMES + GOAL.format(metric, "le", 60000)), "-o", "out", "--fresh", "-j", 1)
-        check(done.returncode == 3 and f"{relay_crashes()} of 12 runs never recover" in done.stderr,
-              f"an upper limit on {metric} fails if a run never recovers", done.stderr)
+    metric = "interruption_ms"
+    done = banyan("run", scenario(SOMETIMES + GOAL.format(metric, "le", 60000)), "-o", "out", "--fresh", "-j", 1)
+    check(done.returncode == 3 and f"{relay_crashes()} of 12 runs never recover" in done.stderr,
+          f"an upper limit on {metric} fails if a run never recovers", done.stderr)
 
-        text("report", "out", "--format", "md")
-        report = Path("out/report.md").read_text(encoding="utf-8")
-        goal, = (row for table in markdown_tables(report) for row in table.rows if row[0] == "goal")
-        check(goal[-1] == "fails" and re.search(r"[>*]", goal[2]), "the report agrees, and marks the value", goal)
+    text("report", "out", "--format", "md")
+    report = Path("out/report.md").read_text(encoding="utf-8")
+    goal, = (row for table in markdown_tables(report) for row in table.rows if row[0] == "goal")
+    check(goal[-1] == "fails" and re.search(r"[>*]", goal[2]), "the report agrees, and marks the value", goal)
 
-        back = SOMETIMES + "; recover-after = 2 s" + GOAL.format(metric, "le", 60000)
-        equal(banyan("run", scenario(back), "-o", "out", "--fresh", "-j", 1).returncode, 0, "it holds if all recover")
+    back = SOMETIMES + "; recover-after = 2 s" + GOAL.format(metric, "le", 60000)
+    equal(banyan("run", scenario(back), "-o", "out", "--fresh", "-j", 1).returncode, 0, "it holds if all recover")
 
-    done = banyan("run", scenario(RELAY + GOAL.format("interruption_ms", "ge", 5000)), "-o", "out", "--fresh")
-    equal(done.returncode, 0, "a lower bound meets a lower limit")
+done = banyan("run", scenario(RELAY + GOAL.format("interruption_ms", "ge", 5000)), "-o", "out", "--fresh")
+equal(done.returncode, 0, "a lower bound meets a lower limit")
 
 
 def searches_need_a_recovery():

@@ -3,7 +3,7 @@
 import csv
 
 from by_hand import scenario
-from document_reader import markdown_notes, markdown_paragraphs, markdown_tables
+from document_reader import markdown_paragraphs, markdown_tables
 from lab import check, end, equal, says, text, write
 
 TREE = """
@@ -57,13 +57,6 @@ def own_metric_is_no_wait():
     check(f"{10 / 12:.3f}" not in cells, "a user's metric does not appear under the built-in heading", shown)
 
 
-def median_among_means_has_a_note():
-    shown = document("[failure f]\nkind = crash\nnodes = 1\nat = 2.5 s\nrecover-after = uniform(1 s, 6 s)\n",
-                     "--all")
-    check(any("delivery_drop_ms" in note and "median" in note for note in markdown_notes(shown)),
-          "the list of all metrics names its median", shown)
-
-
 def more_drops_than_missing_messages_have_a_note():
     """The queue also loses its copy of the message that the consumer is processing."""
     lines = ("[scenario]; defaults = 3; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; "
@@ -104,7 +97,6 @@ def missing_metric_names_its_key():
 only_equal_runs_are_listed_as_constant()
 healthy_variant_adds_no_note_on_misses()
 own_metric_is_no_wait()
-median_among_means_has_a_note()
 more_drops_than_missing_messages_have_a_note()
 equal_answers_keep_their_interval()
 idle_failure_does_not_deny_other_losses()

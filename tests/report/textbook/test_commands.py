@@ -38,13 +38,6 @@ def no_intact_picture():
         need("100 % reached" not in drawn or "before" in drawn, "the picture says '100 % reached'")
 
 
-def endless_drop_moves_no_column():
-    text = scenario(fail=INNER, load="group = g; [group g]; members = 0..7")
-    call(text, "run")
-    columns = (folder(text) / "results/case/runs.csv").read_text().splitlines()[0]
-    need("delivery_ratio_failure,delivery_recovered,non_member_share" in columns, "0.9.0 had another order")
-
-
 def corrected_for_two_tests(text):
     """Holm's method doubles the smaller of two p-values.  With three pairs, Student's t has a closed form."""
     row = [row for row in data(text, "compare")["comparisons"] if row["metric"] == "delivery_ratio"][1]
@@ -68,7 +61,6 @@ def equal_differences(runs, is_proven):
     need(bool(re.search(r"\[expect e\].* --replications", notes)) != is_proven, f"the notes are {notes!r}")
 
 
-case("tools/columns", endless_drop_moves_no_column)
 case("tools/why-root", says, scenario(fail=ROOT), "why", must="Nothing could be delivered during the failure")
 case("tools/expect-root", call, expecting(fail=ROOT), "run", allowed=(3,))
 case("tools/expect-all", call, expecting(fail=ALL), "run", allowed=(3,))

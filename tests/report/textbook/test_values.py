@@ -69,7 +69,7 @@ def fields_stay():
     text = scenario(fail=ROOT)
     fields = data(text, "run")["variants"][0]["metrics"]
     columns = (folder(text) / "results/case/runs.csv").read_text().splitlines()[0].split(",")
-    for name in (HEADLINE, "delivery_recovered", "delivery_drop_ms"):
+    for name in (HEADLINE, "latency_failure_p99_ms"):
         need(name in fields and name in columns, f"{name} is no longer a JSON field and a CSV column")
 
 

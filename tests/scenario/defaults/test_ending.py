@@ -110,10 +110,6 @@ def overload() -> None:
           "why names the link, and does not advise a longer drain", said)
     check(re.search(r"from a longer run, which delivers [\d,]+ more", said), "it says where its times are from", said)
 
-    Result(path, "--replications", 1, "--set=scenario.drain=10667 ms")
-    equal(rows("SELECT value FROM metric WHERE name = 'delivery_recovered' AND value NOTNULL"), [],
-          "pending deliveries are no drop")
-
     said = banyan("why", scenario("overlay.nodes = 7; overlay.kind = chain; protocol.kind = flood",
                                   "workload.w.publications = 1; network.latency = 7 s; scenario.drain = 10 s"))
     check("drain =" in " ".join(said.stdout.split()), "without an overload, it advises a longer drain", said.stdout)

@@ -102,8 +102,7 @@ def flat_curves():
           "a metric that is equal in all rows keeps the label of its comparison")
 
 
-def recovery():
-    """One call is due every 20 ms and takes 2 ms, so the rate returns exactly if the server does."""
+def waiting_calls():
     write("s.ini", "\n".join(
         "[scenario]; defaults = 3; replications = 1; duration = 10 s; [network]; latency = 1 ms; [overlay]; nodes = 2; "
         "[process client]; node = 0; [process server]; node = 1; [rpc api]; server = server; service-time = 1 ms; "
@@ -111,12 +110,8 @@ def recovery():
         "deadline = 100 ms; [failure f]; kind = pause; nodes = 1; at = 2 s; "
         "[variant brief]; failure.f.until = 3 s; [variant endless]; failure.f.until = 20 s".split("; ")))
     made = Report(None)
-    said = " ".join(made.above("completed-over-time").split())
-    check(re.search(r"for brief falls from 50\S* /s to 0\S* /s, and recovers after 1(\.[0-2])? s\..* "
-                    r"for endless falls from 50\S* /s to 0\S* /s, and does not recover", said),
-          "the text says which rate recovers, and when", said)
     check("the calls over time (open, waiting at servers)" in made.above("waiting-over-time"),
-          "and names the waiting calls")
+          "the text names the waiting calls")
 
 
 def opening_comment():
@@ -128,6 +123,6 @@ def opening_comment():
         equal(markdown_text(markdown.split("\n\n")[1]), wanted, "the report begins with the user's question")
 
 
-for test in sweep, failure, one_row, repeated_panel, own_figures, flat_curves, recovery, opening_comment:
+for test in sweep, failure, one_row, repeated_panel, own_figures, flat_curves, waiting_calls, opening_comment:
     test()
 end()

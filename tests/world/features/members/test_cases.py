@@ -69,25 +69,6 @@ def test_summary():
           "the results have the schedule")
 
 
-def test_recovery():
-    """The last four publications of the session are missed in any case."""
-    crash = ["failure.f.kind=crash", "failure.f.nodes=2", "failure.f.at=1400ms", "workload.w.publications=201"]
-    equal(means("flood-on-a-chain", *crash, "failure.f.recover-after=100ms")["delivery_recovered"], 1,
-          "a member that leaves at the end is no lasting loss")
-    equal(means("flood-on-a-chain", *crash)["delivery_recovered"], 0, "one that stays cut off is")
-
-
-def test_loss_among_leavers():
-    """Without repair, node 4 cuts off 12 of the 100 nodes for ever, and the leaf 99 none."""
-    tree = ["overlay.kind=kary-tree", "overlay.arity=3", "overlay.nodes=100", "network.latency=300ms",
-            "group.g.members=1..99", "group.g.session=exponential(4 s)", "group.g.downtime=exponential(4 s)",
-            "workload.w.interval=500ms", "workload.w.publications=120", "scenario.replications=8",
-            "failure.f.kind=crash", "failure.f.at=20s"]
-    equal(means("steady-state", *tree, "failure.f.nodes=4..4")["delivery_recovered"], 0,
-          "the misses of changing members hide no lasting loss")
-    equal(means("steady-state", *tree, "failure.f.nodes=99..99")["delivery_recovered"], 1, "and are none themselves")
-
-
 def test_notes():
     note = "no member of [group g] was subscribed"
     check(note in screen("pruned-chain", "group.g.join=1h"), "a note says that no member subscribes")
@@ -175,7 +156,7 @@ def test_refusals():
 
 
 for test in (test_cases, test_leavers_still_relay, test_hub, test_lost_subscriber, test_lost_announcement, test_summary,
-             test_notes, test_why, test_recovery, test_loss_among_leavers, test_map, test_worst_map, test_nobody_stays,
+             test_notes, test_why, test_map, test_worst_map, test_nobody_stays,
              test_risk, test_refusals):
     test()
 end()

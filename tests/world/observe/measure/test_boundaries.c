@@ -217,29 +217,6 @@ static void an_interruption_can_meet_the_ends_of_the_stream(void)
     check_values(rows, G_N_ELEMENTS(rows));
 }
 
-static void an_outage_lasts_until_the_next_complete_publication(void)
-{
-    static const Value rows[] = {
-        { HEALED(0, 3), "outage_ms", 3000 },
-        { HEALED(0, 3), "recovery_ms", 3000 },
-        { HEALED(4, 7) "[failure f];kind = slow;nodes = 2;delay = 1 ms;at = 2 s", "outage_ms", 3000 },
-        { HEALED(4, 7) IDLE(2), "recovery_ms", 3000 },
-        { HEALED(4, 7) CRASH(f, 2, 9), "recovery_ms", 1500 },
-        { HEALED(4, 7) CHURN(10.9), "recovery_ms", (3000 + 4600) / 2.0 },
-        { HEALED(4, 7) CHURN(11) CRASH(f, 2, 9), "recovery_ms", 1500 },
-        { HEALED(4, 7) "[scenario];warmup = 5 s", "outage_ms", NAN },
-        { CUT(4) CRASH(f, 1..2, 8), "recovered_share", 0 },
-        { CUT(11) "[scenario];drain = 200 ms", "outage_ms", 0 },
-        { CUT(4) "[scenario];drain = 1 s", "outage_ms", 7000 },
-        { CUT(4) "[scenario];drain = 100 s", "outage_ms", 7000 },
-        { CUT(11) "[scenario];drain = 199 ms", "outage_ms", NAN },
-        { CUT(11) "[scenario];drain = 200 ms;deadline = 201 ms", "outage_ms", NAN },
-        { "[failure c];kind = link-cut;links = 0-1;at = 4 s;[variant v];overlay.kind = star;overlay.nodes = 101",
-          "outage_ms", 0 },
-    };
-    check_values(rows, G_N_ELEMENTS(rows));
-}
-
 #define JOIN(at) "group = g;[group g];members = 2..2;overlay = all;join = " #at " s;"
 
 static void a_join_counts_if_a_publication_is_due_during_it(void)
@@ -287,15 +264,6 @@ static void figures_get_the_last_publication_of_a_failure(void)
     }
 }
 
-static void the_last_publication_can_decide(void)
-{
-    static const Value rows[] = {
-        { CUT(11) OUTAGE(f, 2, 2, 1), "delivery_recovered", 0 },
-        { OUTAGE(f, 1..2, 4, 3), "delivery_recovered", NAN },
-    };
-    check_values(rows, G_N_ELEMENTS(rows));
-}
-
 /* The first row of a sweep from 0 % needs the metrics of the others. */
 static void a_loss_of_zero_keeps_its_phases(void)
 {
@@ -328,10 +296,8 @@ int main(int argc, char **argv)
     CASE(a_set_counts_only_its_receivers);
     CASE(a_node_counts_from_the_warmup_to_the_end);
     CASE(an_interruption_can_meet_the_ends_of_the_stream);
-    CASE(an_outage_lasts_until_the_next_complete_publication);
     CASE(a_join_counts_if_a_publication_is_due_during_it);
     CASE(figures_get_the_last_publication_of_a_failure);
-    CASE(the_last_publication_can_decide);
     CASE(a_loss_of_zero_keeps_its_phases);
     return g_test_run();
 }

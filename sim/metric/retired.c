@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Describes the metrics that only stored results of releases before 2.0.0 have. */
+#include "core/facts.h"
+#include "core/metric_text.h"
+#include "metric/built_in.h"
+
+const MetricName retired_metrics[] = {
+    { "recovery_ms", "ms", "time until delivery is back at 99 %", BETTER_LOWER, 3,
+      "mean time from the start of a failure until all later publications reach 99 % of their members" },
+    { "recovered_share", "%", "failures with delivery back at 99 %", BETTER_HIGHER, 0,
+      "share of the [failure] sections after which new publications again reached 99 % of their members" },
+    { "outage_ms", "ms", "period with delivery below 99 %", BETTER_LOWER, 0,
+      "mean time from the first publication that reaches less than 99 % of its members until recovery, or else until "
+      "the last publication" },
+    { "delivery_drop_ms", "ms", "longest dip in delivery", BETTER_LOWER, 0,
+      "longest period after a failure in which the delivery ratio of each publication is more than 1 percentage point "
+      "below its earlier level; no value if a loss lasts to the end" },
+    { "delivery_recovered", "%", "runs that recover", BETTER_HIGHER, 0,
+      "0 if delivery at the end is still more than 1 percentage point below its earlier level; otherwise 1" },
+    METRIC_END
+};
+
+METRIC_TEXTS(retired_metrics, { "recovery_ms outage_ms delivery_drop_ms", METRIC_UNENDED, "never recover" },
+             { "recovery_ms recovered_share outage_ms delivery_drop_ms delivery_recovered", METRIC_NEEDS,
+               "a failure that hits something in mid-stream, and a version of Banyan before 2.0.0" },
+             { "outage_ms", METRIC_ENDED_SHARE, "recovered_share" },
+             { "delivery_recovered", METRIC_UNDEFINED_IF, "the source or all receivers were down" },
+             { "delivery_drop_ms", METRIC_UNDEFINED_IF, "the run has not recovered" },
+             { "recovery_ms delivery_drop_ms", METRIC_FILE_NAME, "time-to-recover" })
+
+METRIC_CASES(retired_metrics,
+             { "recovery_ms", "recovered_share", 1, "The time to recover counts only the failures with a recovery." },
+             { "delivery_drop_ms", "delivery_recovered", 1, "The longest dip covers only the runs that recover." })
+
+METRIC_FACTS(retired_metrics, { "delivery_recovered recovered_share", METRIC_OF_TRIALS })
