@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //! Flooding as a plug-in in Rust, without crates:  rustc --edition 2021 --crate-type cdylib -O shout.rs
 //!
-//! The structs repeat those of contract 8 (core/variant.h and protocol/protocol.h), which every later release loads.
+//! The structs repeat those of contract 23 (core/variant.h and protocol/protocol.h).
 #![allow(non_upper_case_globals)]
 use std::os::raw::{c_char, c_void};
 use std::ptr::null;
@@ -42,6 +42,8 @@ pub struct Protocol {
     fetch_forward_up_down: [Unused; 4],
     stop: Option<unsafe extern "C" fn(*mut Node)>,
     value: Unused,
+    one_thread_restores_repeats: [bool; 3],
+    measures_at_end: [Unused; 2],
 }
 
 // The pointers in it lead only to constants.
@@ -87,10 +89,12 @@ static SHOUT: Protocol = Protocol {
     fetch_forward_up_down: [null(); 4],
     stop: None,
     value: null(),
+    one_thread_restores_repeats: [false; 3],
+    measures_at_end: [null(); 2],
 };
 
 #[no_mangle]
-pub static banyan_contract: u32 = 8;
+pub static banyan_contract: u32 = 23;
 
 #[no_mangle]
 pub static banyan_protocols: [Option<&Protocol>; 2] = [Some(&SHOUT), None];

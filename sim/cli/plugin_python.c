@@ -12,7 +12,7 @@
 #include "scenario/inputs.h"
 
 /* See python/load.c. */
-typedef const Variant **PythonLoad(const char *path, const gboolean *forced, bool (*is_reserved)(const char *key),
+typedef const Variant **PythonLoad(const char *path, const gboolean *forced,
                                    const GossipSubAccess *gossipsub, const char ***sections, char ***files,
                                    char ***later, char **problem);
 
@@ -43,7 +43,7 @@ bool plugin_python_load(const char *path, GError **error)
     g_autofree char *problem = NULL;
     g_autofree const char **sections = NULL;
     g_autofree const Variant **list =
-        load(path, &budget_forced, registry_key_is_reserved, &gossipsub_access, &sections, &files, &later, &problem);
+        load(path, &budget_forced, &gossipsub_access, &sections, &files, &later, &problem);
     if (!list)
         return error_set(error, SIM_ERROR_SYNTAX, "%s", problem);
 

@@ -112,11 +112,8 @@ GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
     bool all = asks_for_all(samples, order);
     if (!all && !order->metrics) return choice_key_metrics(samples);
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint m = 0; all && m < samples->metrics->len; m++) {
-        const char *name = samples_metric(samples, m);
-        bool alias = strcmp(name, "delivery_ratio_at_send") == 0;       /* has the same values as delivery_ratio */
-        if (!alias && !samples_measures_machine(name)) g_array_append_val(chosen, m);
-    }
+    for (guint m = 0; all && m < samples->metrics->len; m++)
+        if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(chosen, m);
 
     g_auto(GStrv) names = asked_names(samples, order);
     for (char **name = names; !all && *name; name++) {

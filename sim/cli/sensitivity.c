@@ -10,7 +10,6 @@
 #include "core/units.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
-#include "report/released_order.h"
 #include "report/stored/absence.h"
 #include "report/stored/headline.h"
 #include "report/judge/result_warnings.h"
@@ -87,8 +86,7 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     const Plan *plan = sensitivity->plan;
     settings_load(samples, question_options.sets);
     char *given[] = { metric, NULL };
-    g_autoptr(GArray) chosen =
-        metric ? print_metrics(samples, &(PrintOrder){ .metrics = given }, error) : released_key_metrics(samples);
+    g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = metric ? given : NULL }, error);
     if (!chosen)
         return false;
     if (!chosen->len)

@@ -5,7 +5,7 @@
  *
  *     MESSAGE_KINDS(protocol_mine, { DATA, "publication" }, { LIST | ABOUT_PUBLICATIONS, "list" })
  *
- * The mark is no part of Message.kind.  Do not mark a kind that idle nodes send, too.  Since contract 15. */
+ * The mark is no part of Message.kind.  Do not mark a kind that idle nodes send, too. */
 #pragma once
 #include "core/message_kinds.h"
 

@@ -22,9 +22,6 @@ const MetricCases *metric_cases(const MetricName *metric);
 
 bool metric_is(const MetricName *metric, MetricFactKind fact);
 
-/* Returns the release that a metric declares, such as "0.9.0"; NULL if it declares none. */
-const char *metric_since(const MetricName *metric);
-
 /* Returns trait number i of a kind; NULL after the last.  part_has_trait() also tests its condition. */
 const KindTrait *kind_trait(const Variant *kind, unsigned i);
 

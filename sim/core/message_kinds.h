@@ -4,7 +4,7 @@
  *     MESSAGE_KINDS(protocol_plumtree, { GOSSIP, "GOSSIP" }, { IHAVE, "IHAVE" })
  *
  * Traces, the table `traffic`, sequence charts and `banyan explain` show them.  An undeclared kind 7 is called
- * "kind-7"; undeclared payload of kind 0 is called "publication".  Since contract 13. */
+ * "kind-7"; undeclared payload of kind 0 is called "publication". */
 #pragma once
 #include "core/facts.h"
 

@@ -79,5 +79,13 @@ static inline uint32_t node_find(const NodeId *list, uint32_t count, NodeId node
 }
 
 NodeId  node_id(const Node *self);
+
+/* The time in ns.  A plug-in's clock reads 0 when settling ends, and is negative before.  Built-in kinds are compiled with
+ * a clock that reads 0 when settling begins, so that a negative time can mean "never" in their state. */
 SimTime node_now(const Node *self);
+#ifdef BANYAN_BUILT_IN
+SimTime node_engine_time(const Node *self);
+#define node_now node_engine_time
+#endif
+
 uint32_t node_count(const Node *self);      /* number of nodes in the run */

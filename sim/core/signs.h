@@ -19,8 +19,7 @@
     }
 
 #define SUSPECT_BUSY_FACTS(params) \
-    KEY_FACTS(params, { "suspect-busy", KEY_SINCE, "0.8.0" }, \
-              { "suspect-busy", KEY_MATTERS_IF, "messages can wait in queues" })
+    KEY_FACTS(params, { "suspect-busy", KEY_MATTERS_IF, "messages can wait in queues" })
 
 #define SUSPECT_BUSY_CONTRASTS(params) \
     KEY_CONTRASTS(params, \

@@ -180,7 +180,7 @@ const KeySynonyms key_synonyms[] = {
     { "workload", "publish", "burst", "batch burst-size batch-size" },
 
     { "failure", "attack", "by", "target strategy order" },
-    { "failure", "attack", "fraction", "share percent" },
+    { "failure", "attack", "fraction", "share percent budget" },
     { "failure", "arrivals", "until", "duration for length" },
     { "failure", "churn", "until", "duration for length" },
     { "failure", "correlated", "until", "duration for length" },
@@ -204,6 +204,8 @@ const KeySynonyms key_synonyms[] = {
     { "failure", "slow", "factor", "slowdown multiplier" },
     { "failure", "slow", "delay", "latency extra" },
     { "failure", "spike", "extra", "delay latency" },
+
+    { "zmq", NULL, "processes", "process" },
 
     { "expect", NULL, "op", "operator comparison condition" },
     { "expect", NULL, "value", "threshold target limit" },
@@ -232,7 +234,7 @@ const MetricSynonyms metric_synonyms[] = {
     { "completion_mean_ms", "response-time sojourn-time" },
     { "delivery_gap_max_ms", "stall freeze outage outage-ms delivery-drop-ms" },
     { "delivery_ratio", "reliability coverage reach reached delivered delivery delivery-rate success-rate pdr "
-                        "loss lost miss missed misses" },
+                        "loss lost miss missed misses delivery-ratio-at-send" },
     { "delivery_ratio_end", "recovered-share delivery-recovered" },
     { "first_delivery_mean_ms", "join-latency join-delay startup-delay zapping-time switching-time" },
     { "hops_max", "depth" },

@@ -25,12 +25,12 @@ typedef struct {
  *     const Protocol *const banyan_protocols[] = { &my_protocol, NULL };
  * The other lists are banyan_networks, banyan_overlays, banyan_workloads, banyan_failures and banyan_metrics.
  *
- * BANYAN_CONTRACT is the version of these headers.  The program loads plug-ins of version 8 and of all later versions up
- * to its own.  Structs such as Protocol get new members only at their end, and a member that is zero changes nothing.
+ * BANYAN_CONTRACT is the version of these headers.  The program loads only the plug-ins that were built with
+ * its own version.
  *
  * With --threads, the functions of a plug-in can run at the same time for different nodes.  So they must not change
  * static variables, and a function of one node must not read what another node changes. */
-#define BANYAN_CONTRACT 22
+#define BANYAN_CONTRACT 23
 #define BANYAN_EXPORT __attribute__((visibility("default")))
 #define BANYAN_PLUGIN \
     extern BANYAN_EXPORT const unsigned banyan_contract; \

@@ -20,7 +20,6 @@
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
-#include "scenario/columns.h"
 #include "scenario/defaults/defaults.h"
 #include "scenario/effect/phrases.h"
 #include "scenario/inputs.h"
@@ -45,7 +44,6 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *plugins = inputs_absolute_lines(inputs_plugins);
     g_autofree char *supplied = plan_supplied_json(plan);
     g_autofree char *phrases = phrases_json(plan);
-    g_autofree char *later_metrics = columns_later_json();
     g_autofree char *files = plan_joined_files(plan) ? inputs_absolute_lines(plan_joined_files(plan)) : NULL;
     g_autofree char *origins = files && plan->layers->origins ? g_strjoinv("\n", plan->layers->origins) : NULL;
     const char *const rows[][2] = {
@@ -65,7 +63,6 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { "unlike", plan->unlike },
         { "defaults", supplied },
         { META_PHRASES, phrases },
-        { "later_metrics", later_metrics },
         { "files", files },
         { "origins", origins },
     };

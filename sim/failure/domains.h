@@ -8,7 +8,6 @@
 #define DOMAINS_KEY "domains"
 #define FAILURE_METRIC_DOMAINS "domains" /* the number of domains that a section hits */
 #define DOMAINS_NOUN "failure domain"    /* if the rows of a table differ in them */
-#define DOMAINS_SINCE "1.8.0"
 
 /* clang-format off */
 #define DOMAINS_PARAM(offset, effect) \
@@ -17,7 +16,7 @@
       effect, NULL }
 
 #define DOMAINS_FACTS(params) \
-    KEY_FACTS(params, { DOMAINS_KEY, KEY_SINCE, DOMAINS_SINCE }, { DOMAINS_KEY, KEY_NEVER_VARIED, NULL })
+    KEY_FACTS(params, { DOMAINS_KEY, KEY_NEVER_VARIED, NULL })
 /* clang-format on */
 
 typedef enum { DOMAINS_OFF, DOMAINS_BLOCKS, DOMAINS_SITES, DOMAINS_COLUMN } DomainsKind;

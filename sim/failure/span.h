@@ -13,7 +13,7 @@
 
 /* `winners` are the other keys that set the end. */
 #define SPAN_FACTS(params, winners) \
-    KEY_FACTS(params, { "recover-after", KEY_SINCE, "1.2.0" }, { "recover-after", KEY_VARIED_IF_WRITTEN, NULL }, \
+    KEY_FACTS(params, { "recover-after", KEY_VARIED_IF_WRITTEN, NULL }, \
               { "recover-after", KEY_GIVES_WAY, winners })
 /* clang-format on */
 

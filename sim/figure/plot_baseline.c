@@ -68,14 +68,11 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
 
 char *plot_file_name(const Samples *samples, const char *metric, const char *suffix)
 {
-    /* Results of earlier versions have only the copies; their figure keeps the name of its file. */
-    bool as_cost =
-        strcmp(metric, "messages_per_delivery") == 0 && samples_find(samples->metrics, "all_messages_per_delivery") < 0;
-    g_autofree char *base = measure_base(as_cost ? "all_messages_per_delivery" : metric);
+    g_autofree char *base = measure_base(metric);
     g_autofree char *label = measure_label(base);
-    const char *released = metric_text(measure_find(base), METRIC_FILE_NAME);
+    const char *own = metric_text(measure_find(base), METRIC_FILE_NAME);
 
-    g_autofree char *words = g_strconcat(released ? released : label, metric + strcspn(metric, "["), suffix, NULL);
+    g_autofree char *words = g_strconcat(own ? own : label, metric + strcspn(metric, "["), suffix, NULL);
     g_strcanon(words, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", ' ');
     g_autoptr(GString) name = g_string_new(g_strstrip(words));
     while (g_string_replace(name, "  ", " ", 0))

@@ -3,9 +3,7 @@
 #include <string.h>
 
 #include "figure/plot_parts.h"
-#include "report/released_order.h"
 #include "report/stored/settings.h"
-#include "report/stored/work.h"
 
 enum {
     MAX_LISTED = 6, /* without publications, where no summary says most of it */
@@ -53,26 +51,13 @@ static bool is_latency_cdf(Samples *samples, const PlotAsk *ask)
     return ask->make == plot_distribution && strcmp(ask->x, "latency") == 0 && !ask->curves;
 }
 
-/* Programs rely on the list, so it follows the panels that the summary had in release 1.1.0. */
-static bool was_in_summary(const Samples *samples, const char *metric)
-{
-    g_autoptr(GArray) panels = released_work_metrics(samples);
-    for (guint i = 0; i < panels->len; i++)
-        if (g_str_equal(samples_metric(samples, g_array_index(panels, guint, i)), metric))
-            return true;
-
-    if (panels->len || g_str_equal(metric, WORK_TIME))
-        return false;
-    return plot_summary_shows(samples, g_str_equal(metric, WORK_TIME_FROM_DUE) ? WORK_TIME : metric);
-}
-
 /* True for a figure of a metric in `answer`, unless the summary shows all its values; and for a figure of the sweep
  * points that the summary leaves out. */
 static bool adds_to_summary(Samples *samples, const PlotAsk *ask)
 {
     if (!plot_shows_means(ask) || ask->alternative || !is_informative(samples, ask))
         return false;
-    if (was_in_summary(samples, ask->y) && !ask->curves && ask->make != plot_sections)
+    if (plot_summary_shows(samples, ask->y) && !ask->curves && ask->make != plot_sections)
         return plot_summary_points(samples) < samples->points->len;
 
     const char *answer = settings_of_experiment(samples, "answer");
@@ -110,7 +95,7 @@ void plot_choice_list(GPtrArray *requests, Samples *samples)
     list(&listing, is_summary);
 
     guint summaries = listing.listed;
-    if (summaries && !((const PlotAsk *)requests->pdata[0])->by_name) {
+    if (summaries) {
         list(&listing, is_latency_cdf);
         list(&listing, adds_to_summary);
         list(&listing, shows_declared);

@@ -33,48 +33,29 @@ void plot_choice_completed(GPtrArray *requests, Samples *samples)
     ask->unlisted = !failure_meets_work(samples);
 }
 
-int plot_series_values(Samples *samples, const char *series, const char *added)
+int plot_series_values(Samples *samples, const char *series)
 {
     g_autoptr(sqlite3_stmt) row =
         query_new(samples,
-                  "WITH point AS (SELECT run, sum(value) AS total FROM series WHERE name IN (?, ?) AND run IN "
-                  "  (SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run, time_s) "
-                  "SELECT max(n) FROM (SELECT count(DISTINCT total) AS n FROM point GROUP BY run)",
-                  "ss", series, added ? added : series);
+                  "SELECT max(n) FROM (SELECT count(DISTINCT value) AS n FROM series WHERE name = ? AND run IN "
+                  "  (SELECT id FROM run WHERE replication = (SELECT min(replication) FROM run)) GROUP BY run)",
+                  "s", series);
     return query_next(samples, row) ? sqlite3_column_int(row, 0) : 0;
-}
-
-/* Its series of the open calls included the replies in flight. */
-bool plot_released_waiting_calls(Samples *samples)
-{
-    return plot_series_values(samples, PLOT_OPEN_CALLS, "rpc_replies_in_flight") > PLOT_STEADY_VALUES;
-}
-
-static PlotAsk *request_of_open_calls(const GPtrArray *requests)
-{
-    for (guint i = 0; i < requests->len; i++) {
-        PlotAsk *ask = requests->pdata[i];
-        if (ask->make == plot_time && g_str_equal(ask->y, PLOT_OPEN_CALLS))
-            return ask;
-    }
-    return NULL;
 }
 
 void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples)
 {
-    bool has_line = plot_series_values(samples, CALLS_AT_SERVERS, NULL) > 1;
-    PlotAsk *ask = request_of_open_calls(requests);
-    if (!ask && (has_line || plot_series_values(samples, PLOT_OPEN_CALLS, NULL) > 1)) {
-        ask = plot_choice_add(requests, PLOT_WAITING_OVER_TIME, plot_time, PLOT_OPEN_CALLS, "time");
-        ask->by_name = true;
-        ask->optional = true;
-        ask->unlisted = true;
-    }
+    bool has_line = plot_series_values(samples, CALLS_AT_SERVERS) > 1;
+    int values = plot_series_values(samples, PLOT_OPEN_CALLS);
+    if (!has_line && values < 2)
+        return;
+
+    PlotAsk *ask = plot_choice_add(requests, PLOT_WAITING_OVER_TIME, plot_time, PLOT_OPEN_CALLS, "time");
+    ask->optional = true;
+    ask->unlisted = !has_line && values <= PLOT_STEADY_VALUES;
     if (!has_line)
         return;
 
-    ask->by_name |= ask->unlisted;
-    ask->unlisted = false;
     ask->y = PLOT_OPEN_CALLS ", " CALLS_AT_SERVERS;
     if (samples->variants->len > 1)
         ask->curves = "variant";

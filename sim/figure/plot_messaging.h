@@ -9,15 +9,11 @@
 
 enum { PLOT_STEADY_VALUES = 3 }; /* a series with more values than this is worth a figure */
 
-/* Returns the number of different values that a series has in the run in which it has most.  `added` is a series to add
- * to it, or NULL. */
-int plot_series_values(Samples *samples, const char *series, const char *added);
+/* Returns the number of different values that a series has in the run in which it has most. */
+int plot_series_values(Samples *samples, const char *series);
 
-/* True if release 1.3.0 draws the open calls of these runs.  Programs rely on the name and the place of that figure. */
-bool plot_released_waiting_calls(Samples *samples);
-
-/* Adds the figure of the open calls if it is missing and they change, and extends it by those that wait at the servers.
- * Call it after plot_choice_list(), so that programs get the same paths. */
+/* Adds the figure of the open calls if they change, with those that wait at the servers.  Call it after
+ * plot_choice_list(). */
 void plot_choice_waiting_calls(GPtrArray *requests, Samples *samples);
 
 /* Adds the completed calls or messages per second, if the runs have this series and no request has the name.  The figure

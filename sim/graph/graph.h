@@ -19,7 +19,7 @@ typedef struct {
     Link *links;                /* first[nodes] elements, two per undirected link */
     uint32_t room;              /* allocated elements of `links`, >= first[nodes] */
     SimTime *long_latencies;    /* latency of each link that needs more than 32 bits; NULL if no link does */
-    uint64_t ties;              /* since contract 15: how Banyan's algorithms break ties; 0: the lower number wins */
+    uint64_t ties;              /* how Banyan's algorithms break ties; 0: the lower number wins */
 } Graph;
 
 /* Builds a graph from `count` edges, at most 2^31-1.  Edge i joins the nodes a[i] and b[i].  Loops and repeated edges

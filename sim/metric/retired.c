@@ -5,6 +5,7 @@
 #include "metric/built_in.h"
 
 const MetricName retired_metrics[] = {
+    { "delivery_ratio_at_send", "%", "delivery ratio at send", BETTER_HIGHER, 0, "the same as delivery_ratio" },
     { "recovery_ms", "ms", "time until delivery is back at 99 %", BETTER_LOWER, 3,
       "mean time from the start of a failure until all later publications reach 99 % of their members" },
     { "recovered_share", "%", "failures with delivery back at 99 %", BETTER_HIGHER, 0,
@@ -25,11 +26,11 @@ METRIC_TEXTS(retired_metrics, { "recovery_ms outage_ms delivery_drop_ms", METRIC
                "a failure that hits something in mid-stream, and a version of Banyan before 2.0.0" },
              { "outage_ms", METRIC_ENDED_SHARE, "recovered_share" },
              { "delivery_recovered", METRIC_UNDEFINED_IF, "the source or all receivers were down" },
-             { "delivery_drop_ms", METRIC_UNDEFINED_IF, "the run has not recovered" },
-             { "recovery_ms delivery_drop_ms", METRIC_FILE_NAME, "time-to-recover" })
+             { "delivery_drop_ms", METRIC_UNDEFINED_IF, "the run has not recovered" })
 
 METRIC_CASES(retired_metrics,
              { "recovery_ms", "recovered_share", 1, "The time to recover counts only the failures with a recovery." },
              { "delivery_drop_ms", "delivery_recovered", 1, "The longest dip covers only the runs that recover." })
 
-METRIC_FACTS(retired_metrics, { "delivery_recovered recovered_share", METRIC_OF_TRIALS })
+METRIC_FACTS(retired_metrics, { "delivery_ratio_at_send delivery_recovered recovered_share", METRIC_OF_TRIALS },
+             { "delivery_ratio_at_send", METRIC_OF_RECEIVERS })

@@ -20,9 +20,6 @@ typedef enum { MODEL_OF_SECTION, MODEL_OF_RUN } ModelLevel;
 /* Stores a metric of this section, or adds to its total, but not both.  `denominator` is 0 unless it is a ratio. */
 void model_store(ModelScope *scope, ModelLevel level, const char *metric, double value, double denominator);
 
-/* Says that earlier releases lacked this metric for such a run.  Its row and column then follow the released ones. */
-void model_mark_extended(ModelScope *scope, ModelLevel level, const char *metric);
-
 /* Stores the values of the whole run in the table `histogram`.  `name` is static. */
 void model_store_histogram(ModelScope *scope, const char *name, const Histogram *values);
 

@@ -30,15 +30,6 @@ void address_read(const char *text, const Keys *keys, NodeId *node, uint32_t *po
     *port = (uint32_t)number;
 }
 
-const char *processes_read(const Keys *keys, char **processes, char **process)
-{
-    const char *key = *process ? "process" : "processes";
-    if (*processes && *process) keys_fault(keys, "process", "conflicts with 'processes'; remove one of them");
-    if (!*processes && !*process) keys_fault(keys, NULL, "no process selected; set 'processes' or 'process'");
-    if (!*processes) *processes = *process ? g_steal_pointer(process) : g_strdup("");
-    return key;
-}
-
 void headers_check(const Keys *keys, const char *headers)
 {
     g_auto(GStrv) list = parse_list(headers ? headers : "");

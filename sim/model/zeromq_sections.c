@@ -11,10 +11,8 @@
 #include "model/tcp_keys.h"
 
 const Param zmq_params[] = {
-    { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), "", 0, 0,
+    { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), NULL, 0, 0,
       "processes that each open one socket: NAME, NAME[0..3], …", NULL },
-    { "process", PARAM_TEXT, offsetof(ZmqConfig, process), "", 0, 0, "the same as `processes`, for a single process",
-      NULL },
     { "type", PARAM_CHOICE, offsetof(ZmqConfig, type), NULL, 0, 0, "socket type",
       "PAIR|PUB|SUB|REQ|REP|DEALER|ROUTER|PULL|PUSH|XPUB|XSUB" },
     { "bind", PARAM_TEXT, offsetof(ZmqConfig, bind), "", 0, 0,
@@ -83,7 +81,6 @@ KEY_PHRASES(zmq_params,
     { "type", DETAIL("sends to its peers in turn"), "type = PUSH|DEALER" },
     { "type", DETAIL("addresses each peer separately"), "type = ROUTER" },
     { "type", DETAIL("receives from its peers in turn"), "type = PULL" },
-    { "process", "", NULL },
     { "bind", "", "the scenario has two [zmq] sections" },
     { "bind", "listens at {bind}", NULL },
     { "connect", "opens the connection", "connect is set and the scenario has two [zmq] sections" },
@@ -202,7 +199,6 @@ static GPtrArray *endpoints_of(const ModelCheck *check, const char *text)
 void zmq_check_keys(void *data, const Keys *keys)
 {
     ZmqConfig *config = data;
-    config->processes_key = processes_read(keys, &config->processes, &config->process);
     tcp_keys_read(config->keepalive, &config->options.tuning, keys);
     if (!config->heartbeat) return;
     g_auto(GStrv) parts = g_strsplit(config->heartbeat, "/", -1);
@@ -249,8 +245,8 @@ static void check_endpoints(ModelCheck *check, const ZmqConfig *config)
     for (guint i = 0; i < bound->len; i++) {
         g_autofree char *process = zmq_process_of(bound->pdata[i]);
         if (!g_hash_table_contains(owners, process))
-            model_fault(check, "bind", "process '%s' does not belong to this section; add it to '%s'", process,
-                        config->processes_key);
+            model_fault(check, "bind", "process '%s' does not belong to this section; add it to 'processes'",
+                        process);
         else if (GPOINTER_TO_UINT(g_hash_table_lookup(binders, bound->pdata[i])) > 1)
             model_fault(check, "bind", "'%s' is bound twice; use another name", (char *)bound->pdata[i]);
     }
@@ -319,8 +315,8 @@ static void check_owned(ModelCheck *check, const char *key, const char *name, co
     g_autoptr(GHashTable) owners = occurrences(own);
     for (guint i = 0; i < users->len; i++)
         if (!g_hash_table_contains(owners, users->pdata[i]))
-            model_fault(check, key, "process '%s' has no socket '%s'; add it to '%s' of [zmq %s]",
-                        (char *)users->pdata[i], name, socket->processes_key, name);
+            model_fault(check, key, "process '%s' has no socket '%s'; add it to 'processes' of [zmq %s]",
+                        (char *)users->pdata[i], name, name);
 }
 
 void zmq_check_proxy(const ModelSection *section, ModelCheck *check)
@@ -338,7 +334,7 @@ void zmq_check_proxy(const ModelSection *section, ModelCheck *check)
 void zmq_check(const ModelSection *section, ModelCheck *check)
 {
     const ZmqConfig *config = section->config;
-    bool known = model_refer_processes(check, config->processes_key, config->processes);
+    bool known = model_refer_processes(check, "processes", config->processes);
     if (!config->bind && !config->connect) model_fault(check, "bind", "no endpoint; set 'bind' or 'connect'");
     check_form(check, "bind", config->bind);
     check_form(check, "connect", config->connect);

@@ -5,12 +5,11 @@
 #include "model/model.h"
 
 typedef struct {
-    char *processes, *process, *bind, *connect, *subscribe, *heartbeat, *routing_id, *keepalive;
+    char *processes, *bind, *connect, *subscribe, *heartbeat, *routing_id, *keepalive;
     int type;
     uint64_t reply;
     ZeromqOptions options;
     Distribution at;
-    const char *processes_key;  /* the key that the user wrote: "processes" or "process" */
 } ZmqConfig;
 
 typedef struct { char *processes, *front, *back; } ZmqProxyConfig;

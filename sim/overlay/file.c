@@ -43,8 +43,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "format numbers directed no-link", KEY_NEVER_VARIED, NULL }, { "directed", KEY_SINCE, "0.8.0" },
-          { "no-link", KEY_SINCE, "1.2.0" })
+KEY_FACTS(params, { "format numbers directed no-link", KEY_NEVER_VARIED, NULL })
 
 /* Free the text. */
 static char *notes_in_one_line(const Topology *topology)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* For protocols and overlays whose message kinds are known only at run time, such as those in Python.  They must set
- * `one_thread`.  All others declare their names (core/message_kinds.h).  Since contract 13. */
+ * `one_thread`.  All others declare their names (core/message_kinds.h). */
 #pragma once
 #include <stdbool.h>
 

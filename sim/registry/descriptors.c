@@ -8,7 +8,6 @@
 #include "core/preset.h"
 #include "protocol/fail.h"
 #include "registry.h"
-#include "registry/undeclared.h"
 
 typedef enum {
     OF_NETWORK,
@@ -17,57 +16,10 @@ typedef enum {
     OF_WORKLOAD,
     OF_FAILURE,
     OF_METRIC,
-    OF_LIVE,
-    DESCRIPTOR_TYPES
 } DescriptorType;
 
-#define UP_TO(type, last) (offsetof(type, last) + sizeof(void *)) /* `last` is a pointer */
-
-/* The bytes of each descriptor, in each contract.  A new contract needs a row for the one before it. */
-static const size_t sizes[][DESCRIPTOR_TYPES] = {
-    { UP_TO(Network, place_name), UP_TO(Overlay, notes), UP_TO(Protocol, value), UP_TO(Workload, plan),
-      UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
-    { UP_TO(Network, weighted), UP_TO(Overlay, notes), offsetof(Protocol, restores) + sizeof(bool),
-      UP_TO(Workload, plan), UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
-    { UP_TO(Network, weighted), UP_TO(Overlay, notes), UP_TO(Protocol, at_end), UP_TO(Workload, plan),
-      UP_TO(Failure, up), UP_TO(Metric, deliveries), offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_upload), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_latency), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_latency), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { offsetof(Network, paths_on_request) + sizeof(bool), UP_TO(Overlay, build_by_latency), UP_TO(Protocol, at_end),
-      UP_TO(Workload, rate), UP_TO(Failure, up), UP_TO(Metric, deliveries),
-      offsetof(LiveOverlay, one_thread) + sizeof(bool) },
-    { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload), sizeof(Failure), sizeof(Metric),
-      sizeof(LiveOverlay) },
-};
-G_STATIC_ASSERT(G_N_ELEMENTS(sizes) == BANYAN_CONTRACT - CONTRACT_OLDEST + 1);
+static const size_t sizes[] = { sizeof(Network),  sizeof(Overlay), sizeof(Protocol),
+                                sizeof(Workload), sizeof(Failure), sizeof(Metric) };
 
 typedef struct Adopted {
     union {
@@ -80,19 +32,12 @@ typedef struct Adopted {
         Metric metric;
     } copy;
     LiveOverlay live; /* the copy of Overlay.live */
-    unsigned contract;
     Protocol *chosen; /* for a result of work(): what the plug-in gave, to recognize it again; else NULL */
     struct Adopted *next;
 } Adopted;
 
 static Adopted *adopted;
 G_LOCK_DEFINE_STATIC(adopted);
-
-static void copy_descriptor(void *into, const void *given, DescriptorType shape, unsigned contract)
-{
-    g_assert(contract >= CONTRACT_OLDEST && contract <= BANYAN_CONTRACT);
-    memcpy(into, given, sizes[contract - CONTRACT_OLDEST][shape]);
-}
 
 /* Returns a table in which no text is NULL. */
 static const MetricName *names_completed(const MetricName *names)
@@ -228,18 +173,17 @@ static bool default_check(const Variant *variant, const Param *param, GError **e
     return valid;
 }
 
-/* A field that is too small lets its key overwrite the next one.  Released plug-ins with this fault must still load. */
-static void note_overlapping_keys(const Variant *variant)
+/* A field that is too small lets its key overwrite the next one. */
+static bool overlap_check(const Variant *variant, const Param *key, GError **error)
 {
-    for (const Param *key = variant->params; key && key->type; key++) {
-        size_t size = value_size(key->type);
-        for (const Param *next = variant->params; next->type; next++)
-            if (next->offset > key->offset && next->offset < key->offset + size)
-                g_printerr(
-                    "note: in the plug-in's kind '%s', the keys '%s' and '%s' overwrite each other, so results "
-                    "can be wrong; give the field of '%s' the C type of its key, with %zu bytes (core/param.h)\n",
-                    variant->name, key->name, next->name, key->name, size);
-    }
+    size_t size = value_size(key->type);
+    for (const Param *next = variant->params; next->type; next++)
+        if (next->offset > key->offset && next->offset < key->offset + size)
+            return error_set(error, SIM_ERROR_RANGE,
+                             "has the keys '%s' and '%s', which overwrite each other; give the field of '%s' the C "
+                             "type of its key, with %zu bytes (core/param.h)",
+                             key->name, next->name, key->name, size);
+    return true;
 }
 
 static bool params_check(const Variant *variant, GError **error)
@@ -255,11 +199,9 @@ static bool params_check(const Variant *variant, GError **error)
                              p->name);
         if (p->type == PARAM_CHOICE && !p->choices)
             return error_set(error, SIM_ERROR_RANGE, "has no `choices` for the key '%s'", p->name);
-        if (!default_check(variant, p, error))
+        if (!overlap_check(variant, p, error) || !default_check(variant, p, error))
             return false;
     }
-
-    note_overlapping_keys(variant);
     return true;
 }
 
@@ -338,15 +280,14 @@ static void copy_declarations(const Adopted *kept, const Adopted *draft, const V
     copy_metric_declarations(kept->copy.protocol.values, draft->copy.protocol.values);
 }
 
-const Variant *descriptor_adopt(const char *section, const Variant *given, unsigned contract, GError **error)
+const Variant *descriptor_adopt(const char *section, const Variant *given, GError **error)
 {
     DescriptorType shape = (DescriptorType)(category_of(section) - categories); /* both have the same order */
     Adopted draft;
     memset(&draft, 0, sizeof draft);
-    draft.contract = contract;
-    copy_descriptor(&draft.copy, given, shape, contract);
+    memcpy(&draft.copy, given, sizes[shape]);
     if (shape == OF_OVERLAY && draft.copy.overlay.live)
-        copy_descriptor(&draft.live, draft.copy.overlay.live, OF_LIVE, contract);
+        draft.live = *draft.copy.overlay.live;
 
     if (!given->name || !*given->name) {
         error_set(error, SIM_ERROR_RANGE, "a %s has no name", section);
@@ -363,24 +304,18 @@ const Variant *descriptor_adopt(const char *section, const Variant *given, unsig
     G_LOCK(adopted);
     const Adopted *kept = store_with_defaults(&draft, shape);
     copy_declarations(kept, &draft, given, shape);
-    undeclared_complete(section, &kept->copy.variant);
     G_UNLOCK(adopted);
     return &kept->copy.variant;
 }
 
-static const Adopted *adopted_find(const Variant *variant)
+bool descriptor_is_adopted(const Variant *variant)
 {
     G_LOCK(adopted);
     const Adopted *entry = adopted;
     while (entry && &entry->copy.variant != variant)
         entry = entry->next;
     G_UNLOCK(adopted);
-    return entry;
-}
-
-bool descriptor_is_adopted(const Variant *variant)
-{
-    return adopted_find(variant) != NULL;
+    return entry != NULL;
 }
 
 const Protocol *descriptor_work(const Protocol *named, const void *config)
@@ -388,14 +323,12 @@ const Protocol *descriptor_work(const Protocol *named, const void *config)
     const Protocol *given = named->work ? named->work(config) : NULL;
     if (!given)
         return named;
-    const Adopted *owner = adopted_find(&named->variant);
-    if (!owner)
+    if (!descriptor_is_adopted(&named->variant))
         return given;
 
     Adopted draft;
     memset(&draft, 0, sizeof draft);
-    draft.contract = owner->contract;
-    copy_descriptor(&draft.copy, given, OF_PROTOCOL, owner->contract);
+    memcpy(&draft.copy, given, sizeof *given);
 
     /* Compare the bytes and not the address: work() may fill one static struct for each configuration in turn. */
     G_LOCK(adopted);

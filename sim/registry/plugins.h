@@ -11,15 +11,8 @@ bool registry_add_plugin(void *library, GError **error);
 /* Adds one kind of a library whose version has been checked, such as a protocol if `section` is "protocol". */
 bool registry_add_kind(void *library, const char *section, const Variant *given, GError **error);
 
-/* True if the kind comes from a plug-in.  Built-in side tables do not apply to it, even if they have its name. */
+/* True if the kind comes from a plug-in. */
 bool registry_is_added(const Variant *variant);
-
-/* True if the kind comes from a plug-in and has this key, and contract 8 had no key of this name in [overlay] or
- * [protocol].  The key then belongs to the plug-in alone. */
-bool registry_key_wins(const Variant *kind, const char *key);
-
-/* True for the keys of [overlay] and [protocol] that are older than all plug-ins. */
-bool registry_key_is_reserved(const char *key);
 
 /* Returns the address of `symbol`, a table or function, in the first plug-in that exports it; NULL if none does. */
 const void *registry_table(const char *symbol);

@@ -7,7 +7,6 @@
 #include "core/units.h"
 #include "report/export.h"
 #include "report/stored/sweep.h"
-#include "scenario/columns.h"
 
 /* Adds a field with a text, quoted if it contains a comma, a quote or a line break, or if it begins or ends with a
  * space.  A text that a spreadsheet would calculate as a formula (=1+1) gets a leading apostrophe, so that it stays
@@ -152,27 +151,15 @@ char *export_quantiles(const Samples *samples)
 /* ---- runs ---- */
 
 /* The column of a metric, with its values that are not written yet. */
-typedef struct { guint metric, place; const char *since; const Sample *next; guint count; } MetricColumn;
+typedef struct { guint metric; const Sample *next; guint count; } MetricColumn;
 
-static int by_release(const void *a, const void *b)
-{
-    const MetricColumn *x = a, *y = b;
-    int order = column_releases_compare(x->since, y->since);
-    return order ? order : (x->place > y->place) - (x->place < y->place);
-}
-
-/* Returns an array of MetricColumn.  What a release has added comes after all that earlier releases had. */
+/* Returns an array of MetricColumn. */
 static GArray *columns_of(const Samples *samples)
 {
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(MetricColumn));
-    for (guint m = 0; m < samples->places->len; m++) {          /* the stored metrics */
-        guint place = g_array_index(samples->places, guint, m);
-        const char *name = samples_metric(samples, m);
-        MetricColumn column = { .metric = m, .place = place ? place : samples->placed + 1 + m,
-                                .since = place ? column_release(name) : column_release_if_late(name) };
-        if (!samples_measures_machine(name)) g_array_append_val(columns, column);
-    }
-    g_array_sort(columns, by_release);
+    for (guint m = 0; m < samples->stored; m++)
+        if (!samples_measures_machine(samples_metric(samples, m)))
+            g_array_append_vals(columns, &(MetricColumn){ .metric = m }, 1);
     return columns;
 }
 

@@ -20,7 +20,7 @@ const MetricName *accounting_metrics(const Model *model);
  * rpc_executions[print] or delivery_ratio[group.NAME], and all names that start with failure_. */
 const MetricName *metric_find(const char *name);
 
-/* True for the name of a built-in metric of release 0.3.0.  A measure or a [metric] cannot have it. */
+/* True for the name of a built-in metric.  A measure or a [metric] cannot have it. */
 bool metric_is_reserved(const char *name);
 
 /* True for a metric that a plug-in declares, a metric of a measure, or a counter of an overlay. */

@@ -19,7 +19,6 @@ RunResult *result_new(void)
     for (const ResultTable *table = result_tables; table->name; table++)
         *(GArray **)(void *)((char *)result + table->array) = g_array_new(FALSE, FALSE, (guint)table->row_size);
     result->texts = g_string_chunk_new(1024);
-    result->first_columns = G_MAXUINT;
     return result;
 }
 

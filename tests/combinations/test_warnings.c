@@ -57,7 +57,7 @@ static const Case warnings[] = {
     { RPC "address = n2:111\n", "address: the node n2 has no effect" },
     { RPC "address = n1:111\n", NULL },
     { RPC "[broker b]\nport = 5000\n", "port: has no effect" },
-    { RPC "[zmq z]\nprocess = p\ntype = PUSH\nbind = p.z\nlinger = 1 s\n", "linger: has no effect" },
+    { RPC "[zmq z]\nprocesses = p\ntype = PUSH\nbind = p.z\nlinger = 1 s\n", "linger: has no effect" },
     { "[scenario]\nduration = 20 s\ndrain = 1 s\n" BASE, "drain: has no effect" },
     { "[scenario]\nagents = 3\n" BASE, "only if run-on is sockets" },
     { NETWORK "heal = no\n" TREE WORK, "only if a section routes" },

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Random numbers are equal to the published Philox values, uniform and independent between streams. */
 #include "core/random.h"
-#include "core/reservoir.h"
 
 #include <glib.h>
 #include <math.h>
@@ -196,22 +195,6 @@ static void first_numbers_equal_those_of_the_streams(void)
     }
 }
 
-static void the_reservoir_equals_one_draw_per_item(void)
-{
-    Random fast = random_stream(1, "reservoir", 0);
-    Random plain = fast;
-    for (uint32_t trial = 0; trial < 2000; trial++) {
-        uint32_t count = 1 + trial % 37;
-        uint32_t kept = 0;
-        for (uint32_t item = 1; item < count; item++)
-            if (!random_below(&plain, item + 1))
-                kept = item;
-
-        g_assert_cmpuint(random_reservoir(&fast, count), ==, kept);
-        g_assert_cmpuint(random_bits(&fast), ==, random_bits(&plain));
-    }
-}
-
 #define CASE(name) g_test_add_func("/random/" #name, name)
 
 int main(int argc, char **argv)
@@ -229,6 +212,5 @@ int main(int argc, char **argv)
     CASE(samples_are_distinct_ascending_and_in_range);
     CASE(samples_are_uniform_over_subsets);
     CASE(first_numbers_equal_those_of_the_streams);
-    CASE(the_reservoir_equals_one_draw_per_item);
     return g_test_run();
 }

@@ -156,7 +156,7 @@ static const Failure own = { .variant = { .name = "own", .summary = "a test", .s
 const Failure *const banyan_failures[] = { &own, NULL };
 ''')
     glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *glib,
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../sim", *glib,
                     "own.c", "-o", "own.so"], check=True)
 
     base = CHAIN[:CHAIN.index("[failure f]")] + "[protocol]\nkind = mesh-pull\n[failure f]\nkeep-state = 1\n"
@@ -164,12 +164,6 @@ const Failure *const banyan_failures[] = { &own, NULL };
     equal(values(f"{base}kind = own\n", "failure_f_value", *plugin), [1], "a plug-in keeps its own key keep-state")
     said = screen(f"{base}kind = own\n", *plugin)
     check("keeps its state" not in said, "which is not taken for the built-in one", said)
-
-    variants = ("[variant own]\nfailure.f.kind = own\n[variant crash]\nfailure.f.kind = crash\nfailure.f.nodes = 2\n"
-                "failure.f.at = 4500 ms\nfailure.f.recover-after = 10 s\n")
-    rows = run(write("s.ini", base + variants), "-j", 1, *plugin)
-    equal(rows("SELECT value FROM metric JOIN run ON id = run WHERE name = 'payload_messages' AND variant = 'crash'"),
-          [(15,)], "nor does its value reach a crash in another variant")
 
 
 for test in only_the_gap, python_protocol, dynamic_overlays, screens, restart_at_once, own_key:

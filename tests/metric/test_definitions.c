@@ -28,7 +28,6 @@ static void assert_ratio(const RunResult *result, const char *name, double numer
 static void assert_ratios(const RunResult *result, const double up[2], const double stayed[2], const double all[2])
 {
     assert_ratio(result, "delivery_ratio", up[0], up[1]);
-    assert_ratio(result, "delivery_ratio_at_send", up[0], up[1]);
     assert_ratio(result, "delivery_ratio_stayed", stayed[0], stayed[1]);
     assert_ratio(result, "delivery_ratio_all", all[0], all[1]);
 }

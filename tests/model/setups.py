@@ -19,7 +19,7 @@ mq-queue A.q: remote = q@B
 mq-queue A.B: usage = xmit
 channel AB: from = A; to = B; xmitq = B
 producer p: persistent = yes""" + TRAFFIC.format("q@A", "q@B")
-PIPE = """zmq o: process = a; type = PUSH; bind = a.o
+PIPE = """zmq o: processes = a; type = PUSH; bind = a.o
 zmq i: processes = b; type = PULL; connect = a.o""" + TRAFFIC.format("o", "i")
 PUBLISH = PIPE + "\nzmq o: type = PUB\nzmq i: type = SUB\nproducer p: start = 1 s"
 RPC = "rpc s: server = b\nrpc-client k: processes = a; rpc = s"

@@ -4,7 +4,7 @@ import os
 import subprocess
 from pathlib import Path
 
-from lab import HERE, check, end, equal, text, write
+from lab import HERE, check, end, equal, says, text, write
 from rows import LEADING, cells_of, compared_metrics, run, values
 
 HEAD = "[scenario]\ndefaults = 3\nduration = 20500 ms\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
@@ -12,7 +12,7 @@ HEAD = "[scenario]\ndefaults = 3\nduration = 20500 ms\n[network]\nlatency = 10 m
 CALLS = "[rpc r]\nserver = b\nservice-time = 100 ms\n[rpc-client c]\nprocesses = a\nrpc = r\ncalls = 10\n"
 TRAFFIC = "[producer p]\nprocesses = a\nto = {0}\nstart = 1 s\n[consumer c]\nprocesses = b\nfrom = {1}\n" \
           "service-time = 100 ms\n"
-SOCKETS = "[zmq out]\nprocess = a\ntype = {0}\nbind = a.out\n[zmq in]\nprocess = b\ntype = {1}\nconnect = a.out\n"
+SOCKETS = "[zmq out]\nprocesses = a\ntype = {0}\nbind = a.out\n[zmq in]\nprocesses = b\ntype = {1}\nconnect = a.out\n"
 PIPE = SOCKETS.format("PUSH", "PULL") + TRAFFIC.format("out", "in")
 QUEUE = "[queue q]\nnode = 1\n" + TRAFFIC.format("q", "q")
 OPEN = "rpc-client.c.loop=open"
@@ -124,16 +124,14 @@ def comparison() -> None:
 
 
 def own_names() -> None:
-    """A scenario or plug-in that had one of the new names keeps it."""
+    """Neither a scenario nor a plug-in can take the name of such a metric."""
     scenario = HEAD + CALLS + SOCKETS.format("REQ", "REP") + TRAFFIC.format("out", "in") + outage(2)
     _, (row,) = run(write("s.ini", scenario))
     equal([name for name in NEW_METRICS if name not in row], [], "this scenario has all new metrics")
 
-    own = "".join(f"[metric {name}]\nof = rpc_calls\nper = rpc_calls\n" for name in NEW_METRICS)
-    _, (row,) = run(write("own.ini", scenario + own), "--strict")
-    equal([row[name] for name in NEW_METRICS], [1] * len(NEW_METRICS), "a section [metric] keeps its name")
-    senders = {row[0] for table in cells_of("run", "own.ini", "-o", "out", "--replications", 1) for row in table}
-    check(not {"c", "p"} & senders, "and does not take the place of the headline, with its row per sender", senders)
+    for name in NEW_METRICS:
+        own = write("own.ini", f"{scenario}[metric {name}]\nof = rpc_calls\nper = rpc_calls\n")
+        says(2, f"'my_{name}'", f"a section [metric {name}] is refused", "check", own)
 
     write("own.c", '#include "metric/metric.h"\nBANYAN_PLUGIN\nstatic const MetricName names[] = { ' +
           "".join(f'{{ "{name}", "1", "own", BETTER_LOWER, 0, "seven" }}, ' for name in NEW_METRICS) +
@@ -142,11 +140,10 @@ def own_names() -> None:
           'static const Metric own = { .variant = { .name = "own", .summary = "a test", .source = "a test" }, '
           ".names = names, .report = report };\nconst Metric *const banyan_metrics[] = { &own, NULL };\n")
     glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *glib,
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../sim", *glib,
                     "own.c", "-o", "own.so"], check=True)
-    _, (row,) = run("s.ini", "--plugin", "./own.so", "--strict")
-    equal({name: value for name, value in row.items() if name.split("[")[0] in NEW_METRICS},
-          dict.fromkeys(NEW_METRICS, 7), "a plug-in keeps its metrics")
+    says(2, f"'{NEW_METRICS[0]}' is built in", "so is a plug-in with such metrics", "check", "s.ini", "--plugin",
+         "./own.so")
 
 
 for test in calls, messages, warmup, several_receivers, comparison, own_names:

@@ -135,9 +135,9 @@ class Case:
         sends, receives = self.pick([("PUSH", "PULL"), ("REQ", "REP"), ("PAIR", "PAIR")])
         self.producer("to-relay")
         for sender, receiver in ("a", self.process("relay")), ("relay", self.process("last")):
-            self.add(f"zmq to-{receiver}: process = {sender}; type = {sends}; connect = {receiver}.in; "
+            self.add(f"zmq to-{receiver}: processes = {sender}; type = {sends}; connect = {receiver}.in; "
                      f"reconnect-ivl = 5 s; route = {self.route}",
-                     f"zmq {receiver}: process = {receiver}; type = {receives}; bind = {receiver}.in; "
+                     f"zmq {receiver}: processes = {receiver}; type = {receives}; bind = {receiver}.in; "
                      f"route = {self.route}", f"consumer {receiver}: processes = {receiver}; from = {receiver}")
         self.add("consumer relay: forward = to-last")
 

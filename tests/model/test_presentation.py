@@ -152,8 +152,8 @@ def surplus_drops() -> None:
     check(note in " ".join(text("why", "out", "-j", 1).split()), "also by why")
     check(note not in screen_of(PUBLISH, failure("process-crash", "b", 1.5, 5.5)), "a closed connection needs no note")
 
-    requests = ("process x: node = 2", "process y: node = 3", "zmq asks: process = x; type = REQ; connect = y.answers",
-                "zmq answers: process = y; type = REP; bind = y.answers", "producer q: processes = x; to = asks",
+    requests = ("process x: node = 2", "process y: node = 3", "zmq asks: processes = x; type = REQ; connect = y.answers",
+                "zmq answers: processes = y; type = REP; bind = y.answers", "producer q: processes = x; to = asks",
                 "consumer d: processes = y; from = answers")
     screen = screen_of(PUBLISH, *requests, failure("host-crash", "y", 2.5, 4))
     check("peer disconnected" in screen and note not in screen, "nor does the drop of another socket", screen)

@@ -14,7 +14,7 @@ HEAD = """scenario: defaults = 3; duration = 30 s
           process c: node = 2; count = 2
           process m: node = 3
           producer p: processes = a; to = out; start = 1 s"""
-SOCKETS = """zmq out: process = a; type = PUB; bind = a.out
+SOCKETS = """zmq out: processes = a; type = PUB; bind = a.out
              zmq in: processes = b, c; type = SUB; connect = a.out
              consumer k: processes = b, c; from = in"""
 EXCHANGE = """broker r: node = 4
@@ -44,13 +44,13 @@ def sockets() -> None:
     expect("so does one that has never started", (20, 30), SOCKETS, "process b: start = 60 s")
     expect("a publisher that is down still owes its messages", (9, 30), SOCKETS, OUTAGE.format(0))
     expect("only matching prefixes count", (30, 30), SOCKETS, "producer p: topics = news.a, news.b",
-           "zmq in: subscribe = news, news.a", "zmq other: process = m; type = SUB; connect = a.out; subscribe = new.",
+           "zmq in: subscribe = news, news.a", "zmq other: processes = m; type = SUB; connect = a.out; subscribe = new.",
            "consumer m: processes = m; from = other")
     expect("a subscriber of another publisher does not count", (30, 30), SOCKETS,
-           "zmq silent: process = a; type = PUB; bind = a.silent", "consumer m: processes = m; from = other",
-           "zmq other: process = m; type = SUB; connect = a.silent")
+           "zmq silent: processes = a; type = PUB; bind = a.silent", "consumer m: processes = m; from = other",
+           "zmq other: processes = m; type = SUB; connect = a.silent")
     expect("subscribers behind a proxy that is down count", (9, 30), SOCKETS, OUTAGE.format(3),
-           "zmq up: process = m; type = XSUB; connect = a.out", "zmq down: process = m; type = XPUB; bind = m.out",
+           "zmq up: processes = m; type = XSUB; connect = a.out", "zmq down: processes = m; type = XPUB; bind = m.out",
            "proxy x: process = m; front = up; back = down", "zmq in: connect = m.out")
     expect("so do those behind a queue and a relay", (30, 30), SOCKETS, "queue q: node = 4", "producer p: to = q",
            "consumer relay: processes = a; from = q; forward = out")
@@ -83,7 +83,7 @@ def exchanges() -> None:
 def socket_against_queue() -> None:
     screen, _ = run(write("s.ini", scenario(
         HEAD, OUTAGE.format(1) + "; recover-after = 10 s", "consumer k: processes = b; from = out",
-        "variant socket: zmq.out.process = a; zmq.out.type = PUB; zmq.out.bind = a.out; zmq.in.process = b; "
+        "variant socket: zmq.out.processes = a; zmq.out.type = PUB; zmq.out.bind = a.out; zmq.in.processes = b; "
         "zmq.in.type = SUB; zmq.in.connect = a.out; consumer.k.from = in",
         "variant queue: queue.out.node = 4; consumer.k.ack = manual")))
     check("socket 10 30.0" in screen and "queue 10 100.0" in screen,

@@ -10,7 +10,7 @@ from rows import run, scenario
 from setups import AMQP, HOSTS, PIPE, PUBLISH, QUEUE, RPC, SOCKETS, failure
 
 LOAD = RPC + "; loop = open; calls = 2000; arrivals = 10 ms"
-SUBSCRIBERS = (PUBLISH, "process w: node = 2", "zmq j: process = w; type = SUB; connect = a.o",
+SUBSCRIBERS = (PUBLISH, "process w: node = 2", "zmq j: processes = w; type = SUB; connect = a.o",
                "consumer d: processes = w; from = j; count = 4")
 
 

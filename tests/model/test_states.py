@@ -133,7 +133,7 @@ def relays() -> None:
 
     branch = PUBLISH, "process w: node = 3; count = 2", "zmq i: processes = a, b", \
         "consumer e: processes = a; from = i", \
-        "zmq on: process = b; type = PUB; bind = b.on", "zmq far: processes = w; type = SUB; connect = b.on", \
+        "zmq on: processes = b; type = PUB; bind = b.on", "zmq far: processes = w; type = SUB; connect = b.on", \
         "consumer c: forward = on; service-time = 500 ms", "consumer d: processes = w; from = far"
     expect("a relay sets the state of the items behind it, and of no other", *branch, "consumer e: start = 70 s",
            failure("process-crash", "b", 4.3), planned=30, completed=6, consumer_crashed=2, not_received=22)
@@ -141,7 +141,7 @@ def relays() -> None:
            "consumer c: forward = z; reject-rate = 100 %", "consumer d: processes = w; from = z", planned=10,
            rejected=10)
     expect("a relay's request times out", QUEUE, THIRD, "producer p: count = 1", "consumer c: forward = o",
-           "zmq o: process = b; type = REQ; connect = w.i; timeout = 1 s", "zmq i: process = w; type = REP; bind = w.i",
+           "zmq o: processes = b; type = REQ; connect = w.i; timeout = 1 s", "zmq i: processes = w; type = REP; bind = w.i",
            "consumer d: processes = w; from = i; start = 5 s", planned=1, timed_out=1)
 
 

@@ -77,7 +77,7 @@ static void choices_with_arguments(void)
     g_autoptr(Plan) plan = plan_text("[scenario]\nduration = 2 s\n[network]\nlatency = 5 ms\n[overlay]\nkind = ring\nnodes = 6\n"
         "[process a]\n[process b]\nnode = 1\n[rpc p]\nserver = a\norphans = expiration(3 s)\n"
         "[rpc-client c]\nprocesses = b\nrpc = p\njitter = 20 %\nretryable = UNAVAILABLE, RESOURCE_EXHAUSTED\n"
-        "[zmq out]\nprocess = a\ntype = PUSH\nbind = a.x\nheartbeat = 1 s/3 s\n[zmq in]\nprocesses = b\ntype = PULL\nconnect = a.x\n"
+        "[zmq out]\nprocesses = a\ntype = PUSH\nbind = a.x\nheartbeat = 1 s/3 s\n[zmq in]\nprocesses = b\ntype = PULL\nconnect = a.x\n"
         "[producer f]\nprocesses = a\nto = out\narrivals = 5 ms\ntopics = zipf(10, 1.1)\n"
         "[consumer g]\nprocesses = b\nfrom = in\nmode = poll(30 ms)\n"
         "[socket-server s]\nprocess = a\ntype = dgram\n[socket-client t]\nprocesses = b\nserver = s\ntype = datagram\n"
@@ -101,8 +101,8 @@ static void choices_with_arguments(void)
 static void strict_rfc_applies_to_all_sockets(void)
 {
     static const char text[] = "[scenario]\nduration = 20 s\n%s[network]\nlatency = 5 ms\n[overlay]\nkind = ring\nnodes = 6\n"
-        "[process a]\n[process b]\nnode = 1\n[zmq out]\nprocess = a\ntype = PUSH\nconnect = b.x\n"
-        "[zmq in]\nprocess = b\ntype = PULL\nbind = b.x\n[producer f]\nprocesses = a\nto = out\narrivals = 5 ms\n"
+        "[process a]\n[process b]\nnode = 1\n[zmq out]\nprocesses = a\ntype = PUSH\nconnect = b.x\n"
+        "[zmq in]\nprocesses = b\ntype = PULL\nbind = b.x\n[producer f]\nprocesses = a\nto = out\narrivals = 5 ms\n"
         "[consumer g]\nprocesses = b\nfrom = in\nstart = 10 s\n[failure f]\nkind = process-crash\ntarget = a\nat = 5 s\n";
     g_autofree char *lenient = g_strdup_printf(text, ""), *strict = g_strdup_printf(text, "strict-rfc = yes\n");
     g_assert_cmpfloat(value_of(lenient, "consumer_taken"), ==, 10);

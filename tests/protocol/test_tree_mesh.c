@@ -50,7 +50,7 @@ static void without_peers_it_behaves_like_tree(void)
                 "[failure f]\nkind = crash\nat = uniform(0 s, 20 s)\nfraction = 20 %%\nspare = source\n", trees[i],
                 kinds[k]);
             g_autoptr(RunResult) result = run_text(text, 0);
-            ratio[k] = metric_value(result, "delivery_ratio_at_send");
+            ratio[k] = metric_value(result, "delivery_ratio");
             sent[k] = metric_value(result, "payload_messages");
         }
         g_test_message("%s: %g of all, %g messages", trees[i], ratio[1], sent[1]);

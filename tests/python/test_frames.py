@@ -112,34 +112,10 @@ equal({name: list(banyan.load("swept", name, parameters=True))[len(banyan.load("
        for name in ("summary", "run", "paired", "meta")},
       {"summary": KEYS[3:], "run": KEYS[::3], "paired": KEYS[3:], "meta": []}, "each table gets what applies")
 
-# ---- the order of the columns: 0.7.0 sorted the metrics by name, and later ones follow ----
-NAMES = (pathlib.Path(lab.HERE).parent / "released/names.tsv").read_text().splitlines()
-RELEASED = {name for release, sort, name, *_ in (line.split("\t") for line in NAMES if line.count("\t") > 1)
-            if sort == "metric" and release <= "0.7.0"} | {"failure_f_largest_part", "failure_f_links_between"}
+# ---- the order of the columns ----
 runs = banyan.run(CHAIN, set={"failure.f.kind": "partition", "failure.f.nodes": "2", "failure.f.at": "0.5 s"})
 METRICS = list(runs)[list(runs).index("replication") + 1:]
-OLD = sorted(name for name in METRICS if name.partition("[")[0] in RELEASED)
-equal((METRICS[:len(OLD)], METRICS[len(OLD):][:2]), (OLD, ["connection_share", "failure_f_sources_apart"]),
-      "new metrics come last")
-
-# The package has no list of them, so a metric of a later release comes last whatever its name.
-lab.text("run", write("chain.ini", CHAIN), "-o", "order", "-j", 1)
-HEADER = pathlib.Path("order/runs.csv").read_text().partition("\n")[0].split(",")
-LATER = [name for name in HEADER[HEADER.index("replication") + 1:] if name.partition("[")[0] not in RELEASED]
-equal((HEADER[-len(LATER):], set(list(banyan.load("order"))[-len(LATER):])), (LATER, set(LATER)), "as in runs.csv")
-with contextlib.closing(sqlite3.connect("order/results.db")) as database, database:
-    database.execute("UPDATE meta SET value = json_insert(value, '$[#]', json_array('events')) "
-                     "WHERE key = 'later_metrics'")
-equal(list(banyan.load("order"))[-1], "events", "the results say which metrics are new")
-
-SOCKETS = "[scenario]\nduration = 1 s\nreplications = 1\n[network]\nlatency = 10 ms\n" \
-    "[overlay]\nkind = ring\nnodes = 3\n[process a]\n" \
-    "[socket-server s]\nprocess = a\n[socket-client c]\nprocesses = a\nserver = s\n"
-lab.text("run", write("sockets.ini", SOCKETS), "-o", "sockets", "-j", 1)
-HEADER = pathlib.Path("sockets/runs.csv").read_text().partition("\n")[0].split(",")
-for columns in list(banyan.load("sockets")), HEADER:
-    check(min(map(columns.index, ("completed_ratio", "completion_mean_ms[c]", "due_to_done_mean_ms"))) >
-          columns.index("socket_unattempted"), "the new ratio of sockets follows their released columns", columns)
+equal(METRICS, sorted(METRICS), "the metrics are sorted by name")
 
 # ---- set ----
 runs = banyan.run(CHAIN, set={"workload.news.size": [1000, "2 KiB"], "network.upload": [8e6, "2 MB/s", "unlimited"],

@@ -14,33 +14,19 @@ HOSTS = ("[scenario]; defaults = 3; replications = 1; duration = 20 s; [network]
          "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 3.5 s; ")
 CALLS = "[rpc r]; server = b; [rpc-client c]; processes = a; rpc = r; calls = 9; loop = open; arrivals = 1 s"
 SOCKETS = "[socket-server s]; process = b; [socket-client c]; processes = a; server = s"
-ZEROMQ = ("[zmq out]; type = {}; process = a; bind = a.out; [zmq in]; type = {}; process = b; connect = a.out; "
+ZEROMQ = ("[zmq out]; type = {}; processes = a; bind = a.out; [zmq in]; type = {}; processes = b; connect = a.out; "
           "[producer p]; processes = a; to = out; count = 9; [consumer k]; processes = b; from = in")
 
-# The metrics that release 1.1.0 wrote for each scenario.
-RELEASED = [
-    ("multicast", OUTAGES,
-     "delivery_ratio latency_p99_ms all_messages_per_delivery latency_p50_ms atomic_ratio messages "
-     "latency_max_ms bytes_per_byte"),
-    ("calls", CALLS,
-     "completed_ratio due_to_done_mean_ms rpc_success_ratio rpc_retransmissions rpc_executions "
-     "rpc_executions_begun"),
-    ("sockets", SOCKETS,
-     "socket_connect_mean_ms"),
-    ("a pipeline", ZEROMQ.format("PUSH", "PULL"),
-     "completed_ratio due_to_done_mean_ms producer_sent consumer_taken zmq_in_flight consumer_latency_mean_ms"),
-    ("publish/subscribe", ZEROMQ.format("PUB", "SUB"),
-     "received_ratio due_to_done_mean_ms producer_sent consumer_taken zmq_dropped zmq_in_flight"),
-]
-NOT_COMPARED = {"wall_s", "events_per_s", "delivery_ratio_at_send"}
+STUDIES = {"multicast": OUTAGES, "calls": CALLS, "sockets": SOCKETS, "a pipeline": ZEROMQ.format("PUSH", "PULL"),
+           "publish/subscribe": ZEROMQ.format("PUB", "SUB")}
+NOT_COMPARED = {"wall_s", "events_per_s"}
 
 
-def rows(what, sections, released):
+def rows(what, sections):
     file = scenario(sections) if sections == OUTAGES else write("s.ini", (HOSTS + sections).replace("; ", "\n"))
     stored = {name for name, in run(file, "-j", 1)("SELECT name FROM metric")}
     written = [row["metric"] for row in csv.DictReader(text("compare", "out", "--format", "csv").splitlines())]
 
-    equal([*dict.fromkeys(written)][:len(released)], released, f"{what}: the rows of 1.1.0 come first")
     equal(stored - NOT_COMPARED - set(written), set(), f"{what}: every stored metric has its rows")
     equal([row["metric"] for row in ask("compare", "out")["comparisons"]], written, f"{what}: JSON has the same")
 
@@ -79,8 +65,8 @@ def pairing():
     check(math.isclose(found.get("variance_ratio", 0), wanted), "JSON says how pairing changes the variance", found)
 
 
-for name, lines, metrics in RELEASED:
-    rows(name, lines, metrics.split())
+for name, lines in STUDIES.items():
+    rows(name, lines)
 repeated_rows()
 pairing()
 end()

@@ -2,11 +2,9 @@
 """A key that changes nothing in some or all rows gets a note, and `attack` takes the keys of `crash`."""
 from __future__ import annotations
 
-import os
-import subprocess
 from typing import Any
 
-from lab import HERE, check, end, equal, run, says, text, write
+from lab import check, end, equal, run, says, text, write
 
 START = "[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\npublications = 2\n"
 GOSSIP = START + "[overlay]\nkind = complete\nnodes = 20\n[protocol]\nkind = gossip\nfanout = 1\ninterval = 1 s\n"
@@ -50,7 +48,7 @@ noted(GOSSIP + MODES + "[variant a]\n[variant b]\nprotocol.infect = forever\n", 
 noted(FLOOD + "[failure f]\nkind = crash\ncount = 1\n[sweep]\nfailure.f.at = 1 s, 1 h\n",
       "in the rows with failure.f.at = 1 h, the failure has no effect", "a failure after the end")
 
-# ---- keys without an effect, which earlier releases accepted ----
+# ---- keys without an effect ----
 CHURN = "[failure c]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(1 s)\n"
 for scenario, key, remedy in [(TREE + CHURN, "protocol.suspect-busy=no", "network.upload=1 Mbit/s"),
                               (FLOOD + CHURN, "scenario.settle=10 s", "overlay.kind=cyclon")]:
@@ -73,7 +71,7 @@ def crashed(scenario: str, *sets: str) -> Any:
         "SELECT round(21 * (1 - value)) FROM metric WHERE name = 'available_mean' AND run <= 2 ORDER BY run")
 
 
-equal(metrics(STAR + "fraction = 20 %\n"), metrics(STAR + "budget = 20 %\n"), "fraction is budget")
+says(2, "'fraction'", "budget gets a hint", "check", write("s.ini", STAR + "budget = 20 %\n"))
 BOTH = STAR.replace("kind = attack", "kind = crash\nfraction = 20 %") + "[sweep]\nfailure.f.kind = crash, attack\n"
 equal(crashed(BOTH, "scenario.defaults=3"), [(4,), (4,)], "one fraction for both kinds")
 for defaults, ratio in (3, 1), (2, None):
@@ -81,28 +79,9 @@ for defaults, ratio in (3, 1), (2, None):
     equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio, f"the source with defaults = {defaults}")
 equal(crashed(STAR + "count = 21\n", "scenario.defaults=3"), [(21,), (21,)], "a count that needs the source wins")
 INHERITED = BOTH.partition("[sweep]")[0] + "spare = source\n[variant a]\nfailure.f.kind = attack\n"
-for key in "budget = 50 %", "count = 10":
-    equal(crashed(f"{INHERITED}failure.f.{key}\n"), [(10,), (10,)], f"{key} wins over an inherited fraction")
-    for words in ((write("s.ini", f"{STAR}{key}\nfraction = 5 %\n"),),
-                  (write("t.ini", f"{STAR}{key}\n"), "--set=failure.f.fraction=5 %")):
-        says(0, f"has no effect, because '{key.split()[0]}' wins", "and over a written one", "check", *words)
-
-write("own.c", """#include "failure/failure.h"
-typedef struct { uint32_t fraction; } Config;
-static const Param params[] = { { "fraction", PARAM_COUNT, FIELD(fraction), "1", 0, 9, "how many", NULL }, PARAM_END };
-static void plan(const void *config, FailureScope *scope) {}
-static const Failure own = { .variant = { .name = "own", .summary = "none", .source = "none", .params = params,
-                                          .config_size = sizeof(Config) }, .plan = plan };
-BANYAN_PLUGIN
-const Failure *const banyan_failures[] = { &own, NULL };
-""")
-GLIB = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../released/contract-13/include", *GLIB,
-                "own.c", "-o", "own.so"], check=True)
-OWN = STAR.replace("attack", "own\nfraction = 7") + "[variant a]\n[variant b]\nfailure.f.kind = attack\n"
-for status, more, part in (0, "failure.f.count = 1\n", "Variants a, b"), (2, "", "number of nodes missing"):
-    says(status, part, "attack does not take a plug-in's fraction", "check", write("s.ini", OWN + more), "--plugin",
-         "./own.so")
+equal(crashed(f"{INHERITED}failure.f.count = 10\n"), [(10,), (10,)], "count wins over an inherited fraction")
+says(0, "has no effect, because 'count' wins", "and over a written one", "check",
+     write("s.ini", STAR + "count = 10\nfraction = 5 %\n"))
 
 # ---- hints ----
 CRASH = FLOOD + "[failure f]\nkind = crash\n"

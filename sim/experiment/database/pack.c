@@ -368,10 +368,7 @@ static GByteArray *pack_all(const RunResult *result, bool with_times)
         guint more = with_times && rows == result->metrics ? G_N_ELEMENTS(times) : 0;
         g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
 
-        guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
-        Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);
-        if (late)
-            add_cells(next, table, &g_array_index(rows, MetricRow, early), late);
+        add_cells(add_cells(cells, table, rows->data, rows->len), table, times, more);
         pack_rows(out, table, cells, rows->len + more);
     }
     return out;

@@ -174,5 +174,5 @@ double gossipsub_key(Node *self, const char *key)
     return number;
 }
 
-const GossipSubAccess gossipsub_access = { gossipsub_params, extension_key_yields, extension_add_checked,
+const GossipSubAccess gossipsub_access = { gossipsub_params, extension_add_checked,
                                            send_checked };

@@ -27,11 +27,6 @@ static void start(Node *self, const Protocol *base)
     CALL_OWN(dispatch, extension->own, start, self);
 }
 
-static void start_plain(Node *self)
-{
-    start(self, &gossipsub_plain);
-}
-
 static void start_basic(Node *self)
 {
     start(self, &gossipsub_basic);
@@ -113,23 +108,14 @@ static void neighbor_down(Node *self, NodeId other)
 
 void extension_set_events(Protocol *protocol, Version version)
 {
-    static void (*const starts[VERSIONS])(Node *) = { start_plain, start_basic, start_deployed, start_deployed };
+    static void (*const starts[VERSIONS])(Node *) = { start_basic, start_deployed, start_deployed };
 
     protocol->start = starts[version];
     protocol->stop = stop;
-    protocol->receive = version <= VERSION_BASIC ? receive_basic : receive_deployed;
+    protocol->receive = version == VERSION_BASIC ? receive_basic : receive_deployed;
     protocol->timer = timer;
     protocol->neighbor_up = neighbor_up;
     protocol->neighbor_down = neighbor_down;
-}
-
-const Protocol *extension_base_version(const Protocol *running)
-{
-    if (running && running->start == start_plain)
-        return &gossipsub_plain;
-    if (running && running->start == start_basic)
-        return &gossipsub_basic;
-    return running && running->start == start_deployed ? &protocol_gossipsub : running;
 }
 
 /* ---- the rules ---- */

@@ -14,11 +14,11 @@
 extern const Protocol protocol_gossipsub;
 
 /* What work() of GossipSub can choose.  The last is protocol_gossipsub itself. */
-typedef enum { VERSION_PLAIN, VERSION_BASIC, VERSION_REMEMBERING, VERSION_FORGETTING, VERSIONS } Version;
+typedef enum { VERSION_BASIC, VERSION_REMEMBERING, VERSION_FORGETTING, VERSIONS } Version;
 
 struct Extension {
     const Protocol *given; /* in the plug-in; its declarations belong to this address */
-    Protocol own;          /* a copy, in which the members of later contracts are zero */
+    Protocol own;          /* a copy of `given` */
     GossipSubRules rules;
     bool checks_itself;     /* see GossipSubAccess.extend */
     size_t dispatch_offset; /* in the state of a node */
@@ -49,6 +49,4 @@ void extension_set_events(Protocol *protocol, Version version);
 /* Ends the run because of a call of the plug-in.  `place` may be NULL. */
 void extension_fail(Node *self, const char *place, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* For GossipSubAccess. */
-bool extension_key_yields(const Param *key);
 void extension_add_checked(const Protocol *protocol, const GossipSubRules *rules);

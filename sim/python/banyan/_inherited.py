@@ -8,8 +8,8 @@ from ._source import Mistake, Source, owner_of
 from .gossipsub import GossipSub
 
 
-class LaterKey:
-    """A key that GossipSub got after 1.4.0.  A subclass may use its name otherwise."""
+class InheritedKey:
+    """A key of GossipSub.  An assignment would not change GossipSub, so it is refused."""
 
     def __init__(self, name: str, index: int) -> None:
         self.name, self.index = name, index
@@ -17,22 +17,18 @@ class LaterKey:
     def __get__(self, node: Any, kind: object = None) -> Any:
         return self if node is None else node._inherited(self.index)
 
-
-class FixedKey(LaterKey):
-    """Any other key.  An assignment would not change GossipSub, so it is refused."""
-
     def __set__(self, node: object, value: object) -> NoReturn:
         raise AttributeError(f"'{self.name}' is a key of GossipSub; set it in the scenario, or give your attribute "
                              "another name")
 
 
-def inherit_key(name: str, index: int, is_later: bool) -> None:
+def inherit_key(name: str, index: int) -> None:
     """Add a key to banyan.GossipSub; gossipsub.c calls this for each."""
-    setattr(GossipSub, name.replace("-", "_"), (LaterKey if is_later else FixedKey)(name, index))
+    setattr(GossipSub, name.replace("-", "_"), InheritedKey(name, index))
 
 
 def is_inherited(attribute: str) -> bool:
-    return isinstance(vars(GossipSub).get(attribute), LaterKey)
+    return isinstance(vars(GossipSub).get(attribute), InheritedKey)
 
 
 def check_subclass(code: Source, keys: set[str]) -> None:
@@ -43,7 +39,7 @@ def check_subclass(code: Source, keys: set[str]) -> None:
                       "whose sender is None at the source")
 
     for attribute, key in vars(GossipSub).items():
-        if not isinstance(key, FixedKey):
+        if not isinstance(key, InheritedKey):
             continue
         owner = owner_of(kind, attribute)
         if attribute in keys or owner and not callable(vars(owner)[attribute]):

@@ -5,10 +5,10 @@
 
 #include "core/error.h"
 #include "core/metric_text.h"
+#include "experiment/version.h"
 #include "report/stored/model_use.h"
 #include "report/stored/query.h"
 #include "report/stored/settings.h"
-#include "scenario/columns.h"
 #include "scenario/ini.h"
 #include "scenario/metrics.h"
 
@@ -26,11 +26,10 @@ static bool is_of_other_protocols(const Ini *settings, const char *metric)
     return !kind || !g_strv_contains((const char *const *)owners, kind);
 }
 
-bool results_predate(const Samples *samples, const char *metric)
+bool results_predate(const Samples *samples, const char *release)
 {
     g_autofree char *version = database_meta(samples->db, "version");
-    const char *release = column_release(metric);
-    return version && release && strverscmp(version, release) < 0;
+    return version && strverscmp(version, release) < 0;
 }
 
 static Lack lack_of(const Samples *samples, guint variant, guint point, const char *metric)
@@ -46,7 +45,7 @@ static Lack lack_of(const Samples *samples, guint variant, guint point, const ch
     bool is_of_publications = !declares_needs && measure_is_built_in(base) && !model_owns_metric(metric);
     if (is_of_publications && !ini_has_kind(settings, "workload"))
         return LACKS_WORKLOAD;
-    return results_predate(samples, base) ? LACKS_RELEASE : LACKS_SETTING;
+    return results_predate(samples, BANYAN_VERSION) ? LACKS_RELEASE : LACKS_SETTING;
 }
 
 static char *lack_text(Lack lack, const char *metric)
@@ -63,7 +62,8 @@ static char *lack_text(Lack lack, const char *metric)
     case LACKS_WORKLOAD:
         return g_strdup("it needs publications, from a section [workload NAME] with kind = publish");
     case LACKS_RELEASE:
-        return g_strdup_printf("it is new in Banyan %s, so repeat the runs with --update", column_release(base));
+        return g_strconcat(needs ? "it needs " : "", needs ? needs : "", needs ? ", and " : "",
+                           "an earlier version may not have measured it, so repeat the runs with --update", NULL);
     case LACKS_SETTING:
         break;
     }

@@ -5,8 +5,8 @@
 
 #define NOT_MEASURED "not measured"
 
-/* True if the results come from a release that did not have the metric. */
-bool results_predate(const Samples *samples, const char *metric);
+/* True if the results come from an earlier release than this one, such as "1.4.0". */
+bool results_predate(const Samples *samples, const char *release);
 
 /* Returns the reason for one row with its remedy, as a clause about the metric, such as "it needs shape = yes in
  * [record]".  Free it. */

@@ -21,7 +21,7 @@ Setting subject_setting(const Subject *subject, const char *key)
 {
     const Part *part = subject->part, *mesh = &subject->scenario->mesh;
     Setting found = setting_in(subject->params, subject->config, key);
-    if (part && (!found.param || registry_key_wins(part->variant, key)))
+    if (part && !found.param)
         found = setting_in(part->variant->params, part->config, key);
     if (!found.param && part == &subject->scenario->overlay && mesh->variant)
         found = setting_in(mesh->variant->params, mesh->config, key);

@@ -36,7 +36,7 @@ typedef struct {
 } Setting;
 
 /* conditions.c: finds a key and its value.  Searches the keys common to all kinds, then those of the section's kind,
- * and for [overlay] those of its mesh.  A plug-in's key can shadow a common one (registry_key_wins()). */
+ * and for [overlay] those of its mesh. */
 Setting subject_setting(const Subject *subject, const char *key);
 
 /* Returns a value for readers, such as "3.5 s"; of a file, only its name.  NULL if the key has no value.  Free it. */
@@ -65,9 +65,6 @@ bool failure_keeps_state(const Part *failure);
 
 /* facts.c: sets *holds for a phrase such as "the overlay is live".  Returns false if the phrase is unknown. */
 bool fact_test(const Subject *subject, const char *phrase, bool *holds);
-
-/* facts.c: true for a phrase that is accepted only for released plug-ins.  It always holds. */
-bool fact_is_assumed(const char *phrase);
 
 /* facts.c: returns the phrases that a condition of a key in this table may use.  Free the array. */
 GPtrArray *fact_phrases(const Param *params);

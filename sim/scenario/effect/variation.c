@@ -73,8 +73,7 @@ static void add_keys(GArray *keys, Key key, const Param *params)
 {
     Vocabulary words = section_vocabulary(key.section);
     for (const Param *p = params; p && p->type; p++) {
-        bool own = words.variant && registry_key_wins(words.variant, p->name);
-        if (own ? params != words.variant->params : vocabulary_find(&words, p->name) != p)
+        if (vocabulary_find(&words, p->name) != p)
             continue;
 
         key.param = p;

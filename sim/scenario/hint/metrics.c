@@ -129,7 +129,7 @@ static void search_phrase(const char *typed, const GPtrArray *names, GPtrArray *
 
 /* ---- the search for its words ---- */
 
-/* A metric of a part, such as delivery_ratio[group.NAME], or an alias, would only repeat another. */
+/* A metric of a part, such as delivery_ratio[group.NAME], would only repeat another. */
 static int word_fit(const char *name, const char *word)
 {
     enum { NONE, IN_HELP, IN_LABEL, IN_NAME };
@@ -137,8 +137,6 @@ static int word_fit(const char *name, const char *word)
         return NONE;
 
     const MetricName *metric = metric_find(name);
-    if (metric_text(metric, METRIC_ALIAS_OF))
-        return NONE;
     if (metric_has_synonym(name, word) || text_mentions(name, word, false))
         return IN_NAME;
     if (metric && text_mentions(metric->label, word, false))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Optional metrics: measures, counters of a dynamic overlay, sections [metric NAME], and guarantees.  A user's metric
- * shadows a built-in one that is newer than 0.3.0; the name of an older one is refused. */
+/* Optional metrics: measures, counters of a dynamic overlay, sections [metric NAME], and guarantees.  The name of a
+ * built-in metric is refused.  Stored results can have one, which Banyan has gained since; there it is the user's. */
 #pragma once
 #include "scenario/make.h"
 

@@ -116,7 +116,7 @@ void ratios_declare(const Ini *file)
 
     for (guint i = 0; i < file->sections->len && current_ratios->len < MAX_RATIOS; i++) {
         const Section *section = file->sections->pdata[i];
-        if (section->name && strcmp(section->kind, "metric") == 0 && !metric_is_reserved(section->name))
+        if (section->name && strcmp(section->kind, "metric") == 0)
             declare(section);
     }
 }

@@ -19,8 +19,6 @@ typedef struct Models {
     GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
     GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
-    GHashTable *free_names;     /* cache: the set of metrics whose names no plug-in or scenario has taken */
-    GHashTable *extended;       /* the set of names for models_extend() */
     struct FailureFreeRun *failure_free;        /* NULL unless a section has asked for it in its report() */
     GHashTable *arrival_streams; /* the number of calls of model_arrivals_random(), by Program * */
     GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
@@ -36,9 +34,6 @@ const PacketCounts *models_measured_packets(World *world);
 void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
-
-/* True if 1.1.0 had the metric with this full name, but not for such a run. */
-bool models_extend(const World *world, const char *name);
 
 /* Returns a new array with the nodes of all producers and clients, in ascending order. */
 NodeId *models_senders(const World *world, uint32_t *count);

@@ -25,5 +25,5 @@ void models_sample(World *world);
 
 World *models_world_of(const ModelScope *scope);
 
-/* Returns the name of a series in the result, which owns the text; NULL if a user's metric has taken it. */
+/* Returns the name of a series in the result, which owns the text. */
 const char *models_series_name(ModelScope *scope, ModelLevel level, const char *metric);

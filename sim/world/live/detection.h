@@ -10,6 +10,3 @@ void detection_crash(World *world);                     /* counts a crash, if de
 void detection_count(World *world, NodeId observer, NodeId other);      /* `observer` has declared `other` failed */
 void detection_broken(World *world, NodeId observer, NodeId other);     /* the connection to a neighbor has broken */
 bool detection_has_wronged(const World *world, NodeId node);    /* true if it was declared failed while it was up */
-
-/* Adds the metrics of scope_keep_detection_fields() that metric/detection.c has left out. */
-void detection_report_kept(const World *world, Report *report);

@@ -9,7 +9,7 @@ CALL_S = 0.04  # a round trip and the service time
 
 CALLS = "[rpc r]\nserver = b\nservice-time = 20 ms\ntransport = %s\n[rpc-client c]\nprocesses = a\nrpc = r\n" \
         "calls = {count}\narrivals = {gap}\nloop = %s\ndeadline = {deadline}\n"
-ZMQ = "[zmq out]\nprocess = a\ntype = %s\nconnect = b.in\n[zmq in]\nprocess = b\ntype = %s\nbind = b.in\n"
+ZMQ = "[zmq out]\nprocesses = a\ntype = %s\nconnect = b.in\n[zmq in]\nprocesses = b\ntype = %s\nbind = b.in\n"
 PRODUCER = "[producer p]\nprocesses = a\nto = %s\ncount = {count}\narrivals = {gap}\nsize = {size}\n"
 CONSUMER = "[consumer k]\nprocesses = b\nfrom = %s\nservice-time = 20 ms\n"
 TRAFFIC = PRODUCER + CONSUMER
@@ -21,9 +21,9 @@ RIVAL = "[variant rival]\nrpc-client.c.calls = 0\nqueue.q.node = 2\nproducer.p.p
 # Publish/subscribe: b wants all messages.  On the socket, so do both processes m, and n wants none.  At the exchange,
 # the processes m compete for one queue, and n has a queue without a matching binding.
 OTHERS = "[process m]\nnode = 3\ncount = 2\n[process n]\nnode = 3\n"
-SUBSCRIBERS = OTHERS + "[zmq out]\nprocess = a\ntype = PUB\nbind = a.out\n" \
+SUBSCRIBERS = OTHERS + "[zmq out]\nprocesses = a\ntype = PUB\nbind = a.out\n" \
     "[zmq in]\nprocesses = b, m\ntype = SUB\nconnect = a.out\nsubscribe = news\n" \
-    "[zmq none]\nprocess = n\ntype = SUB\nconnect = a.out\nsubscribe = sport\n" + \
+    "[zmq none]\nprocesses = n\ntype = SUB\nconnect = a.out\nsubscribe = sport\n" + \
     PRODUCER % "out" + "topics = news.a, news.b\n" + CONSUMER % "in" + \
     "[consumer m]\nprocesses = m\nfrom = in\n[consumer n]\nprocesses = n\nfrom = none\n"
 EXCHANGE = OTHERS + "[broker r]\nnode = 2\n[exchange r.x]\ntype = %s\n" + \

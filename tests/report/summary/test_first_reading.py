@@ -32,7 +32,7 @@ def all_metrics_have_their_names():
         shown = run(scenario, "--all", "--set", "scenario.duration=10s").stdout
         stored = ask("run", "s.ini", "-o", "out", "--set", "scenario.duration=10s")["variants"][0]["metrics"]
         missing = {name for name, values in stored.items() if values["n"]} - set(re.findall(r"^[^\s:]+", shown, re.M))
-        equal(missing - {"wall_s", "events_per_s", "delivery_ratio_at_send"}, set(), "--all names each metric")
+        equal(missing - {"wall_s", "events_per_s"}, set(), "--all names each metric")
         check(not re.search(r"\b(messages|calls) \w+ed \1\b", shown) and max(map(len, shown.splitlines())) <= 80,
               "in plain words, and in 80 columns", shown)
 

@@ -183,7 +183,7 @@ static const Failure listed = { .variant = { .name = "listed", .summary = "a tes
 const Failure *const banyan_failures[] = { &listed, NULL };
 """)
 glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../released/contract-13/include", *glib,
+subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../sim", *glib,
                 "crash.c", "-o", "crash.so"], check=True)
 for what, lines in (("a plug-in that looks next to the scenario", "kind = listed\n"),
                     ("one that the sweep chooses", "[sweep]\nfailure.f.kind = crash, listed\n")):

@@ -20,10 +20,10 @@ def draw_zmq(r):
                           at=span(r, 1, 1400) if i else 0) for i, name in enumerate(consumers)]
     for p in c.producers:
         end = dict(bind="producer0.port") if fan_out else dict(connect="consumer0.port")
-        c.text += section(f"zmq {p.name}", process=p.name, type="PUB" if publish else "PUSH", **end)
+        c.text += section(f"zmq {p.name}", processes=p.name, type="PUB" if publish else "PUSH", **end)
     for k in c.consumers:
         end = dict(connect="producer0.port") if fan_out else dict(bind="consumer0.port")
-        c.text += section(f"zmq {k.name}", process=k.name, type="SUB" if publish else "PULL", at=us(k.at), **end)
+        c.text += section(f"zmq {k.name}", processes=k.name, type="SUB" if publish else "PULL", at=us(k.at), **end)
         c.text += section(f"consumer {k.name}", processes=k.name, from_=k.name, service_time=us(k.service))
     return c
 

@@ -27,7 +27,7 @@ CHURN = ("[network];latency = uniform(10 ms, 100 ms);loss = 1 %;[failure f];kind
 CROWD = (f"duration = 60 s;{CHURN}kind = random-regular;degree = 8;"
          "[process s];node = 0;[process c];node = 1..1999;count = 1999;")
 TREE = f"{CHURN}kind = kary-tree;arity = 4;[workload w];kind = publish;publications = 60;[protocol];kind = tree;"
-PUBLISH = ("[zmq out];process = s;type = PUB;bind = s.out;route = {0};[zmq in];processes = c;type = SUB;"
+PUBLISH = ("[zmq out];processes = s;type = PUB;bind = s.out;route = {0};[zmq in];processes = c;type = SUB;"
            "connect = s.out;route = {0};[consumer a];processes = c;from = in;[producer p];processes = s;to = out;")
 
 # CPU seconds of whole commands on a busy machine.
@@ -45,7 +45,7 @@ for name, keys, measured in [
 PAIR = "duration = 20000 s;[network];latency = 10 ms;[overlay];nodes = 2;[process s];node = 0;[process c];node = 1;"
 CALLS = PAIR + "[rpc r];server = s;[rpc-client k];processes = c;rpc = r;"
 QUEUE = PAIR + "[queue q];node = 0;[consumer a];processes = s;from = q;[producer p];to = q;"
-PUSH = (PAIR + "[zmq in];process = s;type = PULL;bind = s.in;[zmq out];process = c;type = PUSH;connect = s.in;"
+PUSH = (PAIR + "[zmq in];processes = s;type = PULL;bind = s.in;[zmq out];processes = c;type = PUSH;connect = s.in;"
         "[consumer a];processes = s;from = in;service-time = 20 ms;[producer p];processes = c;to = out;")
 ENDLESS = " = 4000000000;arrivals = 0 s;"
 

@@ -205,19 +205,12 @@ def definitions_stay() -> None:
 
 def plug_ins() -> None:
     glib = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../released/contract-13/include",
+    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../sim",
                     *glib, f"{HERE}/own_ties.c", "-o", "own.so"], check=True)
 
     run(f"{head(1)}{CONSTANT}{NEWS}[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = own\nties = 2\n",
         "--plugin", "./own.so", "--strict")
     equal(values("hops_max"), [2], "a plug-in keeps its own key `ties`")
-
-    narada = (f"{CONSTANT}{NEWS}[overlay]\nnodes = 20\n[variant narada]\noverlay.kind = narada\n"
-              "protocol.kind = reverse-path\n[variant own]\noverlay.kind = ring\nprotocol.kind = own\n")
-    for defaults in 1, 2:
-        said = run(head(1, defaults) + narada, "--plugin", "./own.so")
-        check("before the overlay has formed" in said and ("because the clock of a plug-in" in said) == (defaults == 2),
-              f"with defaults = {defaults}, the warning says whether a plug-in has removed settle", said)
 
 
 consecutive_workloads()

@@ -34,7 +34,7 @@ void model_store_series(ModelScope *scope, ModelLevel level, const char *metric,
 {
     World *world = models_world_of(scope);
     const char *name = models_series_name(scope, level, metric);
-    for (uint32_t step = 0; name && step < series_steps(world); step++) {
+    for (uint32_t step = 0; step < series_steps(world); step++) {
         SeriesRow row = { name, scenario_seconds(world, series_time(world, step)), values[step] };
         if (!isnan(row.value))
             g_array_append_val(world->result->series, row);

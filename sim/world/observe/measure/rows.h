@@ -6,9 +6,6 @@
 /* Returns the name of a metric of the whole run (part 0), or of set number part - 1.  The result owns the text. */
 const char *metric_in_part(const World *world, const char *name, uint32_t part);
 
-/* Removes the rows of the metric `name` and of its parts, so that a metric of the user can have this name. */
-void metric_rows_remove(RunResult *result, const char *name);
-
 /* If `name` is `metric` or a part of it, returns "" or the part, such as "[nodes.old]".  Else returns NULL. */
 const char *part_after(const char *name, const char *metric);
 

@@ -2,11 +2,9 @@
 """Studies with sites, through the command line."""
 import csv
 import itertools
-import os
 import pathlib
 import re
 import shutil
-import subprocess
 
 from lab import SLOW, check, end, equal, text, write
 
@@ -104,19 +102,6 @@ def sockets():
     equal(column(rows, "site_bytes"), [600], "a run on sockets counts the traffic between sites")
 
 
-def plugin():
-    flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True).split()
-    subprocess.run([os.environ.get("CC", "cc"), "-shared", "-fPIC", f"-I{HERE}/../../../released/contract-11/include",
-                    *flags, "own_keys.c", "-o", "own.so"], check=True)
-    scenario = (f"{BLOCK}[overlay]\nkind = own\nnodes = 31\nsites = 2\nby-site = 3\n[protocol]\nkind = own\nsites = 9\n"
-                "[network]\nlatency = own(sites = 4, crashed-nodes = 3)\n")
-
-    for more, what in (("", "without sites"), ("sites = 31\n", "beside sites")):
-        rows = runs(scenario + more, "--plugin", "./own.so", "--strict")
-        equal([column(rows, metric)[0] for metric in ("load_max", "latency_max_ms", "site_bytes")], [5, 14, 9],
-              f"a plug-in keeps its keys sites, by-site and crashed-nodes, and its metric site_bytes, {what}")
-
-
-for study in (winner, image, stress, sockets, plugin, traffic):
+for study in (winner, image, stress, sockets, traffic):
     study()
 end()

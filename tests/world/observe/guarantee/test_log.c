@@ -423,7 +423,7 @@ static void test_coded(void)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    const Variant *as_plugin = descriptor_adopt("protocol", &logged.variant, BANYAN_CONTRACT, NULL);
+    const Variant *as_plugin = descriptor_adopt("protocol", &logged.variant, NULL);
     g_assert_true(registry_add("protocol", as_plugin, NULL));
     g_test_add_func("/guarantees/random-scenarios", test_random_scenarios);
     g_test_add_func("/guarantees/threads", test_threads);

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The plug-in in Rust repeats the structs of contract 8, and floods like the built-in protocol.
+# The plug-in in Rust repeats the structs of the headers, and floods like the built-in protocol.
 set -u
 tree=$(cd "$(dirname "$0")/../.." && pwd)
 # shellcheck source=/dev/null
@@ -12,10 +12,10 @@ fi
 rustc --edition 2021 --crate-type cdylib -O -D warnings "$tree/scenarios/plug-ins/shout.rs" 2>&1 | sed 's/^/# /'
 outcome "${PIPESTATUS[0]}" "the example compiles without warnings"
 
-printf '#include "protocol/protocol.h"\nProtocol frozen = { .once = 1 };\n' > size.c
+printf '#include "protocol/protocol.h"\nProtocol in_c = { .once = 1 };\n' > size.c
 read -ra glib <<< "$(pkg-config --cflags glib-2.0)"
-"${CC:-cc}" -c -I"$tree/tests/released/contract-8/include" "${glib[@]}" size.c
-shows 0 "^[0-9a-f]+ $(nm -S size.o | awk '/frozen/ { print $2 }') . .*SHOUT" "its Protocol has the size of contract 8" \
+"${CC:-cc}" -c -I"$tree/sim" "${glib[@]}" size.c
+shows 0 "^[0-9a-f]+ $(nm -S size.o | awk '/in_c/ { print $2 }') . .*SHOUT" "its Protocol has the size that it has in C" \
     nm -S libshout.so
 
 two_variants 'replications = 2' > two.ini
