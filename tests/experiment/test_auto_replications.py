@@ -72,6 +72,18 @@ def test_budget():
     equal(counts(run(write("s.ini", star(1, latency="10 ms")))), [10], "an exact result needs no further runs")
 
 
+def test_cost_of_connections():
+    def over(transport, size):
+        return star(10).replace("kind = flood", f"kind = flood\nover = {transport}") + f"size = {size}\n"
+
+    # A run has 10,000 events, 9,990 of them messages.  Those of 6,516,000 B have 100 pieces each, so that a run costs
+    # 20,000 + 3 * (10,000 + 99 * 9,990) = 3,017,030.  Twenty of these are just too many, but not with 99 pieces.
+    equal(counts(run(write("s.ini", over("connection", "6516000 B")))), [10], "each piece on a connection has a cost")
+    equal(counts(run(write("s.ini", over("connection", "6450840 B")))), [20], "of three events")
+    capped = over("datagram", "6516000 B").replace("[network]", "replications-max = 30\n[network]")
+    equal(counts(run(write("s.ini", capped))), [30], "a datagram has no pieces")
+
+
 def test_events_that_results_omit():
     settling = ("[scenario]\ndefaults = 3\nreplications = 2\n" + CRASHES.replace("70", "130") +
                 "[protocol]\nkind = plumtree\n[variant views]\noverlay.kind = hyparview\n")
@@ -245,7 +257,8 @@ def test_joined_files():
               [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
 
 
-for test in (test_budget, test_events_that_results_omit, test_equals_its_number, test_results_of_earlier_versions,
+for test in (test_budget, test_cost_of_connections, test_events_that_results_omit, test_equals_its_number,
+             test_results_of_earlier_versions,
              test_failed_runs, test_missing_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
              test_explanations_of_many_runs, test_interruptions, test_with_other_keys, test_joined_files):
     os.mkdir(test.__name__)

@@ -38,6 +38,9 @@ typedef struct {
 
 const CarrierCost *carrier_cost(int over); /* NULL if no model carries the messages */
 
+/* Estimates in how many pieces a connection sends a message of this size, bytes. */
+double connection_pieces(double size);
+
 /* Returns the time for storing one delivery, in a protocol that does so only with TRAIT_CATCHES_UP; ns. */
 double store_cost_ns(const Variant *kind);
 
