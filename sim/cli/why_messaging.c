@@ -61,6 +61,21 @@ static void screen_print(const MessagingQuestion *question, const Shortfall *sho
     print_screen(document);
 }
 
+/* The trials are compared with the stored runs, so this version must be able to repeat these. */
+static bool confirm(const Shortfall *shortfall, Trials *trials, GError **error)
+{
+    for (guint i = 0; i < shortfall->rows->len; i++) {
+        const ShortfallRow *row = &g_array_index(shortfall->rows, ShortfallRow, i);
+        if (!row->replications->len)
+            continue;
+
+        WhyRun run = { shortfall->plan, row->variant, row->point, g_array_index(row->replications, uint32_t, 0) };
+        if (!replay_confirm(shortfall->samples, &run, trials, error))
+            return false;
+    }
+    return true;
+}
+
 static bool answer(const MessagingQuestion *question, const Samples *samples, GError **error)
 {
     const Plan *plan = question->experiment->plan;
@@ -74,7 +89,7 @@ static bool answer(const MessagingQuestion *question, const Samples *samples, GE
 
     g_autoptr(Shortfall) shortfall = shortfall_read(plan, samples, question->variant, question->point);
     trials_step(question->trials, STEP_CAUSES, 0);
-    if (!shortfall_try(shortfall, question->trials, error))
+    if (!confirm(shortfall, question->trials, error) || !shortfall_try(shortfall, question->trials, error))
         return false;
 
     trials_wipe(question->trials);

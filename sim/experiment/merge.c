@@ -9,6 +9,7 @@
 #include "core/file_write.h"
 #include "experiment/database/directory_lock.h"
 #include "experiment/database/inventory.h"
+#include "experiment/database/paths.h"
 #include "experiment/meta.h"
 #include "experiment/database/schema.h"
 #include "experiment/outputs.h"
@@ -115,6 +116,18 @@ static bool join_meta(sqlite3 *db, sqlite3 *source, const char *target, Inventor
     return true;
 }
 
+/* The paths of a source lead from its own directory. */
+static bool copy_paths(sqlite3 *db, sqlite3 *source, const char *target, GError **error)
+{
+    g_autoptr(sqlite3_stmt) row = sql_prepare(source, "SELECT key FROM meta WHERE value LIKE '.%'");
+    while (sql_next(row)) {
+        const char *key = (const char *)sqlite3_column_text(row, 0);
+        g_autofree char *paths = key && paths_are_in(key) ? database_meta(source, key) : NULL;
+        if (paths && !meta_set(db, target, key, paths, error)) return false;
+    }
+    return true;
+}
+
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, Inventory *planned, GError **error)
 {
@@ -127,6 +140,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
     for (const char *const *table = schema_tables; ok && *table; table++)
         if (strcmp(*table, "meta") == 0 ? first : all || !g_strv_contains(schema_detail_tables, *table))
             ok = upgrade_copy(source, file, db, target, *table, error);
+    ok = ok && (!first || copy_paths(db, source, target, error));
     ok = ok && join_meta(db, source, target, planned, error);
     sqlite3_close(source);
     return ok;

@@ -2,7 +2,7 @@
 /* The table `meta`.  docs/details/database.md has the keys for users; these are internal:
  * - text_inputs: checksums of the files that plug-ins name in text keys or in their code; `absent` for a missing one.
  * - lineage, upgraded: relate the results to their copies in earlier/ (update/archive.h, update/verdict.h).
- * - files: the absolute paths of the scenario files, one in each line, if there are several.
+ * - files: the paths of the scenario files, one in each line, if there are several.
  * - origins: the file of each of their variants (scenario/place.h).
  * - phrases: the words that describe each variant, as JSON.
  * - hash, fingerprints: identify the settings of all runs, and those of each variant and point.
@@ -17,6 +17,8 @@
  * - tune: six lines with the cost, the benefit, the goal and its upper end, and the winner's cost and name. */
 #include "experiment/meta.h"
 
+#include "experiment/database/old_defaults.h"
+#include "experiment/database/paths.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -28,6 +30,10 @@
 
 bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value, GError **error)
 {
+    g_autofree char *relative = NULL;
+    if (value && paths_are_in(key) && !g_str_equal(path, ":memory:"))
+        value = relative = paths_relative(value, path);
+
     char *sql = value ? sqlite3_mprintf("INSERT INTO meta(key, value) VALUES(%Q, %Q) "
                                         "ON CONFLICT(key) DO UPDATE SET value = excluded.value",
                                         key, value)
@@ -43,6 +49,7 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
     g_autofree char *libraries = version_libraries();
     g_autofree char *plugins = inputs_absolute_lines(inputs_plugins);
     g_autofree char *supplied = plan_supplied_json(plan);
+    g_autofree char *fallbacks = plan_fallbacks_json(plan);
     g_autofree char *phrases = phrases_json(plan);
     g_autofree char *files = plan_joined_files(plan) ? inputs_absolute_lines(plan_joined_files(plan)) : NULL;
     g_autofree char *origins = files && plan->layers->origins ? g_strjoinv("\n", plan->layers->origins) : NULL;
@@ -61,7 +68,8 @@ bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *ove
         { "schema", G_STRINGIFY(BANYAN_SCHEMA) },
         { "libraries", libraries },
         { "unlike", plan->unlike },
-        { "defaults", supplied },
+        { META_DERIVED, supplied },
+        { META_FALLBACKS, fallbacks },
         { META_PHRASES, phrases },
         { "files", files },
         { "origins", origins },

@@ -76,7 +76,7 @@ static Plan *stored_plan(sqlite3 *db)
         return NULL;
 
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
-    return plan_parse_stored(text, path ? path : "scenario.ini", (const char *const *)overrides);
+    return plan_parse_stored(text, path ? path : "scenario.ini", (const char *const *)overrides, NULL);
 }
 
 void traces_adopt(sqlite3 *db, const char *directory)

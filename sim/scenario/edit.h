@@ -18,13 +18,11 @@ typedef struct {
     Faults *faults;     /* read them with faults_at() */
 } Edited;
 
-/* Builds the scenario as if the user had written the edits where advice.h places them, so `defaults` derives its values
- * anew.  A key adds its section if this is missing.  A new `kind` removes the written keys that it does not have.
- * Unchanged sections share their configuration with the plan, so free the result before the plan.  Never returns NULL. */
+/* Builds the scenario as if the user had written the edits where advice.h places them, so the rules derive their values
+ * anew.  Only the results of another version keep their stored values.  A key adds its section if this is missing.  A new
+ * `kind` removes the written keys that it does not have.  Unchanged sections share their configuration with the plan, so
+ * free the result before the plan.  Never returns NULL. */
 Edited *plan_edit(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
-
-/* The same, for comparison with the stored runs of a version whose `defaults` supplied other values: these stay. */
-Edited *plan_edit_stored(const Plan *plan, uint32_t variant, uint32_t point, const Edit *edits, size_t count);
 
 void edited_free(Edited *edited);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Edited, edited_free)

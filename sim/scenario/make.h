@@ -3,6 +3,7 @@
 #pragma once
 #include "core/defaults.h"
 #include "core/names.h"
+#include "scenario/defaults/stored.h"
 #include "scenario/layers.h"
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
@@ -41,7 +42,8 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     SimTime last_failure;       /* DefaultBasis.last_failure */
-    const Ini *stored;          /* the values that another version has supplied, in place of the rules; may be NULL */
+    StoredRow stored;           /* its values replace the defaults and the rules */
+    const Scenario *unedited;   /* the scenario of which this is an edit; else NULL */
 } DefaultsContext;
 
 /* The data that is needed while a Scenario is created and checked. */
@@ -58,7 +60,7 @@ typedef struct {
 } Making;
 
 /* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported. */
-Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory, DefaultsContext context);
+Scenario *scenario_make(Ini *setting, Parts *parts, Faults *faults, const char *directory, DefaultsContext context);
 
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);

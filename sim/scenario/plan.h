@@ -70,7 +70,7 @@ typedef struct {
     const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
     const char *settle_obstacle;        /* why `defaults` does not supply `settle` (static text), or NULL */
     SimTime last_failure;       /* DefaultBasis.last_failure */
-    GPtrArray *stored_defaults; /* NULL unless the plan repeats results of another version (defaults/stored.h) */
+    struct StoredValues *stored;        /* NULL unless the plan repeats stored results (defaults/stored.h) */
     GHashTable *known_drains;   /* what drain = auto has chosen in earlier runs (defaults/stored.h); may be NULL */
     Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */
     char **warnings;            /* their texts, by line; the last element is NULL */
@@ -84,8 +84,9 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error);
  * directory of `path`. */
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error);
 /* Like plan_parse(), for a scenario that has run, but whose plug-ins or input files may be missing now.  If they are,
- * `faults` has errors, and the plan serves only to judge the expectations.  Returns NULL if it has no sweep point. */
-Plan *plan_parse_stored(const char *text, const char *path, const char *const *overrides);
+ * `faults` has errors, and the plan serves only to judge the expectations.  Returns NULL if it has no sweep point.
+ * The plan takes over `stored` (defaults/stored.h); NULL: the present defaults apply. */
+Plan *plan_parse_stored(const char *text, const char *path, const char *const *overrides, struct StoredValues *stored);
 /* Like plan_parse(), but collects the errors in `faults`, which it takes over. */
 Plan *plan_parse_with(Faults *faults, const char *bytes, gsize length, const char *path, const char *const *overrides,
                       GError **error);

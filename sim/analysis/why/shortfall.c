@@ -191,7 +191,7 @@ static Edited *scenario_without(const Plan *plan, const ShortfallRow *row, const
 {
     g_autoptr(GArray) edits = why_clock_edits(shortfall_scenario(plan, row));
     g_array_append_vals(edits, removed->data, removed->len);
-    return plan_edit_stored(plan, row->variant, row->point, &g_array_index(edits, Edit, 0), edits->len);
+    return plan_edit(plan, row->variant, row->point, &g_array_index(edits, Edit, 0), edits->len);
 }
 
 static RunResult *metrics_run(const Trial *trial, GError **error)

@@ -10,6 +10,7 @@
 #include "core/file_write.h"
 #include "experiment/workers/ranks.h"
 #include "experiment/workers/resume.h"
+#include "experiment/database/paths.h"
 #include "experiment/database/upgrade.h"
 
 bool database_in_use(const char *path, GError **error)
@@ -73,7 +74,8 @@ char *database_meta(sqlite3 *db, const char *key)
 {
     g_autoptr(sqlite3_stmt) row = sql_prepare_optional(db, "SELECT value FROM meta WHERE key = ?");
     sqlite3_bind_text(row, 1, key, -1, SQLITE_STATIC);
-    return sql_next(row) ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
+    const char *value = sql_next(row) ? (const char *)sqlite3_column_text(row, 0) : NULL;
+    return value && paths_are_in(key) ? paths_absolute(value, sqlite3_db_filename(db, "main")) : g_strdup(value);
 }
 
 char *database_version(sqlite3 *db)

@@ -5,6 +5,7 @@
 
 #include "core/path.h"
 #include "experiment/database/inventory.h"
+#include "experiment/database/old_defaults.h"
 #include "report/format/layout.h"
 #include "report/stored/joined.h"
 #include "report/stored/plugins.h"
@@ -32,7 +33,8 @@ Plan *repeat_plan(Samples *samples)
 {
     g_autofree char *path = database_meta(samples->db, "path");
     g_auto(GStrv) overrides = repeat_overrides(samples);
-    Plan *plan = plan_parse_stored(samples->text, path ? path : samples->stem, (const char *const *)overrides);
+    Plan *plan = plan_parse_stored(samples->text, path ? path : samples->stem, (const char *const *)overrides,
+                                   database_values(samples->db));
     if (plan)
         joined_name_lines(samples->db, plan->faults);
     if (!plan || !faults_count(plan->faults))

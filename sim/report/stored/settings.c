@@ -6,6 +6,7 @@
 
 #include "core/units.h"
 #include "experiment/database/database.h"
+#include "experiment/database/old_defaults.h"
 #include "report/stored/joined.h"
 #include "scenario/differences.h"
 #include "scenario/layers.h"
@@ -17,7 +18,7 @@ typedef struct StoredSettings {
     GHashTable *variants;  /* name of a variant → its index in the layers */
     GHashTable *spellings; /* spelling_key() → the value as [sweep] writes it */
     GHashTable *cache;     /* description of a request → its answer (Ini *) */
-    JsonNode *supplied;    /* the stored plan_supplied_json(); may be NULL */
+    StoredValues *values;  /* of the keys that the scenario does not write */
 } StoredSettings;
 
 /* ---- reading ---- */
@@ -66,17 +67,16 @@ void settings_load(Samples *samples, char *const *overrides)
     if (file && !faults_count(ignored))
         ratios_declare(file);
     g_auto(GStrv) sets = all_overrides(samples->db, overrides);
-    Layers *layers = layers_read(file ? file : ini_new(), (const char *const *)sets, ignored);
+    Layers *layers = stored_layers_read(file ? file : ini_new(), (const char *const *)sets, ignored);
     g_ptr_array_add(layers->of_variants, ini_new());
     layers_unify_spellings(layers);
     joined_read_origins(samples->db, layers);
     faults_free(ignored);
 
-    g_autofree char *supplied = database_meta(samples->db, "defaults");
     StoredSettings *stored = g_new(StoredSettings, 1);
     *stored = (StoredSettings){
         .layers = layers,
-        .supplied = supplied ? json_from_string(supplied, NULL) : NULL,
+        .values = database_values(samples->db),
         .variants = g_hash_table_new(g_str_hash, g_str_equal),
         .spellings = index_spellings(layers->axes),
         .cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)ini_free),
@@ -95,7 +95,7 @@ void settings_unload(Samples *samples)
     g_hash_table_unref(stored->cache);
     g_hash_table_unref(stored->spellings);
     g_hash_table_unref(stored->variants);
-    g_clear_pointer(&stored->supplied, json_node_unref);
+    stored_values_free(stored->values);
     layers_free(stored->layers);
 }
 
@@ -105,16 +105,6 @@ void settings_unload(Samples *samples)
 static JsonNode *member_of(JsonNode *node, const char *name)
 {
     return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
-}
-
-static void add_supplied(JsonObject *keys, const char *key, JsonNode *value, gpointer data)
-{
-    Section *section = data;
-    if (json_node_get_value_type(value) != G_TYPE_STRING || section_entry(section, key))
-        return;
-
-    Entry entry = { g_intern_string(key), json_node_get_string(value), section->line, LAYER_SUPPLIED };
-    g_array_append_val(section->entries, entry);
 }
 
 /* The value of a swept key at a stored point, which is a JSON object or NULL.  The text belongs to the layers. */
@@ -155,15 +145,9 @@ static Ini *merge(const StoredSettings *stored, const char *variant, const char 
         g_ptr_array_add(values, swept_value(stored, json, axis));
 
     Ini *merged = layers_merge(layers, GPOINTER_TO_UINT(index), (char *const *)values->pdata, NULL);
-    JsonNode *supplied = member_of(member_of(stored->supplied, variant), point);
-    for (guint i = 0; i < merged->sections->len; i++) {
-        Section *section = merged->sections->pdata[i];
-        remove_ignored(section);
-
-        JsonNode *keys = member_of(supplied, section->title);
-        if (keys && JSON_NODE_HOLDS_OBJECT(keys))
-            json_object_foreach_member(json_node_get_object(keys), add_supplied, section);
-    }
+    for (guint i = 0; i < merged->sections->len; i++)
+        remove_ignored(merged->sections->pdata[i]);
+    stored_values_add((StoredRow){ stored->values, variant, point }, merged);
     return merged;
 }
 

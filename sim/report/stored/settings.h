@@ -2,7 +2,7 @@
 /* The effective settings of stored results: the file, the variant, the sweep point and --set, merged as for the runs.
  *
  * Only the stored text is read, so neither plug-ins nor data files are needed.  Values are spelt as the user first
- * wrote them, and of the defaults, only those that `defaults` supplied are filled in.
+ * wrote them, and a default is filled in only if it was derived, or if it is not the present one.
  * Everything that is returned as const belongs to the Samples. */
 #pragma once
 #include "report/stored/samples.h"

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/stored/stored_plan.h"
 
-#include <string.h>
-
 #include "core/fault.h"
+#include "experiment/database/old_defaults.h"
 #include "experiment/meta.h"
 #include "report/stored/joined.h"
 #include "report/stored/plugins.h"
@@ -24,7 +23,8 @@ Plan *stored_plan(Samples *samples, GError **error)
     g_autoptr(GError) fault = NULL;
     Faults *faults = faults_of_stored(path);
     joined_name_lines(samples->db, faults);
-    g_autoptr(Plan) plan = plan_parse_with(faults, text, strlen(text), path, (const char *const *)overrides, &fault);
+    g_autoptr(Plan) plan =
+        plan_parse_replay(faults, text, path, (const char *const *)overrides, database_values(samples->db), &fault);
     if (!plan) {
         error_set(error, SIM_ERROR_RESULT,
                   "%s: the stored scenario cannot be run here; put its input files "

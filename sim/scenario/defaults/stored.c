@@ -3,94 +3,272 @@
 
 #include <json-glib/json-glib.h>
 
-#include "scenario/defaults/defaults.h"
-#include "scenario/edit.h"
+#include "core/defaults.h"
+#include "scenario/defaults/supply.h"
+#include "scenario/layers.h"
 
-/* ---- supplied values ---- */
+/* A default of the stored runs that is not the present one. */
+typedef struct {
+    const Variant *kind; /* NULL for a key that all kinds of the section have */
+    const Param *param;
+    const char *value;   /* interned */
+} FormerDefault;
 
-/* Returns a member that is an object; NULL if `parent` is NULL or has no such member. */
-static JsonObject *object_in(JsonObject *parent, const char *name)
+struct StoredValues {
+    JsonNode *derived; /* {VARIANT: {POINT: {SECTION TITLE: {KEY: VALUE}}}}; may be NULL */
+    GArray *former;    /* array of FormerDefault */
+    bool has_same_rules;
+};
+
+/* Returns NULL unless `node` is an object with this member. */
+static JsonNode *member_of(JsonNode *node, const char *name)
 {
-    JsonNode *member = parent ? json_object_get_member(parent, name) : NULL;
-    return member && JSON_NODE_HOLDS_OBJECT(member) ? json_node_get_object(member) : NULL;
+    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
 }
 
-static void section_add(Ini *values, const char *title, JsonObject *keys)
+/* Returns the names of the members, if `node` is an object.  Free the list. */
+static GList *names_of(JsonNode *node)
 {
-    g_auto(GStrv) words = g_strsplit(title, " ", 2);
-    if (!words[0] || !keys)
+    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_members(json_node_get_object(node)) : NULL;
+}
+
+/* Returns a member that is a text, interned; else NULL. */
+static const char *text_of(JsonNode *node, const char *name)
+{
+    JsonNode *member = member_of(node, name);
+    bool is_text = member && json_node_get_value_type(member) == G_TYPE_STRING;
+    return is_text ? g_intern_string(json_node_get_string(member)) : NULL;
+}
+
+/* ---- loading ---- */
+
+/* Its `param` is NULL if this program lacks the key. */
+static FormerDefault former_default(const char *table, const char *key, const char *value)
+{
+    g_auto(GStrv) words = g_strsplit(table, " ", 2);
+    const SectionKind *type = words[0] ? section_kind(words[0]) : NULL;
+    FormerDefault former = { .value = g_intern_string(value) };
+    if (type && !words[1])
+        former.param = params_find(type->params, key);
+    else if (type && type->kind && (former.kind = category_find(category_of(words[0]), words[1], NULL)))
+        former.param = params_find(former.kind->params, key);
+    return former;
+}
+
+void stored_values_set(StoredValues *stored, const char *table, const char *key, const char *value)
+{
+    FormerDefault former = former_default(table, key, value);
+    g_assert(former.param);
+    g_array_append_val(stored->former, former);
+}
+
+static void fallbacks_read(StoredValues *stored, const char *table, JsonNode *values)
+{
+    g_autoptr(GList) keys = names_of(values);
+    for (const GList *key = keys; key; key = key->next) {
+        FormerDefault former = former_default(table, key->data, text_of(values, key->data));
+        if (former.param && former.value && *former.value && g_strcmp0(former.value, former.param->fallback) != 0)
+            g_array_append_val(stored->former, former);
+    }
+}
+
+StoredValues *stored_values_new(const char *derived, const char *fallbacks, bool has_same_rules)
+{
+    StoredValues *stored = g_new(StoredValues, 1);
+    *stored = (StoredValues){ .derived = derived ? json_from_string(derived, NULL) : NULL,
+                              .former = g_array_new(FALSE, FALSE, sizeof(FormerDefault)),
+                              .has_same_rules = has_same_rules };
+
+    g_autoptr(JsonNode) root = fallbacks ? json_from_string(fallbacks, NULL) : NULL;
+    g_autoptr(GList) tables = names_of(root);
+    for (const GList *table = tables; table; table = table->next)
+        fallbacks_read(stored, table->data, member_of(root, table->data));
+    return stored;
+}
+
+void stored_values_free(StoredValues *stored)
+{
+    if (!stored)
         return;
-    Section described = ini_describe(values, words[0], words[1], 1);
-    if (!described.type)
+    g_clear_pointer(&stored->derived, json_node_unref);
+    g_array_unref(stored->former);
+    g_free(stored);
+}
+
+/* ---- looking up ---- */
+
+StoredRow plan_stored_row(const Plan *plan, uint32_t variant, uint32_t point)
+{
+    return (StoredRow){ plan->stored, plan->variants[variant], plan->points[point].json };
+}
+
+static JsonNode *derived_of(StoredRow row)
+{
+    return row.values ? member_of(member_of(row.values->derived, row.variant), row.point) : NULL;
+}
+
+bool stored_has_same_rules(StoredRow row)
+{
+    return row.values && row.values->has_same_rules;
+}
+
+bool stored_has_derived(StoredRow row)
+{
+    return derived_of(row) != NULL;
+}
+
+static bool belongs_to(const FormerDefault *former, const Section *section)
+{
+    Vocabulary words = section_vocabulary(section);
+    bool has_kind = !former->kind || former->kind == words.variant || former->kind == words.mesh;
+    return has_kind && vocabulary_find(&words, former->param->name) == former->param;
+}
+
+static const char *stored_fallback(const StoredValues *stored, const Section *section, const Param *param)
+{
+    for (guint i = 0; stored && i < stored->former->len; i++) {
+        const FormerDefault *former = &g_array_index(stored->former, FormerDefault, i);
+        if (former->param == param && belongs_to(former, section))
+            return former->value;
+    }
+    return NULL;
+}
+
+const char *stored_value(StoredRow row, const Section *section, const Param *param)
+{
+    const char *derived = text_of(member_of(derived_of(row), section->title), param->name);
+    return derived ? derived : stored_fallback(row.values, section, param);
+}
+
+static void entry_supply(Section *section, const char *key, const char *value)
+{
+    if (!value || section_entry(section, key))
         return;
 
-    Section *section = ini_add(values, &described);
-    g_autoptr(GList) names = json_object_get_members(keys);
-    for (const GList *name = names; name; name = name->next) {
-        JsonNode *value = json_object_get_member(keys, name->data);
-        if (!JSON_NODE_HOLDS_VALUE(value) || json_node_get_value_type(value) != G_TYPE_STRING)
+    Entry entry = { g_intern_string(key), value, section->line, LAYER_SUPPLIED };
+    g_array_append_val(section->entries, entry);
+}
+
+static void section_supply(StoredRow row, Section *section)
+{
+    JsonNode *derived = member_of(derived_of(row), section->title);
+    g_autoptr(GList) keys = names_of(derived);
+    for (const GList *key = keys; key; key = key->next)
+        entry_supply(section, key->data, text_of(derived, key->data));
+
+    for (guint i = 0; i < row.values->former->len; i++) {
+        const FormerDefault *former = &g_array_index(row.values->former, FormerDefault, i);
+        if (belongs_to(former, section))
+            entry_supply(section, former->param->name, former->value);
+    }
+}
+
+void stored_values_add(StoredRow row, Ini *setting)
+{
+    (void)ini_add_implied(setting);
+    for (guint i = 0; i < setting->sections->len; i++)
+        section_supply(row, setting->sections->pdata[i]);
+}
+
+/* ---- writing ---- */
+
+/* Names the table of a key: "protocol tree" for that of a kind, "protocol" for that of all kinds.  Free the name. */
+static char *table_name(const Section *section, const Param *param)
+{
+    Vocabulary words = section_vocabulary(section);
+    if (!words.variant || params_find(section->type->params, param->name) == param)
+        return g_strdup(section->kind);
+
+    bool is_of_mesh = words.mesh && params_find(words.variant->params, param->name) != param;
+    return g_strjoin(" ", section->kind, is_of_mesh ? words.mesh->name : words.variant->name, NULL);
+}
+
+static void fallbacks_add(JsonObject *all, const Section *section, StoredRow row)
+{
+    Vocabulary words = section_vocabulary(section);
+    g_autoptr(GPtrArray) params = vocabulary_keys(&words);
+    for (guint i = 0; i < params->len; i++) {
+        const Param *param = params->pdata[i];
+        if (!param->fallback)
             continue;
 
-        Entry entry = { g_string_chunk_insert_const(values->strings, name->data),
-                        g_string_chunk_insert_const(values->strings, json_node_get_string(value)), 1, LAYER_SUPPLIED };
-        g_array_append_val(section->entries, entry);
+        g_autofree char *table = table_name(section, param);
+        if (!json_object_has_member(all, table))
+            json_object_set_object_member(all, table, json_object_new());
+
+        /* What a rule has derived is in plan_supplied_json(). */
+        const char *value = key_default(param, DEFAULTS_NEWEST) ? stored_fallback(row.values, section, param)
+                                                                : stored_value(row, section, param);
+        json_object_set_string_member(json_object_get_object_member(all, table), param->name,
+                                      value ? value : param->fallback);
     }
 }
 
-/* `sections` is {SECTION: {KEY: VALUE}}, or NULL. */
-static Ini *values_read(JsonObject *sections)
+char *plan_fallbacks_json(const Plan *plan)
 {
-    Ini *values = ini_new();
-    g_autoptr(GList) titles = sections ? json_object_get_members(sections) : NULL;
-    for (const GList *title = titles; title; title = title->next)
-        section_add(values, title->data, object_in(sections, title->data));
-    return values;
-}
-
-static void join_add(Ini *values, const char *join)
-{
-    Section described = ini_describe(values, "overlay", NULL, 1);
-    Section *overlay = ini_section(values, described.type, NULL);
-    if (!overlay)
-        overlay = ini_add(values, &described);
-
-    Entry entry = { "join", g_string_chunk_insert_const(values->strings, join), 1, LAYER_SUPPLIED };
-    g_array_append_val(overlay->entries, entry);
-}
-
-bool plan_use_stored_defaults(Plan *plan, const char *json, const char *join, GError **error)
-{
-    g_assert(!plan->stored_defaults);
-
-    g_autofree char *present = plan_supplied_json(plan);
-    if (!join && g_strcmp0(json, present) == 0)
-        return true;
-
-    g_autoptr(JsonNode) root = json ? json_from_string(json, NULL) : NULL;
-    JsonObject *all = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
-    plan->stored_defaults = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
-
-    for (uint32_t i = 0; plan->scenarios[i]; i++) {
+    g_autoptr(JsonObject) all = json_object_new();
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (uint32_t i = 0; plan->layers && i < plan->variant_count * plan->point_count; i++) {
         uint32_t variant = i / plan->point_count;
         uint32_t point = i % plan->point_count;
-        JsonObject *sections = object_in(object_in(all, plan->variants[variant]), plan->points[point].json);
-        Ini *values = values_read(sections);
-        if (join)
-            join_add(values, join);
-        g_ptr_array_add(plan->stored_defaults, values);
+        g_autoptr(Ini) setting = layers_merge(plan->layers, variant, plan->points[point].values, NULL);
+        (void)ini_add_implied(setting);
 
-        g_autoptr(Edited) edited = plan_edit_stored(plan, variant, point, NULL, 0);
-        if (!edited_check(edited, error))
-            return false;
-        scenario_free(plan->scenarios[i]);
-        plan->scenarios[i] = g_steal_pointer(&edited->scenario);
+        for (guint s = 0; s < setting->sections->len; s++) {
+            const Section *section = setting->sections->pdata[s];
+            Vocabulary words = section_vocabulary(section);
+            if (g_hash_table_add(seen, g_strdup_printf("%s %p %p", section->kind, (const void *)words.variant,
+                                                       (const void *)words.mesh)))
+                fallbacks_add(all, section, plan_stored_row(plan, variant, point));
+        }
     }
-    return true;
+
+    g_autoptr(JsonNode) root = json_node_init_object(json_node_alloc(), all);
+    return json_to_string(root, FALSE);
 }
 
-const Ini *stored_defaults_of(const Plan *plan, uint32_t variant, uint32_t point)
+/* ---- keys that had other names ---- */
+
+static void key_rename(Section *section, const char *then, const char *now)
 {
-    return plan->stored_defaults ? plan->stored_defaults->pdata[variant * plan->point_count + point] : NULL;
+    Vocabulary words = section_vocabulary(section);
+    if (!section_entry(section, then) || vocabulary_find(&words, then))
+        return;
+
+    /* The former name won over the present one. */
+    const Entry *loser = section_entry(section, now);
+    if (loser)
+        g_array_remove_index(section->entries, (guint)(loser - &g_array_index(section->entries, Entry, 0)));
+    section_entry(section, then)->key = now;
+}
+
+static void keys_rename(Ini *text)
+{
+    static const struct {
+        const char *section, *then, *now;
+    } renamed[] = { { "failure", "budget", "fraction" }, { "zmq", "process", "processes" } };
+
+    for (guint s = 0; s < text->sections->len; s++) {
+        Section *section = text->sections->pdata[s];
+        for (size_t i = 0; section->type && i < G_N_ELEMENTS(renamed); i++)
+            if (g_str_equal(section->kind, renamed[i].section))
+                key_rename(section, renamed[i].then, renamed[i].now);
+    }
+}
+
+Layers *stored_layers_read(Ini *file, const char *const *overrides, Faults *faults)
+{
+    keys_rename(file);
+    Layers *layers = layers_read(file, overrides, faults);
+
+    /* The axes keep their names, which the stored points have. */
+    keys_rename(layers->swept);
+    keys_rename(layers->sets);
+    for (guint i = 0; i < layers->of_variants->len; i++)
+        keys_rename(layers->of_variants->pdata[i]);
+    for (guint i = 0; i < layers->of_cases->len; i++)
+        keys_rename(layers->of_cases->pdata[i]);
+    return layers;
 }
 
 /* ---- drains ---- */

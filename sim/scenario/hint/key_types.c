@@ -37,7 +37,7 @@ static const Param *find_param(const Draft *draft, const KeyPath *path)
     return vocabulary_find(&(Vocabulary){ .kind = path->type }, path->key);
 }
 
-static bool variant_accepts(const Draft *draft, const Ini *setting, const KeyPath *path)
+static bool variant_accepts(const Draft *draft, Ini *setting, const KeyPath *path)
 {
     const Section *section = ini_section(setting, path->type, path->name);
     const Entry *entry = section ? section_entry(section, path->key) : NULL;

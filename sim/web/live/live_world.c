@@ -50,7 +50,7 @@ static bool fits_the_page(const LiveWorld *world, const Plan *plan, GError **err
 static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError **error)
 {
     g_autofree char *text = live_text(world, seed, share);
-    g_autoptr(Plan) plan = plan_parse_stored(text, world->path, NULL);
+    g_autoptr(Plan) plan = plan_parse_stored(text, world->path, NULL, NULL);
     if (!plan) return plan_parse(text, strlen(text), world->path, NULL, error);
     if (faults_count(plan->faults)) {           /* its line numbers are not those of the user's file */
         const Fault *fault = faults_at(plan->faults, 0);

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/database/old_defaults.h"
+
+#include <string.h>
+
+#include "experiment/database/database.h"
+
+/* The defaults of the versions that did not store them, as far as the present ones differ.  What such a version has
+ * derived from the scenario is stored, and wins. */
+static const struct {
+    const char *table; /* the section, and the kind if the key belongs to one */
+    const char *key;
+    const char *value;
+    const char *until; /* the last version with this default; NULL: all that did not store it */
+} old_defaults[] = {
+    { "scenario", "replications", "10", NULL },
+    { "scenario", "ties", "by-number", NULL },
+    { "network", "crashed-nodes", "reset", NULL },
+    { "overlay", "join", "0 s", "0.7.0" },
+    { "overlay file", "numbers", "position", NULL },
+    { "overlay nice", "suspect-busy", "yes", NULL },
+    { "protocol mesh-pull", "announce", "immediate", NULL },
+    { "protocol mesh-pull", "requests", "5", NULL },
+    { "protocol mesh-pull", "suspect-busy", "yes", NULL },
+    { "protocol scribe", "suspect-busy", "yes", NULL },
+    { "protocol splitstream", "suspect-busy", "yes", NULL },
+    { "protocol tree", "new-root", "no", NULL },
+    { "protocol tree", "recover-last", "no", NULL },
+    { "protocol tree", "suspect-busy", "yes", NULL },
+    { "protocol tree-mesh", "new-root", "no", NULL },
+    { "protocol tree-mesh", "suspect-busy", "yes", NULL },
+};
+
+StoredValues *database_values(sqlite3 *db)
+{
+    g_autofree char *version = database_version(db);
+    g_autofree char *derived = database_meta(db, META_DERIVED);
+    g_autofree char *fallbacks = database_meta(db, META_FALLBACKS);
+    StoredValues *stored = stored_values_new(derived, fallbacks, g_strcmp0(version, BANYAN_VERSION) == 0);
+
+    for (size_t i = 0; !fallbacks && i < G_N_ELEMENTS(old_defaults); i++) {
+        const char *until = old_defaults[i].until;
+        if (!until || !version || strverscmp(version, until) <= 0)
+            stored_values_set(stored, old_defaults[i].table, old_defaults[i].key, old_defaults[i].value);
+    }
+    return stored;
+}

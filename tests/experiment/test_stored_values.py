@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stored results do not depend on the defaults of the program that opens them, nor on where they lie."""
+import contextlib
+import gzip
+import json
+import os
+import shutil
+import sqlite3
+from pathlib import Path
+
+from lab import HERE, ask, banyan, check, end, equal, query, run, says, text, write
+
+RELEASED = Path(HERE, "../released")
+MESH = """[scenario]
+replications = 2
+[network]
+latency = uniform(10 ms, 50 ms)
+loss = 30 %
+[overlay]
+kind = random-regular
+degree = 4
+nodes = 30
+[protocol]
+kind = gossip
+fanout = 1
+[workload news]
+kind = publish
+publications = 4
+"""
+CALLS = """[scenario]
+replications = 2
+duration = 60 s
+[network]
+latency = 10 ms
+loss = 30 %
+[overlay]
+nodes = 2
+[process server]
+node = 0
+[process client]
+node = 1
+[rpc s]
+server = server
+[rpc-client c]
+processes = client
+rpc = s
+calls = 30
+deadline = 100 ms
+"""
+
+
+def meta(directory, key):
+    return query(directory)("SELECT value FROM meta WHERE key = ?", key)[0][0]
+
+
+def alter(directory, **values):
+    with contextlib.closing(sqlite3.connect(f"{directory}/results.db")) as database, database:
+        database.executemany("REPLACE INTO meta VALUES (?, ?)", values.items())
+
+
+def unpack(release, name):
+    shutil.rmtree("old", ignore_errors=True)
+    os.mkdir("old")
+    Path("old/results.db").write_bytes(gzip.decompress((RELEASED / release / name / "results.db.gz").read_bytes()))
+    return "old"
+
+
+def causes(directory):
+    return ask("why", directory, "-j1")["mechanisms"]
+
+
+def names_no_cause(what, directory, *options):
+    done = banyan("why", directory, "-j1", *options)
+    check(done.returncode and "differs from the stored run" in done.stderr and not done.stdout, what, done)
+
+
+def test_why_of_a_release():
+    """why.json is the answer of the release itself, with the numbers of its remedies."""
+    for name in "repair", "repair-3":
+        then = json.loads((RELEASED / "1.9.0" / name / "why.json").read_text())
+        now = ask("why", unpack("1.9.0", name), "-j1")
+        equal({key: now[key] for key in then}, then, f"why repeats {name} of 1.9.0 with its own values")
+
+
+def test_other_defaults():
+    """Makes the results of a program in which `fanout = 1` and `loss = 30 %` are the defaults."""
+    run(write("s.ini", MESH), "-j1")
+    expected = causes("out")
+    fallbacks = json.loads(meta("out", "fallbacks"))
+    equal((fallbacks["scenario"]["seed"], fallbacks["workload publish"]["interval"]), ("1", "1 s"),
+          "the results have the defaults of sections and kinds")
+
+    alter("out", version="2.9.0", scenario=MESH.replace("fanout = 1\n", "").replace("loss = 30 %\n", ""))
+    names_no_cause("a repetition that differs names no cause", "out")
+    names_no_cause("not as JSON either", "out", "--format", "json")
+    text("report", "out", "--format", "md", "-o", "report.md")
+    check("cannot be repeated" in " ".join(Path("report.md").read_text().split()), "the report says so too")
+
+    fallbacks["protocol gossip"]["fanout"] = "1"
+    fallbacks["network"]["loss"] = "30 %"
+    alter("out", fallbacks=json.dumps(fallbacks))
+    equal([variant["runs"] for variant in causes("out")], [variant["runs"] for variant in expected],
+          "with the stored defaults, why finds the same causes")
+    says(0, "30 %", "and the set-up has their values", "why", "out", "-j1")
+
+
+def test_calls_that_differ():
+    run(write("s.ini", CALLS), "-j1")
+    alter("out", version="1.9.0")
+    says(0, "loss", "why explains the calls of another version", "why", "out", "-j1")
+    alter("out", scenario=CALLS.replace("30 %", "60 %"))
+    names_no_cause("unless it cannot repeat them", "out")
+
+
+def test_former_names():
+    attack = MESH + "[failure a]\nkind = attack\nfraction = 20 %\n"
+    run(write("s.ini", attack), "-j1")
+    expected = causes("out")[0]["runs"]
+
+    former = attack.replace("fraction", "budget").replace("[scenario]", "[scenario]\nanswer = gone_ms")
+    alter("out", version="1.9.0", scenario=former + "[expect e]\nmetric = gone_ms\nop = <\nvalue = 1\n[plot p]\ny = gone_ms\n")
+    equal(causes("out")[0]["runs"], expected, "a stored scenario can have a former key, and metrics that are gone")
+    says(0, "20 %", "the set-up has the value of that key", "why", "out", "-j1")
+
+
+def test_paths():
+    os.makedirs("study/results")
+    write("study/links.edges", "0 1\n1 2\n2 3\n")
+    write("study/s.ini", MESH.replace("random-regular\ndegree = 4\nnodes = 30", "file\npath = links.edges"))
+    text("run", "study/s.ini", "-j1", "-o", "study/results/s")
+    expected = causes("study/results/s")
+    equal(query("study/results/s")("SELECT key FROM meta WHERE instr(value, ?)", os.getcwd()), [],
+          "the results have no absolute path")
+
+    os.rename("study", "moved")
+    equal(causes("moved/results/s"), expected, "they find their input files after both have moved")
+    os.makedirs("moved/results/s/earlier/7")
+    shutil.copy("moved/results/s/results.db", "moved/results/s/earlier/7")
+    equal(causes("moved/results/s/earlier/7"), expected, "also from earlier/N")
+    text("merge", "moved/results/s", "-o", "merged")
+    equal(causes("merged"), expected, "and after a merge into another directory")
+
+
+test_why_of_a_release()
+test_other_defaults()
+test_calls_that_differ()
+test_former_names()
+test_paths()
+end()
