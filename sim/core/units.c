@@ -18,9 +18,9 @@ static const UnitName size_units[] = {
     { "KiB", 1024 }, { "MiB", 1048576 }, { "GiB", 1073741824 }, { NULL, 0 }
 };
 static const UnitName bandwidth_units[] = {
-    { "bit/s", 1 }, { "kbit/s", 1e3 }, { "Mbit/s", 1e6 }, { "Gbit/s", 1e9 },
+    { "bit/s", 1 }, { "kbit/s", 1e3 }, { "Mbit/s", 1e6 }, { "Gbit/s", 1e9 }, { "Tbit/s", 1e12 },
     { "B/s", 8 }, { "kB/s", 8e3 }, { "MB/s", 8e6 }, { "GB/s", 8e9 },
-    { "Kibit/s", 0x1p10 }, { "Mibit/s", 0x1p20 }, { "Gibit/s", 0x1p30 },
+    { "Kibit/s", 0x1p10 }, { "Mibit/s", 0x1p20 }, { "Gibit/s", 0x1p30 }, { "Tibit/s", 0x1p40 },
     { "KiB/s", 0x1p13 }, { "MiB/s", 0x1p23 }, { "GiB/s", 0x1p33 }, { NULL, 0 }
 };
 static const UnitName rate_units[] = { { "/s", 1 }, { "/min", 1.0 / 60 }, { "/h", 1.0 / 3600 }, { NULL, 0 } };
@@ -31,7 +31,7 @@ static const struct { const UnitName *units; const char *what, *names; } kinds[]
     [UNIT_NONE] = { no_units, "number", "" },
     [UNIT_TIME] = { time_units, "duration", "ns, us, ms, s, min or h" },
     [UNIT_SIZE] = { size_units, "size", "B, kB, MB, GB, KiB, MiB or GiB" },
-    [UNIT_BANDWIDTH] = { bandwidth_units, "bandwidth", "bit/s, kbit/s, Mbit/s or Gbit/s" },
+    [UNIT_BANDWIDTH] = { bandwidth_units, "bandwidth", "bit/s, kbit/s, Mbit/s, Gbit/s, kB/s or MB/s" },
     [UNIT_RATE] = { rate_units, "rate", "/s, /min or /h" },
     [UNIT_SHARE] = { share_units, "share", "% (as in '20 %'), or no unit (as in 0.2)" },
 };

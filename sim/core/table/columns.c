@@ -33,19 +33,26 @@ static const char *bandwidth_unit(const char *word)
 {
     const char *name = unit_spelled(word, UNIT_BANDWIDTH);
     g_autofree char *lower = g_ascii_strdown(word, -1);
-    if (!name && g_str_has_suffix(lower, "bps") && !strstr(word, "Bps"))
+    if (!name && g_str_has_suffix(lower, "bps") && !strstr(word, "Bps")) /* mBps may mean bits or bytes */
         name = unit_spelled(lower, UNIT_BANDWIDTH);
     return name;
 }
 
-/* Returns the last word of a text in camel case, such as the Mbps of capacityMbps. */
-static const char *last_camel_word(const char *text)
+/* Returns the unit at the end of a text in camel case, such as the Mbps of capacityMbps; or NULL. */
+static const char *camel_bandwidth_unit(const char *text)
 {
     const char *word = text;
     for (const char *p = text; *p; p++)
         if (g_ascii_islower(*p) && g_ascii_isupper(p[1]))
             word = p + 1;
-    return word;
+
+    /* The Bps of uploadMiBps is not the whole unit.  The k of uplinkBps may or may not be a prefix. */
+    bool is_bytes = *word == 'B' && word > text + 1;
+    if (is_bytes && word[-1] == 'i')
+        word -= 2;
+    else if (is_bytes && strchr("kmg", word[-1]))
+        return NULL;
+    return bandwidth_unit(word);
 }
 
 const char *title_unit(const char *title, Unit unit)
@@ -68,10 +75,8 @@ const char *title_unit(const char *title, Unit unit)
     if (!name && unit == UNIT_BANDWIDTH)
         name = bandwidth_unit(part);
 
-    /* The Bps of uploadMiBps and uploadkBps is not the whole unit. */
-    const char *word = last_camel_word(part);
-    if (!name && unit == UNIT_BANDWIDTH && *word != 'B')
-        name = bandwidth_unit(word);
+    if (!name && unit == UNIT_BANDWIDTH)
+        name = camel_bandwidth_unit(part);
     return name;
 }
 
