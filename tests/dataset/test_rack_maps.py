@@ -50,6 +50,13 @@ equal(rows(CASSANDRA), HOSTS, "Cassandra's hosts have a data centre and a rack, 
 for form, found in saved_forms(CASSANDRA):
     equal(found, HOSTS, f"also with {form}")
 
+for what, line in {"an escaped colon": "192.0.2.1=east\\:r1", "a blank for the =": "192.0.2.1 east:r1",
+                   "a colon for the =": "192.0.2.1: east:r1", "a continued value": "192.0.2.1=east:\\\n  r1",
+                   "a continued key": "192.0.2.1=\\\n  east:r1", "a comment": "192.0.2.1=east:r1 # old"}.items():
+    equal(rows(line + "\n192.0.2.2=east:r2\n"), HOSTS[:3], f"a line can have {what}")
+equal(rows("a=east:r#1\nb=east:r#2\n")[1:], ["a east r#1", "b east r#2"], "a # within a name begins no comment")
+says(0, "links", "addresses with ports are no racks", "topology", write("g.txt", "192.0.2.1 oak:80\n192.0.2.2 oak:80\n"))
+
 write("same.properties", "a=east:r1\nb=east:r2\nc=west:r1\n")
 equal(crashed_nodes("same.properties", "rack"), {1}, "racks with one name in two data centres fail apart")
 equal(crashed_nodes("same.properties", "dc"), {1, 2}, "a data centre fails as a whole")
@@ -81,6 +88,8 @@ HOSTS = ["host switch parent", *(f"{host} s0 top" for host in ("h08", "h09", "h1
          *(f"{host} s1 top" for host in ("r1n9", "r1n10", "r2n9", "r2n10")), "solo s2"]
 equal(rows(SLURM), HOSTS, "Slurm's hosts have their switch and its parent")
 equal(rows(SLURM.replace(",login", ",\\\n  login")), HOSTS, "a backslash continues a line")
+equal(rows(SLURM.replace("s2 Nodes", "s2\\\n  Nodes")), HOSTS, "the indent of a continued line parts its words")
+equal(rows("SwitchName=s\\#0 Nodes=h1\n")[1:], ["h1 s#0"], "an escaped # begins no comment")
 for form, found in saved_forms(SLURM):
     equal(found, HOSTS, f"also with {form}")
 

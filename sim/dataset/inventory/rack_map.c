@@ -7,7 +7,11 @@
 #include "dataset/inventory/host_range.h"
 #include "dataset/inventory/inventory_private.h"
 
-#define CASSANDRA_LINE "^([^ \t=,;\"]+)[ \t]*=[ \t]*\"?([^\t=:,;\"/]+):([^\t=:,;\"]+)\"?$"
+/* A line of Java's properties, after its escapes are read.  Without the =, only an address and a rack with a letter tell
+ * it from a line of other lists. */
+#define CASSANDRA_PLACE "[ \t]*\"?([^\t=:,;\"/]+):([^\t=:,;\"]+)\"?$"
+#define CASSANDRA_LINE \
+    "^(?|([^ \t=,;\"]+)[ \t]*=|(default|\\d+(?:\\.\\d+){3})[ \t:]+(?=[a-z][^ \t:]*:\\d*[a-z]\\S*$))" CASSANDRA_PLACE
 #define SLURM_LINE "^(SwitchName|BlockName)\\s*="
 #define SLURM_SETTING "\\G ?(SwitchName|Nodes|Switches|LinkSpeed) ?= ?(\"?)([^ \"=;]+)\\2(?= |$)"
 
@@ -24,22 +28,56 @@ static GRegex *regex_new(const char *pattern)
     return g_regex_new(pattern, G_REGEX_RAW | G_REGEX_CASELESS, 0, NULL);
 }
 
-/* Returns the next line with data, without its comment, and without the empty cells and the quotes that a spreadsheet
- * adds.  Changes the text. */
-static char *next_line(Text *text)
+/* Returns the next line that is not empty, without the empty cells and the quotes that a spreadsheet adds.  Changes the
+ * text. */
+static char *next_part(Text *text)
 {
-    for (char *line; (line = text_data_line(text));) {
-        size_t length = strlen(line);
-        while (length && strchr(",; \t", line[length - 1]))
-            line[--length] = '\0';
-        if (length > 1 && *line == '"' && line[length - 1] == '"') {
-            line[length - 1] = '\0';
-            line++;
-        }
+    char *line = text_filled_line(text);
+    if (!line)
+        return NULL;
 
-        line[strcspn(line, "#")] = '\0';
-        line = blanks_trim(line);
-        if (*line && *line != '!')
+    size_t length = strlen(line);
+    while (length && strchr(",; \t\r\f", line[length - 1]))
+        line[--length] = '\0';
+
+    char *start = line + strspn(line, " \t");
+    if (*start != '"' || start == line + length - 1 || line[length - 1] != '"')
+        return line;
+
+    line[length - 1] = '\0';
+    return start + 1;
+}
+
+/* Appends a line without its comment and its escapes.  Returns true if a backslash continues it.  In Slurm, any # begins
+ * a comment; in Cassandra, it can be part of a name. */
+static bool append_part(GString *whole, char *part, bool is_slurm)
+{
+    /* Slurm keeps the indent of a continued line.  Within a list, it would be an error. */
+    bool keeps_indent = is_slurm && !g_str_has_suffix(whole->str, ",");
+    for (const char *p = keeps_indent ? part : blanks_trim(part); *p; p++) {
+        bool begins_word = !whole->len || g_ascii_isspace(whole->str[whole->len - 1]);
+        if (*p == '#' && (is_slurm || begins_word))
+            return false;
+        if (*p == '\\' && !*++p)
+            return true;
+        g_string_append_c(whole, *p);
+    }
+    return false;
+}
+
+/* Returns the next line with data, joined with the lines that continue it; NULL at the end.  `whole` owns it. */
+static char *next_line(Text *text, GString *whole, bool is_slurm)
+{
+    for (char *part; (part = next_part(text));) {
+        if (part[strspn(part, " \t")] == '!')
+            continue;
+
+        g_string_truncate(whole, 0);
+        while (part && append_part(whole, part, is_slurm))
+            part = next_part(text);
+
+        char *line = blanks_trim(whole->str);
+        if (*line)
             return line;
     }
     return NULL;
@@ -47,16 +85,17 @@ static char *next_line(Text *text)
 
 /* True if the first line with data has this form, or most of the first lines have.  Lines below a bracket can be the
  * variables of Ansible or the attributes of a graph. */
-static bool has_lines(const Text *text, const char *pattern)
+static bool has_lines(const Text *text, bool of_slurm)
 {
     enum { SAMPLE_LINES = 20, SAMPLE_BYTES = 1 << 16 };
     g_autofree char *start = g_strndup(text->data, MIN(text->size, SAMPLE_BYTES));
     Text sample = { .data = start, .size = strlen(start), .next = start };
-    g_autoptr(GRegex) form = regex_new(pattern);
+    g_autoptr(GRegex) form = regex_new(of_slurm ? SLURM_LINE : CASSANDRA_LINE);
+    g_autoptr(GString) whole = g_string_new(NULL);
 
     unsigned lines = 0;
     unsigned matches = 0;
-    for (const char *line; lines < SAMPLE_LINES && (line = next_line(&sample)); lines++) {
+    for (const char *line; lines < SAMPLE_LINES && (line = next_line(&sample, whole, of_slurm)); lines++) {
         matches += g_regex_match(form, line, 0, NULL);
         if (matches && !lines)
             return true;
@@ -68,7 +107,7 @@ static bool has_lines(const Text *text, const char *pattern)
 
 bool rack_map_is(const Text *text)
 {
-    return has_lines(text, SLURM_LINE) || has_lines(text, CASSANDRA_LINE);
+    return has_lines(text, true) || has_lines(text, false);
 }
 
 static char *keep(const RackMap *map, const char *text)
@@ -119,8 +158,9 @@ static void tell_racks_apart(RackMap *map)
 static bool read_cassandra(RackMap *map)
 {
     g_autoptr(GRegex) form = regex_new(CASSANDRA_LINE);
+    g_autoptr(GString) whole = g_string_new(NULL);
     add_row(map, "host", "dc", "rack");
-    for (const char *line; (line = next_line(map->inventory->text));) {
+    for (const char *line; (line = next_line(map->inventory->text, whole, false));) {
         g_autoptr(GMatchInfo) match = NULL;
         if (!g_regex_match(form, line, 0, &match))
             return inventory_fault(map->inventory,
@@ -129,10 +169,9 @@ static bool read_cassandra(RackMap *map)
                                    line);
 
         g_auto(GStrv) parts = g_match_info_fetch_all(match);
-        g_autoptr(GString) host = g_string_new(blanks_trim(parts[1]));
-        g_string_replace(host, "\\:", ":", 0); /* in an address of IPv6 */
-        if (g_ascii_strcasecmp(host->str, "default") != 0)
-            add_row(map, host->str, blanks_trim(parts[2]), blanks_trim(parts[3]));
+        const char *host = blanks_trim(parts[1]);
+        if (g_ascii_strcasecmp(host, "default") != 0)
+            add_row(map, host, blanks_trim(parts[2]), blanks_trim(parts[3]));
     }
 
     tell_racks_apart(map);
@@ -228,14 +267,11 @@ static bool read_slurm(RackMap *map)
     g_autoptr(GPtrArray) children = g_ptr_array_new();
     SlurmReader reader = { map, setting, switches, switch_of, parent_of, children, .names = 0 };
 
+    g_autoptr(GString) whole = g_string_new(NULL);
     add_row(map, "host", "switch", "parent");
-    for (const char *line; (line = next_line(text));) {
-        g_autoptr(GString) whole = g_string_new(line);
-        while (whole->str[whole->len - 1] == '\\' && (line = next_line(text)))
-            g_string_append(g_string_truncate(whole, whole->len - 1), line);
-
-        g_autofree char *tidy = name_tidy(whole->str); /* with one plain blank between its words */
-        if (!read_switch(&reader, tidy ? tidy : whole->str))
+    for (const char *line; (line = next_line(text, whole, true));) {
+        g_autofree char *tidy = name_tidy(line); /* with one plain blank between its words */
+        if (!read_switch(&reader, tidy ? tidy : line))
             return false;
     }
 
@@ -256,7 +292,7 @@ bool rack_map_read(HostInventory *inventory, Sheet *sheet)
     g_autoptr(GPtrArray) cells = g_ptr_array_new();
     g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
     RackMap map = { inventory, cells, lines };
-    bool is_slurm = has_lines(inventory->text, SLURM_LINE);
+    bool is_slurm = has_lines(inventory->text, true);
     if (!(is_slurm ? read_slurm(&map) : read_cassandra(&map)))
         return false;
     if (!lines->len)
