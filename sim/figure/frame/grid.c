@@ -279,7 +279,8 @@ static double write_head(const GridLayout *layout)
     g_autoptr(GHashTable) listed = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < grid->failures->len; i++) {
         const GridFailure *failure = &g_array_index(grid->failures, GridFailure, i);
-        const char *separator = i && all_shared && failure->from > failure[-1].from ? ", then " : "; ";
+        bool follows = i && failure->from > failure[-1].from && (failure->is_common || failure[-1].is_common);
+        const char *separator = all_shared && follows ? ", then " : "; ";
         if (i && !failure->is_shared && !failure[-1].is_shared && failure->curve != failure[-1].curve)
             separator = "; or ";
         if (g_hash_table_add(listed, (gpointer)failure->text) || all_shared)

@@ -13,6 +13,7 @@ typedef struct {
     double from, until;
     const char *text; /* interned */
     bool is_shared;   /* all panels have it */
+    bool is_common;   /* all curves of its panel have it */
     guint curve;      /* the first of its panel */
 } GridFailure;        /* in the unit of the x axis */
 
