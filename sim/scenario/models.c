@@ -82,10 +82,15 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
 }
 
-uint32_t model_count_nodes(const ModelCheck *check, const Nodes *set)
+uint32_t model_count_nodes(const ModelCheck *check, const Nodes *set, uint32_t unknown)
 {
+    const NodeSets *sets = check->scenario->sets;
+    int named = set->kind == NODES_SET ? node_set_index(sets, set->group) : -1;
+    if (named >= 0 && (uint32_t)named < sets->count)
+        set = &sets->list[named].members;
+
     uint32_t size = node_set_size(&(NodeSet){ .members = *set }, check->scenario->nodes);
-    return size == SET_SIZE_UNKNOWN ? check->scenario->nodes : size;
+    return size == SET_SIZE_UNKNOWN ? unknown : size;
 }
 
 GArray *model_process_hosts(const ModelCheck *check, const char *names)
@@ -99,7 +104,7 @@ GArray *model_process_hosts(const ModelCheck *check, const char *names)
         g_autofree char *base = NULL, *fault = process_name_read(*name, &base, &low, &high);
         const void *config = fault ? NULL : model_config(check, "process", base);
         if (!config || !process_section_fits(config, nodes) || low >= process_section_count(config)) return NULL;
-        if (model_count_nodes(check, process_section_selection(config)) > FIXED_NODES_MOST) return NULL;
+        if (model_count_nodes(check, process_section_selection(config), nodes) > FIXED_NODES_MOST) return NULL;
 
         Random random = random_stream(0, "check", 0);
         g_autofree NodeId *offered = process_section_nodes(config, nodes, &random, &places);
