@@ -268,6 +268,11 @@ void keys_replace(Keys *keys, const char *key, const char *value)
     find(keys, key)->value = copy(keys->strings, value);
 }
 
+void keys_remove(Keys *keys, const char *key)
+{
+    g_array_remove_index(keys->given, (guint)(find(keys, key) - &g_array_index(keys->given, Given, 0)));
+}
+
 const char *keys_value(const Keys *keys, const char *key)
 {
     const Given *given = find(keys, key);

@@ -35,8 +35,9 @@ Keys *keys_new(Faults *faults, const char *section, int line, const char *direct
 void keys_free(Keys *keys);
 void keys_add(Keys *keys, const char *key, const char *value, int line);
 
-/* Replaces the value of a key that the section has. */
+/* Replace or remove a key that the section has. */
 void keys_replace(Keys *keys, const char *key, const char *value);
+void keys_remove(Keys *keys, const char *key);
 
 const char *keys_directory(const Keys *keys);
 

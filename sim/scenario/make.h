@@ -42,12 +42,13 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 typedef struct {
     bool may_settle;            /* DefaultBasis.may_settle */
     SimTime last_failure;       /* DefaultBasis.last_failure */
+    bool wants_connections;     /* packets_want_connections() of all scenarios of the plan */
     StoredRow stored;           /* its values replace the defaults and the rules */
     const Scenario *unedited;   /* the scenario of which this is an edit; else NULL */
 } DefaultsContext;
 
 /* The data that is needed while a Scenario is created and checked. */
-typedef struct {
+typedef struct Making {
     const Ini *setting;
     Parts *parts;
     Faults *faults;

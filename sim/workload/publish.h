@@ -27,6 +27,7 @@ typedef struct {
     double packets;      /* of all publications */
     double packets_in_span; /* at the mean interval */
     double burst_size;      /* mean bytes of the publications that are made at one instant */
+    bool is_redundant;      /* fewer packets are needed than sent */
 } PublishLoad;
 
 /* Returns false if the workload is of another kind.  `span` is in ns. */

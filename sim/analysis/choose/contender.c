@@ -119,30 +119,10 @@ static Ini *own_keys(const Contender *contender, const Ini *setting)
     return keys;
 }
 
-/* Written timers withdraw the default suspect-busy = no, and the search writes timers.  So it writes this key too.
- * Returns false if the section does not need it. */
-static bool write_suspect_busy(Ini *keys, const Edited *edited, const char *section)
-{
-    Subject subject;
-    (void)subject_unnamed(edited->scenario, section, &subject);
-
-    const Param *param = params_find(subject.part->variant->params, "suspect-busy");
-    if (!param || !key_default(param, settings_defaults(&edited->scenario->settings)) ||
-        !setting_applies(&subject, param) || sections_find(edited->setting, section, NULL, param->name))
-        return false;
-
-    sections_set(keys, section, NULL, param->name, "no");
-    return true;
-}
-
 /* Turns the keys of a family into the lines that are printed, and builds the scenario from exactly these. */
 static void complete_keys(const Contender *contender, Setup *setup)
 {
-    bool has_changed = drop_idle_keys(setup->keys, setup->edited);
-    has_changed |= write_suspect_busy(setup->keys, setup->edited, "protocol");
-    if (!contender->question->overlay_stays)
-        has_changed |= write_suspect_busy(setup->keys, setup->edited, "overlay");
-    if (!has_changed)
+    if (!drop_idle_keys(setup->keys, setup->edited))
         return;
 
     edited_free(setup->edited);

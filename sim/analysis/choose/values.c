@@ -8,15 +8,15 @@
 #include <string.h>
 
 #include "analysis/choose/contender.h"
+#include "core/defaults.h"
 #include "report/format/measure.h"
 #include "scenario/parents.h"
 #include "scenario/sites.h"
 
 enum {
-    DATAGRAM_MOST = 14480, /* B; with limited bandwidth, larger messages travel over connections */
-    PIECE_LEAST = 1000,    /* B */
-    WINDOW_LEAST = 8,      /* the least W */
-    WINDOW_MOST = 30000,   /* twice as many still fit the buffers of all protocols */
+    PIECE_LEAST = 1000,  /* B */
+    WINDOW_LEAST = 8,    /* the least W */
+    WINDOW_MOST = 30000, /* twice as many still fit the buffers of all protocols */
 };
 
 #define LEFT_OUT "-"
@@ -155,7 +155,7 @@ static bool can_split(const Question *question, guint workload)
 
 static bool needs_connection(const QuestionScale *scale, double bytes)
 {
-    return (scale->limited || isfinite(scale->bottleneck)) && bytes > DATAGRAM_MOST;
+    return (scale->limited || isfinite(scale->bottleneck)) && bytes > LARGE_PACKET;
 }
 
 /* A node forwards the first packet while it still receives the others, which can decide whether a deadline is met.  The
@@ -324,8 +324,12 @@ Ini *values_keys(const Contender *contender, const Picks *picks, double *packets
     }
 
     double largest = split_workloads(keys, contender, pieces, sent);
-    if (needs_connection(contender->scale, largest))
+
+    /* The search splits publications, so each setting states its transport. */
+    if (largest > LARGE_PACKET)
         key_set(keys, question, "protocol.over", "connection");
+    else if (question->base->wants_connections)
+        key_set(keys, question, "protocol.over", "datagram");
     *packets = contender->scale->packets * sent;
     return keys;
 }

@@ -360,4 +360,5 @@ MESSAGE_KINDS(protocol_memberlist, { PACKET_GOSSIP, "gossip" }, { PACKET_PING, "
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })
 
 /* With push-pull, the cost window waits for eight of its intervals anyway. */
+KIND_TRAITS(protocol_memberlist, { TRAIT_REAL_ONE_USES_UDP, NULL })
 KIND_TRAITS(protocol_memberlist, { TRAIT_LIMITED_ROUNDS, "push-pull-interval is not set" })

@@ -14,8 +14,6 @@ enum { PLACES_MOST = 8 };
 static const struct {
     const char *topic, *section, *keys;
 } advised[] = {
-    { "stages", "protocol", "over" },
-    { "optimistic", "protocol", "over over-parallel" },
     { REMARK_NOTE "over-congestion", "protocol", "over-congestion" },
     { REMARK_NOTE "over-idle", "protocol", "over-idle" },
     { REMARK_NOTE "suspicions", "protocol", "timeout suspect-busy" },

@@ -69,6 +69,12 @@ static char *swept_transport_text(const Description *setup, guint place)
     return g_strdup("over connections at some sweep points");
 }
 
+static bool has_supplied_connections(const Description *setup, guint i)
+{
+    const Entry *over = settings_entry(description_settings(setup, i), "protocol", "over");
+    return over && over->layer == LAYER_SUPPLIED && g_str_equal(over->value, "connection");
+}
+
 char *transport_text(const Description *setup, guint place)
 {
     if (sweep_find(setup->samples, "protocol.over") >= 0 && description_values(setup, "protocol", "over").varies)
@@ -87,8 +93,12 @@ char *transport_text(const Description *setup, guint place)
 
     if (own & BY_DATAGRAMS)
         return swept_transport_text(setup, place);
+
+    /* A user who has not chosen the transport may not know what it does. */
+    bool is_chosen = !has_supplied_connections(setup, place);
     if (own == BY_CONNECTIONS)
-        return g_strdup(setup->is_brief ? "over connections" : "over connections, which resend lost messages");
+        return g_strdup(setup->is_brief && is_chosen ? "over connections"
+                                                     : "over connections, which resend lost messages");
     return own ? g_strdup("messages go partly over connections") : NULL;
 }
 
@@ -186,8 +196,7 @@ static void explain_transport(const Description *setup, GPtrArray *footnotes)
     if (setup->transports <= BY_DATAGRAMS || !transports_differ(setup))
         return;
 
-    g_autoptr(GString) text =
-        g_string_new("Connections resend lost messages, report crashes, and add 80 B per segment.");
+    g_autoptr(GString) text = g_string_new("Connections resend lost messages, and add 80 B per segment.");
     append_datagram_rows(text, setup);
     ResultNotice *footnote = notices_add(footnotes, NOTICE_FOOTNOTE, "%s.", text->str);
     footnote->advice =

@@ -6,8 +6,6 @@
 #include "report/stored/drawn_values.h"
 #include "scenario/advice.h"
 
-enum { TIMEOUT_FACTOR = 2 }; /* default timeouts that differ by more get a note */
-
 static guint variant_at(const Description *setup, guint i)
 {
     return description_row(setup, i)->variant;
@@ -115,74 +113,11 @@ static void explain_network_key(const Description *setup, const Param *param, GP
     footnote->advice = network_key_advice(setup, param);
 }
 
-/* ---- timeouts ---- */
-
-static char *timer_line(const char *key, SimTime time)
-{
-    g_autofree char *path = g_strconcat("protocol.", key, NULL);
-    g_autofree char *value = format_duration(time);
-    return line_text(path, value);
-}
-
-static char *timeout_text(const Description *setup, guint i, SimTime timeout)
-{
-    g_autofree char *label = quoted_label(setup, i);
-    g_autofree char *time = format_duration(timeout);
-    g_autofree char *unbroken = phrase_unbroken(time);
-    return g_strdup_printf("%s in %s", unbroken, label);
-}
-
-/* Returns the first row of the variant whose default timeouts are the shortest; setup->variants if none has any. */
-static guint fastest_variant(const Description *setup)
-{
-    guint fastest = setup->variants;
-    for (guint i = 0; i < setup->variants; i++) {
-        SimTime timeout = hidden_of(setup, i).slowest.timeout;
-        if (timeout > 0 && (fastest == setup->variants || timeout < hidden_of(setup, fastest).slowest.timeout))
-            fastest = i;
-    }
-    return fastest;
-}
-
-static void explain_timeouts(const Description *setup, GPtrArray *footnotes)
-{
-    guint fastest = fastest_variant(setup);
-    if (fastest == setup->variants)
-        return;
-
-    HeartbeatTimers timers = hidden_of(setup, fastest).slowest;
-    g_autoptr(GPtrArray) slower = g_ptr_array_new_with_free_func(g_free);
-    g_autoptr(GPtrArray) places = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < setup->variants; i++) {
-        SimTime timeout = hidden_of(setup, i).fastest.timeout;
-        if (timeout / TIMEOUT_FACTOR <= timers.timeout)
-            continue;
-
-        g_autofree char *name = phrase_unbroken(samples_variant(setup->samples, variant_at(setup, i)));
-        g_ptr_array_add(slower, timeout_text(setup, i, timeout));
-        g_ptr_array_add(places, g_strdup_printf("[variant" NO_BREAK "%s]", name));
-    }
-    if (!slower->len)
-        return;
-
-    g_autofree char *short_one = timeout_text(setup, fastest, timers.timeout);
-    g_autofree char *long_ones = layout_list(slower);
-    ResultNotice *footnote =
-        notices_add(footnotes, NOTICE_FOOTNOTE, "The default timeout is %s, but %s. A longer one delays each repair.",
-                    short_one, long_ones);
-
-    g_autofree char *heartbeat = timer_line(HEARTBEAT_KEY, timers.heartbeat);
-    g_autofree char *timeout = timer_line(TIMEOUT_KEY, timers.timeout);
-    g_autofree char *sections = layout_list(places);
-    footnote->advice = g_strdup_printf("For equal timers, set %s and %s in %s.", heartbeat, timeout, sections);
-}
-
 void explain_unfair_settings(const Description *setup, GPtrArray *footnotes)
 {
     explain_settling(setup, footnotes);
     for (const Param *param = network_params; param->type; param++)
         explain_network_key(setup, param, footnotes);
-    explain_timeouts(setup, footnotes);
 }
 
 bool setup_is_unfair(const Samples *samples)

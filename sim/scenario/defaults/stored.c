@@ -163,9 +163,19 @@ static void section_supply(StoredRow row, Section *section)
     }
 }
 
+/* `over = auto` only asks for the default, so readers get the transport that the runs had. */
+static void remove_auto_transport(Ini *setting)
+{
+    Section *protocol = ini_section(setting, section_kind("protocol"), NULL);
+    const Entry *over = protocol ? section_entry(protocol, "over") : NULL;
+    if (over && g_str_equal(over->value, "auto"))
+        g_array_remove_index(protocol->entries, (guint)(over - &g_array_index(protocol->entries, Entry, 0)));
+}
+
 void stored_values_add(StoredRow row, Ini *setting)
 {
     (void)ini_add_implied(setting);
+    remove_auto_transport(setting);
     for (guint i = 0; i < setting->sections->len; i++)
         section_supply(row, setting->sections->pdata[i]);
 }

@@ -47,28 +47,6 @@ static bool needs_settling(const Scenario *scenario, const Ini *setting)
            publishes_early(scenario);
 }
 
-/* ---- timeouts ---- */
-
-/* A variant with a heartbeat of its own has chosen the timeout that follows from it. */
-static bool chooses_timeout(const Ini *setting)
-{
-    const Entry *heartbeat = entry_of(setting, "protocol", HEARTBEAT_KEY);
-    bool has_own_heartbeat = heartbeat && (heartbeat->layer == LAYER_VARIANT || heartbeat->layer == LAYER_SWEEP);
-    return has_own_heartbeat || entry_of(setting, "protocol", TIMEOUT_KEY);
-}
-
-static void timers_include(HiddenDefaults *hidden, const Scenario *scenario, const Ini *setting)
-{
-    HeartbeatTimers timers;
-    if (!scenario->failures->len || chooses_timeout(setting) || !heartbeat_timers_find(scenario, &timers))
-        return;
-
-    if (!hidden->fastest.timeout || timers.timeout < hidden->fastest.timeout)
-        hidden->fastest = timers;
-    if (timers.timeout > hidden->slowest.timeout)
-        hidden->slowest = timers;
-}
-
 HiddenDefaults hidden_defaults_of(const Plan *plan, uint32_t variant)
 {
     HiddenDefaults hidden = { 0 };
@@ -82,7 +60,6 @@ HiddenDefaults hidden_defaults_of(const Plan *plan, uint32_t variant)
             hidden.prevents_settling = true;
         else
             hidden.needs_settling |= needs_settling(scenario, setting);
-        timers_include(&hidden, scenario, setting);
     }
     return hidden;
 }
