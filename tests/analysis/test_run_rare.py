@@ -41,7 +41,8 @@ def ratio_with_a_newer_name():
 
 def arrival_order(protocol, weights, network="", more=""):
     write("weights.csv", "".join(f"{weight}\n" for weight in weights))
-    file = write("s.ini", f"{NETWORK}{network}\n[overlay]\nkind = complete\nnodes = {len(weights)}\n"
+    file = write("s.ini", f"[scenario]\nties = by-number\n{NETWORK}{network}\n"
+                 f"[overlay]\nkind = complete\nnodes = {len(weights)}\n"
                  f"weights = weights.csv\n[protocol]\nkind = {protocol}\n{NEWS}{more}")
     rows = run(file, "--only", "default:0:0")
     return [node for node, in rows("SELECT node FROM delivery WHERE node > 0 ORDER BY delivered_s, node")]

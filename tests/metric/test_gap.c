@@ -6,7 +6,7 @@
 
 /* Node 1 relays for the nodes 3 and 4. */
 #define TREE "[network]\nlatency = 30 ms\n[overlay]\nkind = kary-tree\narity = 2\nnodes = 7\n[protocol]\nkind = tree\n"
-#define REPAIR "repair = grandparent\nclock = synchronous\n"
+#define REPAIR "repair = grandparent\nmax-degree = 0\nclock = synchronous\n"
 #define STREAM "[workload w]\nkind = publish\npublications = 60\n"
 #define VIDEO "[workload w]\nkind = publish\npublications = 1500\ninterval = 40 ms\n"
 #define CRASH "[failure f]\nkind = crash\nnodes = 1\nat = 10 s\n"

@@ -11,9 +11,11 @@
 #define NO_MESH "d = 0\nd-low = 0\nflood-publish = no\n"
 #define LATE "[scenario]\nwarmup = 4 s\n"
 
+/* The mesh forms during the run. */
 static char *text_of(const char *network, const char *overlay, const char *keys, const char *rest)
 {
-    return g_strdup_printf("[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = gossipsub\n%s\n%s\n",
+    return g_strdup_printf("[network]\n%s\n[overlay]\n%s\n[protocol]\nkind = gossipsub\n%s\n%s\n"
+                           "[variant v]\nscenario.settle = 0 s\n",
                            network ? network : "latency = 10 ms", overlay, keys, rest);
 }
 

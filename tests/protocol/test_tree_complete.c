@@ -18,7 +18,8 @@ static bool has_note(const RunResult *result, const char *part)
 static RunResult *run_leaf(const char *warmup, const char *keys, const char *failure, uint32_t replication)
 {
     g_autofree char *text = g_strdup_printf(
-        "[scenario]\nduration = 90 s\nwarmup = %s\n[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
+        "[scenario]\nties = by-number\nduration = 90 s\nwarmup = %s\n"
+        "[network]\nlatency = 20 ms\n[overlay]\nkind = kary-tree\narity = 4\n"
         "nodes = 85\n[protocol]\n%s\n[workload w]\nkind = publish\nsource = 84\npublications = 100\n"
         "interval = 500 ms\nstart = 1 s\n%s\n",
         warmup, keys, failure);
@@ -31,8 +32,8 @@ static RunResult *run_leaf(const char *warmup, const char *keys, const char *fai
 /* The source reaches only the 20 other nodes of its branch. */
 static void a_note_names_a_root_that_is_not_replaced(void)
 {
-    static const char *const kinds[] = { "kind = tree\nrepair = backup",
-                                         "kind = tree-mesh\nmesh-degree = 0\nrepair = backup" };
+    static const char *const kinds[] = { "kind = tree\nrepair = backup\nnew-root = no",
+                                         "kind = tree-mesh\nmesh-degree = 0\nrepair = backup\nnew-root = no" };
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         g_autoptr(RunResult) root = run_leaf("25 s", kinds[i], CRASH("0"), 0);
         g_assert_cmpfloat(metric_value(root, "delivery_ratio"), ==, 20.0 / 83);
@@ -47,7 +48,7 @@ static void a_note_names_a_root_that_is_not_replaced(void)
  * place.  The others ask it at the same time, and are accepted 40 ms later. */
 static void the_heir_takes_the_place_of_the_root(void)
 {
-    static const char keys[] = "kind = tree\nrepair = grandparent\nnew-root = yes\nclock = synchronous";
+    static const char keys[] = "kind = tree\nrepair = grandparent\nnew-root = yes\nmax-degree = 0\nclock = synchronous";
     g_autoptr(RunResult) result = run_leaf("14.9 s", keys, CRASH("0"), 0), whole = run_leaf("0 s", keys, CRASH("0"), 0);
     g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
     g_assert_cmpfloat(metric_value(result, "duplicates"), ==, 0);

@@ -8,7 +8,8 @@ enum { CALLS = 200, LATENCY_MS = 10 };
 
 static char *calls_text(const char *overlay, const char *rest)
 {
-    return g_strdup_printf("[scenario]\nduration = 150 s\n[network]\nlatency = %d ms\n[overlay]\n%s\n"
+    return g_strdup_printf("[scenario]\nduration = 150 s\n[network]\nlatency = %d ms\ncrashed-nodes = reset\n"
+                           "[overlay]\n%s\n"
         "[process server]\nnode = 199\n[process caller]\nnode = 0..9\ncount = 10\n"
         "[rpc sum]\nserver = server\naddress = n199:111\nroute = overlay\n"
         "[rpc-client calls]\nprocesses = caller\nrpc = sum\nmethod = sum\ncalls = 20\narrivals = 1 s\nstart = 80 s\n"

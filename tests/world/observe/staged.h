@@ -17,7 +17,8 @@ typedef struct {
  * `common` has lines of a variant.  `own` has further ones, and then sections; it may be NULL.  ";" ends a line. */
 static inline World *staged_new(const char *common, const char *own)
 {
-    g_autofree char *text = g_strconcat("[scenario];drain = 10 s;[network];latency = 10 ms;[overlay];kind = chain;"
+    g_autofree char *text = g_strconcat("[scenario];settle = 0 s;drain = 10 s;cost-window = run;"
+                                        "[network];latency = 10 ms;[overlay];kind = chain;"
                                         "nodes = 3;[protocol];kind = flood;[workload w];kind = publish;start = 0 s;"
                                         "publications = 11;interval = 1 s;[variant v];",
                                         common, ";", own, NULL);

@@ -109,11 +109,11 @@ static void a_link_is_unused_or_not_given(void)
         { CUT "links = 0-2", "chance: failure f: * not neighbors" },
         { CUT "links = 0-2; [failure g]; kind = link-cut; links = 2-3", "note: idle link f" },
         { FAILURE("link-loss") "target = 0-2; value = 50 %", "note: idle link f" },
-        { RING_TREE CUT "links = 2-3", "unused cut f* cut.|" },
+        { RING_TREE CUT "links = 2-3" SCENARIO "ties = by-number", "unused cut f* cut.|" },
         { RING_TREE CUT "links = 2-3" SCENARIO "ties = random", "unused cut f*by-number" },
         { CUT "links = 2-3; at = 0.5 s; until = 0.6 s" SCENARIO "ties = random", "unused cut f* cut.|" },
         { CUT "fraction = 50 %; at = 0.5 s; until = 0.6 s", "!unused cut" },
-        { RING_TREE CUT "links = 1-2", "!unused cut" },
+        { RING_TREE CUT "links = 1-2" SCENARIO "ties = by-number", "!unused cut" },
         { RING_TREE "over = connection" CUT "links = 2-3", "!unused cut" },
 
         { "[link 0-3]; latency = 1 ms", "chance: link 0-3" },
@@ -303,15 +303,15 @@ static void a_split_lasts_for_a_minute(void)
 static void a_store_is_too_small_for_an_outage(void)
 {
     static const RemarkCase rows[] = {
-        /* The usual 64 publications reach back 0.64 s.  The outage and one retry add 301. */
-        { RECOVERS, "store buffer*buffer = 365 *bandwidth.|" },
+        /* 64 publications reach back 0.64 s.  The outage and one retry add 301. */
+        { RECOVERS "buffer = 64", "store buffer*buffer = 365 *bandwidth.|" },
         { RECOVERS "buffer = 365", "!store" },
-        { RECOVERS SCENARIO "deadline = 1 s", "!store" },
-        { RECOVERS SCENARIO "deadline = 9 s", "store buffer" },
+        { RECOVERS "buffer = 64" SCENARIO "deadline = 1 s", "!store" },
+        { RECOVERS "buffer = 64" SCENARIO "deadline = 9 s", "store buffer" },
         { RECOVERS "buffer = 63" SCENARIO "deadline = 9 s", "!store" },
-        { RECOVERS "[nodes n]; members = 2..2; protocol.buffer = 63",
+        { RECOVERS "buffer = 64; [nodes n]; members = 2..2; protocol.buffer = 63",
           "store buffer* in [protocol], and protocol.buffer = 365 in [nodes n];" },
-        { RECOVERS "[network]; upload = 700 kbit/s", "!store" },
+        { RECOVERS "buffer = 64; [network]; upload = 700 kbit/s", "!store" },
         { PULLS, "store keep* last 8." },
         { PULLS OUTAGE(0, 7.5) "[protocol]; keep = 40", "!store" },
         { ANNOUNCES OUTAGE(9.5, 29.5), "store mcache-gossip* 3 s.*mcache-len = 25 and mcache-gossip = 23" },
@@ -324,7 +324,7 @@ static void a_store_is_too_small_for_an_outage(void)
 }
 
 /* The first publication precedes the subscriptions, so only that one misses nodes. */
-#define SCRIBE OVERLAY("pastry", 20) PROTOCOL("scribe")
+#define SCRIBE SCENARIO "settle = 0 s" OVERLAY("pastry", 20) PROTOCOL("scribe")
 
 static void early_misses_are_a_transient(void)
 {

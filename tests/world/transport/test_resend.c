@@ -34,7 +34,7 @@ static void nothing_comes_through_total_loss(void)
 /* A message needs 1 / (1 - loss) attempts, so the share `loss` of all attempts is lost. */
 static void loss_costs_time_and_messages(void)
 {
-    const char *workload = "start = 10 s\npublications = 20";
+    const char *workload = "start = 10 s\npublications = 20\n[scenario]\nties = by-number";
     g_autoptr(RunResult) clean = run("latency = 20 ms", "hyparview\nnodes = 100", "flood", workload);
     g_autoptr(RunResult) lossy = run("latency = 20 ms\nloss = 30 %", "hyparview\nnodes = 100", "flood", workload);
     g_assert_cmpfloat(metric_value(lossy, "delivery_ratio"), ==, 1);
