@@ -11,7 +11,7 @@
 typedef struct {
     const Variant *kind; /* NULL for a key that all kinds of the section have */
     const Param *param;
-    const char *value;   /* interned */
+    const char *value; /* interned */
 } FormerDefault;
 
 struct StoredValues {

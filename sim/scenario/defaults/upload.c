@@ -125,3 +125,27 @@ double defaults_median_upload(const Making *making)
     add_network(&mixture, &scenario->network);
     return weighted_median(components);
 }
+
+static double median_of(const Distribution *law)
+{
+    return law->kind == LAW_ABSENT ? INFINITY : fmax(distribution_quantile(law, 0.5), 1);
+}
+
+double defaults_other_limits(const Scenario *scenario)
+{
+    const NetworkSettings *network = &scenario->network;
+    double limit = fmin(median_of(&network->download), median_of(&network->rate));
+    limit = fmin(limit, median_of(&network->link_bandwidth));
+    for (uint32_t i = 0; i < network->class_count; i++)
+        limit = fmin(limit, network->class_list[i].download);
+    if (!network->sites)
+        return limit;
+
+    /* Sites that come from places, sets or columns are not counted yet.  Assume as many as each has nodes. */
+    double sites;
+    if (!parse_number(network->sites, &sites, NULL) || sites < 1)
+        sites = sqrt(MAX(scenario->nodes, 1));
+
+    double of_site = fmin(median_of(&network->site_upload), median_of(&network->site_download));
+    return fmin(limit, of_site / fmax(scenario->nodes / sites, 1));
+}

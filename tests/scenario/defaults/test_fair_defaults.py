@@ -60,10 +60,12 @@ class Relay(banyan.Protocol):
             self.publish(publication)
 """
 
+OVERLAY_KEYS = {"kary-tree": "overlay.arity = 3\n", "random-regular": "overlay.degree = 6\n"}
+
 
 def variant(protocol, more=""):
     overlay, keys = DESIGNS[protocol]
-    return f"[variant {protocol}]\nprotocol.kind = {protocol}\noverlay.kind = {overlay}\n{keys}{more}"
+    return f"[variant {protocol}]\nprotocol.kind = {protocol}\noverlay.kind = {overlay}\n{OVERLAY_KEYS.get(overlay, '')}{keys}{more}"
 
 
 def draw_study(rng, size, interval=1):
@@ -90,7 +92,7 @@ def results(study, *words):
 def rivals_are_independent(rng, size):
     study = draw_study(rng, size) + f"[failure f]\n{rng.choice(FAILURES)}\n"
     protocols = rng.sample(designs_for(size), len(designs_for(size)))
-    plug_in = "[variant relay]\nprotocol.kind = relay\noverlay.kind = random-regular\n"
+    plug_in = "[variant relay]\nprotocol.kind = relay\noverlay.kind = ring\n"
     together = results(study + "".join(map(variant, protocols)) + plug_in, "--plugin", write("relay.py", PLUG_IN))
 
     for few in (protocols[first::4] for first in range(4)):

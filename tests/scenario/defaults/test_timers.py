@@ -39,8 +39,7 @@ def supplied(path, key):
 TREES = {"tree": ("kind = kary-tree\narity = 3", "kind = tree\nrepair = grandparent"),
          "tree-mesh": ("kind = kary-tree\narity = 3", "kind = tree-mesh\nrepair = grandparent"),
          "scribe": ("kind = pastry", "kind = scribe"),
-         "splitstream": ("kind = pastry", "kind = splitstream"),
-         "nice": ("kind = nice", "kind = nice")}
+         "splitstream": ("kind = pastry", "kind = splitstream")}
 SLOW_LINKS = "latency = 10 ms\nupload = 1 Mbit/s"
 LATE_CRASH = "[failure f]\nkind = crash\nfraction = 25 %\nat = 100.3 s"
 
@@ -51,6 +50,9 @@ for name, (overlay, protocol) in TREES.items():
                      LATE_CRASH)
         first = mean(path, "detection_first_ms")
         check(first and 2500 <= first <= 4520, f"{name} detects a crash after 3.5 s, with packets of {size}", first)
+
+nice = study("kind = nice\nnodes = 12", "kind = nice", SLOW_LINKS, "size = 500 kB")
+equal(supplied(nice, "overlay.timeout"), "3.5 s", "NICE, whose detections are not measured, has the same timeout")
 
 FILE = "size = 1 MB\npublications = 1"
 busy = study("kind = kary-tree\narity = 2\nnodes = 7", TREES["tree"][1] + "\nheartbeat = 1 s\nover = datagram", SLOW_LINKS, FILE)
@@ -72,9 +74,11 @@ for latency in (5, 50, 700):
 write("far.csv", "0, 10, 10\n10, 0, 80\n10, 80, 0\n")
 TRIANGLE = "kind = ring\nnodes = 3"
 for network, workload, wanted, what in (
-        ("latency = matrix(far.csv, ms, one-way)\nplacement = in-order", "", "160 ms", "the longest round trip of a matrix"),
+        ("latency = matrix(far.csv, ms, one-way)", "", "160 ms", "the longest round trip of a matrix"),
         ("latency = 50 ms\naccess = 5 ms\nprocessing = 1 ms", "", "122 ms", "the delays at both ends"),
         ("latency = 50 ms\nupload = 8 Mbit/s", "size = 10 kB", "260 ms", "the upload of 16 packets"),
+        ("latency = 50 ms\ndownload = 4 Mbit/s", "size = 10 kB", "420 ms", "a narrow downlink"),
+        ("latency = 50 ms\nsites = 3\nsite-upload = 4 Mbit/s", "size = 10 kB", "420 ms", "a narrow link of a site"),
         ("latency = 50 ms", "size = 100 kB", "300 ms", "two round trips of slow start"),
         ("latency = 0 ms", "", "1 ms", "no latency at all")):
     equal(supplied(study(TRIANGLE, PLUMTREE, network, workload), "protocol.timeout1"), wanted, f"timeout1 for {what}")
