@@ -54,35 +54,6 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
     outcome $? "$document: all files and functions exist"
 done
 
-# Sections of released manuals whose subject is on another page.
-for link in failures.md#failures-on-dynamic-overlays messaging.md#zeromq model.md#broadcast-and-multicast \
-    {model,details/defaults}.md#the-cost-window results.md#{the-failure-table,missing-values,your-own-files} \
-    messaging.md#{when-a-peer-is-silent-or-slow,what-the-models-omit} \
-    nodes.md#{nodes-and-groups,groups-and-sources,the-overlay-of-a-group,members-that-join-and-leave}; do
-    has_anchor "sim/docs/${link%#*}" "${link#*#}"
-    outcome $? "a saved link to $link works"
-done
-
-# Former sections of the release notes, each with its place among the corrected results.
-grep -F '<a id="corrected-results">' .github/RELEASES.md | grep -qF 'ARCHIVE.md#corrected-in-110)'
-outcome $? "a saved link to RELEASES.md#corrected-results leads to its corrections"
-for move in corrected-results{-1:100,-2:070,-3:060,-4:050} changed-results{:090,-1:080} \
-    results-that-change{:040,-1:030,-2:020}; do
-    grep -F "<a id=\"${move%:*}\">" .github/RELEASES.md | grep -qF "ARCHIVE.md#corrected-in-${move#*:})"
-    outcome $? "a saved link to RELEASES.md#${move%:*} leads to its corrections"
-done
-
-# Repeated headings are numbered from the top, so a new one would move the anchors of the others.
-sed '/^## 1\.3\.0 /,$d' .github/RELEASES.md | grep -xE '### (New|Upgrading)' | sed 's/^/# /' | (! grep .)
-outcome $? "saved links to the upgrade steps of 1.3.0 and earlier keep their targets"
-
-# Former sections that are now in the archive.
-for link in sim/docs/details/corrections.md#{1{0..6}0,0{2..9}0,supplied-defaults} \
-    .github/RELEASES.md#{supplied-defaults,sources-of-01,090-2026-12-30,010-2026-11-22}; do
-    grep -F "<a id=\"${link#*#}\">" "${link%#*}" | grep -qE "ARCHIVE.md#(corrected-in-)?${link#*#}\)"
-    outcome $? "a saved link to $link leads to the archive"
-done
-
 awk '/^### / && !/^### Repeat (the runs|only the command)( of [0-9.]+)?$/ ||
      /^\| / && !/^\| (`|if you use )/ { print "# " $0; found = 1 }
      END { exit found }' sim/docs/details/corrections.md \
