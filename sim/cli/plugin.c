@@ -33,26 +33,12 @@ static bool load(const char *path, GError **error)
     return plugin ? registry_add_plugin(plugin, error) : error_set(error, SIM_ERROR_FILE, "%s", dlerror());
 }
 
-/* Replaces the path of a plug-in that is not where the system looks. */
-static void locate(char **path)
-{
-    g_autofree char *note = NULL;
-    g_autofree char *found = path_of_input(*path, NULL, &note);
-    if (!note)
-        return;
-
-    g_printerr("note: --plugin: %s\n", note);
-    g_free(*path);
-    *path = g_steal_pointer(&found);
-}
-
 bool plugins_load(GError **error)
 {
     /* A plug-in may print.  Whole lines, and at once: the workers share the stream, and one may be ended at any time. */
     if (plugin_paths) (void)setvbuf(stdout, NULL, _IOLBF, 0);
     inputs_plugins = (const char *const *)plugin_paths;
     for (char **path = plugin_paths; path && *path; path++) {
-        locate(path);
         if (!load(*path, error) || !declarations_check_added(error))
             return g_prefix_error(error, "--plugin %s: ", *path), false;
         inputs_add_plugin(*path);

@@ -61,115 +61,95 @@ static GByteArray *read_bytes(int file, gsize expected)
     return NULL;
 }
 
-/* Reads a whole file, and sets *status.  Returns NULL and sets *error if this is not possible.  O_NONBLOCK is for named
+/* Reads a whole file.  Returns NULL and sets *error if this is not possible.  O_NONBLOCK is for named
  * pipes: without it, open() would wait for a writer. */
-static GByteArray *read_file(const char *path, struct stat *status, GError **error)
+static GByteArray *read_file(const char *path, GError **error)
 {
+    struct stat status;
     GByteArray *bytes = NULL;
     int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY);
     if (file < 0) return fail(path, error, errno == ENOENT ? "file not found" : g_strerror(errno)), NULL;
-    if (fstat(file, status) != 0) fail(path, error, g_strerror(errno));
-    else if (S_ISDIR(status->st_mode)) fail(path, error, "a directory, not a file");
-    else if (!S_ISREG(status->st_mode)) fail(path, error, "not a regular file; copy its content to a file");
-    else if ((guint64)status->st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
-    else if (!(bytes = read_bytes(file, (gsize)status->st_size)))
+    if (fstat(file, &status) != 0) fail(path, error, g_strerror(errno));
+    else if (S_ISDIR(status.st_mode)) fail(path, error, "a directory, not a file");
+    else if (!S_ISREG(status.st_mode)) fail(path, error, "not a regular file; copy its content to a file");
+    else if ((guint64)status.st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
+    else if (!(bytes = read_bytes(file, (gsize)status.st_size)))
         fail(path, error, "cannot read the whole file; copy it to another disk");
     close(file);
     return bytes;
 }
 
-typedef enum { UNPACK_DONE, UNPACK_DAMAGED, UNPACK_TOO_LARGE } UnpackEnd;
+static bool starts_with(const GByteArray *bytes, gsize at, const char *start, gsize length)
+{
+    return bytes->len >= at + length && memcmp(bytes->data + at, start, length) == 0;
+}
 
-/* Unpacks one part ("member") of a gzip file and appends it to `plain`.  *at is the position of the part in `packed`,
- * and is moved to its end.  Stops at a run of NUL bytes, which not even a text in UTF-16 has. */
-static UnpackEnd unpack_member(const GByteArray *packed, gsize *at, GByteArray *plain, GError **error)
+static bool is_gzip(const GByteArray *bytes, gsize at)
+{
+    return starts_with(bytes, at, "\x1f\x8b", 2);
+}
+
+/* Appends the content of gzip data to `plain`, until that has more than `most` bytes.  The data can have several parts,
+ * and zeros as padding.  A run of NUL bytes ends the work, because no text has one. */
+static bool unpack_into(GByteArray *plain, const GByteArray *packed, gsize most, GError **error)
 {
     static const guint8 nuls[8];
     g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);
     g_autofree guint8 *block = g_malloc(BLOCK);
 
-    for (GConverterResult result = G_CONVERTER_CONVERTED; result != G_CONVERTER_FINISHED;) {
-        gsize used, written;
-        result = g_converter_convert(G_CONVERTER(gzip), packed->data + *at, packed->len - *at, block, BLOCK,
-                                     G_CONVERTER_INPUT_AT_END, &used, &written, error);
+    for (gsize at = 0, used, written; plain->len <= most;) {
+        GConverterResult result = g_converter_convert(G_CONVERTER(gzip), packed->data + at, packed->len - at, block,
+                                                      BLOCK, G_CONVERTER_INPUT_AT_END, &used, &written, error);
         if (result == G_CONVERTER_ERROR)
-            return UNPACK_DAMAGED;
-        if (plain->len + written > FILE_MOST)
-            return UNPACK_TOO_LARGE;
-
+            return false;
         g_byte_array_append(plain, block, (guint)written);
-        *at += used;
-        if (memchr(block, '\0', written) && memmem(block, written, nuls, sizeof nuls)) {
-            *at = packed->len;
+        at += used;
+        if (memchr(block, '\0', written) && memmem(block, written, nuls, sizeof nuls))
             break;
-        }
-    }
-    return UNPACK_DONE;
-}
+        if (result != G_CONVERTER_FINISHED)
+            continue;
 
-static bool is_gzip(const guint8 *data, gsize size) { return size > 2 && data[0] == 0x1f && data[1] == 0x8b; }
-
-static bool is_same_version(const struct stat *one, const struct stat *other)
-{
-    return one->st_dev == other->st_dev && one->st_ino == other->st_ino && one->st_size == other->st_size &&
-           one->st_ctim.tv_sec == other->st_ctim.tv_sec && one->st_ctim.tv_nsec == other->st_ctim.tv_nsec;
-}
-
-/* Unpacks a whole gzip file and frees `packed`.  Skips the zero bytes that some programs add as padding. */
-static GByteArray *unpack(GByteArray *packed, const char *path, const struct stat *status, GError **error)
-{
-    /* Each sweep point reads the file again, but should not wait for the same refusal. */
-    static _Thread_local struct stat too_large;
-    UnpackEnd end = is_same_version(status, &too_large) ? UNPACK_TOO_LARGE : UNPACK_DONE;
-
-    gsize at = 0;
-    g_autoptr(GByteArray) plain = g_byte_array_new();
-    g_autoptr(GError) reason = NULL;
-    while (end == UNPACK_DONE && is_gzip(packed->data + at, packed->len - at)) {
-        end = unpack_member(packed, &at, plain, &reason);
         while (at < packed->len && !packed->data[at])
             at++;
+        if (!is_gzip(packed, at))
+            return at == packed->len || error_set(error, SIM_ERROR_FILE, "other data after the gzip data");
+        g_converter_reset(G_CONVERTER(gzip));
     }
+    return true;
+}
 
-    bool has_rest = at < packed->len;
+/* Unpacks a whole gzip file and frees `packed`. */
+static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
+{
+    g_autoptr(GByteArray) plain = g_byte_array_new();
+    g_autoptr(GError) reason = NULL;
+    unpack_into(plain, packed, FILE_MOST, &reason);
     g_byte_array_unref(packed);
-    if (end == UNPACK_DONE && !has_rest)
-        return g_steal_pointer(&plain);
 
-    if (end == UNPACK_TOO_LARGE) {
-        too_large = *status;
-        fail(path, error, "larger than 1 GiB after unpacking; use a smaller file");
-    } else if (end == UNPACK_DAMAGED) {
+    if (reason) {
         g_autofree char *what =
             g_strdup_printf("damaged or incomplete gzip data; copy the file again (%s)", reason->message);
-        fail(path, error, what);
-    } else {
-        fail(path, error, "other data after the gzip data; compress the file again");
+        return fail(path, error, what), NULL;
     }
-    return NULL;
+    if (plain->len > FILE_MOST)
+        return fail(path, error, "larger than 1 GiB after unpacking; use a smaller file"), NULL;
+    return g_steal_pointer(&plain);
 }
 
-/* Recognises UTF-16 without a byte order mark: every second byte of Latin letters is 0.  Returns its name or NULL. */
-static const char *unmarked_utf16(const GByteArray *bytes)
+/* Removes the byte order mark of UTF-8.  XML in UTF-16 declares this encoding, and is converted. */
+static GByteArray *decode(GByteArray *bytes)
 {
-    guint zeros[2] = { 0, 0 }, count = MIN(bytes->len, 200);
-    for (guint i = 0; i < count; i++) zeros[i % 2] += !bytes->data[i];
-    if (bytes->len % 2 || count < 8 || (zeros[0] && zeros[1]) || zeros[0] + zeros[1] < count * 2 / 5) return NULL;
-    return zeros[0] ? "UTF-16BE" : "UTF-16LE";
-}
+    if (starts_with(bytes, 0, "\xef\xbb\xbf", 3))
+        return g_byte_array_remove_range(bytes, 0, 3);
+    if (!starts_with(bytes, 0, "\xff\xfe<\0?\0", 6) && !starts_with(bytes, 0, "\xfe\xff\0<\0?", 6))
+        return bytes;
 
-/* Removes a byte order mark and converts UTF-16, which Windows programs call "Unicode text". */
-static GByteArray *to_utf8(GByteArray *bytes, const char *path, GError **error)
-{
-    bool utf16 = bytes->len >= 2 && (bytes->data[0] ^ bytes->data[1]) == 1 && (bytes->data[0] | bytes->data[1]) == 0xff;
-    if (bytes->len >= 3 && memcmp(bytes->data, "\xef\xbb\xbf", 3) == 0) return g_byte_array_remove_range(bytes, 0, 3);
-    const char *encoding = utf16 ? "UTF-16" : unmarked_utf16(bytes);
-    if (!encoding) return bytes;
     gsize size;
-    char *text = g_convert((char *)bytes->data, bytes->len, "UTF-8", encoding, NULL, &size, NULL);
+    char *text = g_convert((char *)bytes->data, bytes->len, "UTF-8", "UTF-16", NULL, &size, NULL);
+    if (!text)
+        return bytes;
     g_byte_array_unref(bytes);
-    if (text) return g_byte_array_new_take((guint8 *)text, size);
-    return fail(path, error, "damaged UTF-16 text; save it as UTF-8"), NULL;
+    return g_byte_array_new_take((guint8 *)text, size);
 }
 
 void (*file_named)(const char *path);
@@ -191,13 +171,12 @@ bool file_read(const char *path, char **data, gsize *size, GError **error)
     g_autofree char *name = g_path_get_basename(path), *shown = error_text(name);
     g_strlcpy(last, shown, sizeof last);
 
-    struct stat status;
-    GByteArray *bytes = read_file(path, &status, error);
-    if (bytes && is_gzip(bytes->data, bytes->len)) bytes = unpack(bytes, path, &status, error);
-    if (bytes) bytes = to_utf8(bytes, path, error);
+    GByteArray *bytes = read_file(path, error);
+    if (bytes && is_gzip(bytes, 0)) bytes = unpack(bytes, path, error);
     if (!bytes) return false;
+    bytes = decode(bytes);
     for (size_t i = 0; i < G_N_ELEMENTS(binaries); i++)
-        if (bytes->len >= binaries[i].length && memcmp(bytes->data, binaries[i].start, binaries[i].length) == 0) {
+        if (starts_with(bytes, 0, binaries[i].start, binaries[i].length)) {
             g_autofree char *what = g_strconcat("is ", binaries[i].what, NULL);
             g_byte_array_unref(bytes);
             return fail(path, error, what);
@@ -207,20 +186,6 @@ bool file_read(const char *path, char **data, gsize *size, GError **error)
     *data = (char *)g_byte_array_free(bytes, FALSE);
     if (file_observer) file_observer(path, *data, *size);
     return true;
-}
-
-/* Unpacks what it can of truncated gzip data, up to `length` bytes.  Frees `packed`. */
-static GByteArray *unpack_start(GByteArray *packed, gsize length)
-{
-    g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);
-    guint8 *plain = g_malloc(length);
-    gsize used = 0;
-    gsize written = 0;
-    g_converter_convert(G_CONVERTER(gzip), packed->data, packed->len, plain, length, G_CONVERTER_NO_FLAGS, &used,
-                        &written, NULL);
-
-    g_byte_array_unref(packed);
-    return g_byte_array_new_take(plain, written);
 }
 
 char *file_read_start(const char *path, gsize length)
@@ -234,11 +199,14 @@ char *file_read_start(const char *path, gsize length)
     close(file);
 
     g_autoptr(GByteArray) bytes = g_byte_array_new_take(start, (gsize)MAX(got, 0));
-    if (is_gzip(bytes->data, bytes->len))
-        bytes = unpack_start(bytes, length);
+    if (is_gzip(bytes, 0)) {
+        g_autoptr(GByteArray) packed = bytes;
+        bytes = g_byte_array_new();
+        (void)unpack_into(bytes, packed, length, NULL); /* the data is cut off */
+    }
     if (bytes->len < length)
         return NULL;
 
-    bytes = to_utf8(bytes, path, NULL);
-    return bytes ? g_strndup((const char *)bytes->data, bytes->len) : NULL;
+    bytes = decode(g_byte_array_set_size(bytes, (guint)length));
+    return g_strndup((const char *)bytes->data, bytes->len);
 }

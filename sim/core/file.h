@@ -8,7 +8,8 @@
 #define FILE_MOST ((gsize)1 << 30)          /* largest allowed file size in bytes, also after unpacking */
 
 /* Reads a whole text file.  The caller frees *data, which ends with a NUL that *size does not count.
- * Unpacks gzip, converts UTF-16 and removes a byte order mark.  Returns false and sets *error
+ * Unpacks gzip, and removes a byte order mark; text_mend() checks the encoding.
+ * Returns false and sets *error
  * (SIM_ERROR_FILE, "PATH: problem; fix") for anything except a regular file, for more than
  * FILE_MOST bytes, for damaged gzip data, and for known binary formats. */
 bool file_read(const char *path, char **data, gsize *size, GError **error);

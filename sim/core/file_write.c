@@ -8,12 +8,10 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/path.h"
-#include "core/permissions.h"
 
 typedef struct {
     FilePrinter *printer;
@@ -25,7 +23,7 @@ typedef struct {
     size_t length;
 } Bytes;
 
-static GHashTable *remembered; /* maps the absolute path of a moved or removed file to its Permissions */
+static GHashTable *remembered; /* maps the absolute path of a moved or removed file to its struct stat */
 
 SimError file_error_code(int cause)
 {
@@ -35,7 +33,7 @@ SimError file_error_code(int cause)
 
 char *file_derived_path(const char *directory, const char *prefix, const char *stem, const char *suffix)
 {
-    size_t added = strlen(prefix) + strlen(suffix);
+    size_t added = strlen(prefix) + strlen(suffix) + strlen(".XXXXXX"); /* GLib's unfinished file has this ending */
     size_t length = MIN(strlen(stem), NAME_MAX - MIN(added, NAME_MAX));
     while (length && (stem[length] & 0xc0) == 0x80) /* within a character of UTF-8 */
         length--;
@@ -53,84 +51,69 @@ char *file_unfinished_path(const char *path)
 
 /* ---- permissions ---- */
 
+static bool is_regular(const char *path, struct stat *about)
+{
+    return lstat(path, about) == 0 && S_ISREG(about->st_mode);
+}
+
 void file_remember_permissions(const char *path)
 {
-    Permissions *permissions = permissions_read(path);
-    if (!permissions)
+    struct stat about;
+    if (!is_regular(path, &about))
         return;
 
     if (!remembered)
         remembered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_hash_table_insert(remembered, path_absolute(path, NULL), permissions);
+    g_hash_table_insert(remembered, path_absolute(path, NULL), g_memdup2(&about, sizeof about));
 }
 
-/* Returns the permissions of the file that has, or had, this path; or NULL.  Free them. */
-static Permissions *find_permissions(const char *path)
+/* Describes the file that has, or had, this path.  False if there is none. */
+static bool find_earlier(const char *path, struct stat *about)
 {
-    Permissions *present = permissions_read(path);
-    if (present || !remembered)
-        return present;
+    if (is_regular(path, about))
+        return true;
 
     g_autofree char *absolute = path_absolute(path, NULL);
-    const Permissions *earlier = g_hash_table_lookup(remembered, absolute);
-    return earlier ? permissions_copy(earlier) : NULL;
+    const struct stat *earlier = remembered ? g_hash_table_lookup(remembered, absolute) : NULL;
+    if (earlier)
+        *about = *earlier;
+    return earlier != NULL;
+}
+
+/* Some file systems have neither groups nor modes, so failures are ignored.  Closes the file. */
+static void apply_permissions(int file, const struct stat *old)
+{
+    enum { GROUP_SHIFT = 3 };
+    if (file < 0)
+        return;
+
+    mode_t mode = old->st_mode & ACCESSPERMS;
+    if (fchown(file, old->st_uid, old->st_gid) != 0 && fchown(file, (uid_t)-1, old->st_gid) != 0)
+        mode = (mode & ~(mode_t)S_IRWXG) | (mode & S_IRWXO) << GROUP_SHIFT;
+    (void)fchmod(file, mode);
+    close(file);
+}
+
+static int open_regular(const char *path)
+{
+    return open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+}
+
+void file_copy_permissions(const char *original, const char *copy)
+{
+    struct stat old;
+    if (find_earlier(original, &old))
+        apply_permissions(open_regular(copy), &old);
 }
 
 void file_restore_permissions(const char *path)
 {
-    g_autofree Permissions *old = find_permissions(path);
-    if (!old || !(old->mode & S_IWUSR))
-        return;
-
-    int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
-    if (file < 0)
-        return;
-    permissions_apply(old, file);
-    close(file);
+    struct stat old;
+    if (find_earlier(path, &old) && (old.st_mode & S_IWUSR))
+        apply_permissions(open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR), &old);
 }
 
 /* ---- regular files ---- */
-
-/* Waits for the lock of an open file.  False if the file has lost this name meanwhile.  Some file systems have no
- * locks; there, two commands must not write the same file at once. */
-static bool lock_named(int file, const char *path)
-{
-    struct stat opened;
-    struct stat named;
-    (void)flock(file, LOCK_EX);
-    return fstat(file, &opened) == 0 && lstat(path, &named) == 0 && opened.st_ino == named.st_ino;
-}
-
-/* Removes the unfinished file of a killed process, or waits until a living one has finished it. */
-static bool remove_leftover(const char *path)
-{
-    int file = open(path, O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-    bool is_gone = file < 0 ? errno == ENOENT : !lock_named(file, path);
-    bool removed = is_gone || unlink(path) == 0 || errno == ENOENT;
-
-    int cause = errno;
-    if (file >= 0)
-        close(file);
-    errno = cause;
-    return removed;
-}
-
-/* Returns a new, locked file; or -1. */
-static int create_locked(const char *path, mode_t mode)
-{
-    enum { ATTEMPTS = 100 };
-    for (int i = 0; i < ATTEMPTS; i++) {
-        int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-        if (file >= 0 && lock_named(file, path))
-            return file;
-        if (file >= 0)
-            close(file);
-        else if (errno != EEXIST || !remove_leftover(path))
-            return -1;
-    }
-    errno = EBUSY;
-    return -1;
-}
 
 static void print_bytes(FILE *file, const void *data)
 {
@@ -161,38 +144,22 @@ static int write_all(int descriptor, Content content)
     return cause;
 }
 
-/* Returns 0 or an errno. */
-static int replace(const char *path, Content content)
+static bool fail(const char *path, SimError code, const char *reason, GError **error)
 {
-    g_autofree char *unfinished = file_unfinished_path(path);
-
-    g_autofree Permissions *old = find_permissions(path);
-    int file = create_locked(unfinished, old ? S_IRUSR | S_IWUSR : DEFFILEMODE);
-    if (file < 0)
-        return errno;
-    if (old)
-        permissions_apply(old, file);
-
-    int cause = write_all(file, content);
-    if (!cause && rename(unfinished, path) != 0)
-        cause = errno;
-    if (cause)
-        (void)unlink(unfinished);
-    close(file);
-    return cause;
+    g_autofree char *shown = error_text(path);
+    return error_set(error, code, "%s: cannot write the file: %s", shown, reason);
 }
 
 static bool succeeds(const char *path, int cause, GError **error)
 {
-    if (!cause)
-        return true;
-    g_autofree char *shown = error_text(path);
-    return error_set(error, file_error_code(cause), "%s: cannot write the file: %s", shown, g_strerror(cause));
+    return !cause || fail(path, file_error_code(cause), g_strerror(cause), error);
 }
 
 bool file_write(const char *path, const char *bytes, gssize length, GError **error)
 {
-    Bytes content = { bytes, length < 0 ? strlen(bytes) : (size_t)length };
+    struct stat old;
+    bool replaces = find_earlier(path, &old);
+    int mode = replaces ? (int)(old.st_mode & ACCESSPERMS) : DEFFILEMODE;
 
     /* Ctrl-C takes effect when the file is complete. */
     sigset_t stopping;
@@ -202,9 +169,23 @@ bool file_write(const char *path, const char *bytes, gssize length, GError **err
     sigaddset(&stopping, SIGTERM);
     sigaddset(&stopping, SIGHUP);
     pthread_sigmask(SIG_BLOCK, &stopping, &before);
-    int cause = replace(path, (Content){ print_bytes, &content });
+
+    /* The new file has the umask subtracted from its mode. */
+    g_autoptr(GError) why = NULL;
+    GFileSetContentsFlags flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;
+    if (g_file_set_contents_full(path, bytes, length, flags, mode, &why) && replaces)
+        apply_permissions(open_regular(path), &old);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
-    return succeeds(path, cause, error);
+    if (!why)
+        return true;
+
+    /* GLib's message names the unfinished file, and ends with the reason. */
+    const char *colon = g_strrstr(why->message, ": ");
+    bool is_denied = why->code == G_FILE_ERROR_ACCES || why->code == G_FILE_ERROR_PERM ||
+                     why->code == G_FILE_ERROR_ROFS || why->code == G_FILE_ERROR_NOENT ||
+                     why->code == G_FILE_ERROR_ISDIR || why->code == G_FILE_ERROR_NOTDIR ||
+                     why->code == G_FILE_ERROR_NAMETOOLONG || why->code == G_FILE_ERROR_LOOP;
+    return fail(path, is_denied ? SIM_ERROR_FILE : SIM_ERROR_DISK, colon ? colon + 2 : why->message, error);
 }
 
 /* ---- pipes and devices ---- */
@@ -286,6 +267,18 @@ bool file_print(const char *path, FilePrinter *printer, const void *data, GError
     if (file_is_stream(path))
         return write_stream(path, content, true, error);
 
-    /* This can take minutes, so Ctrl-C does not wait. */
-    return succeeds(path, replace(path, content), error);
+    g_autofree char *unfinished = file_unfinished_path(path);
+    (void)unlink(unfinished);
+    int file = open(unfinished, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE);
+    if (file < 0)
+        return succeeds(path, errno, error);
+
+    file_copy_permissions(path, unfinished);
+    int cause = write_all(file, content);
+    close(file);
+    if (!cause && rename(unfinished, path) != 0)
+        cause = errno;
+    if (cause)
+        (void)unlink(unfinished);
+    return succeeds(path, cause, error);
 }

@@ -6,9 +6,8 @@
 #include "core/error.h"
 
 /* Creates or replaces a file in one step; of a symbolic link, the link itself.  `length` is in bytes; -1: up to the NUL.
- * The new file gets the permissions of the old one (permissions.h).
- *
- * The content is first written to .NAME.part.  Only a killed process leaves that file, and the next call removes it. */
+ * The new file gets the mode and the group of the old one, whose other hard links keep their content.  If it must have
+ * another group, that group gets only what everybody had. */
 bool file_write(const char *path, const char *bytes, gssize length, GError **error);
 
 /* True for a pipe or device, also behind symbolic links; for the name of an inherited descriptor, such as /dev/fd/3;
@@ -25,6 +24,9 @@ bool file_write_stream(const char *path, const char *bytes, gsize length, bool w
  * for errors. */
 typedef void FilePrinter(FILE *file, const void *data);
 bool file_print(const char *path, FilePrinter *printer, const void *data, GError **error);
+
+/* Gives a file the permissions that a replacement of `original` would get. */
+void file_copy_permissions(const char *original, const char *copy);
 
 /* Call it before a file is moved or removed.  If this process writes the path again, the new file gets its permissions. */
 void file_remember_permissions(const char *path);

@@ -6,45 +6,18 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "core/error.h"
-
-/* Replaces an absolute path by that of its parent.  The root is "". */
-static void ascend(GString *path)
-{
-    g_autofree char *target = g_file_test(path->str, G_FILE_TEST_IS_SYMLINK) ? realpath(path->str, NULL) : NULL;
-    if (target)
-        g_string_assign(path, target);
-
-    const char *slash = strrchr(path->str, '/');
-    g_string_truncate(path, slash ? (gsize)(slash - path->str) : 0);
-}
-
-/* Returns `path` as seen from the root, with all its parts. */
-static char *joined(const char *path, const char *directory)
-{
-    if (g_path_is_absolute(path))
-        return g_strdup(path);
-
-    g_autofree char *base = directory ? joined(directory, NULL) : g_get_current_dir();
-    return g_strconcat(base, "/", path, NULL);
-}
-
 char *path_absolute(const char *path, const char *directory)
 {
-    g_autofree char *whole = joined(path, directory);
-    g_auto(GStrv) parts = g_strsplit(whole, "/", -1);
-    GString *absolute = g_string_new("");
+    g_autofree char *base = directory ? path_absolute(directory, NULL) : g_get_current_dir();
+    g_autofree char *whole = g_strconcat(g_path_is_absolute(path) ? "" : base, "/", path, "/", NULL);
+    const char *up = g_strrstr(whole, "/../");
+    const char *rest = up ? up + strlen("/..") : whole;
 
-    for (char **part = parts; *part; part++) {
-        if (strcmp(*part, "..") == 0)
-            ascend(absolute);
-        else if (**part && strcmp(*part, ".") != 0)
-            g_string_append_printf(absolute, "/%s", *part);
-    }
-
-    if (!absolute->len)
-        g_string_append_c(absolute, '/');
-    return g_string_free(absolute, FALSE);
+    /* GLib removes the name before a "..".  If that is a link, the system goes elsewhere. */
+    g_autofree char *head = up ? g_strndup(whole, (gsize)(rest - whole)) : g_strdup("/");
+    g_autofree char *spelt = g_canonicalize_filename(head + strspn(head, "/"), "/");
+    g_autofree char *real = up && !path_is_same_file(head, spelt) ? realpath(head, NULL) : NULL;
+    return g_canonicalize_filename(rest + strspn(rest, "/"), real ? real : spelt);
 }
 
 bool path_is_same_file(const char *one, const char *other)
@@ -53,25 +26,6 @@ bool path_is_same_file(const char *one, const char *other)
     struct stat second;
     return stat(one, &first) == 0 && stat(other, &second) == 0 && first.st_dev == second.st_dev &&
            first.st_ino == second.st_ino;
-}
-
-char *path_of_input(const char *path, const char *directory, char **note)
-{
-    g_autofree char *resolved = path_absolute(path, directory);
-    g_autofree char *lexical = g_canonicalize_filename(path, directory);
-    *note = NULL;
-
-    /* Stored results know the file by this spelling. */
-    if (strcmp(resolved, lexical) == 0 || path_is_same_file(resolved, lexical))
-        return g_steal_pointer(&lexical);
-    if (g_file_test(resolved, G_FILE_TEST_EXISTS) || !g_file_test(lexical, G_FILE_TEST_EXISTS))
-        return g_steal_pointer(&resolved);
-
-    g_autofree char *text = g_strdup_printf("'..' behind a symbolic link leads to %s, which does not exist, so %s is "
-                                            "read; write that path",
-                                            resolved, lexical);
-    *note = error_text(text);
-    return g_steal_pointer(&lexical);
 }
 
 /* Compares only the spelling of two absolute paths. */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "core/file.h"
 #include "core/path.h"
 
 enum {
@@ -355,19 +354,9 @@ char *quotes_removed(const char *text)
     return g_strdup(text);
 }
 
-/* Passes on the note about a file that is not where the system looks. */
-static char *input_path(const char *name, const char *directory)
-{
-    g_autofree char *note = NULL;
-    char *path = path_of_input(name, directory, &note);
-    if (note)
-        file_note(path, note, "");
-    return path;
-}
-
 char *path_typed(const char *text, const char *directory)
 {
-    g_autofree char *exact = input_path(text, directory), *copy = g_strdup(text);
+    g_autofree char *exact = path_absolute(text, directory), *copy = g_strdup(text);
     if (g_file_test(exact, G_FILE_TEST_EXISTS))
         return g_steal_pointer(&exact);
 
@@ -377,11 +366,11 @@ char *path_typed(const char *text, const char *directory)
 
     g_autofree char *name = g_strdelimit(quotes_removed(blanks_trim(copy)), "\\", '/');
     g_autofree char *full = g_str_has_prefix(name, "~/") ? g_build_filename(g_get_home_dir(), name + 2, NULL) : NULL;
-    g_autofree char *path = input_path(full ? full : name, directory);
+    g_autofree char *path = path_absolute(full ? full : name, directory);
     if (g_file_test(path, G_FILE_TEST_EXISTS))
         return g_steal_pointer(&path);
 
     /* In a list, a path can have a comma only as %2C. */
     g_autofree char *decoded = g_uri_unescape_string(full ? full : name, NULL);
-    return decoded ? input_path(decoded, directory) : g_steal_pointer(&path);
+    return decoded ? path_absolute(decoded, directory) : g_steal_pointer(&path);
 }

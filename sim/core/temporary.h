@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Temporary directories that are also removed if Ctrl-C, SIGTERM or SIGHUP ends the program.  Only for the main
- * thread. */
+/* Temporary directories.  A signal that ends the program leaves them behind. */
 #pragma once
 #include "core/error.h"
 

@@ -20,17 +20,7 @@ static bool check_bytes(const Text *text, GError **error)
     if (strspn(text->data, " \t\r\n") == text->size)
         return error_set(error, SIM_ERROR_FILE, "%s: the file is empty", text->file);
     const char *nul = memchr(text->data, '\0', text->size);
-    return !nul || wrong_byte(text, nul, "a NUL byte; use a text file", error);
-}
-
-/* Windows-1252 differs from the first 256 characters of Unicode in the bytes 128 to 159.  0: not a character. */
-static gunichar from_windows(guchar byte)
-{
-    static const gunichar2 own[32] = {
-        0x20ac, 0, 0x201a, 0x192, 0x201e, 0x2026, 0x2020, 0x2021, 0x2c6, 0x2030, 0x160, 0x2039, 0x152, 0, 0x17d, 0,
-        0, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022, 0x2013, 0x2014, 0x2dc, 0x2122, 0x161, 0x203a, 0x153, 0, 0x17e, 0x178,
-    };
-    return byte >= 128 && byte < 160 ? own[byte - 128] : byte;
+    return !nul || wrong_byte(text, nul, TEXT_NOT_UTF8, error);
 }
 
 const char *text_mend(Text *text)
@@ -40,19 +30,9 @@ const char *text_mend(Text *text)
         if (p[count] != '\n') memset(p, '\n', count);
         p += count;
     }
-    const char *p = text->data, *last = p + text->size, *end;
-    if (g_utf8_validate_len(p, text->size, NULL)) return NULL;
-    g_autoptr(GString) out = g_string_sized_new(text->size);
-    for (; !g_utf8_validate_len(p, (gsize)(last - p), &end); p = end + 1) {
-        if (!from_windows((guchar)*end)) return end;
-        g_string_append_unichar(g_string_append_len(out, p, end - p), from_windows((guchar)*end));
-    }
-    g_string_append_len(out, p, last - p);
-    g_free(text->data);
-    text->size = out->len;
-    text->data = g_string_free(g_steal_pointer(&out), FALSE);
-    text->converted = true;
-    return NULL;
+
+    const char *end;
+    return g_utf8_validate_len(text->data, text->size, &end) ? NULL : end;
 }
 
 static bool check_encoding(Text *text, GError **error)
@@ -61,8 +41,7 @@ static bool check_encoding(Text *text, GError **error)
     const char *declared = g_str_has_prefix(text->data, "<?xml") ? g_strstr_len(text->data, 200, "encoding=") : NULL;
     if (declared && declared[9] && g_ascii_strncasecmp(declared + 10, "utf", 3) != 0) return true;
     const char *wrong = text_mend(text);
-    return !wrong ||
-           wrong_byte(text, wrong, "a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv", error);
+    return !wrong || wrong_byte(text, wrong, TEXT_NOT_UTF8, error);
 }
 
 bool text_open(Text *text, const char *path, GError **error)

@@ -14,19 +14,19 @@ typedef struct {
     gsize size;                 /* size of the text in bytes, without the NUL */
     char *next;                 /* start of the next line; NULL after the last */
     unsigned line;              /* number of the current line, from 1 */
-    bool converted;             /* the file was not UTF-8, and was read as Windows-1252 */
 } Text;
 
-#define TEXT_CONVERTED "not UTF-8, so read as Windows-1252"     /* the note about such a file */
+#define TEXT_NOT_UTF8 \
+    "not UTF-8 text; save the file as UTF-8 (in Excel: CSV UTF-8), or convert it, as in 'iconv -f UTF-16 -t UTF-8' " \
+    "or 'iconv -f WINDOWS-1252 -t UTF-8'"
 
 /* Reads a file with file_read() and text_mend().  Returns true, or returns false and sets *error (SIM_ERROR_FILE,
- * or SYNTAX for a byte that is no character). */
+ * or SYNTAX for a byte that is not UTF-8). */
 bool text_open(Text *text, const char *path, GError **error);
 void text_clear(Text *text);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Text, text_clear)
 
-/* Replaces a CR that ends a line alone by LF, and reads the bytes that are not UTF-8 as Windows-1252.  Can replace
- * text->data.  Returns NULL, or the first byte that is a character in neither encoding. */
+/* Replaces a CR that ends a line alone by LF.  Returns the first byte that is not UTF-8; NULL if there is none. */
 const char *text_mend(Text *text);
 
 /* Returns the next line that is not blank, without its line end.  Returns NULL at the end of the text.  Writes a NUL

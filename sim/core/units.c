@@ -185,3 +185,21 @@ char **parse_list(const char *text)
     g_ptr_array_add(items, NULL);
     return (char **)g_ptr_array_free(items, FALSE);
 }
+
+char *format_number(double value)
+{
+    if (isnan(value))
+        return g_strdup("nan"); /* g_ascii_formatd() could print "-nan" */
+    if (value == 0)
+        return g_strdup("0"); /* and "-0" */
+
+    /* Use the fewest digits that give the same number when the text is parsed. */
+    static const char *const formats[] = { "%.15g", "%.16g", "%.17g" };
+    char text[G_ASCII_DTOSTR_BUF_SIZE];
+    for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
+        g_ascii_formatd(text, sizeof text, formats[i], value);
+        if (g_ascii_strtod(text, NULL) == value)
+            break;
+    }
+    return g_strdup(text);
+}

@@ -275,7 +275,7 @@ char *ini_text(const char *bytes, gsize length, Faults *faults)
     if (!wrong) return text.data;
     int line = 1;
     for (const char *p = text.data; p < wrong; p++) line += *p == '\n';
-    faults_add(faults, line, NULL, NULL, "byte %d is not UTF-8; save the file as UTF-8", (unsigned char)*wrong);
+    faults_add(faults, line, NULL, NULL, TEXT_NOT_UTF8);
     g_free(text.data);
     return NULL;
 }

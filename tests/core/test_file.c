@@ -111,27 +111,10 @@ static void only_the_unpacked_size_is_limited(void)
     }
 }
 
-static void packed_utf16_is_read_to_its_end(void)
-{
-    g_autofree char *text = g_strnfill(100000, 'a');
-    gsize length;
-    g_autofree char *wide = g_convert(text, -1, "UTF-16", "UTF-8", NULL, &length, NULL);
-    g_autoptr(GByteArray) file = g_byte_array_new();
-    pack(file, wide, length);
-    write_file(file->data, file->len);
-    assert_read(text);
-}
-
-static void other_encodings_become_utf8(void)
+static void a_byte_order_mark_is_removed(void)
 {
     write_file("\xef\xbb\xbf" "a\xc3\xa4\n", 7);
     assert_read("a\xc3\xa4\n");
-    write_file("\xff\xfe" "a\0\xe4\0\n\0", 8);
-    assert_read("a\xc3\xa4\n");
-    write_file("\xfe\xff" "\0a\0\xe4\0\n", 8);
-    assert_read("a\xc3\xa4\n");
-    write_file("\xff\xfe" "a\0\0\xd8", 6);
-    assert_refused("damaged UTF-16 text");
 }
 
 static void binary_formats_get_advice(void)
@@ -189,8 +172,7 @@ int main(int argc, char **argv)
 #define CASE(name) g_test_add_func("/file/" #name, name)
     CASE(all_members_of_a_gzip_file_are_read);
     CASE(only_the_unpacked_size_is_limited);
-    CASE(packed_utf16_is_read_to_its_end);
-    CASE(other_encodings_become_utf8);
+    CASE(a_byte_order_mark_is_removed);
     CASE(binary_formats_get_advice);
     CASE(messages_are_one_short_line);
     CASE(only_regular_files_are_read);

@@ -49,7 +49,7 @@ static void wrong_files_are_refused_with_their_line(void)
           "2: coordinate 'a'" },
         { "<nodelist dimensions='2'>\n<node><coord>1", SIM_ERROR_SYNTAX, "2: invalid XML" },
         { "<graphml/>", SIM_ERROR_SYNTAX, "1: <graphml> instead of <nodelist>" },
-        { "\x81 1\n", SIM_ERROR_SYNTAX, "1: a byte that is not UTF-8" },
+        { "\x81 1\n", SIM_ERROR_SYNTAX, "1: not UTF-8 text" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GError) error = NULL;

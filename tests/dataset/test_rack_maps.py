@@ -19,7 +19,6 @@ def saved_forms(content):
     """The same lines as Windows and spreadsheets save them."""
     lines = content.splitlines()
     yield "CR LF and a byte order mark", rows("\r\n".join(lines), "utf-8-sig")
-    yield "UTF-16", rows("\r\n".join(lines) + "\r\n", "utf-16")
     yield "no-break spaces", rows(content.replace(" ", "\N{NO-BREAK SPACE}"))
     yield "TABs", rows(content.replace(" : ", ":").replace(" ", "\t "))
     yield "empty cells", rows("".join(f"{line};;\n;;\n" for line in lines))

@@ -82,13 +82,14 @@ for limit, words in [(4096, ["plot", "update"]), (4096, ["report", "update"]), (
                      (4096, ["topology", "ring", "nodes=99", "--draw", "ring.svg"])]:
     done = subprocess.run([BANYAN, *words], capture_output=True, encoding="utf-8", check=False,
                           preexec_fn=lambda size=limit: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size)))
-    check(done.returncode == 1 and not [*Path().rglob("*.part")], f"{words[0]} on a full disk", done)
+    unfinished = [*Path().rglob("*.part"), *Path().rglob("*.*.??????")]
+    check(done.returncode == 1 and not unfinished, f"{words[0]} on a full disk", (done, unfinished))
 
 # ---- what a killed command leaves ----
 text("merge", *TASKS, "-o", "merged")
 before = Path("merged/summary.csv").read_bytes()
 for name in EXPORTS:
-    os.rename(f"merged/{name}", f"merged/.{name}.part")
+    os.remove(f"merged/{name}")
 os.symlink("../ring.ini", "merged/.results.db.part")
 text("merge", *TASKS, "-o", "merged")
 equal((sorted(os.listdir("merged")), Path("merged/summary.csv").read_bytes()),

@@ -142,7 +142,6 @@ static GBytes *random_form(GRand *random, const Data *data, char **shown)
     static const char separators[] = { ',', ',', ';', '\t', '|' };
     static const char *const line_ends[] = { "\n", "\n", "\r\n", "\r" }, *const missing[] = { "", "N/A", "–", "-",
                                                                                               "NaN" };
-    static const char *const encodings[] = { "UTF-8", "UTF-8", "UTF-16", "UTF-16LE", "WINDOWS-1252" };
     Form form = { .random = random };
     form.separator = PICK(random, separators);
     form.line_end = PICK(random, line_ends);
@@ -152,15 +151,12 @@ static GBytes *random_form(GRand *random, const Data *data, char **shown)
     for (size_t i = 0; i < G_N_ELEMENTS(options); i++)
         *options[i] = chance(random, 3);
     form.margin = chance(random, 8);
-    const char *encoding = PICK(random, encodings);
-    GString *text = g_string_new(strcmp(encoding, "UTF-8") == 0 && chance(random, 3) ? "\xef\xbb\xbf" : "");
+    GString *text = g_string_new(chance(random, 3) ? "\xef\xbb\xbf" : "");
     if (chance(random, 8))
         put_json(random, data, text);
     else
         put_table(&form, data, text);
-    gsize size;
-    char *bytes = g_convert(text->str, (gssize)text->len, encoding, "UTF-8", NULL, &size, NULL);
-    g_assert_nonnull(bytes);
+    GBytes *bytes = g_bytes_new(text->str, text->len);
     *shown = g_string_free(text, FALSE);
-    return g_bytes_new_take(bytes, size);
+    return bytes;
 }

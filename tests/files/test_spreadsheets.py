@@ -15,8 +15,8 @@ chance = random.Random(1)
 FORMS = [
     ("utf-8", ",", ".", csv.QUOTE_MINIMAL, "%Y-%m-%d", "%H:%M"),
     ("utf-8-sig", ",", ".", csv.QUOTE_ALL, "%m/%d/%Y", "%I:%M %p"),
-    ("cp1252", ";", ",", csv.QUOTE_MINIMAL, "%d.%m.%Y", "%H:%M:%S"),
-    ("utf-16", "\t", ".", csv.QUOTE_MINIMAL, "%d-%b-%y", "%I:%M:%S %p"),
+    ("utf-8", ";", ",", csv.QUOTE_MINIMAL, "%d.%m.%Y", "%H:%M:%S"),
+    ("utf-8", "\t", ".", csv.QUOTE_MINIMAL, "%d-%b-%y", "%I:%M:%S %p"),
     ("utf-8-sig", ";", ",", csv.QUOTE_ALL, "%d/%m/%Y 00:00", "%H:%M"),
 ]
 

@@ -156,7 +156,7 @@ for _ in range(2000 if SLOW else 150):
     separator = rng.choice([",", ", ", ";", " ", "\n", "|", "/", " & ", "+", ",\xa0", " -> "])
     rows = [rng.choice([("node", "peers"), ("source", "target")])]
     rows += [(node, outer(separator.join(map(inner, peers[node])))) for node in peers]
-    found, said = read_back(table(rows, rng.choice(",;\t"), rng.choice(["utf-8", "utf-8-sig", "utf-16", "cp1252"])))
+    found, said = read_back(table(rows, rng.choice(",;\t"), rng.choice(["utf-8", "utf-8-sig"])))
     is_named = NOTE in said or re.search(r"only as a peer: [^;]*'\w+: 3'", said)
     check(found in (None, graph_of(peers)) or is_named, f"{rows[1][1]!r}".replace("#", "%"), f"{rows}\n{said}")
 end()

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/text.h"
 #include "files.h"
 #include "fixture.h"
 
@@ -222,7 +223,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "0,1\n-inf,0\n", "ms, rtt",
             "m.txt:2: value '-inf' in column 1 is not a finite number; write NaN if there is no value" },
         { "0,1\n1,0\n\x81\n", "ms, rtt",
-            "m.txt:3: a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv" },
+            "m.txt:3: " TEXT_NOT_UTF8 },
         { "<html>\n", "ms, rtt", "m.txt: is a web page, not data; download the raw file instead" },
         { "\x1f\x8bxyz", "ms, rtt", "m.txt: damaged or incomplete gzip data; copy the file again (" },
         { "a,b,c,d\n1,2,3,4\n", "ms, rtt",

@@ -24,7 +24,7 @@ static const Row rows[] = {
     { WHOLE "size =\n", "11: [workload news] size: ", "value missing", 1 },
     { WHOLE "size = # large\nstart = 1\n", "11: [workload news] size: ", "value missing", 2 },
     { WHOLE "[record]\nser\x01ies = no\n", "12: ", "control character (byte 1)", 1 },
-    { WHOLE "[scenario]\ntitle = \x81\n", "12: ", "byte 129 is not UTF-8", 1 },
+    { WHOLE "[scenario]\ntitle = \x81\n", "12: ", "not UTF-8 text", 1 },
     { "", "1: [overlay] ", "section missing", 4 },
     { NETWORK TREE NEWS, "1: [protocol] ", "section missing", 1 },
     { TREE FLOOD NEWS, "1: [network] ", "section missing", 1 },

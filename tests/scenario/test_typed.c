@@ -33,7 +33,7 @@ static void values_get_their_usual_spelling(void)
     static const Row rows[] = {
         { "Network", "Latency: 50\xc2\xa0msec  # one way", "latency = 50 ms", NULL },
         { "network", "latency = “0,5 sec” ; slow", "latency = 0.5 s", NULL },
-        { "network", "latency = 500 \xb5s", "latency = 500 us", NULL }, /* Windows-1252 */
+        { "network", "latency = 500 µs", "latency = 500 us", NULL },
         { "network", "latency = Uniform(10, 100 MS)", "latency = uniform(10 ms, 100 ms)", NULL },
         { "network", "latency = uniform(0,5 ms, 1,5 ms)", "latency = uniform(0.5 ms, 1.5 ms)", NULL },
         { "network", "latency = Matrix(C:\\a.csv, µs, One_Way, Missing=Drop)",

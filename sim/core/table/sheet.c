@@ -198,7 +198,7 @@ static void keep_all(Sheet *table)
 static void sheet_init(Sheet *table, Text *text)
 {
     table->text = text;
-    table->notes = g_string_new(text->converted ? TEXT_CONVERTED : NULL);
+    table->notes = g_string_new(NULL);
     table->roles = g_string_new(NULL);
     table->role_titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
@@ -328,7 +328,7 @@ bool sheet_restore_square(Sheet *table, int extra)
 
     keep_all(table);
     table->width = width;
-    g_string_assign(table->notes, table->text->converted ? TEXT_CONVERTED : "");
+    g_string_truncate(table->notes, 0);
     return true;
 }
 

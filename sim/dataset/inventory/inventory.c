@@ -128,8 +128,6 @@ void inventory_replace_text(Sheet *sheet, const GPtrArray *cells, guint width, c
     sheet_of_cells(sheet, text.file, cells, width, lines);
     sheet->source = source;
     sheet->has_decimal_points = false; /* people write these files, so 1.200 can be a thousand and more */
-    if (text.converted)
-        sheet_note(sheet, TEXT_CONVERTED);
 }
 
 /* Like document_load(), but also for a list of names in JSON. */

@@ -10,7 +10,6 @@
 #include "core/error.h"
 #include "core/file_write.h"
 #include "core/path.h"
-#include "core/permissions.h"
 #include "experiment/workers/resume.h"
 
 enum {
@@ -148,9 +147,7 @@ bool writer_copy(const Writer *writer, const char *copy, GError **error)
     sqlite3_close(db);
 
     g_autofree char *original = database_target(writer->path);
-    g_autofree Permissions *permissions = permissions_read(original);
-    if (file >= 0 && permissions)
-        permissions_apply(permissions, file);
+    file_copy_permissions(original, copy);
     if (file >= 0)
         close(file);
     return done;

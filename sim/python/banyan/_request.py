@@ -69,9 +69,7 @@ class _File:
         if self.text is not None:
             return self.text
         try:
-            with open(self.path, "rb") as start:
-                encoding = "utf-16" if start.read(2) in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig"
-            with open(self.path, encoding=encoding, errors="surrogateescape") as file:
+            with open(self.path, encoding="utf-8-sig", errors="surrogateescape") as file:
                 return file.read()
         except OSError as error:
             raise Error(f"{self.path}: {error.strerror}") from None

@@ -6,7 +6,6 @@ import shutil
 import signal
 import sqlite3
 import stat
-import struct
 import subprocess
 import sys
 import time
@@ -15,7 +14,6 @@ from pathlib import Path
 from lab import BANYAN, banyan, check, end, equal, query, text, write
 from stored import STAR, contents, each_in_its_directory, ends, run
 
-ACL = "system.posix_acl_access"
 TRACED = STAR + "[record]\ntrace = t.tsv\n"
 
 
@@ -126,8 +124,7 @@ def linked_directories():
 
     os.remove("study/links.csv")
     said = nodes_in("linked/s.ini", "--strict")
-    check(": 5 nodes " in said and "behind a symbolic link" in said,
-          "a file beside the link is read, with a note", said)
+    check("not found" in said, "a file beside the link is not read in its place", said)
 
 
 def modes():
@@ -146,37 +143,19 @@ def modes():
     equal(stat.S_IMODE(os.stat("r/summary.json").st_mode), 0o644, "other files follow the umask")
 
 
-def access_of(name):
-    about = os.stat(name)
-    return about.st_gid, stat.S_IMODE(about.st_mode), os.getxattr(name, ACL) if ACL in os.listxattr(name) else None
-
-
-def groups_and_access_lists():
-    # The same as: setfacl --set u::rw,u:1234:rw,g::-,m::rw,o::-
-    entries = [(1, 6, -1), (2, 6, 1234), (4, 0, -1), (16, 6, -1), (32, 0, -1)]
-    acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+def groups():
     group = 100 if os.getuid() == 0 else min(set(os.getgroups()) - {os.getgid()}, default=os.getgid())
-
     run(TRACED, "r")
     names = ["r/results.db", "r/summary.csv", "r/t-default-0-0.tsv"]
-    try:
-        for name in names:
-            os.chown(name, -1, group)
-            os.setxattr(name, ACL, acl)
-    except OSError:
-        check(True, "# SKIP the file system has no access control lists")
-        return
+    for name in names:
+        os.chown(name, -1, group)
+        os.chmod(name, 0o660)
 
     os.link("r/results.db", "snapshot.db")
     run(TRACED, "r", "--replications", 3)
     run(TRACED, "r", "--update", "--seed", 5)
     for name in *names, "r/earlier/1/results.db":
-        equal(access_of(name), (group, 0o660, acl), f"{name} keeps its group and its access control list")
-
-    before = access_of("r/runs.csv")
-    os.setxattr("r", "system.posix_acl_default", acl)
-    run(TRACED, "r", "--fresh")
-    equal(access_of("r/runs.csv"), before, "a file without a list gets none from its directory")
+        equal((os.stat(name).st_gid, stat.S_IMODE(os.stat(name).st_mode)), (group, 0o660), f"{name} keeps its group")
 
 
 def descriptors():
@@ -269,22 +248,8 @@ def failed_runs():
     ends(run(sparse, "r", "--replications", 10), 2, "out of date have moved", "one that now succeeds moves it")
 
 
-def interrupted_drawing():
-    run(STAR, "r")
-    os.mkdir("scratch")
-    real = shutil.which("gnuplot")
-    os.chmod(write("gnuplot", f'#!/bin/sh\n[ "$2" = -c ] || exec {real} "$@"\nkill -$SIGNAL $PPID\n'), 0o755)
-
-    for command, number in ("plot", signal.SIGINT), ("report", signal.SIGINT), ("report", signal.SIGTERM):
-        done = subprocess.run([BANYAN, command, "r"], capture_output=True, check=False,
-                              preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
-                              env={**os.environ, "PATH": f"{os.getcwd()}:{os.environ['PATH']}",
-                                   "TMPDIR": os.path.abspath("scratch"), "SIGNAL": str(int(number))})
-        equal((done.returncode, os.listdir("scratch")), (-number, []), f"{command} cleans up after {number.name}")
-
-
 each_in_its_directory([hard_links, partial_downloads, killed_beside_a_hard_link, log_behind_a_link, linked_directories,
-                       modes, groups_and_access_lists, descriptors, reports_into_pipes, traces_into_streams,
-                       long_names, traces_of_single_runs, failed_runs, interrupted_drawing],
+                       modes, groups, descriptors, reports_into_pipes, traces_into_streams,
+                       long_names, traces_of_single_runs, failed_runs],
                       with_python=[])
 end()

@@ -25,7 +25,7 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_EDGELIST, "0 18446744073709551616\n", SIM_ERROR_RANGE,
         "1: node id '18446744073709551616' is out of range" },
     { FORMAT_EDGELIST, "# nothing\n", SIM_ERROR_TOPOLOGY, "1: no nodes found" },
-    { FORMAT_EDGELIST, "0 1\n\x81\xfe 2\n", SIM_ERROR_SYNTAX, "2: a byte that is not UTF-8" },
+    { FORMAT_EDGELIST, "0 1\n\x81\xfe 2\n", SIM_ERROR_SYNTAX, "2: not UTF-8 text" },
     { FORMAT_ORBIS, "9\n1 2\n", SIM_ERROR_SYNTAX, "1: 1 fields" },
     { FORMAT_ORBIS, "9 9\n1 2\n3 4 5\n", SIM_ERROR_SYNTAX, "3: 3 fields" },
     { FORMAT_ORBIS, "9 9\n", SIM_ERROR_TOPOLOGY, "1: no nodes found" },
@@ -148,7 +148,7 @@ static void binary_files_are_refused(void)
         { "", 0, SIM_ERROR_FILE, "the file is empty" },
         { " \r\n\n", 4, SIM_ERROR_FILE, "the file is empty" },
         { "\xef\xbb\xbf", 3, SIM_ERROR_FILE, "the file is empty" },
-        { "0 1\n1 \0002\n", 8, SIM_ERROR_SYNTAX, "/x:2: a NUL byte" },
+        { "0 1\n1 \0002\n", 8, SIM_ERROR_SYNTAX, "/x:2: not UTF-8 text" },
         { "\x1f\x8b\x08 broken", 10, SIM_ERROR_FILE, ": damaged or incomplete" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++)
