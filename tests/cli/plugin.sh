@@ -166,6 +166,15 @@ with_table 1 > /dev/null 2>&1
 shows 2 'changed: table.txt' "a change is noticed in a file that only the plug-in reads" with_table 2
 echo 'int x;' > empty.c; build empty
 shows 2 'add the line BANYAN_PLUGIN' "a file that is not a plug-in is refused" "$BANYAN" run star.ini --plugin empty.so
-sed 's/^BANYAN_PLUGIN/extern const unsigned banyan_contract; const unsigned banyan_contract = 0;/' echo.c > old.c; build old
-shows 2 'built for another version' "a plug-in for another version is refused" "$BANYAN" run star.ini --plugin old.so
+sed 's/^BANYAN_PLUGIN/extern const unsigned banyan_contract; const unsigned banyan_contract = 22;/' echo.c > old.c; build old
+shows 2 'contract 22;.* build it again' "a plug-in for another version is refused" "$BANYAN" run star.ini --plugin old.so
+for key in kind over over-parallel; do
+    sed "s/\"table\"/\"$key\"/" reader.c > clash.c; build clash
+    shows 2 "every protocol has the key '$key'; give yours another name" "a key cannot be called $key" \
+        "$BANYAN" list --plugin clash.so
+done
+for kind in flood turbine; do
+    sed "s/\"reader\"/\"$kind\"/" reader.c > clash.c; build clash
+    shows 2 "'$kind' exists already; use another name" "a protocol cannot be called $kind" "$BANYAN" list --plugin clash.so
+done
 echo "1..$n"

@@ -99,7 +99,4 @@ printf '%s\n' '[scenario]' 'deadline = 50 ms' '[overlay]' 'kind = star' 'nodes =
 equals "$(awk '{ y[$1] = $3 } END { print y["ring"] - y["panel"] }' results/tie/plots/data/tune.layout.tsv)" 0 \
     "also if a loser has the same cost"
 
-# Release 0.4.0 wrote these files for the first scenario.
-missing=$(for name in nodes-reached latency-p99 time spread overlay; do [ -s "results/split/plots/$name.svg" ] || echo "$name"; done)
-equals "$missing" "" "the files of earlier releases are still written"
 echo "1..$n"

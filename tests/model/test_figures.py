@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The figures of a messaging scenario show its account, and the lists for programs stay those of release 1.1.0."""
+"""The figures of a messaging scenario show its account."""
 import os
 import sys
 from pathlib import Path
@@ -37,12 +37,12 @@ def each_sender_is_drawn():
     check("plots/final-states.svg" in Path("report.md").read_text(encoding="utf-8"), "the report has these bars")
 
 
-def new_figures_are_not_listed():
-    equal(draw(SOCKETS), ["time-to-connect", "sequence"], "a pipe gets the figures that 1.1.0 listed")
+def the_summary_comes_first():
+    equal(draw(SOCKETS)[0], "summary", "a pipe gets the summary first")
     figures = banyan.figures("out")
-    equal([figure.name for figure in figures], ["time-to-connect", "sequence"], "and so does Python")
+    equal(figures[0].name, "summary", "and so does Python")
     check("per second" in figures["summary"].svg and "completed" in figures["final-states"].svg,
-          "the new ones can be had by name")
+          "figures can be had by name")
 
 
 def axes_have_words():
@@ -58,7 +58,7 @@ def lessons_with_one_value_begin_with_their_chart():
 
 
 each_sender_is_drawn()
-new_figures_are_not_listed()
+the_summary_comes_first()
 axes_have_words()
 lessons_with_one_value_begin_with_their_chart()
 end()

@@ -77,17 +77,6 @@ def waiting_calls():
     check(abs(series("rpc_line_mean[s]")[-1] - 1000) <= 4, "the queues of several servers add up")
 
 
-def released_figure():
-    """Release 1.3.0 drew the open calls if they took more than three values together with the replies in flight."""
-    lines = (RPC + "; calls = 1000; arrivals = exponential(10 ms)", "scenario: duration = 5 s", PIPE,
-             "producer p: count = 100; arrivals = 10 ms", "consumer c: service-time = 40 ms")
-    for callers, of_zeromq in (1, "waiting-over-time"), (2, "waiting-over-time-2"):
-        simulate(*lines, f"process z: node = 0; count = {callers}", "rpc-client k: processes = z")
-        text("plot", "out")
-        check(max(max(values) for values in drawn(of_zeromq).values()) > 10,
-              f"beside {callers} callers, the figure of ZeroMQ keeps the name {of_zeromq}")
-
-
 def hints():
     simulate(RPC, "plot p: x = time; y = rpc_delivered")
     done = banyan("plot", "out")
@@ -116,7 +105,6 @@ def end_of_the_run():
 
 completions()
 waiting_calls()
-released_figure()
 hints()
 subscribers()
 end_of_the_run()

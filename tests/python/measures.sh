@@ -65,12 +65,10 @@ shows 0 'scale = 0.1' "tune minimizes a [metric]" "$BANYAN" tune ring.ini --plug
 mv plain.ini ring.ini
 
 printf '%s\n' '[metric duplicates]' 'of = bytes' 'per = messages' | cat ring.ini - > old.ini
-shows 2 "'duplicates' is built in; use another name, such as 'my_duplicates'" "a [metric] cannot have an old name" \
+shows 2 "'duplicates' is built in; use another name, such as 'my_duplicates'" "a [metric] cannot have the name of a built-in metric" \
     "$BANYAN" check old.ini --plugin mine.py
 shows 2 "did you mean 'error_mean'" "a measure is not a metric" ring --set scenario.answer=error
 shows 2 'sockets does not support measures' "sockets refuse measures" ring --set scenario.run-on=sockets
-mine <<< 'measures = ["hops", "latency"]'
-shows 0 'delivery_ratio' "a class that never measures keeps its own list of this name" ring
 mine <<< $'counters = ["huge"]\ndef start(self): self.count("huge", 2**62)'
 huge() { ring | awk -F, '{ for (i = 1; i < NF; i++) if ($i == "huge") print $(i + 1) / 2^62 }'; }
 shows 0 '^11$' "a counter can exceed 64 bits" huge
@@ -82,12 +80,6 @@ mine <<< 'def start(self): self.measure("x", 1)'
 shows 2 "add to the class: measures = \['x'\]" "a measure must be declared" ring
 mine <<< $'counters = ["x"]\ndef start(self): self.count("x", 0.25)'
 shows 2 'call self.measure' "count() names the remedy" ring
-
-mine <<'END'
-measure: int = 3
-measures = [1, 2]
-def at_end(self): raise SystemError
-def publish(self, p): print(self.measure, self.measures)
-END
-shows 0 '^4 \[1, 2\]$' "a class for 0.3.0 keeps its own names" ring --set protocol.measure=4
+mine <<< 'measures = [1, 2]'
+shows 2 'measures: 1 cannot be the name of a metric' "measures are names" ring
 echo "1..${n:?}"

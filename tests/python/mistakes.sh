@@ -73,19 +73,9 @@ ring --set record.deliveries=yes > /dev/null
 same "a later delivery has the sender and hops of its copy" $'1|0|1\n2|1|2\n3|2|3' \
     "$(sqlite3 results/ring/results.db 'SELECT node, sender, hops FROM delivery WHERE hops ORDER BY 1')"
 
-# The names that are new since 0.3.0 change nothing in a class that has its own.
-mine <<< "$FLOOD"
-ring -o plain > /dev/null
-for form in 'def NAME(self, *a): return 7' 'NAME: int = 7' 'NAME = [7]' \
-    'def set_NAME(self): assert not hasattr(self, "NAME"); self.NAME = 7'; do
-    uses=
-    for name in stop at_end measure measures found_down link; do
-        echo "${form//NAME/$name}"
-        uses+="; getattr(self, 'set_$name', int)(); assert '7' in str(self.$name() if callable(self.$name) else self.$name)"
-    done > names
-    mine <<< "$(cat names)"$'\n'"def start(self): pass$uses"$'\n'"$FLOOD"
-    ring -o own > /dev/null
-    same "$form" "$(rows plain)" "$(rows own)"
+for name in measure found_down column new_publication sends_parts; do
+    mine <<< "$name: int = 7"$'\n'"$FLOOD"
+    shows 2 "$name: Banyan uses this name" "a key cannot be called $name" ring
 done
 
 python=$(pkg-config --variable=exec_prefix python3-embed)/bin/python3

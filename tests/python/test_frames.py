@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The package: graphs, parameters, types of keys, stored plug-ins, and the names that are new in 0.7.0."""
+"""The package: graphs, parameters, types of keys, stored plug-ins, and the columns of nodes."""
 import contextlib
 import io
 import os
@@ -31,7 +31,7 @@ import backend  # noqa: E402
 import banyan  # noqa: E402
 
 shutil.copytree(f"{lab.HERE}/cases", ".", dirs_exist_ok=True)
-if "built without Python" in lab.banyan("list", "--plugin", "own-key-by-site.py").stderr:
+if "built without Python" in lab.banyan("list", "--plugin", write("any.py", "import banyan\n")).stderr:
     print("1..0 # SKIP libpython3-dev is not installed")
     sys.exit()
 
@@ -102,7 +102,7 @@ runs = banyan.run("base.ini", set={"scenario.drain": [0.9, 2, 10], "record.nodes
                   output="swept", parameters=True)
 equal(sorted(set(runs["scenario.drain"])), [0.9, 2, 10], "seconds return as numbers")
 plain = banyan.load("swept")
-equal((list(runs), plain["scenario.drain"][0]), ([*plain, "run"], "0.9 s"), "the released columns stay")
+equal((list(runs), plain["scenario.drain"][0]), ([*plain, "run"], "0.9 s"), "the other columns stay")
 nodes = banyan.load("swept", "node_result", parameters=True)
 KEYS = ["run", "variant", "replication", "scenario.drain"]
 sums = nodes.groupby(KEYS).sum(numeric_only=True)
@@ -146,45 +146,15 @@ stored, = pathlib.Path("mine").rglob("notebook.py")
 equal([lab.banyan("why", "mine", *words).returncode for words in ([], ["--plugin", stored])], [2, 0],
       "the plug-in is stored, and loaded only on request")
 
-# ---- released names ----
-equal(round(banyan.run("own-key-by-site.ini", "own-key-by-site.py").hops_mean.mean(), 2), 5.30,
-      "an own by_site, as in 0.5.0")
+# ---- the columns of a node table ----
 write("own.py", """import banyan
-class Net(banyan.Graph):
-    node_table: int = 0
-    by_site: int = 0
-    def links(self): return [(0, v) for v in range(1, self.node_table + self.by_site)]
-class Keyed(banyan.Protocol):
-    counters = ["got"]
-    column: int = 0
-    relay: int = 0
-    def publish(self, p): self.count("got", self.column + self.relay + len(self.neighbors))
-    def receive(self, sender, message): pass
-class Lazy(banyan.Protocol):
-    counters = ["got"]
-    def publish(self, p):
-        if not hasattr(self, "column"): self.column = 7
-        self.count("got", self.column)
-    def receive(self, sender, message): pass
 class Asks(banyan.Protocol):
     def publish(self, p): self.column("rol")
     def receive(self, sender, message): pass
 """)
-equal(banyan.run(CHAIN, "own.py",
-                 {"overlay.kind": "net", "overlay.node-table": 2, "overlay.by-site": 1, "protocol.kind": "keyed",
-                  "protocol.column": 100, "protocol.relay": 10}).got[0], 112, "own keys win")
-equal(banyan.run(CHAIN, "own.py", {"protocol.kind": "lazy"}).got[0], 7, "an own attribute wins")
 said = refused(CHAIN, "own.py",
                {"protocol.kind": "asks", "overlay.node-table": write("t.csv", "host,role\na,x\nb,x\nc,x\nd,x\n")})
 check("unknown column 'rol'; did you mean 'role'?" in said, "column() names the candidates", said)
-
-NEW = "defaults settle crashed_nodes node_table relay messages refill ihave_late column where traffic".split()
-write("names.py", "import banyan\nclass Names(banyan.Protocol):\n    counters = ['got']\n" +
-      "".join(f"    {name}: int = 0\n" for name in NEW) + "    def receive(self, sender, message): pass\n"
-      f"    def publish(self, p): self.count('got', sum(getattr(self, name) for name in {NEW}))\n")
-keys = {f"protocol.{name.replace('_', '-')}": 2**bit for bit, name in enumerate(NEW)}
-equal(banyan.run(CHAIN, "names.py", {"protocol.kind": "names", **keys}).got[0], 2**len(NEW) - 1,
-      "each new name can be a protocol's key")
 
 for replications, partial in (3, False), (2, True):
     with contextlib.redirect_stderr(io.StringIO()) as notes:
@@ -214,7 +184,7 @@ if shutil.which("gnuplot"):
         figures = banyan.figures("drawn")
     equal(notes.getvalue(), "", "figures() does not mention its temporary directory")
     names = [figure.name for figure in figures]
-    check(names[:2] == ["summary", "spread"] and {"nodes-reached", "messages-per-node-reached", "overlay"} <= set(names)
+    check(names[:2] == ["summary", "spread"] and {"nodes-reached", "all-messages-per-delivery", "overlay"} <= set(names)
           and figures._repr_html_().count("<img") == 2, "figures() has all figures, and displays the listed ones",
           names)
 
@@ -308,17 +278,6 @@ for seed in "12":
                           env={**os.environ, "PYTHONHASHSEED": seed, "PYTHONPATH": f"{lab.HERE}/../../sim/python"})
     check(done.stdout == "1.0\n" and not os.path.exists("twice/earlier"),
           f"a class with sets and a table of handlers runs, and keeps its results ({seed})", done)
-
-# Up to 1.1.0, a failure that leaves the overlay as it is gave no metrics of connectivity.
-mute = banyan.run(CHAIN + "[failure f]\nkind = mute\nnodes = 2\n", output="mute")
-for what, names in ("the frame", mute.columns), ("runs.csv", pandas.read_csv("mute/runs.csv").columns):
-    equal([*sorted(names[-4:-1]), names[-1]],
-          ["connected_least", "connected_mean", "missed_by_departure", "events_total"],
-          f"they move no released column of {what}")
-
-banyan.run(CHAIN + "[failure f]\nkind = crash\n[sweep]\nfailure.f.fraction = 0 %, 50 %\n", output="from-zero")
-names = list(pandas.read_csv("from-zero/runs.csv").columns)
-check(names.index("connected_mean") > names.index("failure_f_crashed_share"), "nor in a sweep from 0 %", names)
 
 PAIR = {"chain": CHAIN, "ring": write("circle.ini", CHAIN.replace("chain", "ring"))}
 table = banyan.run(PAIR, set={"overlay.nodes": [4, 6], "network.latency": 0.02})
