@@ -8,7 +8,7 @@ import re
 
 from lab import check, run, write
 
-BASE = ("[scenario] defaults = 3; replications = 1; [network] latency = 10 ms; [overlay] kind = chain; nodes = 3; "
+BASE = ("[scenario] replications = 1; [network] latency = 10 ms; [overlay] kind = chain; nodes = 3; "
         "[protocol] kind = flood; [workload w] kind = publish; publications = 10; interval = 1 s; size = 1 kB")
 
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "analysis/trial_samples.h"
 
+#include "experiment/database/old_defaults.h"
 #include "experiment/database/schema.h"
 #include "experiment/database/upgrade.h"
 #include "experiment/meta.h"
@@ -66,7 +67,7 @@ static bool describe(sqlite3 *db, const TrialRuns *runs, const TrialVariant *var
     Plan added = { .variants = names, .points = &plan->points[runs->point], .point_count = 1, .scenarios = scenarios };
     g_autofree char *supplied = plan_supplied_json(&added);
     return meta_write(db, IN_MEMORY, plan, "", error) && meta_set(db, IN_MEMORY, "scenario", text->str, error) &&
-           meta_set(db, IN_MEMORY, "defaults", supplied, error);
+           meta_set(db, IN_MEMORY, META_DERIVED, supplied, error);
 }
 
 static bool store_runs(sqlite3 *db, const TrialRuns *runs, const TrialVariant *variants, char **names, GError **error)

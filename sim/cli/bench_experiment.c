@@ -14,7 +14,8 @@
 
 /* The runs of scenarios/tree-vs-mesh.ini. */
 #define SCENARIO \
-    "[scenario]\nreplications = %u\ndrain = 5 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = %u\n" \
+    "[scenario]\nreplications = %u\ndrain = 5 s\nsettle = 0 s\nties = by-number\ncost-window = run\n" \
+    "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = %u\n" \
     "[workload news]\nkind = publish\npublications = 10\nstart = 1 s\ninterval = 200 ms\n" \
     "[failure crashes]\nkind = crash\nat = 0 s\nfraction = 0 %%\nspare = source\n" \
     "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 4\nprotocol.kind = tree\n" \

@@ -171,6 +171,11 @@ char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publicatio
     g_autofree char *height = g_strdup_printf("%u", nodes / 1000);
     g_autofree char *peers = g_strdup_printf("%u", MIN(nodes / 4 * 2, 200));
     GString *text = g_string_new(load->text);
+
+    /* Other simulators do the same runs, so these have a fixed start and end. */
+    if (!g_str_has_prefix(text->str, "[scenario]")) g_string_prepend(text, "[scenario]\ndrain = 10 s\n");
+    g_string_replace(text, "[scenario]\n", "[scenario]\nsettle = 0 s\nties = by-number\ncost-window = run\n", 1);
+
     g_string_replace(text, "PEERS", peers, 0);
     g_string_replace(text, "DURATION", duration, 0);
     g_string_replace(text, "HEIGHT", height, 0);

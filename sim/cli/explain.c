@@ -70,10 +70,8 @@ static void print_key(Search *search, const char *where, const Param *param)
     words_print(2, "%s, a key of %s: %s", param->name, where, param->help);
     print_row("value", type, false);
     if (range) print_row("range", range, false);
-    const char *fallback = param->fallback;
-    g_print("  default  %s\n", !fallback ? "none; this key is required" : *fallback ? fallback : "none");
-    g_autofree char *rules = key_defaults_text(param);
-    if (rules) print_row("", rules, true);
+    g_autofree char *usual = key_default_text(param);
+    print_row("default", !usual ? "none; this key is required" : *usual ? usual : "none", true);
     g_autofree char *when = words_condition(param);
     g_autofree char *condition = when ? g_strconcat("only if ", when, NULL) : NULL;
     if (condition) print_row("applies", condition, true);

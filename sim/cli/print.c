@@ -270,7 +270,6 @@ bool print_judged(const Plan *plan, Samples *samples, const GArray *verdicts, co
     if (!verdicts) return true;
 
     warnings_of_expectations(plan, samples, verdicts);
-    if (is_format(order, "table") && !order->all && !order->metrics) warnings_of_defaults(plan, samples);
     GError *broken = expectation_error(plan, samples, verdicts);
     if (!broken) return true;
     fflush(stdout);

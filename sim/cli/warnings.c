@@ -6,7 +6,6 @@
 #include "core/error.h"
 #include "report/judge/result_warnings.h"
 #include "report/judge/expectation.h"
-#include "report/stored/supplied.h"
 
 gboolean warnings_strict;
 static guint found; /* number of warnings about results */
@@ -59,13 +58,6 @@ void warnings_of_expectations(const Plan *plan, const Samples *samples, const GA
     for (guint i = 0; i < notes->len; i++)
         notices_add(notices, NOTICE_NOTE, "%s", (char *)notes->pdata[i]);
 
-    print_notices(notices);
-}
-
-void warnings_of_defaults(const Plan *plan, const Samples *samples)
-{
-    g_autoptr(GPtrArray) notices = notices_new();
-    notices_suggest_defaults(plan, samples, notices);
     print_notices(notices);
 }
 

@@ -32,9 +32,6 @@ void warnings_of_summary(Summary *summary);
 /* Prints the notes on the [expect] sections. */
 void warnings_of_expectations(const Plan *plan, const Samples *samples, const GArray *verdicts);
 
-/* Prints the note that suggests the newest defaults, if there is one. */
-void warnings_of_defaults(const Plan *plan, const Samples *samples);
-
 /* Prints the notices (ResultNotice *) of an analysis command.  Its warnings are notes, except with --strict. */
 void warnings_of_analysis(GPtrArray *notices);
 

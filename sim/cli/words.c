@@ -47,10 +47,9 @@ char *words_value(const Param *param)
     g_autofree char *type = param_type_text(param), *range = words_range(param);
     GString *text = g_string_new(type);
     if (range) g_string_append_printf(text, ", %s", range);
-    if (!param->fallback) g_string_append(text, "; required");
-    else if (*param->fallback) g_string_append_printf(text, "; default %s", param->fallback);
-    g_autofree char *rules = key_defaults_text(param);
-    if (rules) g_string_append_printf(text, " (%s)", rules);
+    g_autofree char *usual = key_default_text(param);
+    if (!usual) g_string_append(text, "; required");
+    else if (*usual) g_string_append_printf(text, "; default %s", usual);
     return g_string_free(text, FALSE);
 }
 

@@ -12,7 +12,7 @@
 
 #define SUSPECT_BUSY_PARAM(offset) \
     { \
-        "suspect-busy", PARAM_BOOL, offset, "yes", 0, 0, \
+        "suspect-busy", PARAM_BOOL, offset, "no", 0, 0, \
             "yes: `timeout` also expires if the neighbor's messages only wait in a queue; no: a busy neighbor gives " \
             "signs of life, which cost nothing", \
             NULL \

@@ -74,10 +74,8 @@ const char *setting_default(const Ini *settings, const Section *section, const c
     if (!param || (section_entry(section, "preset") && !g_str_equal(key, "preset")))
         return NULL;
 
-    /* The settings have what `defaults` supplies only for keys without a line. */
-    const char *set = written_value(ini_section(settings, section_kind("scenario"), NULL), "defaults");
-    bool has_rule = set && key_default(param, (unsigned)g_ascii_strtoull(set, NULL, 10));
-    return has_rule && section_entry(section, key) ? NULL : param->fallback;
+    /* The settings have what a rule supplies only for keys without a line. */
+    return key_default(param) && section_entry(section, key) ? NULL : param->fallback;
 }
 
 bool setting_is_default(const Ini *settings, const Section *section, const char *key, const char *text)

@@ -16,7 +16,7 @@ typedef enum {
 } SectionMatching;
 
 /* Returns an array of SettingDifference, which points into the settings.  A key counts only if one of them writes it, so
- * what `defaults` supplies to both is no difference.  Free the array. */
+ * what a rule supplies to both is no difference.  Free the array. */
 GArray *settings_differences(const Ini *a, const Ini *b, SectionMatching matching);
 
 /* The same for one section of each, whatever their names. */

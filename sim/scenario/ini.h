@@ -8,7 +8,7 @@
 #include "scenario/sections.h"
 
 /* The sources of a value.  A later layer replaces the values of earlier ones.  LAYER_EDIT is that of edit.h.
- * LAYER_SUPPLIED marks the values of `defaults` in the settings of stored results (report/stored/settings.h). */
+ * LAYER_SUPPLIED marks the defaults that are filled into the settings of stored results (report/stored/settings.h). */
 typedef enum {
     LAYER_FILE,
     LAYER_VARIANT,

@@ -14,7 +14,7 @@ void parts_forget_faults(Parts *parts);         /* what had an error is checked 
 /* Returns a line number that no other key has.  So a section with such a key gets a configuration of its own. */
 int parts_new_line(Parts *parts);
 
-/* The values that `defaults` supplies for one section (defaults/supply.h). */
+/* The values that the rules supply for one section (defaults/supply.h). */
 typedef struct {
     const struct Supplied *list;
     guint count;
@@ -55,7 +55,7 @@ typedef struct Making {
     Keys *none;                 /* an empty set of keys, for absent sections */
     Scenario *scenario;
     DefaultsContext context;
-    DefaultBasis basis;         /* with defaults = 1, only may_settle is set */
+    DefaultBasis basis;
     const Names *names;         /* names of the nodes in the overlay's file or the node table; NULL if there are none */
     bool table_failed;          /* an error about the node table, or the graph that it needs, has been reported */
 } Making;

@@ -68,7 +68,7 @@ typedef struct {
     GPtrArray *expects;         /* array of Expect * */
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
     const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
-    const char *settle_obstacle;        /* why `defaults` does not supply `settle` (static text), or NULL */
+    const char *settle_obstacle;        /* why `settle` stays 0 s by default (static text), or NULL */
     SimTime last_failure;       /* DefaultBasis.last_failure */
     struct StoredValues *stored;        /* NULL unless the plan repeats stored results (defaults/stored.h) */
     GHashTable *known_drains;   /* what drain = auto has chosen in earlier runs (defaults/stored.h); may be NULL */

@@ -7,10 +7,8 @@
 /* The value of Settings.replications for `auto`. */
 #define REPLICATIONS_AUTO PARAM_NO_COUNT
 
-enum {
-    REPLICATIONS_DEFAULT = 10,
-    REPLICATIONS_AUTO_MOST = 400,
-};
+#define REPLICATIONS_DEFAULT 10 /* the first runs of `auto`, and the number where it does not apply */
+#define REPLICATIONS_AUTO_MOST 400
 #define REPLICATIONS_MAX_DEFAULT 1000
 
 static inline bool replications_are_auto(const Plan *plan)

@@ -19,7 +19,7 @@ FAILURES = [
 
 
 def case(name):
-    return Path(f"{HERE}/choose/{name}.ini").read_text().replace("defaults = 3", "defaults = 3\nsettle = 0 s")
+    return Path(f"{HERE}/choose/{name}.ini").read_text().replace("[scenario]", "[scenario]\nsettle = 0 s")
 
 
 def choose(scenario, *words):
@@ -69,7 +69,7 @@ def missing_values():
 def question(seed):
     pick = random.Random(seed).choice
     failure = FAILURES[seed % len(FAILURES)]
-    settings = pick(["defaults = 3\nsettle = 2 s", "drain = 2 s"]) + pick(["", "\ndeadline = 400 ms"])
+    settings = pick(["settle = 2 s", "drain = 2 s"]) + pick(["", "\ndeadline = 400 ms"])
     overlay = pick(["", "kind = ring", "kind = random-regular\ndegree = 3"])
     second_goal = pick(["", GOAL.format("latency_mean_ms", "le", 300), GOAL.format("messages", "le", 200)])
     return (f"[scenario]\n{settings}\nreplications = {pick([3, 10])}\n[overlay]\nnodes = 6\n{overlay}\n"

@@ -5,7 +5,7 @@ import json
 from lab import NETWORK, banyan, check, end, equal, write
 
 # Node 1 gets nothing during the cut.  If that lasts beyond the last publication, its gap has no known end.
-QUESTION = (NETWORK + "[scenario]\ndefaults = 3\ndrain = 1 s\n[overlay]\nkind = star\nnodes = 3\n"
+QUESTION = (NETWORK + "[scenario]\nreplications = 10\ndrain = 1 s\n[overlay]\nkind = star\nnodes = 3\n"
             "[workload w]\nkind = publish\npublications = 5\ninterval = 1 s\n"
             "[expect gap]\nmetric = delivery_gap_max_ms\nop = le\nvalue = 100 s\n"
             "[expect reach]\nmetric = delivery_ratio\nop = ge\nvalue = 10 %\n"

@@ -8,7 +8,7 @@ from typing import Any
 from lab import HERE, SLOW, ask, banyan, check, end, equal, run, text, write
 
 NOTE = re.compile("note: .*whole stream.*delivery_ratio_failure")
-BASE = ("[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
+BASE = ("[scenario]\n[network]\nlatency = 10 ms\n[workload w]\nkind = publish\nduration = 12 s\n"
         "[failure f]\nkind = crash\nnodes = 1\nat = 4.5 s\n[overlay]\nnodes = 13\n")
 TREE = "kind = kary-tree\narity = 3\n[protocol]\nkind = tree\n"
 GOAL = "[expect e]\nmetric = {}\nop = {}\nvalue = {}\n"

@@ -12,7 +12,7 @@ from lab import SLOW, ask, check, end, equal, run, write
 
 def scenario(overlay: str, protocol: str, more: str = "", network: str = "",
              workload: str = "publications = 3\ninterval = 1 s\nstart = 1 s", settings: str = "") -> str:
-    return write("s.ini", f"[scenario]\ndefaults = 2\nreplications = 10\n{settings}\n"
+    return write("s.ini", f"[scenario]\nties = by-number\ncost-window = run\nreplications = 10\n{settings}\n"
                  f"[network]\nlatency = uniform(10 ms, 100 ms)\n{network}\n[overlay]\nkind = {overlay}\n"
                  f"[protocol]\nkind = {protocol}\n[workload w]\nkind = publish\n{workload}\n{more}\n")
 
@@ -54,7 +54,7 @@ def classes_add_up() -> None:
 
 def longer_drain() -> None:
     """The last of 30 nodes in a chain is reached after 29 s, long after the first drain of `auto`."""
-    file = write("slow.ini", "[scenario]\ndefaults = 2\ndrain = auto\n[network]\nlatency = 1 s\n"
+    file = write("slow.ini", "[scenario]\nties = by-number\ncost-window = run\nreplications = 10\ndrain = auto\n[network]\nlatency = 1 s\n"
                  "[overlay]\nkind = chain\nnodes = 30\n[protocol]\nkind = flood\n"
                  "[workload w]\nkind = publish\npublications = 1\n[failure c]\nkind = crash\nnodes = 27\n")
     check(run(file)("SELECT min(tries) FROM run_length")[0][0] > 1, "drain = auto repeats a slow chain")

@@ -3,7 +3,7 @@
 from by_hand import scenario
 from lab import banyan, check, end, text, write
 
-QUESTION = ("[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 2\n"
+QUESTION = ("[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n[overlay]\nkind = chain\nnodes = 2\n"
             "[workload news]\nkind = publish\n[failure f]\nkind = loss\nloss = 1 %\n")
 
 

@@ -42,12 +42,12 @@ confirm("real GossipSub has connections",
         ["protocol.over=connection"], "delivery_ratio_failure")
 
 LOSSY = ("[overlay] kind = star; nodes = 30; [protocol] kind = tree; recover = yes; [network] loss = 10 %; "
-         "[workload w] publications = 3; interval = 1 s; [scenario] replications = 3; drain = 20 s; defaults = ")
-equal(confirm("heartbeats reveal a loss at the end", LOSSY + "3", ["protocol.repair=grandparent"], "delivery_ratio"),
+         "[workload w] publications = 3; interval = 1 s; [scenario] replications = 3; drain = 20 s")
+equal(confirm("heartbeats reveal a loss at the end", LOSSY, ["protocol.repair=grandparent"], "delivery_ratio"),
       0, "they recover everything")
-variant, = ask("why", scenario(LOSSY + "2"), "-j", 1)["mechanisms"]
+variant, = ask("why", scenario(LOSSY.replace("recover = yes", "recover = yes; recover-last = no")), "-j", 1)["mechanisms"]
 equal([remedy["sets"] for remedy in variant["combined_remedies"]],
-      [["protocol.repair=grandparent", "protocol.recover-last=yes"]], "earlier defaults need a second line")
+      [["protocol.repair=grandparent", "protocol.recover-last=yes"]], "without recover-last, that needs a second line")
 
 SHORT = ("[overlay] kind = pastry; nodes = 30; [protocol] kind = splitstream; stripes = 2; "
          "[workload w] publications = 50; interval = 200 ms; [failure f] kind = crash; fraction = 30 %; at = 2 s")

@@ -155,7 +155,7 @@ def planted(seed):
         unrelated += f"[failure paused]\nkind = pause\nnodes = {14 if node == 1 else 10}\nuntil = 55 s\n"
         unrelated = unrelated.replace("fraction = 50 %", "nodes = 1..9, 11..13")
 
-    scenario = (f"[scenario]\ndefaults = 3\nseed = {seed}\nreplications = 1\nduration = 60 s\n"
+    scenario = (f"[scenario]\nseed = {seed}\nreplications = 1\nduration = 60 s\n"
                 f"{'deadline = 1 s' if 'late' in kinds else ''}\n"
                 f"[overlay]\nkind = kary-tree\narity = 2\nnodes = {pick([15, 18, 21])}\n"
                 f"[protocol]\nkind = {pick(['tree', 'flood'])}\n"

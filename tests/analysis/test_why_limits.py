@@ -4,7 +4,7 @@ from lab import ask, check, end, equal, write
 
 
 def remedies(overlay, protocol, workload="publications = 1", network="", settings="duration = 20 s"):
-    lines = (f"[scenario];defaults = 3;replications = 10;{settings};[network];latency = 10 ms;{network};"
+    lines = (f"[scenario];replications = 10;{settings};[network];latency = 10 ms;{network};"
              f"[overlay];{overlay};[protocol];{protocol};[workload w];kind = publish;{workload};")
     answer = ask("why", write("s.ini", lines.replace(";", "\n")), "-j1")
     return {remedy["set"]: remedy["missed_share"] for remedy in answer["mechanisms"][0]["remedies"]}

@@ -8,7 +8,6 @@ from statistics import mean
 from lab import ask, banyan, check, end, equal, run, says, write
 
 HOSTS = """[scenario]
-defaults = 3
 duration = 60 s
 replications = 4
 [network]

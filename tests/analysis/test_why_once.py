@@ -20,7 +20,7 @@ FANOUTS = "[variant low]\nprotocol.fanout = 4\n[variant high]\nprotocol.fanout =
 
 
 def scenario(overlay: str, more: str, settings: str = "replications = 4") -> str:
-    return write("s.ini", f"[scenario]\ndefaults = 3\n{settings}\n{NETWORK}[overlay]\n{overlay}\n"
+    return write("s.ini", f"[scenario]\n{settings}\n{NETWORK}[overlay]\n{overlay}\n"
                  f"[workload w]\nkind = publish\nstart = 1 s\npublications = 3\n[protocol]\nkind = counted\n{more}")
 
 

@@ -9,7 +9,8 @@ KEEP_ALIVE = "--set=overlay.keep-alive=5 s"
 NO_RESEND = "--set=overlay.resend=no"
 
 write("s.ini", """[scenario]
-defaults = 2
+ties = by-number
+cost-window = run
 replications = 4
 [network]
 latency = uniform(10 ms, 100 ms)

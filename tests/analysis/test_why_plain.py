@@ -73,7 +73,7 @@ def scenario(draw, is_dense):
     if is_dense:
         failures = f"[failure f]\nkind = {draw.choice(['partition', 'link-cut'])}\nfraction = 40 %\nat = 0.2 s\n"
 
-    return (f"[scenario]\ndefaults = 3\nseed = {draw.randrange(10 ** 6)}\nreplications = {1 if is_dense else 2}\n"
+    return (f"[scenario]\nseed = {draw.randrange(10 ** 6)}\nreplications = {1 if is_dense else 2}\n"
             f"settle = 5 s\n{settings}[network]\nlatency = {latency}\n{network}[overlay]\n{overlay}\n"
             f"[protocol]\n{protocol}\n[workload w]\nkind = publish\nsize = {draw.choice([1, 5])} kB\n"
             f"publications = {4 if is_dense else 12}\ninterval = 150 ms\n{failures}")

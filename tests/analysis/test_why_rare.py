@@ -93,7 +93,7 @@ def one_of_many_publications():
 
 def stored_drain():
     """Two hops of 20 s need a longer drain than the runs of the first variant."""
-    run(chain(nodes=3, more="[scenario]\ndefaults = 3\nreplications = 1\n[sweep]\nworkload.w.size = 1 kB, 2 kB\n"
+    run(chain(nodes=3, more="[scenario]\nreplications = 1\n[sweep]\nworkload.w.size = 1 kB, 2 kB\n"
                             "[variant near]\n[variant far]\nnetwork.latency = 20 s\n"))
     answer = ask("why", "out", "--only", "far:0:0")
     equal((answer["missed"], answer["late"]["latency_ms"]), (0, 40000), "a stored run of a sweep keeps its own drain")

@@ -7,7 +7,6 @@ from statistics import mean
 from lab import ask, check, end, equal, run, says, text, write
 
 TREE = write("s.ini", """[scenario]
-defaults = 3
 replications = 6
 [network]
 latency = uniform(10 ms, 100 ms)
@@ -60,7 +59,6 @@ says(0, "during the failure Mean", "but not if it differs between the runs", "wh
 
 # Each copy fills the uplink for 1 s.  With a written timeout, nodes give up busy neighbors.
 BUSY = write("busy.ini", """[scenario]
-defaults = 3
 replications = 1
 seed = 2075
 settle = 14 s

@@ -6,7 +6,6 @@ from pathlib import Path
 from lab import check, end, equal, text, write
 
 STUDY = """[scenario]
-defaults = 3
 replications = 3
 {scenario}
 [network]

@@ -19,7 +19,7 @@ def case(name: str) -> str:
 
 
 def scenario(overlay: str, protocol: str, more: str = "", network: str = "", settings: str = "") -> str:
-    return write("s.ini", f"[scenario]\ndefaults = 2\nsettle = 5 s\n{settings}\n[network]\n"
+    return write("s.ini", f"[scenario]\nties = by-number\ncost-window = run\nsettle = 5 s\n{settings}\n[network]\n"
                  f"latency = uniform(10 ms, 100 ms)\n{network}\n[overlay]\nnodes = 40\nkind = {overlay}\n"
                  f"[protocol]\nkind = {protocol}\n[workload w]\nkind = publish\npublications = 30\n"
                  f"interval = 500 ms\nsize = 1 kB\n{more}")

@@ -36,7 +36,8 @@ FLAP = ("[overlay] kind = complete; nodes = 2; [workload w] publications = 3000;
 at_most(cpu_seconds(FLAP + "[link 0-1] bandwidth = 7 kbit/s"), 5 * cpu_seconds(FLAP) + 0.5,
         "a backlog does not slow down the simulation of a flapping link")
 
-SWEEP = ("[scenario] defaults = 1; replications = 10; [network] latency = uniform(10 ms, 100 ms); "
+SWEEP = ("[scenario] replications = 10; settle = 0 s; drain = 10 s; ties = by-number; cost-window = run; "
+         "[network] latency = uniform(10 ms, 100 ms); "
          "[overlay] kind = random-regular; degree = 6; nodes = 2000; [workload w] publications = 100; "
          "[protocol] kind = gossip; [sweep] network.loss = 0 % .. {} % step 1 %")
 cpu_seconds(SWEEP.format(9))

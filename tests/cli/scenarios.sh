@@ -18,10 +18,8 @@ slow=
 [[ "$*" != *slow* ]] || slow=yes
 for scenario in scenarios/*.ini scenarios/*/*.ini; do
     case $scenario in scenarios/write/*|scenarios/plug-ins/*) continue ;; esac     # their own tests load their plug-ins
-    if [[ $scenario != scenarios/papers/* ]]; then
-        grep -qx 'defaults = 3' "$scenario"
-        outcome $? "$scenario has the recommended defaults"
-    fi
+    ! grep -qE '^(defaults|replications = auto)' "$scenario"
+    outcome $? "$scenario has no needless line"
     further=tests/cli/expectations/${scenario##*/}
     if [ -e "$further" ]; then
         cat "$scenario" "$further" > "$scratch/${scenario##*/}"

@@ -103,7 +103,7 @@ for command, *options in ("plot", *ONE_FIGURE), ("report", "--format", "md"):
     check(text(command, one, *options) == written and runs("results/one") == runs_of(one), f"{command} follows an edit")
 
 stored = times("results/one")["default"]
-save(one, COMMON, MESH, scenario="defaults = 3\nreplications = 3\n")
+save(one, COMMON, MESH, scenario="replications = 3\n")
 text("plot", one, *ONE_FIGURE, "--results", "results/one")
 equal(times("results/one")["default"], stored, "--results adds no replication")
 text("plot", one, *ONE_FIGURE)

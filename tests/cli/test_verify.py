@@ -19,7 +19,7 @@ class Mine(banyan.Protocol):
 
 
 def scenario(settings="drain = 300 ms", protocol="flood", workload="publications = 2\ninterval = 100 ms"):
-    return write("s.ini", f"[scenario]\ndefaults = 3\n{settings}\n[network]\nlatency = 10 ms\n"
+    return write("s.ini", f"[scenario]\n{settings}\n[network]\nlatency = 10 ms\n"
                  f"[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = {protocol}\n"
                  f"[workload w]\nkind = publish\nstart = 50 ms\n{workload}\n")
 

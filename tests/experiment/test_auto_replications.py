@@ -13,7 +13,7 @@ from pathlib import Path
 from lab import BANYAN, ask, banyan, check, end, equal, query, run, says, text, write
 
 TIMINGS = ("wall_s", "events_per_s")
-AUTO = "[scenario]\ndefaults = 3\nreplications = auto\n"
+AUTO = "[scenario]\nreplications = auto\n"
 CRASHES = """[network]
 latency = uniform(10 ms, 100 ms)
 [overlay]
@@ -72,6 +72,14 @@ def test_budget():
     equal(counts(run(write("s.ini", star(1, latency="10 ms")))), [10], "an exact result needs no further runs")
 
 
+def test_default():
+    cheap = star(1, "replications-max = 30\n").replace("replications = auto\n", "")
+    equal(counts(run(write("s.ini", cheap))), [30], "auto is the default")
+    equal(counts(run("s.ini", "--set", "scenario.first-replication=5")), [10], "but not with first-replication")
+    no_section = star(1).replace(AUTO, "").replace("1000", "5")
+    equal(counts(run(write("s.ini", no_section))), [400], "it needs no section [scenario]")
+
+
 def test_cost_of_connections():
     def over(transport, size):
         return star(10).replace("kind = flood", f"kind = flood\nover = {transport}") + f"size = {size}\n"
@@ -85,7 +93,7 @@ def test_cost_of_connections():
 
 
 def test_events_that_results_omit():
-    settling = ("[scenario]\ndefaults = 3\nreplications = 2\n" + CRASHES.replace("70", "130") +
+    settling = ("[scenario]\nreplications = 2\n" + CRASHES.replace("70", "130") +
                 "[protocol]\nkind = plumtree\n[variant views]\noverlay.kind = hyparview\n")
     rows = run(write("s.ini", settling))
     total = mean(rows, "events_total")
@@ -93,7 +101,7 @@ def test_events_that_results_omit():
     equal(mean(run("s.ini", "--threads", 2), "events_total"), total, "and is the same with two threads")
 
     # The first try ends after 10 s, with the publication as its only event.
-    late = star(1, "drain = auto\n", "uniform(15 s, 16 s)").replace("auto", "1", 1).replace("defaults = 3", "seed = 1")
+    late = star(1, "drain = auto\n", "uniform(15 s, 16 s)").replace("auto", "1", 1)
     rows = run(write("s.ini", late))
     tries = rows("SELECT tries FROM run_length")[0][0]
     equal((tries, mean(rows, "events"), mean(rows, "events_total")), (2, 1000, 1001), "it includes a discarded try")
@@ -242,7 +250,7 @@ def test_with_other_keys():
 
     goal = "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 50 %\n[sweep]\noverlay.degree = 4, 6\n"
     answers = []
-    for name, head in (("auto", AUTO), ("unwritten", "[scenario]\ndefaults = 3\n")):
+    for name, head in (("auto", AUTO), ("unwritten", "[scenario]\n")):
         write("t.ini", head + CRASHES + MESH.replace("overlay.degree = 4\n", "") + goal)
         answers.append(text("tune", "t.ini", "-o", "tuned"))
         shutil.rmtree("tuned")
@@ -252,12 +260,12 @@ def test_with_other_keys():
 def test_joined_files():
     write("a.ini", AUTO + "replications-max = 30\n" + CRASHES + TREE)
     for written, expected in ((20, 30), (35, 35)):
-        write("b.ini", f"[scenario]\ndefaults = 3\nreplications = {written}\n" + CRASHES + MESH)
+        write("b.ini", f"[scenario]\nreplications = {written}\n" + CRASHES + MESH)
         equal([chosen(*files, "-o", "out", "--fresh") for files in (["a.ini", "b.ini"], ["b.ini", "a.ini"])],
               [expected] * 2, f"joined files take the larger of 30 chosen and {written} written")
 
 
-for test in (test_budget, test_cost_of_connections, test_events_that_results_omit, test_equals_its_number,
+for test in (test_budget, test_default, test_cost_of_connections, test_events_that_results_omit, test_equals_its_number,
              test_results_of_earlier_versions,
              test_failed_runs, test_missing_runs, test_fewer_runs_leave_the_figures, test_edit_changes_the_number,
              test_explanations_of_many_runs, test_interruptions, test_with_other_keys, test_joined_files):

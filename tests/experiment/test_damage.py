@@ -7,7 +7,8 @@ import shutil
 from lab import SLOW, banyan, check, end, query, text, write
 
 SCENARIO = write("two.ini", """[scenario]
-defaults = 2
+ties = by-number
+cost-window = run
 replications = 2
 [network]
 latency = 10 ms

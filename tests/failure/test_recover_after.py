@@ -3,7 +3,7 @@
 from by_hand import scenario
 from lab import check, end, equal, run, says, write
 
-CALLS = """[scenario]\ndefaults = 3\nreplications = 1\nduration = 30 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 2
+CALLS = """[scenario]\nreplications = 1\nduration = 30 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 2
 [process shop]\nnode = 0\n[process office]\nnode = 1\n[rpc orders]\nserver = office
 [rpc-client caller]\nprocesses = shop\nrpc = orders\ncalls = 20\nloop = open\ndeadline = 500 ms
 [variant host]\nfailure.f.kind = crash\nfailure.f.nodes = 1

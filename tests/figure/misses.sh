@@ -7,7 +7,7 @@ here=$(realpath "$(dirname "$0")")
 . "$here/functions"
 
 # A cut behind node K of a chain with 100 receivers costs 100 - K of them.
-chain=('[scenario]' 'defaults = 3' 'replications = 1' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain'
+chain=('[scenario]' 'replications = 1' '[network]' 'latency = 1 ms' '[overlay]' 'kind = chain'
        'nodes = 101' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' 'publications = 1')
 cut=('[failure f]' 'kind = link-cut' 'links = 99-100')
 plot=('[plot p]' 'y-scale = misses')

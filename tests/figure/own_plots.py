@@ -23,7 +23,7 @@ kind = publish
 def draw(scenario: str, runs: int = 1, **plots: str) -> str:
     """Semicolons separate the keys of a plot.  The scenario may begin with keys of [scenario].  Returns the notes."""
     sections = "".join(f"[plot {name}]\n" + keys.replace("; ", "\n") + "\n" for name, keys in plots.items())
-    run(write("own.ini", f"[scenario]\ndefaults = 3\nreplications = {runs}\n{scenario}{sections}"), "-j", 1)
+    run(write("own.ini", f"[scenario]\nreplications = {runs}\n{scenario}{sections}"), "-j", 1)
     plotted = subprocess.run([BANYAN, "plot", "out"], env=os.environ | {"BANYAN_TEMPORARY": "1"}, capture_output=True,
                              text=True, check=False)
     assert plotted.returncode == 0, plotted.stderr

@@ -15,7 +15,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-TREE = ("scenario.defaults=3; scenario.replications=1; network.latency=10 ms; overlay.kind=kary-tree; "
+TREE = ("scenario.replications=1; network.latency=10 ms; overlay.kind=kary-tree; "
         "overlay.arity=2; overlay.nodes=31; protocol.kind=flood; workload w.kind=publish")
 OUTAGE = "failure f.kind=crash; failure f.nodes=1, 2; failure f.recover-after=5 s"  # both children of the source
 RANDOM = "workload w.publications=60; workload w.interval=exponential(1 s)"

@@ -12,7 +12,6 @@ if not shutil.which("gnuplot"):
     sys.exit()
 
 BASE = """[scenario]
-defaults = 3
 replications = 2
 [network]
 latency = 10 ms
@@ -122,7 +121,6 @@ means = [float(row["mean"]) for row in data("summary")][:3]
 equal([round(mean) for mean in means], [100, 33, 50], "the summary of a swept set shows that set")
 
 QUEUE = """[scenario]
-defaults = 3
 duration = 2 s
 replications = {runs}
 [network]

@@ -10,7 +10,6 @@ from lab import HERE, SLOW, check, end, equal, run, text, write
 
 PLOT = "\n[plot success]\nx = time\ny = completed_ratio\n"
 CALLS = """[scenario]
-defaults = 3
 duration = {seconds} s
 replications = 1
 [network]

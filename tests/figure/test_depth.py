@@ -33,7 +33,6 @@ check(all(float(row["low"]) < float(row["mean"]) < float(row["high"])
 check("hops from the source in the overlay" in caption("depth"), "the caption says which depth is meant")
 
 BASE = """[scenario]
-defaults = 3
 replications = 1
 answer = latency_p99_ms
 [network]

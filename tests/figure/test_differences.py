@@ -34,7 +34,7 @@ def generate(index):
     """Returns a scenario, and its variants."""
     rng = random.Random(index)
     variants = rng.sample(sorted(PROTOCOLS), 2 + index % 2) if index else ["tree", "mesh"]
-    lines = ["[scenario]", "defaults = 3", f"seed = {index}", f"replications = {rng.choice([4, 6, 10])}",
+    lines = ["[scenario]", f"seed = {index}", f"replications = {rng.choice([4, 6, 10])}",
              "[network]", "latency = uniform(10 ms, 100 ms)", "[overlay]", f"nodes = {rng.choice([40, 80])}",
              "[workload w]", "kind = publish", "publications = 3", "[failure f]", "kind = crash", "at = 0 s",
              "[sweep]", f"failure.f.fraction = 0 % .. {rng.choice([20, 40, 60])} % step 10 %"]

@@ -14,7 +14,6 @@ if not shutil.which("gnuplot"):
     sys.exit()
 
 BASE = """[scenario]
-defaults = 3
 replications = 1
 [network]
 latency = 10 ms

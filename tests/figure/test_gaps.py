@@ -74,7 +74,7 @@ def generate(number):
     load = (STREAM if is_stream else CALLS).format(
         arrivals=arrivals, transport="datagram" if is_slow else rng.choice(["stream", "datagram"]),
         deadline=400 if is_slow else rng.choice([400, 5000]))
-    source = (f"[scenario]\ndefaults = 3\nseed = {number}\nduration = {DURATION} s\n"
+    source = (f"[scenario]\nseed = {number}\nduration = {DURATION} s\n"
               f"replications = {rng.choice([1, 2, 5])}\n[network]\nlatency = 1 ms\n{load}"
               f"[failure outage]\nkind = {kind}\nnodes = 1\nat = {begin} s\n{ending}\n")
     return Scenario(source, "deliveries" if is_stream else "completed_per_s", interval, is_slow, begin, until)
@@ -117,7 +117,7 @@ for index in map(int, os.environ.get("SCENARIOS", "").split() or range(200 if SL
 
 for seconds in 0.7, 1, 1.7:
     stream = STREAM.format(arrivals=f"{seconds} s")
-    run(write("s.ini", f"[scenario]\ndefaults = 3\nduration = {DURATION} s\nreplications = 1\n[network]\n"
+    run(write("s.ini", f"[scenario]\nduration = {DURATION} s\nreplications = 1\n[network]\n"
                        f"latency = 1 ms\n{stream}[failure leaf]\nkind = crash\nnodes = 3\nat = 30.2 s\n"))
     text("plot", "out")
     per_publication = [(start, rate * seconds) for start, rate in points("rate")[::2]]
@@ -126,7 +126,7 @@ for seconds in 0.7, 1, 1.7:
 
 for seconds in 1, 1.7, 3:
     stream = STREAM.format(arrivals=f"{seconds} s").replace("duration = 59 s", "publications = 12")
-    run(write("s.ini", f"[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 1 ms\n{stream}"))
+    run(write("s.ini", f"[scenario]\nreplications = 1\n[network]\nlatency = 1 ms\n{stream}"))
     text("plot", "out")
     last_time, last_rate = points("rate")[-1]
     check(abs(last_rate * seconds / 3 - 1) <= 0.1 and last_time <= 12 * seconds,

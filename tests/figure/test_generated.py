@@ -57,7 +57,7 @@ def failure(rng):
 
 
 def scenario(rng, number):
-    lines = ["[scenario]", "defaults = 3", f"seed = {number}", "replications = 3"]
+    lines = ["[scenario]", f"seed = {number}", "replications = 3"]
     lines += ["precision = 20 %", "replications-max = 6"] if number % 3 != 1 else []
     lines += ["drain = 50 ms"] if number % 5 == 2 else []
     lines += ["[network]", "latency = uniform(5 ms, 60 ms)", "[overlay]", "kind = kary-tree", "arity = 2",

@@ -9,7 +9,6 @@ from lab import HERE, check, end, equal, run, text, write
 TREE = Path(HERE, "../..")
 BUSY = """
 [scenario]
-defaults = 3
 duration = 30 s
 replications = 1
 [network]

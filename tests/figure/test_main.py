@@ -45,7 +45,7 @@ RING = "[variant chain]\n[variant ring]\noverlay.kind = ring\n"
 
 
 def study(sections, answer="", replications=1):
-    settings = f"[scenario]\ndefaults = 3\nreplications = {replications}\n"
+    settings = f"[scenario]\nreplications = {replications}\n"
     settings += f"answer = {answer}\n" if answer else ""
     run(write("s.ini", settings + CHAIN + sections), "-j", 1)
 
@@ -111,7 +111,6 @@ study(SOURCE.replace("9500 ms", "uniform(5 s, 15 s)") + "recover-after = 2 s\n",
 equal(files(on_terminal())[0], "summary", "at random times, a curve would stay at 100 %, so it is not the main figure")
 
 QUEUE = """[scenario]
-defaults = 3
 replications = 1
 duration = 20 s
 [network]

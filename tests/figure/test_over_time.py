@@ -16,7 +16,6 @@ if not shutil.which("gnuplot"):
     sys.exit()
 
 BASE = """[scenario]
-defaults = 3
 replications = {runs}
 [network]
 latency = 10 ms
@@ -109,7 +108,6 @@ for count, has_bands in (2, True), (3, False):
     equal((bands == "1", "omitted" in caption("time")), (has_bands, not has_bands), f"{count} bands that overlap")
 
 CALLS = """[scenario]
-defaults = 3
 replications = 1
 duration = 60 s
 [network]

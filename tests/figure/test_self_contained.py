@@ -96,7 +96,7 @@ def repaired_tree() -> None:
           "five first copies, of which two are highlighted, in the colours of the legend")
     check("new link" in caption("map") and "new link" in caption("shaded"), "both maps have the new links")
 
-    run(write("plain.ini", "[scenario]\ndefaults = 3\nreplications = 1\n" + tree), "-j", 1)
+    run(write("plain.ini", "[scenario]\nreplications = 1\n" + tree), "-j", 1)
     check("overlay.svg" not in text("plot", "out"), "programs get the same list as before")
 
 

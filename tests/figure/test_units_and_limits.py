@@ -73,7 +73,7 @@ has("p", "and 2 further limits", "and counts the others")
 
 # ---- calls or messages ----
 
-HOSTS = ("[scenario]\ndefaults = 3\nreplications = 2\nduration = 2 s\n[network]\nlatency = 10 ms\n[overlay]\n"
+HOSTS = ("[scenario]\nreplications = 2\nduration = 2 s\n[network]\nlatency = 10 ms\n[overlay]\n"
          "kind = complete\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n")
 CALLS = ("[rpc api]\nserver = b\nservice-time = 5 ms\n"
          "[rpc-client c]\nprocesses = a\nrpc = api\ncalls = 20\narrivals = 50 ms\n")

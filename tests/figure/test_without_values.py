@@ -5,7 +5,7 @@ from pathlib import Path
 from drawn import data, texts
 from lab import banyan, check, end, text, write
 
-HEAD = "[scenario]\ndefaults = 3\nreplications = 2\nduration = 15 s\n[network]\nlatency = uniform(10 ms, 50 ms)\n"
+HEAD = "[scenario]\nreplications = 2\nduration = 15 s\n[network]\nlatency = uniform(10 ms, 50 ms)\n"
 NO_RECEIVER = "[overlay]\nkind = kary-tree\nnodes = 15\n[protocol]\nkind = tree\n[workload w]\nkind = publish\n" \
     "[failure f]\nkind = crash\nfraction = 100 %\nspare = source\nat = 50 ms\nrecover-after = 20 s\n" \
     "[sweep]\noverlay.arity = 2, 3\n"

@@ -163,7 +163,7 @@ for name, content in {"u.json": '{"directed": false, "data": [{"source": "n0", "
 # ---- repair along directed links, after the crashes have cut off the root ----
 COUNT = 10000
 write("deep.csv", "source,target\n" + lines(f"n{i},n{(i * k + 1) % COUNT}" for i in range(COUNT) for k in (1, 7, 31)))
-write("s.ini", "[scenario]\ndefaults = 2\nreplications = 1\nduration = 14 s\n[network]\n"
+write("s.ini", "[scenario]\nties = by-number\ncost-window = run\nreplications = 1\nduration = 14 s\n[network]\n"
       "latency = uniform(10 ms, 50 ms)\n[overlay]\nkind = file\npath = deep.csv\ndirected = yes\n[protocol]\n"
       "kind = tree\nrepair = neighbor\n[workload w]\nkind = publish\n[record]\nmessages = yes\n"
       "[failure c]\nkind = crash\nat = 2 s\nfraction = 20 %\n")

@@ -4,7 +4,7 @@ import json
 
 from lab import banyan, check, end, equal, run, says, write
 
-FLOOD = ("[scenario]\ndefaults = 3\nreplications = 1\n[protocol]\nkind = flood\n"
+FLOOD = ("[scenario]\nreplications = 1\n[protocol]\nkind = flood\n"
          "[workload w]\nkind = publish\npublications = 1\n")
 
 

@@ -66,10 +66,8 @@ for page in sim/docs/*.md sim/docs/details/*.md; do
 done
 
 mapfile -t pages < <(find sim/docs -name '*.md' ! -path 'sim/docs/reference/*')
-awk '/^\[scenario\]/ { start = FNR } /^defaults = 3/ { start = 0 }
-     start && /^```/ { print "# " FILENAME ":" start; start = 0; found = 1 }
-     END { exit found }' README.md topologies/README.md "${pages[@]}"
-outcome $? "every example has the newest set of defaults"
+grep -nE 'defaults = [0-9]' README.md topologies/README.md "${pages[@]}" | sed 's/^/# /' | (! grep .)
+outcome $? "no page has the key defaults"
 
 awk 'function finish() { for (name in unused) { print "# " page ": " name; found = 1; delete unused[name] } }
      FNR == 1 { finish(); page = FILENAME }

@@ -23,7 +23,7 @@ screens: dict[str, str] = {}
 
 def runs(name: str, sections: str, threads: int, network: str = "", stream: str = "interval = 0.5 s\nduration = 30 s"
          ) -> list[Run]:
-    scenario = (f"[scenario]\ndefaults = 3\nreplications = 3\n[network]\nlatency = uniform(10 ms, 30 ms)\n{network}\n"
+    scenario = (f"[scenario]\nreplications = 3\n[network]\nlatency = uniform(10 ms, 30 ms)\n{network}\n"
                 f"[record]\ndeliveries = yes\n[workload w]\nkind = publish\n{stream}\n{sections}")
     done = banyan("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1, "--threads", threads)
     if done.returncode or "one thread was used" in done.stderr:

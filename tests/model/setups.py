@@ -3,7 +3,7 @@
 
 A producer sends ten messages, from 0 s to 9 s, and a hop takes 10 ms."""
 
-NETWORK = """scenario: defaults = 3; duration = 60 s
+NETWORK = """scenario: replications = 10; duration = 60 s
 network: latency = 10 ms
 overlay: nodes = 4"""
 HOSTS = NETWORK + "\nprocess a: node = 0\nprocess b: node = 1"

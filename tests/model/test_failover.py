@@ -5,7 +5,7 @@ import itertools
 from lab import check, end, equal, says, write
 from rows import notes_on, run, scenario, values
 
-BASE = """scenario: defaults = 3; duration = 60 s
+BASE = """scenario: replications = 10; duration = 60 s
 network: latency = 10 ms
 overlay: nodes = 4
 process client: node = 0

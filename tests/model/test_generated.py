@@ -57,7 +57,7 @@ class Case:
 
     def network(self, seed: int) -> None:
         duration = RECOVERY + 60 * self.hop
-        self.add(f"scenario: defaults = 3; seed = {seed}; replications = 1; duration = {duration:.0f} s",
+        self.add(f"scenario: seed = {seed}; replications = 1; duration = {duration:.0f} s",
                  f"network: latency = {self.latency} s", f"overlay: kind = ring; nodes = {NODES}")
         if self.rate < math.inf:
             for link in self.pick([["upload"], ["download"], ["upload", "download"]]):

@@ -7,7 +7,7 @@ from lab import HERE, banyan, check, end, equal, text, write
 from rows import Row, run, values
 from screen_reader import unwrapped
 
-HEAD = "[scenario]\ndefaults = 3\nduration = 30 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
+HEAD = "[scenario]\nduration = 30 s\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 3\n" \
        "[process a]\nnode = 1\n[process b]\nnode = 2\n"
 TRAFFIC = "[producer p]\nprocesses = a\nto = {0}\n[consumer c]\nprocesses = b\nfrom = {1}\n"
 BROKER = "[broker r]\n[amqp-queue r.jobs]\n"

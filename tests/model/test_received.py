@@ -6,7 +6,7 @@ from lab import check, end, equal, query, text, write
 from rows import run, scenario
 
 # Ten messages are due at 1 s, 2 s, and so on.
-HEAD = """scenario: defaults = 3; duration = 30 s
+HEAD = """scenario: replications = 10; duration = 30 s
           network: latency = 10 ms
           overlay: nodes = 5
           process a: node = 0

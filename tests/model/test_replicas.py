@@ -3,7 +3,7 @@
 from lab import check, end, equal, write
 from rows import run, scenario, values
 
-BASE = """scenario: defaults = 3; duration = 40 s
+BASE = """scenario: replications = 10; duration = 40 s
 network: latency = 10 ms
 overlay: nodes = 12
 process client: count = 6; node = 0..5

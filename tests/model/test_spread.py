@@ -12,7 +12,7 @@ from rows import run, scenario, values
 SERVERS = 4
 SERVICE_MS = 10
 ROUND_TRIP_MS = 2
-LOADED = f"""scenario: defaults = 3; duration = 100 s
+LOADED = f"""scenario: duration = 100 s
 network: latency = {ROUND_TRIP_MS / 2} ms
 overlay: nodes = {SERVERS + 1}
 process client: node = 0
@@ -60,7 +60,7 @@ def load():
 
 # ---- three servers, whose round trips take 20, 40 and 80 ms; in an open loop, call n begins at n seconds ----
 
-THREE = """scenario: defaults = 3; duration = 60 s
+THREE = """scenario: duration = 60 s
 network: latency = 40 ms
 link 0-1: latency = 10 ms
 link 0-2: latency = 20 ms

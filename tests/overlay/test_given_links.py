@@ -78,8 +78,8 @@ FULL = scenario("full.csv", "r", protocol="tree\nrepair = neighbor", more=CRASH)
 ratio, said = outcome(FULL, "--set", "protocol.max-degree=1")
 check(ratio == round(2 / 3, 4) and "had max-degree children" in said, "a note names max-degree if it leaves a node out",
       said)
-equal(outcome(FULL, "--set", "scenario.defaults=2")[0], 1, "defaults = 2 supplies nothing that conflicts")
-said = text("check", "s.ini", "--set", "scenario.defaults=2")
+equal(outcome(FULL)[0], 1, "the defaults supply nothing that conflicts")
+said = text("check", "s.ini")
 check("new-root" not in said and "max-degree" not in said, "neither new-root nor max-degree", said)
 
 for key in ("new-root = yes", "join = latency"):

@@ -105,7 +105,7 @@ def messages() -> None:
 
 def choice() -> None:
     """Node 2 must serve 32 children, which is more than any limit that the search tries."""
-    question = write("q.ini", "[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n"
+    question = write("q.ini", "[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n"
                      "[overlay]\nkind = kary-tree\narity = 16\nnodes = 49\nparents = 2\n"
                      "[workload w]\nkind = publish\nsize = 10 kB\n[failure f]\nkind = crash\nnodes = 1\n"
                      "[expect goal]\nmetric = delivery_ratio\nop = ge\nvalue = 90 %\n")

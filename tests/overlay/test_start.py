@@ -15,7 +15,7 @@ CHURN = ("[failure churn]\nkind = churn\nsession = exponential(40 s)\ndowntime =
          "[failure crash]\nkind = crash\nfraction = 20 %\nat = 2 s\n")
 
 
-def scenario(overlay: str, nodes: int, more: str = "", settings: str = "defaults = 2") -> str:
+def scenario(overlay: str, nodes: int, more: str = "", settings: str = "ties = by-number\ncost-window = run") -> str:
     return write("s.ini", f"[scenario]\n{settings}\nreplications = {5 if SLOW else 2}\n"
                           "[network]\nlatency = uniform(10 ms, 100 ms)\n"
                           f"[overlay]\nkind = {overlay}\nnodes = {nodes}\n[protocol]\nkind = flood\n"

@@ -4,7 +4,7 @@
  * A kind has the form protocol/flood.  The scenarios are stored as text, because each new key changes what is drawn. */
 #include "combinations/models.h"
 
-enum { SETS_OF_DEFAULTS = 3, MOST_ATTEMPTS = 200, MOST_EVENTS = 60000 };
+enum { PER_ROUND = 3, MOST_ATTEMPTS = 200, MOST_EVENTS = 60000 };
 
 #define FILES "../../topologies/"
 #define BALTIC "overlay.kind=file;overlay.path=" FILES "baltic.graphml;protocol.kind=tree;workload.w.kind=publish;"
@@ -120,12 +120,11 @@ static void print_scenarios(const char *name, const Order *order, uint32_t per_s
         return;
 
     uint32_t printed = 0;
-    for (uint32_t attempt = 0; printed < per_set * SETS_OF_DEFAULTS; attempt++) {
+    for (uint32_t attempt = 0; printed < per_set * PER_ROUND; attempt++) {
         if (attempt == MOST_ATTEMPTS)
             g_error("no scenario with %s runs", name);
 
         g_auto(Draft) draft = draft_new(name, attempt, attempt % 4 == 3 ? 70 : 16 + 2 * (attempt % 8), 0.25);
-        draft_set(&draft, "scenario.defaults=%u", SETS_OF_DEFAULTS - printed % SETS_OF_DEFAULTS);
         draw_order(&draft, order);
 
         /* Without a duration, the defaults decide when a run ends. */

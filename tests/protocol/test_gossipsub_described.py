@@ -5,7 +5,6 @@ import re
 from lab import banyan, check, end, equal, run, text, write
 
 FILE = write("s.ini", """[scenario]
-defaults = 3
 replications = 1
 duration = 10 s
 [network]

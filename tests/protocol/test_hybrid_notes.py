@@ -30,7 +30,7 @@ said = notes(plumtree("kary-tree\narity = 4", workload="publications = 1"))
 check("no spare links" in said and "tree-mesh" in said and "recover = yes" in said and "floods" not in said,
       "on a tree, Plumtree has no spare links, and its flood costs nothing", said)
 for overlay in ("ring", "complete", "hyparview"):
-    said = notes(plumtree(overlay), "--set=scenario.defaults=2")
+    said = notes(plumtree(overlay), "--set=scenario.settle=60s")
     check("spare" not in said, f"{overlay} has some", said)
 
 # A flood on this mesh sends 2 * 125 - 49 = 201 copies, and the tree 49.  Two publications each: 201 / 250.

@@ -20,7 +20,6 @@ GROUPS = "".join(f"[group g{i}]\nmembers = 80 %\nsession = exponential(2 s)\ndow
 # Jitter lets messages overtake each other, and a pause collects several changes.
 FILE = write("s.ini", """
 [scenario]
-defaults = 3
 replications = 1
 duration = 6 s
 settle = 2 s

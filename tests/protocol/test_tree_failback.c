@@ -136,7 +136,7 @@ static const Shape shapes[] = {
 static GString *scenario_draw(Random *random, const Shape *shape, const char *warmup, const char *keys)
 {
     GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "[scenario];defaults = 3;settle = 0 s;duration = 65 s;warmup = %s;", warmup);
+    g_string_append_printf(text, "[scenario];replications = 10;settle = 0 s;duration = 65 s;warmup = %s;", warmup);
     g_string_append_printf(text, "[network];sites = 3;connection-timeout = 3 s;latency = %s;",
                            PICK(random, "20 ms", "uniform(5 ms, 60 ms)"));
     g_string_append_printf(text, "[overlay];nodes = %s;kind = %s;", PICK(random, "20", "31", "45"), shape->overlay);

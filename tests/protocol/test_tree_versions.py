@@ -2,7 +2,7 @@
 """A tree behaves, and is described, alike with and without `repair`, `recover` and `prune`."""
 from lab import banyan, check, end, equal, run, says, write
 
-HEAD = "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 100 ms\n"
+HEAD = "[scenario]\nreplications = 1\n[network]\nlatency = 100 ms\n"
 BINARY = "kind = kary-tree\narity = 2\nnodes = 7"
 CHAIN = "kind = chain\nnodes = 3"
 LEAVES = "[failure c]\nkind = churn\nnodes = 1\nbegin = up\nsession = 5.5 s\ndowntime = 1 h\ngraceful = 100 %"

@@ -8,7 +8,6 @@ course=${tree:?}/scenarios/write
 
 for scenario in "$course"/*.ini; do
     name=$(basename "$scenario" .ini)
-    shows 0 '^defaults = 3$' "$name has the newest set of defaults" cat "$scenario"
     shows 0 'holds|hold' "the solution of $name passes" "$BANYAN" run "$scenario" --strict --fresh --all \
         --plugin "$course/solutions/$name.py"
     shows 3 '\[expect ' "the skeleton of $name fails" "$BANYAN" run "$scenario" --fresh --replications 1 \

@@ -26,7 +26,7 @@ sys.path.insert(0, str(ROOT / "sim/python"))
 import banyan  # noqa: E402
 
 # Messages expire in few runs of the first variant, and in none of the second.
-RARE = """[scenario]\ndefaults = 3\nreplications = 10\nduration = 10 s\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 2
+RARE = """[scenario]\nreplications = 10\nduration = 10 s\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 2
 [process p]\nnode = 0\n[queue q]\nnode = 0
 [producer in]\nprocesses = p\nto = q\narrivals = exponential(100 ms)\ncount = 30\nttl = 300 ms
 [consumer out]\nprocesses = p\nfrom = q\nservice-time = exponential(60 ms)

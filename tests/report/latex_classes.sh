@@ -46,7 +46,7 @@ if kpsewhich beamer.cls > /dev/null && kpsewhich pgfmath.sty > /dev/null; then
         \\begin{frame}[allowframebreaks]\\input{compare}\\end{frame}")" "" "and on a slide"
 fi
 
-printf '%s\n' '[scenario]' 'defaults = 3' 'replications = 2' '[network]' 'latency = uniform(10 ms, 100 ms)' '[overlay]' \
+printf '%s\n' '[scenario]' 'replications = 2' '[network]' 'latency = uniform(10 ms, 100 ms)' '[overlay]' \
     'kind = kary-tree' 'nodes = 30' '[protocol]' 'kind = tree' '[workload w]' 'kind = publish' 'publications = 30' \
     'interval = 100 ms' '[failure f]' 'kind = crash' 'nodes = 1' 'at = 2 s' > eight.ini
 printf '[variant tree-of-arity-%s]\noverlay.arity = %s\n' 2 2 3 3 4 4 5 5 6 6 7 7 8 8 9 9 >> eight.ini

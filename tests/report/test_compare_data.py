@@ -9,7 +9,7 @@ from lab import ask, check, end, equal, query, run, text, write
 
 OUTAGES = ("[overlay] nodes = 6; [failure f] kind = crash; nodes = 1; at = 2.5 s; [variant chain] "
            "[variant ring] overlay.kind = ring; [sweep] failure.f.recover-after = 2 s, 6 s")
-HOSTS = ("[scenario]; defaults = 3; replications = 1; duration = 20 s; [network]; latency = 10 ms; [overlay]; "
+HOSTS = ("[scenario]; replications = 1; duration = 20 s; [network]; latency = 10 ms; [overlay]; "
          "nodes = 2; [process a]; node = 0; [process b]; node = 1; [variant calm]; [variant hit]; "
          "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 3.5 s; ")
 CALLS = "[rpc r]; server = b; [rpc-client c]; processes = a; rpc = r; calls = 9; loop = open; arrivals = 1 s"

@@ -45,7 +45,7 @@ CASES = {
 
 
 def use(scenario):
-    return write("s.ini", f"[scenario]; defaults = 3; {scenario}\n".replace("; ", "\n"))
+    return write("s.ini", f"[scenario]; replications = 10; {scenario}\n".replace("; ", "\n"))
 
 
 def intervals(scenario):

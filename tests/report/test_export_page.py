@@ -11,7 +11,7 @@ from statistics import mean
 from lab import HERE, ask, check, end, equal, near, run, text, write
 
 PAGE = Path(HERE, "../../sim/docs/details/exports.md").read_text(encoding="utf-8")
-SCENARIO = """[scenario]\ndefaults = 3\nreplications = 7\n[network]\nlatency = uniform(10 ms, 90 ms)
+SCENARIO = """[scenario]\nreplications = 7\n[network]\nlatency = uniform(10 ms, 90 ms)
 [overlay]\nkind = random-regular\ndegree = 4\nnodes = 30\n[workload news]\nkind = publish
 [failure crash]\nkind = crash\nat = 0 s\n[expect sent]\nmetric = messages\nop = gt\nvalue = 0
 [sweep]\nfailure.crash.fraction = 10 %, 30 %\n"""

@@ -179,7 +179,7 @@ def relay_of_a_tree():
 
 
 def relay_of_calls():
-    calls = ("[scenario]\ndefaults = 3\nduration = 8 s\n[network]\nlatency = 10 ms\nloss = {} %\n"
+    calls = ("[scenario]\nreplications = 10\nduration = 8 s\n[network]\nlatency = 10 ms\nloss = {} %\n"
              "[overlay]\nkind = kary-tree\narity = 30\nnodes = 900\n[process server]\nnode = 0\n[process client]\n"
              "node = 899\n[rpc api]\nserver = server\nsemantics = maybe\nroute = overlay\n[rpc-client load]\n"
              "processes = client\nrpc = api\ncalls = 100\narrivals = 50 ms\nloop = open\ndeadline = 1 s\n"

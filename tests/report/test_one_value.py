@@ -8,7 +8,7 @@ from statistics import covariance, fmean, variance
 from document_reader import figures
 from lab import ask, banyan, check, end, equal, query, text, write
 
-TREE = """[scenario]\ndefaults = 3\nreplications = 10\n[network]\nlatency = 10 ms
+TREE = """[scenario]\nreplications = 10\n[network]\nlatency = 10 ms
 [overlay]\nkind = kary-tree\narity = 2\nnodes = 64\n[protocol]\nkind = tree
 [workload news]\nkind = publish\npublications = 1\nstart = 1 s\n"""
 CRASH = "[failure c]\nkind = crash\n"
@@ -89,7 +89,7 @@ def differences():
 
 def counts_that_are_zero():
     """Nobody takes the ten messages from the queue."""
-    scenario = """[scenario]\ndefaults = 3\nduration = 20 s\nreplications = 2\n[network]\nlatency = 10 ms
+    scenario = """[scenario]\nduration = 20 s\nreplications = 2\n[network]\nlatency = 10 ms
 [overlay]\nnodes = 2\n[process a]\nnode = 0\n[broker r]\nnode = 1\n[amqp-queue r.q]
 [producer p]\nprocesses = a\nto = r.q\ncount = 10\n[metric lost]\nof = amqp_dropped_maxlen\nper = producer_sent
 [expect g]\nmetric = amqp_dropped_maxlen\nop = le\nvalue = 0\n[sweep]\namqp-queue.r.q.max-length = """

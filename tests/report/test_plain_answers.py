@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the screens say about equal runs, rare failures, lower bounds, crossovers, written keys and old defaults."""
+"""What the screens say about equal runs, rare failures, lower bounds, crossovers, written keys and the source."""
 import re
 import shutil
 from math import isclose
@@ -16,7 +16,7 @@ PRINTED_INTERVAL = r"\d\.\d+ to \d"
 STREAM = "[workload w]; kind = publish; publications = 10; interval = 500 ms"
 
 
-def said(scenario, *words, command="run", head="defaults = 3"):
+def said(scenario, *words, command="run", head=""):
     """Returns the exit status, and all output in one line."""
     write("s.ini", f"[scenario]; {head}; {scenario}\n".replace("; ", "\n"))
     shutil.rmtree("out", ignore_errors=True)
@@ -184,13 +184,9 @@ def crossover():
                "[sweep]; overlay.nodes = 3, 7, 255", "--metric", "latency_max_ms", command="compare"))
 
 
-def old_defaults():
-    crashes = f"{FIXED}; {TREE}; {ONE}; [failure f]; kind = crash; fraction = 50 %"
-    shows("a source that crashes calls for the newest defaults", r"note: add defaults = 3 to \[scenario\].* source up",
-          said(crashes, head=""))
-    shows("which keep it up", "source stays up", said(crashes), never="add defaults")
-    shows("a scenario that they would not change gets no note", "100", said(f"{FIXED}; {TREE}; {ONE}", head=""),
-          never="defaults")
+def spared_source():
+    shows("a random crash keeps the source up", "source stays up",
+          said(f"{FIXED}; {TREE}; {ONE}; [failure f]; kind = crash; fraction = 50 %"))
 
 
 equal_runs()
@@ -203,5 +199,5 @@ incomplete_pairs()
 differences()
 missing_value()
 crossover()
-old_defaults()
+spared_source()
 end()

@@ -15,7 +15,7 @@ EQUAL = "same in all runs"
 
 
 def use(scenario):
-    write("s.ini", f"[scenario]; defaults = 3; {scenario}\n".replace("; ", "\n"))
+    write("s.ini", f"[scenario]; {scenario}\n".replace("; ", "\n"))
 
 
 def estimate(metric, *options):

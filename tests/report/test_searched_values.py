@@ -16,7 +16,7 @@ def answer(*words):
 
 
 def scenario(rng, metric, op, value, protocol):
-    return (f"[scenario]; defaults = 3; seed = {rng.randrange(1000)}; replications-max = 12; [network]; "
+    return (f"[scenario]; replications = 10; seed = {rng.randrange(1000)}; replications-max = 12; [network]; "
             f"latency = uniform(5 ms, 40 ms); loss = {rng.choice([2, 3, 4])} %; [overlay]; kind = kary-tree; "
             f"arity = 2; nodes = {rng.randrange(6, 12)}; [workload w]; kind = publish; publications = 5; {protocol}; "
             f"[expect goal]; metric = {metric}; op = {op}; value = {value}\n").replace("; ", "\n")
@@ -46,7 +46,7 @@ for number in range(4 if SLOW else 1):
           f"choose {number}", best)
 
 # `choose` prints only the lower end, of runs with seeds of their own.  Runs without a miss have the same with any seed.
-write("s.ini", ("[scenario]; defaults = 3; [network]; latency = uniform(5 ms, 40 ms); [overlay]; kind = star; "
+write("s.ini", ("[scenario]; replications = 10; [network]; latency = uniform(5 ms, 40 ms); [overlay]; kind = star; "
                 "nodes = 4; [workload w]; kind = publish; publications = 3; [failure f]; kind = crash; count = 1; "
                 "[expect goal]; metric = delivery_ratio; op = ge; value = 99.999 %\n").replace("; ", "\n"))
 shown = " ".join(banyan("choose", "s.ini", "-j", 1, "-o", "perfect").stdout.split())

@@ -7,7 +7,6 @@ from lab import ask, banyan, check, end, write
 
 SCENARIO = """\
 [scenario]
-defaults = 3
 replications = 10
 {scenario}
 [network]

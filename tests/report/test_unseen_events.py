@@ -116,7 +116,7 @@ def covers(found, truth):
 
 
 def use(scenario):
-    write("s.ini", f"[scenario]; defaults = 3; {scenario}\n".replace("; ", "\n"))
+    write("s.ini", f"[scenario]; {scenario}\n".replace("; ", "\n"))
 
 
 def width(found):

@@ -7,7 +7,7 @@ from lab import HERE, banyan, check, end, equal, run, says, text, write
 
 TREE = Path(HERE, "../..")
 ORDERS = re.search(r"```ini orders.ini\n(.*?)```", (TREE / "sim/docs/messaging.md").read_text("utf-8"), re.S)[1]
-NETWORK = "[scenario]\ndefaults = 3\n[network]\nlatency = 10 ms\n"
+NETWORK = "[scenario]\nreplications = 10\n[network]\nlatency = 10 ms\n"
 PUBLISH = NETWORK + "[workload w]\nkind = publish\npublications = 1\n"
 FLOOD = PUBLISH + "[protocol]\nkind = flood\n[overlay]\nkind = full-mesh\nnodes = 6\n"
 
@@ -31,7 +31,7 @@ def names_example(output):
 
 
 def sections_of_one_variant():
-    keys = [key for key in numeric_keys(ORDERS) if key[0] != "scenario.defaults"]       # it is common to all runs
+    keys = [key for key in numeric_keys(ORDERS)]
     check(len(keys) >= 10, "the manual's example has numeric keys", keys)
     for path, number, unit in keys:
         other = (number + 1) % 3 if number < 3 and not unit else number + 1

@@ -6,7 +6,7 @@ import subprocess
 from lab import check, end, write
 
 TREE = """[scenario]
-defaults = 3
+replications = 10
 [network]
 latency = 10 ms
 [protocol]

@@ -4,7 +4,7 @@ import os
 
 from lab import ask, banyan, check, end, equal, write
 
-STAR = """[scenario]\ndefaults = 3\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 11
+STAR = """[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\nnodes = 11
 [workload news]\nkind = publish\npublications = 1\n[protocol]\nkind = flood\n"""
 RUN = "run", "-j", 1, "--fresh", "--strict"
 

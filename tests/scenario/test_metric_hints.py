@@ -7,7 +7,7 @@ from contextlib import closing
 from by_hand import metrics, scenario
 from lab import banyan, check, end, run, says, write
 
-CALLS = ("[scenario]\ndefaults = 3\nduration = 20 s\n[network]\nlatency = 5 ms\n[overlay]\nnodes = 2\n"
+CALLS = ("[scenario]\nreplications = 10\nduration = 20 s\n[network]\nlatency = 5 ms\n[overlay]\nnodes = 2\n"
          "[process client]\nnode = 0\n[process server]\nnode = 1\n[variant rpc]\nrpc.svc.server = server\n"
          "rpc-client.c.processes = client\nrpc-client.c.rpc = svc\n")
 

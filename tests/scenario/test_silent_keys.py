@@ -73,11 +73,11 @@ def crashed(scenario: str, *sets: str) -> Any:
 
 says(2, "'fraction'", "budget gets a hint", "check", write("s.ini", STAR + "budget = 20 %\n"))
 BOTH = STAR.replace("kind = attack", "kind = crash\nfraction = 20 %") + "[sweep]\nfailure.f.kind = crash, attack\n"
-equal(crashed(BOTH, "scenario.defaults=3"), [(4,), (4,)], "one fraction for both kinds")
-for defaults, ratio in (3, 1), (2, None):
-    rows = metrics(STAR + "fraction = 20 %\n", f"scenario.defaults={defaults}")
-    equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio, f"the source with defaults = {defaults}")
-equal(crashed(STAR + "count = 21\n", "scenario.defaults=3"), [(21,), (21,)], "a count that needs the source wins")
+equal(crashed(BOTH), [(4,), (4,)], "one fraction for both kinds")
+for spare, ratio in ("", 1), ("spare = none\n", None):
+    rows = metrics(STAR + "fraction = 20 %\n" + spare)
+    equal(rows[0][2] if rows[0][1] == "delivery_ratio" else None, ratio, f"the source with {spare.strip() or 'the defaults'}")
+equal(crashed(STAR + "count = 21\n"), [(21,), (21,)], "a count that needs the source wins")
 INHERITED = BOTH.partition("[sweep]")[0] + "spare = source\n[variant a]\nfailure.f.kind = attack\n"
 equal(crashed(f"{INHERITED}failure.f.count = 10\n"), [(10,), (10,)], "count wins over an inherited fraction")
 says(0, "has no effect, because 'count' wins", "and over a written one", "check",

@@ -185,7 +185,7 @@ class Scenario:
 
     def text(self):
         sections = {
-            "scenario": dict(defaults=3, replications=1, seed=self.seed, ties=self.ties, deadline=self.deadline,
+            "scenario": dict(replications=1, seed=self.seed, ties=self.ties, deadline=self.deadline,
                              warmup=self.warmup or None, settle=self.settle or None, duration=self.duration,
                              drain=self.drain),
             "network": dict(latency="matrix(latency.csv, ns, one-way, form = matrix)", placement="in-order",

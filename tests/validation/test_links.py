@@ -112,7 +112,7 @@ def repair_case(case: int, directed: bool, repair: str = "neighbor") -> tuple[nx
     graph = random_graph(draw, directed)
     sources = draw.sample([node for node in graph if graph.degree(node)], draw.choice([1, 1, 2, 3]))
 
-    scenario = head(graph, draw, draw.choice(["", "", "defaults = 2\nsettle = 0 s\n"]))
+    scenario = head(graph, draw, draw.choice(["", "", "ties = by-number\ncost-window = run\nsettle = 0 s\n"]))
     scenario += f"[protocol]\nkind = tree\nrepair = {repair}\n"
     scenario += draw.choice(["", "spanning = latency\n", "spanning = random\n"]) + draw.choice(["", "recover = yes\n"])
     scenario += draw.choice(["", "", "over = connection\n", "clock = synchronous\n"])

@@ -32,12 +32,8 @@ static void add_key(GString *page, const Param *param)
         g_string_append_printf(page, ", %s", range);
 
     g_string_append(page, " | ");
-    reference_text(page, param->fallback ? param->fallback : "required");
-    g_autofree char *rules = key_defaults_text(param);
-    if (rules) {
-        g_string_append(page, "; ");
-        reference_text(page, rules);
-    }
+    g_autofree char *usual = key_default_text(param);
+    reference_text(page, usual ? usual : "required");
     g_string_append(page, " | ");
     reference_text(page, param->help);
     add_facts(page, param);

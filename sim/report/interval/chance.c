@@ -383,13 +383,9 @@ static unsigned chance_of_protocol(const RunSet *runs, const Section *protocol)
 
 /* ---- ties ---- */
 
-/* The setting of a search lacks the values that `defaults` supplies. */
 bool has_random_ties(const Ini *setting)
 {
-    const Section *scenario = settings_section(setting, "scenario");
-    if (written_value(scenario, "ties"))
-        return has_value(scenario, "ties", "random");
-    return value_constant(written_or_default(scenario, "defaults")) >= 3;
+    return !has_value(settings_section(setting, "scenario"), "ties", "by-number");
 }
 
 bool has_queues(const RunSet *runs, const Section *section)

@@ -37,8 +37,7 @@ static bool publishes_early(const Scenario *scenario)
 
 static bool needs_settling(const Scenario *scenario, const Ini *setting)
 {
-    if (!scenario->settle_obstacle || settings_defaults(&scenario->settings) == 1 ||
-        entry_of(setting, "scenario", "settle"))
+    if (!scenario->settle_obstacle || entry_of(setting, "scenario", "settle"))
         return false;
 
     Subject subject;

@@ -216,15 +216,15 @@ static bool propose_scaled(VariationBuilder *builder, const Key *key, const char
     return any;
 }
 
-/* Returns the value that the newest defaults would supply, or else `declared`. */
+/* Returns the value that its rule would supply, or else `declared`. */
 static const char *fitted_value(const VariationBuilder *builder, const Key *key, const char *declared)
 {
-    if (!key_default(key->param, DEFAULTS_NEWEST))
+    if (!key_default(key->param))
         return declared;
 
     const Section *section = key->section;
-    const Edit edits[] = { EDIT_NEWEST_DEFAULTS, { section->kind, section->name, key->name, NULL, false } };
-    g_autoptr(Edited) edited = plan_edit(builder->all->plan, key->variant, builder->point, edits, G_N_ELEMENTS(edits));
+    const Edit removal = { section->kind, section->name, key->name, NULL, false };
+    g_autoptr(Edited) edited = plan_edit(builder->all->plan, key->variant, builder->point, &removal, 1);
     const char *value =
         edited->scenario ? scenario_supplied(edited->scenario, section->kind, section->name, key->name) : NULL;
     return value ? value : declared;
@@ -377,9 +377,7 @@ static void build_scenario(VariationBuilder *builder, const Proposal *proposal)
                               .name = g_intern_string(key->section->name),
                               .key = g_intern_string(key->name) };
 
-    /* A default that a later set replaces is always tried, so that the answer names it. */
-    bool is_poor_default = variation->ideal && !varied->written && key_default(key->param, DEFAULTS_NEWEST);
-    if (!is_poor_default && gives_other_variant(builder, proposal))
+    if (gives_other_variant(builder, proposal))
         return;
 
     g_autofree char *problem = NULL;

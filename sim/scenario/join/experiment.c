@@ -36,6 +36,8 @@ static GArray *lines_of(const Join *join, const char *key)
 static const char *value_in(const JoinFile *file, const char *key)
 {
     const Entry *entry = line_in(file, key).entry;
+    if (!entry && g_str_equal(key, "replications") && line_in(file, "first-replication").entry)
+        return G_STRINGIFY(REPLICATIONS_DEFAULT);
     return entry ? entry->value : params_find(settings_params, key)->fallback;
 }
 

@@ -91,16 +91,10 @@ static const char *settle_obstacle_of(const JoinFile *file)
     return obstacle;
 }
 
-/* Returns the line `defaults` of a file that leaves `settle` or `drain` to it; else NULL. */
-static const Entry *supplying_line(const Ini *setting)
+static bool writes_start_and_end(const Ini *setting)
 {
     const Section *section = ini_section(setting, section_kind("scenario"), NULL);
-    const Entry *defaults = section ? section_entry(section, "defaults") : NULL;
-    if (!defaults || g_str_equal(defaults->value, "1"))
-        return NULL;
-
-    bool has_end = section_entry(section, "drain") || section_entry(section, "duration");
-    return has_end && section_entry(section, "settle") ? NULL : defaults;
+    return written_value(section, "settle") && (written_value(section, "drain") || written_value(section, "duration"));
 }
 
 void join_note_settling(const Join *join)
@@ -113,9 +107,8 @@ void join_note_settling(const Join *join)
 
     for (const JoinFile *file = join->files; file < join->files + join->file_count; file++) {
         g_autoptr(Ini) setting = layers_merge_first(file->layers, 0);
-        const Entry *line = settle_obstacle_of(file) ? NULL : supplying_line(setting);
-        if (line)
-            faults_add(file->notes, line->line, "scenario", line->key,
+        if (!settle_obstacle_of(file) && !writes_start_and_end(setting))
+            faults_add(file->notes, 1, NULL, NULL,
                        "together with %s, no variant settles by default and 'drain' is not auto, because %s; so the "
                        "runs can differ from those of %s alone, unless you set 'settle' and 'drain'",
                        cause->path, settle_obstacle_of(cause), file->path);

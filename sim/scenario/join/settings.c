@@ -153,7 +153,7 @@ void join_write_shared(Join *join)
 static const Param *key_with_default(const Section *section)
 {
     for (const Param *param = section->type->params; param && param->type; param++)
-        if (param->fallback && *param->fallback && !key_condition(param, 0) && !key_default(param, DEFAULTS_NEWEST))
+        if (param->fallback && *param->fallback && !key_condition(param, 0) && !key_default(param))
             return param;
     return NULL;
 }

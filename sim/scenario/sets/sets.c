@@ -29,7 +29,7 @@ const Param nodes_params[] = {
 
 KEY_CONDITIONS(nodes_params, { "spare", "the set is drawn at random and the scenario has workloads" })
 
-KEY_DEFAULTS(nodes_params, { 3, "spare", DEFAULT_SPARE_TEXT, default_spare })
+KEY_DEFAULTS(nodes_params, { "spare", DEFAULT_SPARE_TEXT, default_spare })
 
 bool node_set_is_drawn(const NodeSet *set)
 {

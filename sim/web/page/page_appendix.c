@@ -79,8 +79,7 @@ static void add_supplied_values(const Page *page)
 
     g_ptr_array_add(lines, NULL);
     g_autofree char *code = g_strjoinv("\n", (char **)lines->pdata);
-    document_paragraph(page->document,
-                       "The key \"defaults\" selects a numbered set of default values. It has supplied these:");
+    document_paragraph(page->document, "Banyan chose these values for keys that the scenario does not write:");
     document_code(page->document, code);
 }
 

@@ -51,13 +51,13 @@ def put(scenario, path, value):
 
 def multicast(r):
     size, interval = r.choice([1, 1, 8, 20, 100]), r.choice([250, 500, 500])
-    s = {"scenario": {"defaults": 3, "replications": 6, "seed": r.randrange(1, 1000)},
+    s = {"scenario": {"replications": 6, "seed": r.randrange(1, 1000)},
          "network": {"latency": r.choice(["uniform(10 ms, 100 ms)", "uniform(5 ms, 40 ms)", "50 ms"])},
          "overlay": {"nodes": r.choice([30, 30, 40, 40, 60, 100])},
          "workload news": {"kind": "publish", "size": f"{size} kB", "publications": r.choice([12, 20]),
                            "interval": f"{interval} ms"}}
     if r.random() < .1:
-        del s["scenario"]["defaults"]
+        s["scenario"] |= {"settle": "0 s", "ties": "by-number", "cost-window": "run"}
     if size > 1:    # the uplink carries 2.5 to 12 copies of the stream
         s["network"]["upload"] = f"{round(size * 8000 / interval * r.choice([2.5, 4.5, 4.5, 7, 12]))} kbit/s"
     if r.random() < .35:
@@ -86,7 +86,7 @@ def multicast(r):
 
 
 def messaging(r):
-    s = {"scenario": {"defaults": 3, "duration": r.choice(["12 s", "60 s", "60 s"]), "replications": 6,
+    s = {"scenario": {"duration": r.choice(["12 s", "60 s", "60 s"]), "replications": 6,
                       "seed": r.randrange(1, 1000)},
          "network": {"latency": "uniform(5 ms, 40 ms)"}, "overlay": {"nodes": 3},
          "process shop": {"node": 0}, "process office": {"node": 1},
@@ -107,7 +107,7 @@ def messaging(r):
 
 def planted(r):
     """Returns a healthy scenario with one fault, and the names by which `why` may call it."""
-    s = {"scenario": {"defaults": 3, "replications": 2, "seed": r.randrange(1, 1000), "deadline": "1.5 s"},
+    s = {"scenario": {"replications": 2, "seed": r.randrange(1, 1000), "deadline": "1.5 s"},
          "network": {"latency": "uniform(5 ms, 40 ms)", "upload": "20 Mbit/s"},
          "overlay": {"nodes": r.choice([30, 60])},
          "workload news": {"kind": "publish", "size": "8 kB", "publications": 20, "interval": "250 ms"},
@@ -135,7 +135,7 @@ def planted(r):
 
 def files(r):
     """Large files on slow uplinks, where the derived defaults matter."""
-    s = {"scenario": {"defaults": 3, "replications": 3, "seed": r.randrange(1, 1000)},
+    s = {"scenario": {"replications": 3, "seed": r.randrange(1, 1000)},
          "network": {"latency": "uniform(10 ms, 50 ms)", "upload": f"{r.choice([5, 10])} Mbit/s"},
          "overlay": {"nodes": 30},
          "workload news": {"kind": "publish", "size": r.choice(["200 kB", "1 MB"]), "publications": r.choice([4, 8]),
@@ -150,7 +150,7 @@ def files(r):
 
 def with_feature(r, feature):
     """Two variants whose misses come from a group, a node set, the links of sites, or a swept key."""
-    s = {"scenario": {"defaults": 3, "replications": 4, "seed": r.randrange(1, 1000), "deadline": "1 s"},
+    s = {"scenario": {"replications": 4, "seed": r.randrange(1, 1000), "deadline": "1 s"},
          "network": {"latency": "uniform(5 ms, 40 ms)"}, "overlay": {"nodes": 30},
          "workload news": {"kind": "publish", "size": "8 kB", "publications": 20, "interval": "200 ms"},
          "variant tree": family(r, "tree"), "variant gossip": family(r, "gossip")}

@@ -185,7 +185,6 @@ def choose(s):
 
 NOTES = [(r"Set over = connection in \[protocol\]", {"protocol.over": "connection"}),
          (r"Set over-idle = restart in \[protocol\]", {"protocol.over-idle": "restart"}),
-         (r"add defaults = 3 to \[scenario\]", {"scenario.defaults": 3}),
          (r"[Ss]et a longer drain", {"scenario.drain": "60 s"}),
          (r"[Ss]et a longer `?duration", {"scenario.duration": "240 s"}),
          (r"[Ss]et a later start", {"workload.news.start": "20 s"}),

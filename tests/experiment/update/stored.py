@@ -92,7 +92,6 @@ def exports(directory):
 
 # Ten leaves, each 10 ms from the source.
 STAR = """[scenario]
-defaults = 3
 replications = 2
 [network]
 latency = 10 ms

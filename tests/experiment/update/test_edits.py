@@ -24,7 +24,7 @@ MULTICAST = {
              "[overlay]\nnodes = 16\n[nodes some]\nmembers = 30 %\n"
              "[workload news]\nkind = publish\nstart = 2 s\npublications = 4\n"
              "[failure f]\nkind = crash\nat = uniform(3 s, 5 s)\nspare = source\nfraction = 20 %\n",
-    "keys": {**COMMON, ("scenario", "drain"): ["3 s"], ("scenario", "defaults"): [None, 2],
+    "keys": {**COMMON, ("scenario", "drain"): ["3 s"], ("scenario", "ties"): [None, "by-number"],
              ("record", "nodes"): [None, "yes"],
              ("plot p", "y"): [None, "hops_mean\nx = time", "delivery_ratio\nx = time"]},
     "sweeps": {"network.loss": ["0 %", "2 %", "10 %"], "protocol.fanout": [1, 2, 3]},

@@ -18,7 +18,7 @@ from document_reader import without_next_commands
 from lab import BANYAN, SLOW, check, end, query
 
 SECTIONS = {
-    "scenario": "[scenario]\ndefaults = 3\nreplications = {replications}\n",
+    "scenario": "[scenario]\nreplications = {replications}\n",
     "network": "[network]\nlatency = uniform(10 ms, 100 ms)\n",
     "overlay": "[overlay]\nnodes = {nodes}\n",
     "workload": "[workload news]\nkind = publish\npublications = 3\ninterval = 200 ms\n",

@@ -15,7 +15,6 @@ from lab import SLOW, banyan, check, end, text, write
 from stored import ADDITIONS, alter, contents, exports, has_addition, is_kept
 
 SCENARIO = """[scenario]
-defaults = 3
 replications = {replications}
 [network]
 latency = uniform(5 ms, {latency} ms)

@@ -122,7 +122,7 @@ static void a_peak_has_its_width_at_half_height(void)
 }
 
 #define ROW(name, ms) "; row " #name "; interruption_ms: " #ms SERIES("1", "0")
-#define FIRST "[scenario]; defaults = 3" ROW(a, 0) "; delivery_ratio_failure: 1/2; delivery_ratio_during: 1/2"
+#define FIRST "[scenario]" ROW(a, 0) "; delivery_ratio_failure: 1/2; delivery_ratio_during: 1/2"
 #define EIGHT FIRST ROW(b, 1) ROW(c, 1) ROW(d, 1) ROW(e, 1) ROW(f, 1) ROW(g, 1) ROW(h, 1)
 
 static void few_complete_rows_get_strips_by_default(void)

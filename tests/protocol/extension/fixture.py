@@ -28,7 +28,7 @@ def subclass(body):
 
 def small(overlay, nodes, more="", kind="mine"):
     """Write a scenario in which node 0 publishes 2 kB once, when the meshes have formed."""
-    return write("small.ini", "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 10 ms\n"
+    return write("small.ini", "[scenario]\nreplications = 1\n[network]\nlatency = 10 ms\n"
                  f"[overlay]\nkind = {overlay}\nnodes = {nodes}\n[protocol]\nkind = {kind}\n"
                  f"[workload w]\nkind = publish\npublications = 1\nsize = 2 kB\n{more}")
 

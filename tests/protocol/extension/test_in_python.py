@@ -42,7 +42,7 @@ for wait, requests in ("0 s", 4), ("1 s", 3):
 
 # Node 3 asks the mute node 1, and ignores the announcement of node 2 while it waits.
 write("diamond.csv", "from,to,ms\n0,1,10\n0,2,10\n1,3,10\n2,3,20\n")
-write("diamond.ini", "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = link(ms, ms)\n"
+write("diamond.ini", "[scenario]\nreplications = 1\n[network]\nlatency = link(ms, ms)\n"
       "[overlay]\nkind = file\npath = diamond.csv\n[protocol]\nkind = push-first\npushes = 0\n"
       "[workload w]\nkind = publish\npublications = 1\n[failure f]\nkind = mute\nnodes = 1\n")
 for wait, deliveries in ("0 s", 3), ("400 ms", 2):

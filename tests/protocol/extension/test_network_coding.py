@@ -99,7 +99,7 @@ class Simulation:
                 "copies_per_delivery": self.chunks * CHUNK_BYTES / delivered}
 
 
-SCENARIO = write("s.ini", f"[scenario]\ndefaults = 3\nreplications = {RUNS}\n"
+SCENARIO = write("s.ini", f"[scenario]\nreplications = {RUNS}\n"
                  "[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 20 Mbit/s\n"
                  f"[overlay]\nkind = random-regular\nnodes = {NODES}\ndegree = {DEGREE}\n"
                  "[protocol]\nkind = network-coding\n[workload w]\nkind = publish\npublications = 1\nsize = 128 kB\n")

@@ -8,7 +8,6 @@ from fixture import HAS_PYTHON, compiled, settings
 from lab import HERE, SLOW, check, end, run, write
 
 BASE = """[scenario]
-defaults = 3
 replications = 1
 [network]
 latency = uniform(10 ms, 100 ms)
@@ -65,7 +64,7 @@ OTHERS = {
     "node sets with both models": ("[nodes new]\nmembers = 0..14\nprotocol.idontwant = yes\n", []),
     "packets": ("", [*LINKS, "workload.news.packets=4", "protocol.idontwant=yes"]),
     "guarantees, and restarts with state": (CHURN + "keep-state = yes\n", ["record.guarantees=yes"]),
-    "the first defaults": (CHURN, ["scenario.defaults=1"]),
+    "without settling": (CHURN, ["scenario.settle=0 s", "scenario.ties=by-number"]),
 }
 for name, (more, changes) in OTHERS.items():
     same(name, more, changes, extensions=EXTENSIONS if SLOW else EXTENSIONS[1::2])

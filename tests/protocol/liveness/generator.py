@@ -163,7 +163,7 @@ class Case:
         drawn = self.random.sample(range(self.nodes), 2)
         self.sources = self.sources or self.pick([[0], drawn[:1], drawn])
         sections = {
-            "scenario": {"defaults": 3, "seed": self.random.randrange(10**6), "replications": 1,
+            "scenario": {"seed": self.random.randrange(10**6), "replications": 1,
                          "ties": self.pick(["random", "by-number"]), "settle": f"{self.settle} s",
                          "duration": f"{END} s"},
             "network": self.network,

@@ -34,7 +34,7 @@ LATENCIES = ["50 ms", "uniform(10 ms, 100 ms)"]
 def check_complete(protocol, overlay, start):
     sizes = [2, 3, 50, 1000] if SLOW else [2, 3, 50]
     sections = {
-        "scenario": {"defaults": 3, "replications": 1, "drain": "30 s"},
+        "scenario": {"replications": 1, "drain": "30 s"},
         "network": {"latency": LATENCIES[0]},
         "overlay": {**overlay, "nodes": sizes[0]},
         "protocol": protocol,

@@ -24,7 +24,7 @@ def rules(rng):
 
 
 def surroundings(rng, seed, overlay):
-    return (f"[scenario]\ndefaults = 3\nseed = {seed}\nreplications = 1\nsettle = 10 s\n"
+    return (f"[scenario]\nseed = {seed}\nreplications = 1\nsettle = 10 s\n"
             f"[overlay]\nkind = {overlay}\nnodes = {rng.choice([70, 100, 130])}\n"
             f"[workload w]\nkind = publish\npublications = {rng.choice([3, 8])}\n"
             f"source = {rng.choice(['0', 'random'])}\n"

@@ -21,7 +21,7 @@ def scenario_of(seed):
              rng.choice(["", "hold = uniform(0 s, 2 s)"]), rng.choice(["", "", "send-window = 2"]),
              rng.choice(["", "", "over-parallel = 2"])]
 
-    return (f"[scenario]\ndefaults = 3\nseed = {seed}\nreplications = 1\n"
+    return (f"[scenario]\nseed = {seed}\nreplications = 1\n"
             f"[network]\nlatency = uniform(10 ms, 80 ms)\nupload = 20 Mbit/s\n{rng.choice(['', 'loss = 1 %'])}\n"
             f"[overlay]\nkind = {overlay}\nnodes = {rng.choice([40, 60])}\n"
             f"[group g]\nmembers = {rng.choice([40, 70])} %\noverlay = {rng.choice(shapes)}\n"

@@ -12,7 +12,7 @@ STAR = "kind = star\nnodes = 4"
 
 def scenario(protocol, more="", overlay=CHAIN, workload="publications = 1", settings="", network="",
              kind="managed-flood"):
-    return write("s.ini", f"[scenario]\ndefaults = 3\nreplications = 1\n{settings}\n"
+    return write("s.ini", f"[scenario]\nreplications = 1\n{settings}\n"
                           f"[network]\nlatency = 100 ms\n{network}\n"
                           f"[overlay]\n{overlay}\n[protocol]\nkind = {kind}\n{protocol}\n"
                           f"[workload w]\nkind = publish\n{workload}\n{more}\n")

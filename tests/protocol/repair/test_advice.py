@@ -53,10 +53,9 @@ follow("has adopted children", healing("tree-no-limit"), CURE, "protocol.max-deg
 
 flattened = stream(BINARY, "tree; repair = root", more="[failure f]; kind = crash; nodes = 3..9; at = 5 s")
 follow("more than doubled", flattened, REALISM, "protocol.max-degree")
-follow("more than doubled", flattened, REALISM, "scenario.defaults=2")
 
 behind_file = stream(BINARY, REPAIR + "; suspect-busy = yes", "upload = 10 Mbit/s",
-                     "[workload file]; kind = publish; publications = 1; size = 5 MB; [scenario]; defaults = 2")
+                     "[workload file]; kind = publish; publications = 1; size = 5 MB")
 follow("no heartbeat arrived", behind_file, CURE, "protocol.timeout=14s")
 follow("no heartbeat arrived", behind_file, CURE, "protocol.suspect-busy")
 

@@ -4,15 +4,15 @@ from cases import Runs
 from lab import check, end, equal, query, text
 
 # The tree of ../../validation/deployed/scenarios/ngircd.ini.
-TREE = """[scenario]; defaults = 2; replications = 3; [network]; latency = 100 ms
+TREE = """[scenario]; ties = by-number; cost-window = run; replications = 3; [network]; latency = 100 ms
 [overlay]; kind = kary-tree; arity = 2; nodes = 15; [nodes below]; members = 3..4, 7..10
 [protocol]; kind = tree; over = connection; repair = grandparent; max-degree = 0
 [workload news]; kind = publish; start = 250 ms; interval = 500 ms; publications = 100; [failure f]
 """
-STAR = """[scenario]; defaults = 2; replications = 1; [network]; latency = 100 ms; [overlay]; kind = star; nodes = 11
+STAR = """[scenario]; ties = by-number; cost-window = run; replications = 1; [network]; latency = 100 ms; [overlay]; kind = star; nodes = 11
 [protocol]; kind = flood; over = connection; [workload news]; kind = publish; start = 60 s; publications = 20
 """
-SWARM = """[scenario]; defaults = 2; replications = 1; duration = 150 s; [network]; latency = 50 ms; upload = 1 Mbit/s
+SWARM = """[scenario]; ties = by-number; cost-window = run; replications = 1; duration = 150 s; [network]; latency = 50 ms; upload = 1 Mbit/s
 [overlay]; kind = complete; nodes = 17; [protocol]; kind = mesh-pull; over = connection; schedule = rarest-first
 [workload file]; kind = publish; publications = 1; size = 4 MiB; packets = 64
 """

@@ -205,7 +205,7 @@ def shares_after_crash():
 def means(sections):
     path = f"{DIRECTORY}/calls.ini"
     with open(path, "w", encoding="utf-8") as file:
-        file.write("[scenario]\ndefaults = 3\nduration = 60 s\n[network]\nlatency = 50 us\n[overlay]\nnodes = 5\n"
+        file.write("[scenario]\nreplications = 10\nduration = 60 s\n[network]\nlatency = 50 us\n[overlay]\nnodes = 5\n"
                    f"[process client]\nnode = 0\n{sections}")
 
     command = [BANYAN, "run", path, "-o", f"{DIRECTORY}/results", "--fresh", "-j", "1", "--format", "json"]

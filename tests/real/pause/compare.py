@@ -58,7 +58,7 @@ def simulated(sections, stall):
     """The process a talks to b, whose host is paused."""
     path = f"{DIRECTORY}/pause.ini"
     with open(path, "w", encoding="utf-8") as file:
-        file.write("[scenario]\ndefaults = 3\nduration = 20 s\nreplications = 1\n[network]\nlatency = 50 us\n"
+        file.write("[scenario]\nduration = 20 s\nreplications = 1\n[network]\nlatency = 50 us\n"
                    "[overlay]\nnodes = 2\n[process a]\nnode = 0\n[process b]\nnode = 1\n"
                    f"[failure stall]\nkind = pause\nnodes = 1\nat = {stall[0]} s\nuntil = {stall[1]} s\n{sections}")
 

@@ -5,7 +5,7 @@ import re
 from lab import ask, check, end, text, write
 
 # Within a site, the sparse mesh is faster.  But few links join its sites, so it delivers 96.9 % in 1,000 runs.
-write("racks.ini", """[scenario]; defaults = 3; replications = 10; seed = 2; [network]; latency = uniform(5 ms, 15 ms)
+write("racks.ini", """[scenario]; replications = 10; seed = 2; [network]; latency = uniform(5 ms, 15 ms)
 access = 200 us; sites = 3; [overlay]; nodes = 72; kind = random-regular; [protocol]; kind = flood
 [workload config]; kind = publish; publications = 5; interval = 1 s; start = 1 s
 [failure racks]; kind = crash; domains = 12; probability = 5 %
@@ -27,7 +27,7 @@ line = tail("--set=failure.racks.probability=0")
 check(line.startswith("Tail sparse") and "chance" not in line, "without the failure, it is not", line)
 
 # Two M/M/1 queues: 99 % take at most ln(100) / (mu - lambda), which is 77 ms and 10 ms.
-write("calls.ini", """[scenario]; defaults = 3; duration = 20 s; [network]; latency = 1 ms; [overlay]; nodes = 2
+write("calls.ini", """[scenario]; duration = 20 s; [network]; latency = 1 ms; [overlay]; nodes = 2
 [process shop]; node = 0; [process office]; node = 1; [rpc orders]; server = office
 [rpc-client caller]; processes = shop; rpc = orders; loop = open; calls = 10000; arrivals = 40 /s
 [variant slow]; rpc.orders.service-time = exponential(10 ms)

@@ -5,7 +5,6 @@
 #include "report/judge/comparison.h"
 #include "report/judge/expectation.h"
 #include "report/judge/violation.h"
-#include "report/stored/supplied.h"
 #include "world/features/note_topics.h"
 
 #define GOAL(metric, op, value) "metric = " #metric ";op = " #op ";value = " #value
@@ -257,26 +256,6 @@ static void a_difference_has_its_significance(void)
     }
 }
 
-static void describe_suggestion(Samples *samples, GString *out)
-{
-    g_autofree char *lines = g_strconcat(GOAL(messages, ge, 0) SWEEP ";", samples->text, NULL);
-    g_autoptr(Plan) plan = plan_with(lines);
-    g_autoptr(GPtrArray) notices = notices_new();
-    notices_suggest_defaults(plan, samples, notices);
-    g_string_printf(out, "%u", notices->len);
-}
-
-static void new_defaults_are_suggested_if_the_length_matters(void)
-{
-    static const Described rows[] = {
-        { AT(b, 5) "control_messages: 0", "0" },
-        { AT(b, 5) "control_messages: 1", "1" },
-        { AT(b, 5) "control_messages: 1; [scenario]; defaults = 1", "0" },
-    };
-    EACH_ROW (row, rows)
-        check_description(row, describe_suggestion);
-}
-
 static void describe_violations(Samples *samples, GString *out)
 {
     g_autoptr(Plan) plan = plan_with(GOAL(fifo_violations, le, 1) SWEEP);
@@ -307,7 +286,6 @@ int main(int argc, char **argv)
     CASE(a_goal_has_its_verdict);
     CASE(all_doubts_share_one_note);
     CASE(a_difference_has_its_significance);
-    CASE(new_defaults_are_suggested_if_the_length_matters);
     CASE(one_violation_is_quoted_from_the_row_that_fails);
     return g_test_run();
 }

@@ -24,7 +24,7 @@ class ClosedLoop:
         service = draw.choice(["0 s", "300 ms", "2 s", "exponential(300 ms)", "uniform(10 ms, 1 s)"])
 
         self.title = f"{self.model}: arrivals of {gap}, service of {service}"
-        self.text = f"[scenario]\ndefaults = 3\nreplications = 3\nduration = 60 s\n" \
+        self.text = f"[scenario]\nreplications = 3\nduration = 60 s\n" \
             f"seed = {draw.randrange(1, 10**6)}\n[network]\nlatency = {draw.choice([10, 250])} ms\n" \
             f"[overlay]\nnodes = 3\n[process a]\nnode = 0\ncount = {self.clients}\n[process b]\nnode = 1\n"
         self.text += MODELS[self.model].format(service=service, threads=draw.choice([1, 4]), gap=gap,

@@ -74,7 +74,7 @@ class Messaging:
         self.due = [time for time in times if time <= RUN_S + 0.01]
 
         self.title = f"{self.model}: crash of {self.victim}"
-        self.text = f"[scenario]\ndefaults = 3\nreplications = 3\nduration = {RUN_S + 0.05} s\n" \
+        self.text = f"[scenario]\nreplications = 3\nduration = {RUN_S + 0.05} s\n" \
             f"seed = {draw.randrange(1, 10**6)}\n[network]\nlatency = 10 ms\n[overlay]\nnodes = 4\n" \
             "[process a]\nnode = 0\n[process b]\nnode = 1\n"
         self.text += MODELS[self.model].format(

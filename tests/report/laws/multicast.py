@@ -52,7 +52,7 @@ class Multicast:
         pair = needed.get(kind, PROTOCOLS[draw.choice([0, 0, 2, 4, 6, 7])]), PROTOCOLS[index % len(PROTOCOLS)]
 
         self.title = f"{kind}: {pair[0][1].split()[0]}, {pair[1][1].split()[0]}"
-        self.text = "[scenario]\ndefaults = 3\nreplications = 4\nduration = 50 s\nsettle = 20 s\n" \
+        self.text = "[scenario]\nreplications = 4\nduration = 50 s\nsettle = 20 s\n" \
             f"seed = {draw.randrange(1, 10**6)}\n[network]\nlatency = uniform(10 ms, 100 ms)\n" \
             f"[overlay]\nnodes = {NODES}\n[record]\ndeliveries = yes\n" \
             f"[workload w]\nkind = publish\ninterval = {INTERVAL_S} s\npublications = {PUBLICATIONS}\n" + choices[kind]

@@ -35,7 +35,7 @@ def generate(draw):
     """Returns a scenario, and the lines of its variants.  The first variant has none."""
     overlay, protocol = draw.choice(SETTINGS)
     limit = draw.choice(LIMITS)
-    scenario = (f"[scenario]\ndefaults = 3\nreplications = 4\nseed = {draw.randrange(1, 10**6)}\n"
+    scenario = (f"[scenario]\nreplications = 4\nseed = {draw.randrange(1, 10**6)}\n"
                 f"[network]\nlatency = {draw.choice(['20 ms', 'uniform(10 ms, 100 ms)'])}\n"
                 f"loss = {draw.choice([0, 0, 1, 10])} %\n{limit}\n"
                 f"[overlay]\nnodes = 16\nkind = {overlay.replace('overlay.', '')}\n"
@@ -83,7 +83,7 @@ def try_scenario(scenario, lines):
 
 
 def exact_tree(protocol, limit, more=""):
-    return (f"[scenario]\ndefaults = 3\nreplications = 4\n{more}\n[network]\nlatency = 10 ms\n{limit}\n"
+    return (f"[scenario]\nreplications = 4\n{more}\n[network]\nlatency = 10 ms\n{limit}\n"
             f"[overlay]\nnodes = 25\nkind = kary-tree\narity = 3\n[protocol]\nkind = {protocol}\n"
             "[workload w]\nkind = publish\npublications = 3\n[failure f]\nkind = crash\nnodes = 1\nat = 20 ms\n")
 
@@ -113,7 +113,7 @@ def shared_queues_are_not_exact():
 
 def a_used_set_is_not_harmless():
     """All leaves of a star are alike, so these runs are equal, although they have drawn their sets."""
-    star = ("[scenario]\ndefaults = 3\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
+    star = ("[scenario]\nreplications = 2\n[network]\nlatency = 10 ms\n[overlay]\nkind = star\n"
             "nodes = 50\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n[nodes drawn]\nmembers = 2\n")
     for use, metric in (("", "delivery_ratio[nodes.drawn]"),
                         ("network.upload = 1 kbit/s", "delivery_ratio"),

@@ -16,7 +16,7 @@ def generate(index):
     draw = random.Random(index)
     choices = failures(draw.choice([4.03, 6.05]), draw.choice([1, 4, 9]))
     failure = draw.choice([choices["partition"], draw.choice(list(choices.values()))])
-    scenario = (f"[scenario]\ndefaults = 3\nreplications = {draw.choice([4, 6])}\nseed = {index + 1}\n"
+    scenario = (f"[scenario]\nreplications = {draw.choice([4, 6])}\nseed = {index + 1}\n"
                 "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 16\n"
                 "[workload w]\nkind = publish\ninterval = 500 ms\npublications = 30\n" + failure)
     for name, (overlay, protocol) in zip(NAMES, draw.sample(PROTOCOLS[:6], 3)):

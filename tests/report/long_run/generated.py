@@ -37,7 +37,7 @@ def common(number, publications):
     pick = random.Random(number).choice
     failure = FAILURES[number % len(FAILURES)].format(few=pick([1, 2, 4]), at=pick([0, 2.2]), domains=pick([6, 15]),
                                                       percent=pick([0.5, 3]), session=pick([60, 600]))
-    return ("[scenario]; defaults = 3; [network]; latency = uniform(10 ms, 60 ms); sites = 3; "
+    return ("[scenario]; replications = 10; [network]; latency = uniform(10 ms, 60 ms); sites = 3; "
             f"loss = {pick([0, 0, 0.2])} %; [workload news]; kind = publish; publications = {publications}; "
             f"interval = 500 ms; start = 2 s; [failure f]; {failure}; [overlay]; nodes = 60; ")
 

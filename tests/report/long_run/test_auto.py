@@ -14,7 +14,6 @@ from long_runs import long_run, most_wrong, output
 
 SEEDS, TRIALS, LONG = (200, 3, 4000) if SLOW else (5, 1, 400)
 TWINS = """[scenario]
-defaults = 3
 replications = auto
 [network]
 latency = uniform(10 ms, 100 ms)

@@ -13,7 +13,7 @@ STREAM = "[workload w]; kind = publish; publications = 10; interval = 200 ms"
 
 
 def run(scenario, *options, network="latency = 10 ms"):
-    source = f"[scenario]; defaults = 3; replications = 3; [network]; {network}; {scenario}\n"
+    source = f"[scenario]; replications = 3; [network]; {network}; {scenario}\n"
     done = banyan("run", write("s.ini", source.replace("; ", "\n")), "-o", "out", "--fresh", "-j", 1, *options)
     assert done.returncode == 0, done.stderr
     return done

@@ -56,7 +56,6 @@ def requests(shown):
 
 # A rare outage in the tree, a wide interval of the mesh, and a goal that both meet without a proof.
 DOUBTS = """[scenario]
-defaults = 3
 seed = 6
 [network]
 latency = uniform(5 ms, 15 ms)
@@ -111,7 +110,6 @@ equal(tuple(requests(output("run", capped))), min(numbers), "auto is not advised
 
 # With a fanout of 2, a publication can die out beside its source.
 GOSSIP = """[scenario]
-defaults = 3
 [network]
 latency = uniform(10 ms, 60 ms)
 loss = 10 %
@@ -145,7 +143,6 @@ equal(requests(output("compare", SWEEP + GOAL.format(60))), ["auto"], "and one r
 
 # The mesh delivers most, and the lossy star is fast but misses 99 %.  So the tree can lead only in the tail.
 TAIL = """[scenario]
-defaults = 3
 [network]
 latency = 10 ms
 [overlay]

@@ -5,7 +5,7 @@ import re
 from lab import check, end, equal, text, write
 from screen_reader import fields, tables, variants
 
-BASE = "[scenario]; defaults = 3; replications = 1; [workload w]; kind = publish; "
+BASE = "[scenario]; replications = 1; [workload w]; kind = publish; "
 STAR = "[overlay]; kind = star; nodes = 4; [protocol]; kind = tree; "
 MESH = "[network]; latency = 1 ms; [overlay]; kind = random-regular; degree = 4; nodes = 10; [protocol]; kind = "
 

@@ -4,7 +4,7 @@ from by_hand import scenario
 from document_reader import markdown_tables, number
 from lab import end, equal, near, text, write
 
-QUEUE = """[scenario]\ndefaults = 3\nduration = 60 s\nreplications = 1\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 3
+QUEUE = """[scenario]\nduration = 60 s\nreplications = 1\n[network]\nlatency = 1 ms\n[overlay]\nnodes = 3
 [process shop]\nnode = 0\n[process worker]\nnode = 1\n[queue jobs]\nnode = 2
 [producer orders]\nprocesses = shop\nto = jobs\narrivals = 100 ms\ncount = 500
 [consumer work]\nprocesses = worker\nfrom = jobs\nservice-time = 1 ms

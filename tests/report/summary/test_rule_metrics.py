@@ -11,7 +11,7 @@ def new_metrics(threads: int) -> None:
         text("run", write("s.ini", scenario), "-o", "out", "--fresh", "-j", 1, "--threads", threads)
         return query("out")("SELECT variant, value FROM metric JOIN run ON id = run WHERE name = ? ORDER BY id", metric)
 
-    flood = ("[scenario]\ndefaults = 2\nreplications = {}\n[network]\nlatency = uniform(10 ms, 40 ms)\n[overlay]\n"
+    flood = ("[scenario]\nties = by-number\ncost-window = run\nreplications = {}\n[network]\nlatency = uniform(10 ms, 40 ms)\n[overlay]\n"
              "kind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n")
     three = (flood.format(1) + "[variant static]\n[variant over]\nprotocol.over = connection\n[variant views]\n"
              "overlay.kind = hyparview\n")
@@ -19,7 +19,7 @@ def new_metrics(threads: int) -> None:
                 "[failure l]\nkind = loss\nloss = 5 %\nnodes = all\n[failure c]\nkind = crash\ncount = 9\nat = 5 s\n"
                 "[failure m]\nkind = mute\ncount = 9\n"}
     for what, sections in troubles.items():
-        scenario = three.replace("defaults = 2", "defaults = 2\nwarmup = 2 s") + sections if sections else three
+        scenario = three.replace("[scenario]", "[scenario]\nwarmup = 2 s") + sections if sections else three
         equal(dict(values(scenario, "connection_share")), {"static": 0, "over": 1, "views": 1},
               f"connection_share on {threads} threads{what}")
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The set-up loses no written key, and a note suggests the newest defaults if they would change something."""
+"""The set-up loses no written key."""
 import re
 from pathlib import Path
 
@@ -9,7 +9,7 @@ SHIPPED = Path(__file__).resolve().parents[3] / "scenarios"
 REPAIR = "repair = grandparent"
 
 
-def screen(*words, head="defaults = 3", kind="tree", protocol="", workload="", more=""):
+def screen(*words, head="", kind="tree", protocol="", workload="", more=""):
     text = (f"[scenario]; replications = 1; {head}; [network]; latency = 10 ms; [overlay]; kind = kary-tree; "
             f"arity = 2; nodes = 15; [protocol]; kind = {kind}; {protocol}; "
             f"[workload w]; kind = publish; {workload}; {more}\n")
@@ -119,7 +119,7 @@ describes("warning: calm: the failure 'f' hit nothing", more=IDLE)
 lossy = screen("--set", "network.loss=2 %", "--replications", 3, workload="publications = 1")
 check("rare large outage" in lossy and "failures" not in lossy, "without failures, rare losses are lacking", lossy)
 
-TWO_REASONS = screen(head="defaults = 3; duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
+TWO_REASONS = screen(head="duration = 10 s", more="[failure f]; kind = crash; [sweep]; "
                      "failure.f.fraction = 1 %, 30 %; failure.f.at = 1.5 s, 20 s, 30 s")
 equal(re.findall(r"in (\d) of 6 runs: .*?(after the run|rounds to 0)", TWO_REASONS),
       [("4", "after the run"), ("1", "rounds to 0")], "a warning counts only the runs that have its reason")
@@ -129,13 +129,4 @@ equal(screen(more=OVERRULED).count("'until' wins"), 1, "a key without an effect 
 
 for metric in "reach_all_p50_ms", "reach_all_max_ms", "latency_max_ms":
     check("in a run" in screen("--metric", metric, "--format", "markdown"), f"{metric} is not one of all runs")
-
-NOTE = "add defaults = 3"
-LATE_CRASH = "[failure f]; kind = crash; count = 1; at = 9.5 s"
-check(NOTE in screen(head="", more=LATE_CRASH), "a note comes if a crash could hit the source, also after the stream")
-check(NOTE in screen(head="", protocol=REPAIR, workload="publications = 30"), "or if a protocol would get other values")
-check(NOTE not in screen(head="defaults = 1", protocol=REPAIR), "but not if the scenario asks for the first set")
-check(NOTE not in screen("--format", "csv", head="", protocol=REPAIR), "nor without the summary")
-equal({bool(re.search("^defaults = [13]", path.read_text(), re.M)) for path in SHIPPED.rglob("*.ini")}, {True},
-      "nor for a shipped scenario")
 end()

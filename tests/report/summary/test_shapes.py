@@ -14,7 +14,7 @@ from lab import BANYAN, check, end, write
 from screen_reader import rows_of, tables
 from stored_numbers import check_screen, label_count, stored_rows
 
-BASE = ("[scenario]; defaults = 3; replications = 3; [network]; latency = uniform(5 ms, 50 ms); [overlay]; nodes = 20; "
+BASE = ("[scenario]; replications = 3; [network]; latency = uniform(5 ms, 50 ms); [overlay]; nodes = 20; "
         "kind = kary-tree; arity = 2; [protocol]; kind = tree; [workload w]; kind = publish; publications = 12")
 TWO = "[variant narrow]; [variant wide]; overlay.arity = 5"
 SWEEP = "[sweep]; network.loss = 0 %, 10 %; workload.w.size = 100 B, 2 kB"

@@ -8,7 +8,6 @@ from lab import check, end, equal, says, text, write
 
 TREE = """
 [scenario]
-defaults = 3
 replications = 3
 duration = 12 s
 [network]
@@ -59,7 +58,7 @@ def own_metric_is_no_wait():
 
 def more_drops_than_missing_messages_have_a_note():
     """The queue also loses its copy of the message that the consumer is processing."""
-    lines = ("[scenario]; defaults = 3; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; "
+    lines = ("[scenario]; replications = 1; duration = 30 s; [network]; latency = 10 ms; [overlay]; "
              "nodes = 3; [process a]; node = 0; [process b]; node = 1; [queue q]; node = 2; persistent-default = no; "
              "[producer p]; processes = a; to = q; count = 100; arrivals = 50 ms; [consumer c]; processes = b; "
              "from = q; service-time = 200 ms; ack = manual; [failure f]; kind = crash; nodes = 2; at = 3.5 s; "

@@ -158,8 +158,7 @@ def settling_time():
               shown)
 
     for what, keys in (("a written settle", "[scenario] settle = 60 s"), ("a late stream", "[workload w] start = 60 s"),
-                       ("a flood", "[variant mesh] protocol.kind = flood"),
-                       ("defaults = 1", "[scenario] defaults = 1")):
+                       ("a flood", "[variant mesh] protocol.kind = flood")):
         check("settling time" not in screen(MESH + keys, *PLUGIN), f"{what} gets no note")
 
 

@@ -169,7 +169,7 @@ def check_study(has_all_metrics):
 
 for seed in range(1, 9 if SLOW else 2):
     for shape, lines in shapes(random.Random(seed)).items():
-        scenario = f"[scenario]; defaults = 3; seed = {seed}; replications = 3; {lines}\n".replace("; ", "\n")
+        scenario = f"[scenario]; seed = {seed}; replications = 3; {lines}\n".replace("; ", "\n")
         write("s.ini", scenario)
         try:
             check_study(SLOW or shape in ("overload", "two senders"))

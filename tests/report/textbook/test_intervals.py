@@ -23,11 +23,11 @@ def honest_with_ties():
             honest(text)
 
 
-for version in (None, 3):
+for plain in (True, False):
     for name, keys, right in [("intact", {}, 1), ("inner", dict(fail=INNER), 7 / 13),
                               ("even-ring", dict(shapes="ring", nodes=8, fail=INNER), 1),
                               ("complete", dict(shapes="complete", nodes=3, fail=INNER), 1)]:
-        case(f"exact/{name}-defaults-{version or 1}", exact, scenario(defaults=version, **keys), right)
+        case(f"exact/{name}-{'plain' if plain else 'usual'}", exact, scenario(plain=plain, **keys), right)
 for name, keys, right in [("restart", dict(fail=INNER + BACK), 7 / 13), ("one-run", dict(fail=INNER, runs=1), 7 / 13),
                           ("cut", dict(shapes="star", fail="link-cut; links = 0-1; at = 9.5 s"), 13 / 14),
                           ("partition", dict(nodes=14, fail="partition; by = number; at = 9.5 s"), 6 / 13),
@@ -43,7 +43,7 @@ for name, keys in {"rare-crash": dict(fail="crash; probability = 0.01 %; at = 9.
                    "named-and-rare": dict(fail=[INNER, "crash; probability = 0.01 %; at = 9.5 s"]),
                    "deadline": dict(net="latency = exponential(10 ms)", top="deadline = 150 ms"),
                    "random-source": dict(shapes="star", count=1, fail="link-cut; links = 0-1", load="source = random"),
-                   "gossip": dict(shapes="gossip", count=1, defaults=None)}.items():
+                   "gossip": dict(shapes="gossip", count=1, plain=True)}.items():
     case(f"honest/{name}", honest, scenario(**keys))
 # The second variant may reuse the graph of the first, and so draw nothing itself.
 case("honest/shared-graph", honest, scenario("mesh same-mesh", fail="crash; nodes = 1, 2, 3, 4; at = 9.5 s"), 1)

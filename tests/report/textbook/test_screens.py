@@ -26,7 +26,7 @@ def earlier_release(fail, **patterns):
 DOWN, NOBODY = r"sources? (is |was |were )?down", r"no (receiver|member)"
 ROOT_AND_INNER = scenario(fail="crash; at = 9.5 s", more="[sweep]; failure.f0.nodes = 0, 1")
 case("words/named-root", says, scenario(fail=ROOT), must=DOWN, never="spare")
-case("words/random-root", says, HALF, must="spare|defaults = 3")
+case("words/random-root", says, HALF, must="spare|source")
 case("words/row-without-value-keeps-headline", says, ROOT_AND_INNER, must=r"53\.8", never="3 of 3")
 case("words/all", says, scenario(fail=ALL), must=NOBODY)
 case("words/all-at-0", says, scenario(fail="crash; fraction = 100 %"), must=NOBODY)

@@ -39,9 +39,9 @@ def searched(shape, nodes=15, count=20, down=(), cut=None, side=(), at=NEVER, un
 
 for shape in ("tree", "ring", "star", "complete"):
     case(f"bfs/{shape}-intact", searched, shape, 7, 1, runs=1)
-    case(f"bfs/{shape}-3-nodes", searched, shape, 3, down=[1], at=9.5, defaults=None)
+    case(f"bfs/{shape}-3-nodes", searched, shape, 3, down=[1], at=9.5, plain=True)
     case(f"bfs/{shape}-two-crashes", searched, shape, down=[1, 5], at=9.5)
-    case(f"bfs/{shape}-cut", searched, shape, cut=(0, 1), at=9.5, defaults=None)
+    case(f"bfs/{shape}-cut", searched, shape, cut=(0, 1), at=9.5, plain=True)
     case(f"bfs/{shape}-partition", searched, shape, side=[2, 3, 4], at=4.5, until=9.5)
     case(f"absent/{shape}-source", searched, shape, down=[0], at=9.5)
 for time in (0, 0.5, 10, 18.5, 25):
@@ -74,16 +74,16 @@ def fields_stay():
 
 
 def curve_falls():
-    text = scenario(fail="crash; at = 9.5 s", runs=60, defaults=None, more="[sweep]; failure.f0.fraction = 0, 0.2, 0.8")
+    text = scenario(fail="crash; at = 9.5 s", runs=60, plain=True, more="[sweep]; failure.f0.fraction = 0, 0.2, 0.8")
     curve = [round(metric(text, HEADLINE, row)["mean"], 2) for row in range(3)]
     need(curve == sorted(curve, reverse=True), f"more crashes deliver more: {curve}")
 
 
-case("absent/source-old-defaults", searched, "tree", down=[0], at=9.5, defaults=None, runs=1)
+case("absent/source-without-settling", searched, "tree", down=[0], at=9.5, plain=True, runs=1)
 case("absent/source-restarts", searched, "tree", down=[0], at=4.5, until=14.5)
 case("absent/only-receiver", searched, "tree", 2, down=[1], at=9.5)
 case("absent/all-receivers", has, scenario(fail=ALL), {HEADLINE: None, "delivery_ratio": 1})
-case("absent/all-nodes", has, scenario(fail=ALL, defaults=None), {HEADLINE: None, "delivery_ratio": 1})
+case("absent/all-nodes", has, scenario(fail=ALL, plain=True), {HEADLINE: None, "delivery_ratio": 1})
 case("absent/some-runs", lambda: has(HALF, {HEADLINE: mean_of_live_sources()}))
 case("absent/fields-stay", fields_stay)
 case("absent/curve-falls", curve_falls)

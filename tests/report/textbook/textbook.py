@@ -31,11 +31,16 @@ SHAPES = {
 
 # ---- running the program ----
 
-def scenario(shapes="tree", nodes=15, count=20, fail=(), runs=3, defaults=3, top="", net="latency = 10 ms", load="",
+PLAIN = "settle = 0 s; drain = 10 s; ties = by-number; cost-window = run"
+
+
+def scenario(shapes="tree", nodes=15, count=20, fail=(), runs=3, plain=False, top="", net="latency = 10 ms", load="",
              more=""):
-    parts = ["[scenario]", f"defaults = {defaults}" if defaults else "", f"replications = {runs}", top, "[network]",
+    parts = ["[scenario]", PLAIN if plain else "", f"replications = {runs}", top, "[network]",
              net, f"[overlay]; nodes = {nodes}; [workload w]; kind = publish; publications = {count}", load]
-    parts += [f"[failure f{i}]; kind = {f}" for i, f in enumerate([fail] if isinstance(fail, str) else fail)]
+    risk = "; spare = none" if plain else ""
+    parts += [f"[failure f{i}]; kind = {f}{risk if 'fraction' in f or f == 'crash; at = 9.5 s' else ''}"
+              for i, f in enumerate([fail] if isinstance(fail, str) else fail)]
     parts += [f"[variant {shape}]; {SHAPES[shape]}" for shape in shapes.split()]
     return "; ".join(filter(None, parts + [more])).replace("; ", "\n") + "\n"
 

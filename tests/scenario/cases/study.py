@@ -5,7 +5,7 @@ import re
 
 from lab import text, write
 
-BASE = {"scenario": {"defaults": 3, "replications": 2},
+BASE = {"scenario": {"replications": 2},
         "network": {"latency": "uniform(5 ms, 20 ms)"},
         "overlay": {"kind": "random-regular", "degree": 4, "nodes": 20},
         "workload news": {"kind": "publish", "interval": "500 ms", "duration": "6 s"}}

@@ -103,7 +103,7 @@ check(varied["point_label"] == "case = lossy" and "network.loss" in str(varied),
       "sensitivity varies the keys of the chosen case", varied)
 
 shutil.rmtree("out")
-pair = {"scenario": {"defaults": 3, "drain": "300 ms", "agents": 1}, "network": {"latency": "10 ms"},
+pair = {"scenario": {"drain": "300 ms", "agents": 1}, "network": {"latency": "10 ms"},
         "overlay": {"kind": "chain", "nodes": 2}, "protocol": {"kind": "flood"},
         "workload w": {"kind": "publish", "start": "100 ms", "publications": 1},
         "case calm": {}, "case down": {"failure.f.kind": "crash", "failure.f.nodes": 1, "failure.f.at": "20 ms"}}

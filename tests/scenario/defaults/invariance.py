@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks on random scenarios with defaults = 3 that the headline numbers do not depend on the length of the run.
+"""Checks on random scenarios that the headline numbers do not depend on the length of the run.
 
 usage: invariance.py PROGRAM SEED SETTINGS
 
@@ -79,7 +79,7 @@ def draw_setting(rng):
         network["upload"] = "50 Mbit/s"
     if count > 1 and rng.random() < .2:
         work["source"] = "0, 7"
-    sections = {"scenario": {"defaults": 3, "replications": 2, "seed": rng.randrange(1, 10**6)}, "network": network,
+    sections = {"scenario": {"replications": 2, "seed": rng.randrange(1, 10**6)}, "network": network,
                 "workload w": work}
 
     span = (count - 1) * step

@@ -46,7 +46,7 @@ class Scenario:
             network, node_sets = swapped(network), swapped(node_sets)
 
         return "".join([f"# {self.about}\n",
-                        section("scenario", dict(defaults=2, seed=self.seed + 1, replications=runs)),
+                        section("scenario", dict(seed=self.seed + 1, replications=runs)),
                         section("record", dict(series="no", stretch="no")), network,
                         section("overlay", dict(nodes=self.nodes)), self.workload.text, node_sets,
                         self.failure if setting == "given" else "",

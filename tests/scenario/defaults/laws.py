@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""laws.py BANYAN SEED: checks laws of `defaults = 2` on 40 generated scenarios, and prints the violations.
+"""laws.py BANYAN SEED: checks laws of the defaults on 40 generated scenarios, and prints the violations.
 
   calm     Without failures, loss or overload, reliable protocols deliver everything, and suspect nobody.
   swap     The same holds if upload and download are exchanged.

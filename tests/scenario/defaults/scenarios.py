@@ -6,7 +6,7 @@ import statistics
 
 from lab import banyan, text, write
 
-BASE = "scenario.defaults = 2; network.latency = uniform(10 ms, 100 ms); overlay.nodes = 60; workload.w.kind = publish"
+BASE = "scenario.replications = 10; network.latency = uniform(10 ms, 100 ms); overlay.nodes = 60; workload.w.kind = publish"
 PLAIN = "overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree"
 TREE = PLAIN + "; protocol.repair = grandparent"
 PULL = "overlay.kind = random-regular; overlay.degree = 6; protocol.kind = mesh-pull"
@@ -18,7 +18,7 @@ STREAM = ("workload.w.rate = 500 kbit/s; workload.w.size = 10 kB; workload.w.dur
           "network.upload = 2.5 Mbit/s")
 CRASH = "failure.f.kind = crash; failure.f.fraction = 30 %; failure.f.at = 5 s"
 CHURN = "failure.f.kind = churn; failure.f.session = exponential(30 s); failure.f.downtime = exponential(8 s)"
-RELEASED = "scenario.defaults = -"
+UNSETTLED = "scenario.settle = 0 s; scenario.drain = 10 s"
 
 
 def scenario(*parts, tail=""):

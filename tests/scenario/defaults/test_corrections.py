@@ -4,7 +4,7 @@
 import math
 
 from lab import HERE, SLOW, ask, check, end, equal, near, run
-from scenarios import CRASH, FILE, NICE, PULL, RELEASED, SCRIBE, TREE, Result, listed, scenario
+from scenarios import CRASH, FILE, NICE, PULL, UNSETTLED, SCRIBE, TREE, Result, listed, scenario
 
 DELIVERY, COST, SUSPICIONS = "delivery_ratio", "bytes_per_byte", "false_suspicions"
 
@@ -105,13 +105,4 @@ for settings in ((), ("network.loss=30%",), ("network.loss=30%", "network.upload
                  ("failure.f.kind=crash", "failure.f.nodes=all", "failure.f.at=0s")):
     ledger = case("settle-messages-do-not-add-up", *settings)
     equal(sum(map(ledger.mean, FATES)), ledger.mean("messages"), f"with settle, messages add up {settings}")
-
-# ---- the lines of the release notes ----
-
-RESTORED = "scenario.drain = 800 s; protocol.suspect-busy = yes"
-OLD = "scenario.settle = 60 s; protocol.heartbeat = 32 s; protocol.retry = 32 s; protocol.max-degree = 3"
-small = TREE, FILE, "overlay.nodes = 13; scenario.replications = 1"
-equal(Result(scenario(*small, RESTORED)).runs,
-      Result(scenario(*small, RELEASED, OLD, "scenario.drain = 800 s; protocol.new-root = yes")).runs,
-      "written keys restore the values of 0.7.0")
 end()

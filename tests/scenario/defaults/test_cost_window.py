@@ -9,7 +9,7 @@ from scenarios import Result, listed, scenario
 
 MESSAGES, BYTES = "all_messages_per_delivery", "bytes_per_byte"
 COSTS = MESSAGES, BYTES, "messages_per_delivery", "copies_per_delivery", "useful_ratio"
-THIRD = "scenario.defaults = 3; scenario.replications = 1"
+THIRD = "scenario.replications = 1"
 WHOLE_RUN = "--set=scenario.cost-window=run"
 # A full binary tree with 126 links, which two threads share.
 TREE = (f"{THIRD}; overlay.kind = kary-tree; overlay.arity = 2; overlay.nodes = 127; network.latency = 10 ms; "
@@ -135,16 +135,8 @@ def cases() -> None:
 
 
 def what_is_said() -> None:
-    def has_note(*keys: str) -> bool:
-        return "add defaults = 3" in banyan("run", scenario(*keys), "-o", "out", "--fresh", "-j", 1).stderr
-
-    small, second = f"{TREE}; overlay.nodes = 7", "scenario.defaults = 2"
-    check(has_note(small, second, "scenario.drain = 30 s"), "a note suggests new defaults if most of a run is idle")
-    check(has_note(small, second, "workload.w.publications = 30"), "or only its end")
-    check(not has_note(small, "scenario.drain = 30 s"), "but not with cost-window = stream")
-    check(not has_note(MESH, second, "scenario.drain = 30 s; protocol.kind = flood"), "nor without control messages")
-
-    for keys, supplied in (("scenario.drain = 5 s", True), ("scenario.duration = 30 s", True), (second, False),
+    small = f"{TREE}; overlay.nodes = 7"
+    for keys, supplied in (("scenario.drain = 5 s", True), ("scenario.duration = 30 s", True),
                            ("scenario.run-on = sockets", False), ("process.p.node = 1", False)):
         equal("cost-window = stream" in str(listed(scenario(small, keys))), supplied, f"supplied with {keys}")
     said = banyan("check", scenario(small, "scenario.run-on = sockets; scenario.cost-window = stream")).stderr

@@ -9,7 +9,7 @@ import shutil
 import sqlite3
 
 from lab import HERE, SLOW, ask, banyan, check, end, equal, query, text
-from scenarios import PLAIN, RELEASED, TREE, Result, of_kept_try, scenario
+from scenarios import PLAIN, UNSETTLED, TREE, Result, of_kept_try, scenario
 
 DELIVERY = "delivery_ratio"
 ONE = "scenario.replications = 1; workload.w.publications = 1"
@@ -41,7 +41,6 @@ def equals_written(what: str, path: str, *words: str) -> None:
 chain = Result(scenario(CHAIN))
 equal((chain.mean(DELIVERY), lengths()), (1, [(80, 80, 10, 0.8, 4)]), "the drain is doubled from 10 s to 80 s")
 check("too early" not in chain.notices, "without a warning", chain.notices)
-equal(Result(scenario(CHAIN, RELEASED, "scenario.drain = auto")).mean(DELIVERY), 1, "auto needs no defaults = 2")
 Result(scenario(CHAIN, "scenario.duration = 15 s"))
 equal(lengths(), [], "a duration fixes the end")
 Result(scenario(PLAIN, ONE))
@@ -55,7 +54,7 @@ SMALL = ("workload.w.publications = 400; workload.w.size = 10 B; workload.w.inte
          "failure.f.kind = crash; failure.f.nodes = 1; failure.f.at = 0.5 s; failure.f.recover-after = 5.5 s")
 FILE = ("workload.file.kind = publish; workload.file.publications = 1; workload.file.size = 1 MB; "
         "workload.file.start = 7 s; network.upload = 100 kbit/s")
-Result(scenario(CHAIN, RELEASED, "scenario.drain = auto; overlay.nodes = 3; network.latency = 1 ms", SMALL, FILE))
+Result(scenario(CHAIN, UNSETTLED, "scenario.drain = auto; overlay.nodes = 3; network.latency = 1 ms", SMALL, FILE))
 equal(rows("SELECT numerator, denominator FROM metric WHERE name = 'delivery_ratio'"), [(2, 402)],
       "many small publications do not hide a file that is under way")
 

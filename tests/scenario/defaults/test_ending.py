@@ -7,7 +7,6 @@ from lab import HERE, ask, banyan, check, end, equal, query
 from scenarios import Result, scenario
 
 DELIVERY = "delivery_ratio"
-SECOND = "--set=scenario.defaults=2"
 PULL = ("scenario.replications = 1; overlay.nodes = 20; overlay.kind = complete; protocol.kind = gossip; "
         "protocol.mode = pull; protocol.fanout = 1; workload.w.publications = 1")
 rows = query("out")
@@ -18,13 +17,12 @@ def lengths() -> list:
 
 
 def healings() -> None:
-    for words in (), (SECOND,):
-        result = Result(f"{HERE}/window/healing-partition.ini", "--replications", 1, *words)
-        equal([result.mean(DELIVERY, name) for name in ("tree", "pull", "gossip")], [1, 1, 1],
-              f"protocols that recover deliver all after a partition {words}")
-        equal(result.mean(DELIVERY, "flood"), (10 * 39 + 10 * 19) / (20 * 39), "a flood does not")
-        check("the failure 'p' ends at 40 s, after the run ends (29 s)" in result.notices, "its run gets a note",
-              result.notices)
+    result = Result(f"{HERE}/window/healing-partition.ini", "--replications", 1)
+    equal([result.mean(DELIVERY, name) for name in ("tree", "pull", "gossip")], [1, 1, 1],
+          "protocols that recover deliver all after a partition")
+    equal(result.mean(DELIVERY, "flood"), (10 * 39 + 10 * 19) / (20 * 39), "a flood does not")
+    check("the failure 'p' ends at 40 s, after the run ends (29 s)" in result.notices, "its run gets a note",
+          result.notices)
 
     tree = f"{HERE}/window/tree-in-partition.ini"
     result = Result(tree)
@@ -78,7 +76,7 @@ def timers() -> None:
 
 def restarts() -> None:
     # Node 1 misses the only publication.  No heartbeat tells it so; it asks its parent only when it restarts, at 101 s.
-    missed = ("scenario.defaults = 3; scenario.replications = 1; overlay.kind = chain; overlay.nodes = 2; "
+    missed = ("scenario.replications = 1; overlay.kind = chain; overlay.nodes = 2; "
               "protocol.kind = tree; protocol.recover = yes; workload.w.publications = 1; "
               "failure.p.kind = partition; failure.p.nodes = 1; failure.p.until = 1 s")
     churn = "failure.c.kind = churn; failure.c.at = 0 s; failure.c.session = 100 s; failure.c.downtime = 1 s"

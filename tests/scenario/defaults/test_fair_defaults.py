@@ -69,7 +69,7 @@ def variant(protocol, more=""):
 
 
 def draw_study(rng, size, interval=1):
-    return (f"[scenario]\ndefaults = 3\nreplications = 2\nseed = {rng.randrange(1, 10**6)}\n"
+    return (f"[scenario]\nreplications = 2\nseed = {rng.randrange(1, 10**6)}\n"
             f"[network]\nlatency = {rng.choice(LATENCIES)}\n"
             f"[overlay]\nnodes = {rng.choice([20, 40, 80] if SLOW else [16, 24])}\n"
             f"[workload w]\nkind = publish\nsize = {size} B\ninterval = {interval} s\n")

@@ -10,11 +10,11 @@ from scenarios import PLAIN, PULL, TREE, Result, of_kept_try, scenario
 
 # One upload takes 80 s, so the first try has a drain of 8,000 s.  The tree's timeout is 70 s.
 # A second thread needs more than 64 nodes.
-FILE = ("scenario.defaults = 3; scenario.replications = 1; overlay.nodes = 70; network.upload = 1 Mbit/s; "
+FILE = ("scenario.replications = 1; overlay.nodes = 70; network.upload = 1 Mbit/s; "
         "workload.w.publications = 1; workload.w.size = 10 MB; workload.w.packets = 16")
 MESH = PULL + "; overlay.degree = 4; protocol.period = 30 s"
 CHURN = "failure.f.kind = churn; failure.f.session = 15 min; failure.f.downtime = 30 s"
-RARE = ("scenario.defaults = 3; scenario.replications = 1; overlay.nodes = 70; workload.w.publications = 3; "
+RARE = ("scenario.replications = 1; overlay.nodes = 70; workload.w.publications = 3; "
         "workload.w.interval = 100 s")
 KEPT = re.compile(r"delivery_ratio(_all|_at_send)?$|latency_|bytes_per_byte|useful_ratio|"
                   r"(copies|messages)_per_delivery")

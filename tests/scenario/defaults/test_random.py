@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In random scenarios, defaults = 2 causes no error, and equals writing out the listed values and the drain."""
+"""In random scenarios, the defaults equal writing out the listed values and the drain."""
 import itertools
 import random
 
 from lab import SLOW, check, end, query
-from scenarios import CHURN, CRASH, DYNAMIC, NICE, PULL, RELEASED, SCRIBE, Result, listed, of_kept_try, scenario
+from scenarios import CHURN, CRASH, DYNAMIC, NICE, PULL, UNSETTLED, SCRIBE, Result, listed, of_kept_try, scenario
 
 COUNT = 200 if SLOW else 25
 TREES = ("kary-tree; overlay.arity = 2", "multi-tree; overlay.arity = 3; overlay.trees = 2", "random-tree", "chain",
@@ -52,14 +52,14 @@ def draw(rng):
 
 
 drawn = ((seed, draw(random.Random(seed))) for seed in range(3 * COUNT))
-valid = (one for one in drawn if Result(scenario(*one[1], RELEASED)).runs)
+valid = (one for one in drawn if Result(scenario(*one[1], UNSETTLED)).runs)
 tried = 0
 for seed, parts in itertools.islice(valid, COUNT):
     supplied = Result(scenario(*parts))
     drains = [f"scenario.drain = {drain} s" for drain, in query("out")("SELECT drain_s FROM run_length")]
-    written = Result(scenario(*parts, RELEASED, *listed("s.ini"), *drains))
+    written = Result(scenario(*parts, *listed("s.ini"), *drains))
     check(supplied.runs and of_kept_try(supplied.runs) == of_kept_try(written.runs), f"scenario {seed}",
           "\n".join([*filter(None, parts), supplied.notices, written.notices]))
     tried += 1
-check(tried == COUNT, f"{COUNT} scenarios ran without the key", tried)
+check(tried == COUNT, f"{COUNT} scenarios are valid", tried)
 end()

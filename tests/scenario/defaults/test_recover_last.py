@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """recover-last: a tree notices the loss of the last publication, and pays little for it."""
 from lab import check, end, equal
-from scenarios import TREE, Result, listed, scenario
+from scenarios import TREE, Result, scenario
 
 DELIVERY = "delivery_ratio"
-RECOVER = f"{TREE}; scenario.defaults = 3; scenario.replications = 1; protocol.recover = yes; network.latency = 10 ms"
+RECOVER = f"{TREE}; scenario.replications = 1; protocol.recover = yes; network.latency = 10 ms"
 WITHOUT = "--set=protocol.recover-last=no"
 
 # The link from the root to node 1, which has 12 descendants, is cut while the last of 3 publications crosses it.
@@ -35,8 +35,4 @@ with_key, without = Result(path), Result(path, WITHOUT)
 check(1 < with_key.mean("bytes") / without.mean("bytes") <= 1.1, "the key adds at most 10 % to their bytes",
       (with_key.mean("bytes"), without.mean("bytes")))
 equal(with_key.mean("requests"), 0, "and no request")
-
-for keys, supplied in (("", True), ("scenario.defaults = 2", False), ("protocol.recover = no", False),
-                       ("protocol.repair = none", False)):
-    equal("recover-last = yes" in str(listed(scenario(RECOVER, keys))), supplied, f"supplied with {keys or 'recover'}")
 end()

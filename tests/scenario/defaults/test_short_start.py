@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""With defaults = 3, a given tree settles briefly, and the first try of a run suits a burst of pieces."""
+"""A given tree settles briefly, and the first try of a run suits a burst of pieces."""
 import json
 import math
 import random
@@ -9,7 +9,6 @@ import statistics
 from lab import SLOW, check, end, equal, run, write
 
 TREE = """[scenario]
-defaults = 3
 replications = 1
 [network]
 latency = uniform(10 ms, 100 ms)
@@ -29,7 +28,6 @@ fraction = 20 %
 at = 3 s
 """
 FILE = """[scenario]
-defaults = 3
 replications = 1
 [network]
 latency = 10 ms
@@ -68,9 +66,8 @@ equal(settle_of(TREE, "protocol.timeout=10 s"), "20 s", "two written timeouts")
 equal(settle_of(TREE + "[nodes slow]\nmembers = 5..9\nprotocol.timeout = 12 s\n"), "24 s", "those of the slowest nodes")
 equal(settle_of(TREE + CHURN + "at = 2 s\n"), "7 s", "churn that begins after time 0")
 
-USUAL = settle_of(TREE, "scenario.defaults=2")
-check(USUAL in ("60 s", "1 min"), "the second set keeps 60 s", USUAL)
-equal(settle_of(TREE + CHURN), USUAL, "so does churn before time 0")
+USUAL = "60 s"
+equal(settle_of(TREE + CHURN), USUAL, "churn before time 0 needs the usual time")
 equal(settle_of(TREE, "protocol.join=latency"), USUAL, "and a tree that forms itself")
 equal(settle_of(TREE, "protocol.timeout=40 s"), USUAL, "and a long timeout")
 
@@ -121,7 +118,6 @@ for setting in OTHERS if SLOW else OTHERS[:1]:
 # ---- the first try ----
 LENGTH = "SELECT drain_s, tries FROM run_length"
 equal(run_with(FILE)(LENGTH), [(40, 1)], "twice the 20 s in which the source uploads 20 MB")
-equal(run_with(FILE, "scenario.defaults=2")(LENGTH), [(40, 3)], "the second set begins with 10 s")
 equal(run_with(FILE, "workload.file.interval=100 ms")(LENGTH), [(10, 1)], "a stream is no burst")
 
 
@@ -134,14 +130,14 @@ def outcome(scenario, *assignments):
     return [values(rows, name) for name in COMPARED], values(rows, "events")[0] + settling, tries
 
 
-OLD, NEW = "scenario.defaults=2", "scenario.ties=by-number"
 IDLE = "overlay.arity=4", "overlay.nodes=200", "workload.news.publications=10", "failure.crashes.at=5 s"
-old, new = outcome(TREE, *IDLE, OLD), outcome(TREE, *IDLE, NEW)
+old, new = outcome(TREE, *IDLE, "scenario.settle=60 s"), outcome(TREE, *IDLE)
 check(new[0] == old[0] and new[1] <= 0.65 * old[1], "an idle tree needs under 65 % of the events", (old, new))
 
 # The source needs 40 s to upload 100 MB once, so drains of 10, 20 and 40 s are too short.
 PIECES = ("network.upload=20 Mbit/s", "overlay.kind=random-regular", "overlay.degree=4", "overlay.nodes=12",
           "protocol.kind=mesh-pull", "workload.file.size=250 kB")
-old, new = outcome(FILE, *PIECES, OLD), outcome(FILE, *PIECES, NEW)
-equal((new[0], old[2], new[2]), (old[0], 4, 1), "a file in pieces needs one try instead of four")
+rows = run_with(FILE, *PIECES, "scenario.drain=300 s")
+complete = [values(rows, name) for name in COMPARED]
+equal(outcome(FILE, *PIECES)[::2], (complete, 1), "a file in pieces needs one try")
 end()

@@ -12,7 +12,6 @@ nodes = 5
 [protocol]
 kind = flood
 [scenario]
-defaults = 3
 replications = 1
 {}
 [workload w]
@@ -65,7 +64,7 @@ def length():
 
 def rates():
     # A Poisson process of 100 /s has 1,000 arrivals in 10 s, give or take 32.
-    pair = ("[scenario]\ndefaults = 3\nreplications = 1\nduration = 10 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\n"
+    pair = ("[scenario]\nreplications = 1\nduration = 10 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = complete\n"
             "nodes = 2\n[process near]\nnode = 0\n[process far]\nnode = 1\n")
     calls = "[rpc s]\nserver = far\n[rpc-client c]\nprocesses = near\nrpc = s\nloop = open\n"
     messages = "[queue q]\nnode = 1\n[consumer c]\nprocesses = far\nfrom = q\n[producer p]\nprocesses = near\nto = q\n"

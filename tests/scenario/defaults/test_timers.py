@@ -6,7 +6,6 @@ import re
 from lab import check, end, equal, near, run, text, write
 
 STUDY = """[scenario]
-defaults = 3
 replications = {runs}
 [network]
 {network}

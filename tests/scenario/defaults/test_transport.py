@@ -4,7 +4,6 @@
 from lab import check, end, equal, near, run, text, write
 
 STUDY = """[scenario]
-defaults = 3
 replications = 1
 [network]
 latency = 50 ms

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The values of defaults = 2, computed by hand, and the commands that show and use them."""
+"""The derived defaults, computed by hand, and the commands that show and use them."""
 import os
 import re
 import subprocess
 
 from lab import HERE, ask, banyan, check, end, equal, text, write
-from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, RELEASED, SCRIBE, STREAM, TREE
+from scenarios import CHURN, CRASH, DYNAMIC, FILE, NICE, PLAIN, PULL, UNSETTLED, SCRIBE, STREAM, TREE
 from scenarios import Result, listed, scenario
 from screen_reader import unwrapped
 
@@ -19,7 +19,7 @@ def first_drain():
 
 
 def supplies(what, wanted, *parts):
-    """`wanted` has keys without their section; the value - means that the first default stays."""
+    """`wanted` has keys without their section; the value - means that no rule supplies one."""
     got = {line.split(" = ")[0].split(".")[-1]: line.split(" = ")[1] for line in listed(scenario(*parts))}
     if got.get("drain") == "auto":
         got["drain"] = first_drain()
@@ -91,10 +91,17 @@ equal(listed(path, "--plugin", "./pulse.so"), ["scenario.drain = 800 s"],
       "nor beside a plug-in, which keeps its keys heartbeat and defaults")
 check("first guess" in text("check", path, "--plugin", "./pulse.so", "--set", "scenario.drain=auto"),
       "a written auto also applies to a plug-in")
-done = banyan("check", scenario(PLAIN, "scenario.defaults = 4"))
-check(done.returncode == 2 and "use one of: 1, 2, 3" in done.stderr, "an unknown set", done.stderr)
-check("default  no\n           with defaults = 2 or 3: yes" in text("explain", "new-root"),
-      "explain gives both defaults")
+check("default  yes\n" in text("explain", "new-root"), "explain gives a constant default")
+check("default  64, or the packets of 30 s" in text("explain", "buffer"), "and a derived one")
+
+# The key `defaults`
+for value in 1, 2, 4:
+    done = banyan("check", scenario(PLAIN, f"scenario.defaults = {value}"))
+    check(done.returncode == 2 and "s.ini:3: [scenario] defaults" in done.stderr and "release notes" in done.stderr,
+          f"defaults = {value} is an error", done.stderr)
+with_line, without = (Result(scenario(TREE, CRASH, line), "--strict") for line in ("scenario.defaults = 3", ""))
+check(re.search("^note: .*defaults: has no effect", with_line.notices, re.M), "defaults = 3 gets a note", with_line.notices)
+check(with_line.runs and with_line.runs == without.runs, "and changes no run")
 
 # A sweep, and the report
 path = scenario(PLAIN, FILE, "scenario.replications = 1; overlay.nodes = 7",
@@ -110,23 +117,9 @@ with open("out/report.html", encoding="utf-8") as file:
     report = file.read()
 equal([line for line in lines if line.split("  (")[0] not in report], [], "the report lists the values")
 
-# The suggestion
-for key, parts in (("drain", (PLAIN, FILE)), ("settle", (DYNAMIC,)),
-                   ("availability", (PULL, "workload.w.publications = 1; workload.w.packets = 130",
-                                     "overlay.nodes = 8"))):
-    notices = Result(scenario(*parts, RELEASED)).notices
-    check(key in notices, f"with the first defaults, a notice names {key} as the remedy", notices)
-crashed = Result(scenario(PLAIN, CRASH, "failure.f.fraction = 80 %", RELEASED))
-check(re.search(r"\* [^.*]*source", crashed.summary) and "defaults = 3" in crashed.notices and
-      "source up" in crashed.notices,
-      "if the source was down, a note suggests the newest defaults", crashed.summary + crashed.notices)
-for written in "scenario.drain = 10 s", "scenario.defaults = 1":
-    notices = Result(scenario(PLAIN, FILE, RELEASED, written)).notices
-    check("drain" in notices and "defaults" not in notices, f"no suggestion with {written}", notices)
-
 # Analysis commands
 SMALL = "overlay.nodes = 13; scenario.replications = 3"
-answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, RELEASED, "overlay.nodes = 22",
+answer = ask("sensitivity", scenario(TREE, CHURN, SMALL, UNSETTLED, "overlay.nodes = 22",
                                      "failure.f.spare = source; workload.w.start = 60 s",
                                      tail="[variant a]\n[variant b]\nprotocol.max-degree = 3\n"),
              "-o", "first", "--metric", "out_degree_max")
@@ -141,7 +134,7 @@ equal({key["from"] for key in answer["keys"] if key["key"] == "protocol.heartbea
 parts = (TREE, FILE, SMALL, "protocol.recover = yes; scenario.deadline = 20 s; failure.f.kind = crash",
          "failure.f.nodes = 1; workload.w.start = 5 s; workload.w.publications = 10; workload.w.interval = 30 s")
 answers = []
-for more in (), (RELEASED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
+for more in (), (UNSETTLED, *listed(scenario(*parts)), "scenario.drain = 800 s"):
     Result(scenario(*parts, *more))
     answers.append(re.findall(r'"without_ms":([0-9.]+)', text("why", "out", "--format", "json")))
 (derived, *others), (written, *same) = answers

@@ -15,7 +15,7 @@ TREE = "[overlay]\nkind = kary-tree\narity = 3\nnodes = 30\n[protocol]\nkind = t
 MESH = "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 30\n[protocol]\nkind = flood\n"
 
 
-def save(path, *parts, scenario="defaults = 3\nreplications = 2\n"):
+def save(path, *parts, scenario="replications = 2\n"):
     os.makedirs(os.path.dirname(path) or ".", exist_ok=True)
     return write(path, "[scenario]\n" + scenario + "".join(parts))
 

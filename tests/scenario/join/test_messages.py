@@ -30,7 +30,7 @@ def at(name, start):
 # ---- refusals
 for key, one, other in ("seed", 1, 2), ("precision", "1 %", "2 %"), ("first-replication", 0, 10):
     save("a.ini", COMMON, TREE, scenario=f"{key} = {one}\n")
-    save("b.ini", COMMON, MESH, scenario=f"defaults = 3\n{key} = {other}\n")
+    save("b.ini", COMMON, MESH, scenario=f"{key} = {other}\n")
     refused(f"two values of {key}", at("a", key), at("b", key), "make the values equal")
 equal(banyan("check", "a.ini", "b.ini", "--set", "scenario.first-replication=5").returncode, 0,
       "--set settles a conflict")

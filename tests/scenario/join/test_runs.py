@@ -29,7 +29,8 @@ written = Path("scratch/joined.ini").read_text("utf-8")
 equal([written.count(line) for line in ("nodes = 30", "latency =", "fraction =", "[variant ")], [1, 1, 1, 2],
       "what the files share stands once")
 gives_runs_alone("--set", ["mesh", "tree"], mesh, tree, options=("--set", "network.loss=5 %", "--seed", "7"))
-gives_runs_alone("other defaults", ["tree", "old"], tree, save("old.ini", COMMON, TREE, scenario="replications = 2\n"))
+gives_runs_alone("other ties", ["tree", "old"], tree,
+                 save("old.ini", COMMON, TREE, scenario="replications = 2\nties = by-number\n"))
 
 # The later [nodes] wins.  If [nodes root] stood outside the variants, [nodes all] would follow it.
 ALL = "[nodes all]\nmembers = 0..29\nnetwork.upload = 100 kbit/s\n"
@@ -139,7 +140,7 @@ else:
           "a note says that a plug-in changes the defaults of the other file", notes)
 
     fixed = save("fixed.ini", COMMON, TREE, CRASHES,
-                 scenario="defaults = 3\nreplications = 2\nsettle = 0 s\ndrain = 5 s\n")
+                 scenario="replications = 2\nsettle = 0 s\ndrain = 5 s\n")
     equal(banyan("check", fixed, own, "--plugin", "mine.py").stderr, "", "but not if that file sets these keys")
     gives_runs_alone("a plug-in", ["fixed", "mine"], fixed, own, options=("--plugin", "mine.py"))
 

@@ -104,7 +104,8 @@ def random_scenario(draw):
     protocol = "\n".join(f"{key} = {draw.choice(values.split())}" for key, values in keys.items())
     return f"""[scenario]
 seed = {draw.randrange(10**6)}
-defaults = {draw.choice("12")}
+settle = {draw.choice(["0 s", "60 s"])}
+ties = by-number
 [network]
 latency = uniform(5 ms, 150 ms)
 upload = 600 kbit/s

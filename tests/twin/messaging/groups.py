@@ -13,7 +13,7 @@ def draw_groups(r):
                deadline=r.choice([NEVER, span(r, 150, 1500)]), groups=[], crash=None)
     ring = c.protocol == "flood" and r.random() < 0.7
     c.parent = {v: (v - 1) // c.arity for v in range(1, c.nodes)}
-    c.text = section("scenario", defaults=3, replications=1, seed=r.randrange(10 ** 6), duration=us(c.end),
+    c.text = section("scenario", replications=1, seed=r.randrange(10 ** 6), duration=us(c.end),
                      deadline=us(c.deadline))
     c.text += section("network", latency="10 ms") + section("record", deliveries="yes")
     c.text += section("overlay", nodes=c.nodes, kind="ring" if ring else "kary-tree", arity=None if ring else c.arity)

@@ -16,14 +16,14 @@ if not (shutil.which("gnuplot") and shutil.which("pandoc")):
     print("1..0 # SKIP gnuplot or pandoc is not installed")
     sys.exit()
 
-MULTICAST = ("[scenario];defaults = 3;replications = 6;[network];latency = uniform(10 ms, 100 ms);[overlay];nodes = 30;"
+MULTICAST = ("[scenario];replications = 6;[network];latency = uniform(10 ms, 100 ms);[overlay];nodes = 30;"
              "[workload news];kind = publish;publications = 10;interval = 500 ms;"
              "[variant tree];overlay.kind = kary-tree;overlay.arity = 3;protocol.kind = tree;"
              "[variant mesh];overlay.kind = random-regular;overlay.degree = 4;protocol.kind = flood;")
 SWEEP = MULTICAST + "[failure f];kind = crash;at = 0 s;[sweep];failure.f.fraction = 0 %, 20 %, 40 %"
 CHURN = (MULTICAST + "[variant direct-from-source];overlay.kind = star;protocol.kind = flood;"
          "[failure comings];kind = churn;at = 2 s;session = exponential(10 s);downtime = exponential(2 s)")
-SENDERS = ("[scenario];defaults = 3;replications = 2;duration = 60 s;[network];latency = 10 ms;[overlay];nodes = 3;"
+SENDERS = ("[scenario];replications = 2;duration = 60 s;[network];latency = 10 ms;[overlay];nodes = 3;"
            "[process client];node = 0;[process server];node = 1;[rpc desk];server = server;"
            "[rpc-client direct];processes = client;rpc = desk;calls = 30;arrivals = 1 s;loop = open;deadline = 1 s;"
            "[queue inbox];node = 2;[producer queued];processes = client;to = inbox;count = 30;arrivals = 1 s;"

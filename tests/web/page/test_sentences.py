@@ -13,7 +13,7 @@ if not shutil.which("gnuplot"):
     print("1..0 # SKIP gnuplot is not installed")
     sys.exit()
 
-BASE = ("[scenario] defaults = 3; replications = 3; [network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 30; "
+BASE = ("[scenario] replications = 3; [network] latency = uniform(10 ms, 100 ms); [overlay] nodes = 30; "
         "[workload w] publications = 5; ")
 TREE = "[variant tree] overlay.kind = kary-tree; overlay.arity = 3; protocol.kind = tree; "
 MESH = "[variant mesh] overlay.kind = random-regular; overlay.degree = 4; "
@@ -61,7 +61,7 @@ def failure():
           "the delivery ratio and the latency over time follow")
 
     # Of the other 29 receivers, 14 are below node 1.  They notice its crash after 3 to 4 s.
-    dip = Report("[scenario] defaults = 3; replications = 1; [network] latency = 50 ms; [overlay] kind = kary-tree; "
+    dip = Report("[scenario] replications = 1; [network] latency = 50 ms; [overlay] kind = kary-tree; "
                  "arity = 2; nodes = 31; [protocol] kind = tree; repair = grandparent; [workload w] "
                  "publications = 240; interval = 250 ms; [failure f] kind = crash; nodes = 1; at = 10 s")
     check(re.search(r"48\.3 %.* 3\.\d+ s", dip.above("interruption")), "a dip has its depth and its length",
@@ -96,7 +96,7 @@ def own_figures():
 
 
 def flat_curves():
-    made = Report("[scenario] defaults = 3; replications = 2; [overlay] kind = kary-tree; nodes = 40; "
+    made = Report("[scenario] replications = 2; [overlay] kind = kary-tree; nodes = 40; "
                   "[sweep] overlay.arity = 1, 3")
     check(r"\label{tab:s-compare-delivery-ratio}" in made.read("tex"),
           "a metric that is equal in all rows keeps the label of its comparison")
@@ -104,7 +104,7 @@ def flat_curves():
 
 def waiting_calls():
     write("s.ini", "\n".join(
-        "[scenario]; defaults = 3; replications = 1; duration = 10 s; [network]; latency = 1 ms; [overlay]; nodes = 2; "
+        "[scenario]; replications = 1; duration = 10 s; [network]; latency = 1 ms; [overlay]; nodes = 2; "
         "[process client]; node = 0; [process server]; node = 1; [rpc api]; server = server; service-time = 1 ms; "
         "[rpc-client load]; processes = client; rpc = api; calls = 400; arrivals = 20 ms; loop = open; "
         "deadline = 100 ms; [failure f]; kind = pause; nodes = 1; at = 2 s; "

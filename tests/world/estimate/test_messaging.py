@@ -13,7 +13,7 @@ resource.setrlimit(resource.RLIMIT_AS, (4 << 30, 4 << 30))
 
 
 def scenario(lines: str) -> str:
-    return write("s.ini", f"[scenario];defaults = 3;replications = 1;{lines}".replace(";", "\n"))
+    return write("s.ini", f"[scenario];replications = 1;{lines}".replace(";", "\n"))
 
 
 def seconds(lines: str) -> float:

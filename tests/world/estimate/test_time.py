@@ -35,7 +35,7 @@ check(1.5 <= settling <= 6, "the heartbeats while the nodes settle count", settl
 
 # 1,400 publications need 200 s to leave in batches of 35 every 5 s.  So tries of 10, 20, 40, 80 and 160 s do 1.55 times
 # the work of the last one.
-BURST = ("[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = 1 ms\n"
+BURST = ("[scenario]\nreplications = 1\n[network]\nlatency = 1 ms\n"
          "[overlay]\nkind = complete\nnodes = 280\n[protocol]\nkind = managed-flood\nbatch = 5 s\nbatch-limit = 35\n"
          "[workload w]\nkind = publish\npublications = 1400\ninterval = 0 s\n")
 tries = seconds(BURST) / seconds(BURST, "--set=scenario.drain=300 s")
@@ -52,7 +52,7 @@ FILE = pathlib.Path(f"{HERE}/../../bench/commands/file-tree.ini").read_text(enco
 check(seconds(FILE) < seconds(FILE, "--set=scenario.drain=8000 s") / 3, "a first try that is given up counts in part")
 
 # CPU seconds of whole commands on a busy machine.  The first two have a second try, which waits for stragglers.
-NETWORK = "[scenario]\ndefaults = 3\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
+NETWORK = "[scenario]\nreplications = 1\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
 CRASH = "[failure f]\nkind = crash\nat = 2 s\nfraction = 10 %\n"
 for name, keys, measured in [
         ("a crash in a large overlay", "[overlay]\nkind = hyparview\nnodes = 10000\n[protocol]\nkind = plumtree\n"

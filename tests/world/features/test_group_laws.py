@@ -86,7 +86,7 @@ def group(name, members, mode, source):
 
 def study(body, runs=1, nodes=N, latency='uniform(10 ms, 60 ms)', record='trace = t.tsv'):
     with open('s.ini', 'w') as file:
-        file.write(f'[scenario]\ndefaults = 3\nreplications = {runs}\nseed = {rng.randrange(10**6)}\n'
+        file.write(f'[scenario]\nreplications = {runs}\nseed = {rng.randrange(10**6)}\n'
                    f'[network]\nlatency = {latency}\n[overlay]\nnodes = {nodes}\n[record]\n{record}\n{body}')
     status, screen = banyan('run', 's.ini', '-j', '1', '--fresh', '-o', 'out')
     return screen, [] if status else list(csv.DictReader(open('out/runs.csv')))

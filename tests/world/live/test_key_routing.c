@@ -6,7 +6,7 @@
 #define ADD(name) g_test_add_func("/key-routing/" #name, name)
 
 #define COMMON \
-    "[scenario];defaults = 3;[network];crashed-nodes = reset;latency = 10 ms;[overlay];kind = pastry;nodes = 20;[protocol];kind = scribe;" \
+    "[scenario];replications = 10;[network];crashed-nodes = reset;latency = 10 ms;[overlay];kind = pastry;nodes = 20;[protocol];kind = scribe;" \
     "[workload w];kind = publish;publications = 10;interval = 1 s"
 #define SOURCE_CUT_OFF ";[failure p];kind = partition;nodes = 0;at = 2 s"
 

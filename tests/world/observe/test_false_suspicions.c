@@ -6,7 +6,7 @@
 
 /* The nodes below the mute node 1 can fetch from the root, but only after they have wrongly suspected their parent. */
 #define COMMON \
-    "[scenario];defaults = 3;[network];latency = 10 ms;loss = 8 %;[overlay];kind = chain;nodes = 4;" \
+    "[scenario];replications = 10;[network];latency = 10 ms;loss = 8 %;[overlay];kind = chain;nodes = 4;" \
     "[protocol];kind = tree;repair = grandparent;recover = yes;max-degree = 0;" \
     "[workload w];kind = publish;publications = 1;[failure f];kind = mute;nodes = 1"
 #define NO_LOSS "network.loss = 0 %;"

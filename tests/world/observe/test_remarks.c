@@ -80,7 +80,7 @@ static void a_failure_does_less_than_asked(void)
         { SPARES "0..1" OVERLAY("chain", 21), "!failure f" },
         { CRASH "nodes = 0..2; spare = source" WORK "source = 0..1", "only 1 of 3 *publishes.|" },
         { CRASH "count = 2; spare = source" WORK "source = 0..1", "!failure f" },
-        { CRASH "fraction = 50 %" WORK "source = 0..1" OVERLAY("chain", 20) SCENARIO "defaults = 3", "!failure f" },
+        { CRASH "fraction = 50 %" WORK "source = 0..1" OVERLAY("chain", 20), "!failure f" },
         { SPARES "random-up", "note: spare" },
         { SPARES "0", "!note: spare" },
         { CRASH "count = 1" WORK "source = random-up", "!note: spare" },

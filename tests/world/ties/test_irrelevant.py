@@ -14,8 +14,8 @@ NEWS = "[workload news]\nkind = publish\npublications = 1\n"
 TREE = "[protocol]\nkind = tree\n"
 
 
-def head(replications: int, defaults: int = 3) -> str:
-    return f"[scenario]\ndefaults = {defaults}\nreplications = {replications}\n"
+def head(replications: int) -> str:
+    return f"[scenario]\nreplications = {replications}\n"
 
 
 def run(scenario: str, *options: str) -> str:
@@ -55,7 +55,7 @@ def consecutive_workloads() -> None:
              "[variant upload-tree]\noverlay.kind = upload-tree\nprotocol.kind = tree\n")
     results = []
     for workloads in phases([0], 80), phases([0, 5, 10, 15], 20):
-        run(head(2, defaults=2) + trees + workloads)
+        run(head(2) + "ties = by-number\n" + trees + workloads)
         results.append([values(metric, variant) for metric in ("delivery_ratio", "latency_p50_ms")
                         for variant in ("scribe", "upload-tree")])
     equal(results[1], results[0], "four consecutive sections give the results of one")
@@ -63,14 +63,14 @@ def consecutive_workloads() -> None:
     # A stream has 640 kbit/s, and children get 80 % of 5 Mbit/s.  The root sends each publication to its children.
     tree = f"{CONSTANT}upload = 5 Mbit/s\n[overlay]\nkind = upload-tree\nnodes = 7\n{TREE}"
     for starts, hops in ([0, 5, 10], 1), ([0, 4.75, 9.5], 1), ([0, 4, 8], 2), ([0, 0, 0, 2, 20], 6):
-        run(head(1, defaults=1) + tree + phases(starts, 20))
+        run(head(1) + tree + phases(starts, 20))
         equal(values("hops_max"), [hops], f"streams that start at {starts} s leave room for a tree of depth {hops}")
 
     # The buffer holds 30 s: 120 publications of one stream.
     recovering = f"{CONSTANT}[overlay]\nkind = star\nnodes = 3\n{TREE}recover = yes\n"
     for starts, publications, buffer in (([0], 960, 120), ([0, 60, 120, 180], 240, 120), ([0, 20, 40], 80, 120),
                                          ([0, 5, 10, 15], 20, 80), ([0, 50], 240, 240)):
-        said = text("check", write("s.ini", head(1, defaults=2) + recovering + phases(starts, publications)))
+        said = text("check", write("s.ini", head(1) + recovering + phases(starts, publications)))
         check(f"buffer = {buffer}" in said, f"streams that start at {starts} s get a buffer of {buffer}", said)
 
 
@@ -85,8 +85,6 @@ def low_numbers_are_no_parents() -> None:
     run(head(60) + "ties = by-number\n" + mesh)
     by_number = values("delivery_ratio", "low")
     check(not agree(by_number, values("delivery_ratio", "high")), "unless ties go by number")
-    run(head(60, defaults=2) + mesh)
-    equal(values("delivery_ratio", "low"), by_number, "as they do with defaults = 2")
 
 
 def uploads_stay_with_their_nodes() -> None:
@@ -167,7 +165,7 @@ def dead_contacts_are_named() -> None:
 
 def order_of_the_scenario() -> None:
     sections = [
-        ["[scenario]", "defaults = 3", "replications = 2", "settle = 10 s"],
+        ["[scenario]", "replications = 2", "settle = 10 s"],
         ["[network]", "latency = 20 ms", "upload = 5 Mbit/s", "loss = 2 %"],
         ["[overlay]", "nodes = 40"],
         ["[workload a]", "kind = publish", "size = 10 kB", "interval = 300 ms"],

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* With defaults = 3, node numbers do not matter, for any protocol on a symmetric overlay.
+/* By default, node numbers do not matter, for any protocol on a symmetric overlay.
  *
  * Another source, or crashes of high instead of low numbers, may change the delivery ratio and the latency only within
  * noise.  The latency is constant, which gives the most ties.  TIES=by-number makes the test fail. */
@@ -51,7 +51,7 @@ static const char *const compared[] = { "delivery_ratio", "latency_mean_ms" };
 static Plan *plan_of(const Subject *subject, const char *network, const char *ties)
 {
     g_autofree char *text =
-        g_strdup_printf("[scenario]\ndefaults = 3\n%s%s\nsettle = 6 s\ndrain = 2 s\n"
+        g_strdup_printf("[scenario]\n%s%s\nsettle = 6 s\ndrain = 2 s\n"
                         "[network]\nlatency = 20 ms\n%s\n[overlay]\nnodes = %d\nkind = %s\n[protocol]\nkind = %s\n"
                         "[workload w]\nkind = publish\nstart = 1 s\npublications = 4\ninterval = 400 ms\nsize = %s\n"
                         "[variant first]\n[variant last]\nworkload.w.source = 39\n"
@@ -145,7 +145,7 @@ static void all_paths_agree(gconstpointer data)
     const Subject *subject = data;
     for (size_t n = 0; n < G_N_ELEMENTS(bandwidths); n++) {
         g_autofree char *text =
-            g_strdup_printf("[scenario]\ndefaults = 3\nsettle = 2 s\ndrain = 2 s\n"
+            g_strdup_printf("[scenario]\nsettle = 2 s\ndrain = 2 s\n"
                             "[network]\nlatency = 20 ms\n%s\n[overlay]\nnodes = 90\nkind = %s\n[protocol]\nkind = %s\n"
                             "[workload w]\nkind = publish\nstart = 500 ms\npublications = 4\ninterval = 500 ms\n"
                             "[failure c]\nkind = crash\nat = 700 ms\nfraction = 30 %%\nrecover-after = 900 ms\n",

@@ -48,7 +48,7 @@ def draw_changes(rng):
 def draw_scenario(rng, design, nodes=40, changes=None, groups=None):
     overlay, protocol = design
     scenario = {
-        "scenario": {"defaults": 3, "seed": rng.randrange(10**6), "replications": 1, "settle": "10 s"},
+        "scenario": {"seed": rng.randrange(10**6), "replications": 1, "settle": "10 s"},
         "network": {"latency": "uniform(5 ms, 40 ms)"},
         "overlay": {**overlay, "nodes": nodes},
         "protocol": protocol,

@@ -33,7 +33,7 @@ def draw(rng):
         protocol = rng.choice(TREE_PROTOCOLS if family == "tree" else MESH_PROTOCOLS)
 
     failure = rng.choice(FAILURES).format(at=rng.choice([1, 8]))
-    return ("[scenario]\ndefaults = 3\nreplications = 1\n[record]\nseries = no\n"
+    return ("[scenario]\nreplications = 1\n[record]\nseries = no\n"
             f"[network]\nlatency = uniform(10 ms, 100 ms)\naccess = 1 ms\nsites = 2\n"
             f"loss = {rng.choice([0, 0, 10])} %\n"
             f"[overlay]\nnodes = {rng.choice([20, 40, 60])}\n{rng.choice(TREES if family == 'tree' else MESHES)}\n"
@@ -48,7 +48,7 @@ def draw_lossy_tree(rng):
     protocols = [*TREE_PROTOCOLS[1:], "kind = tree-mesh\nrepair = grandparent",
                  "kind = tree\nrepair = root\nrecover = yes\nrecover-last = no"]
     failure = rng.choice(FAILURES).format(at=rng.choice([1, 8]))
-    return ("[scenario]\ndefaults = 3\nreplications = 1\n[record]\nseries = no\n"
+    return ("[scenario]\nreplications = 1\n[record]\nseries = no\n"
             f"[network]\nlatency = uniform(10 ms, 100 ms)\nloss = {rng.choice([10, 15])} %\n"
             f"[overlay]\nnodes = {rng.choice([20, 30])}\n{rng.choice(TREES[1:3])}\n"
             f"[protocol]\n{rng.choice(protocols)}\n"

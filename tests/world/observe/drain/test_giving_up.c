@@ -21,7 +21,6 @@ typedef struct {
 static bool plan_first(World *world, Ending *ending)
 {
     staged_scenario(world)->settings.drain_is_auto = true;
-    staged_scenario(world)->settings.defaults = 1; /* defaults = 2 */
     world->observers.ending = ending;
     return first_try_plan(world);
 }

@@ -6,7 +6,7 @@
 
 /* The hub 0 of a star contacts a given leaf once in 69 rounds, and the source is a leaf. */
 #define COMMON \
-    "[scenario];defaults = 3;[network];latency = 10 ms;[overlay];kind = star;nodes = 70;[protocol];kind = gossip;" \
+    "[scenario];replications = 10;[network];latency = 10 ms;[overlay];kind = star;nodes = 70;[protocol];kind = gossip;" \
     "[workload w];kind = publish;publications = 1;source = 1"
 #define PULL "protocol.mode = pull;protocol.fanout = 1;"
 #define PUSH "protocol.infect = forever;protocol.fanout = 1;"

@@ -50,7 +50,7 @@ page = read("out/report.html")
 check("Messages by kind" in page and "only the first of each" in page, "the report page has the table and the chart")
 
 # The complete part of the recording ends before the repair, 3.5 heartbeats after the crash.
-rows = draw(ONE_CHART.replace("duration = 12 s", "defaults = 2"), "overlay.nodes=1000", "overlay.arity=4",
+rows = draw(ONE_CHART.replace("duration = 12 s", "drain = auto"), "overlay.nodes=1000", "overlay.arity=4",
             "workload.news.interval=50 ms", "workload.news.publications=1600", "failure.relay.nodes=7",
             "failure.relay.at=60 s", "protocol.heartbeat=3 s")
 (count, first, late), = rows("SELECT count(*), min(sent_s), sum(sent_s > 67) FROM packet")
