@@ -26,17 +26,15 @@ bool files_is_scenario(const char *path)
     return !is_results(path);
 }
 
-char *files_default_results(char *const *paths, bool also_beside)
+char *files_default_results(char *const *paths)
 {
     g_autofree char *scenario = join_path(paths);
-    g_autofree char *stem = g_path_get_basename(scenario), *beside = g_path_get_dirname(scenario);
+    g_autofree char *stem = g_path_get_basename(scenario);
     char *dot = strrchr(stem, '.');
     if (dot && dot > stem)
         *dot = '\0';
 
-    g_autofree char *here = g_build_filename("results", stem, NULL), *there = g_build_filename(beside, here, NULL);
-    bool only_there = also_beside && !g_file_test(here, G_FILE_TEST_EXISTS) && g_file_test(there, G_FILE_TEST_EXISTS);
-    return only_there ? g_steal_pointer(&there) : g_steal_pointer(&here);
+    return g_build_filename("results", stem, NULL);
 }
 
 bool files_are_regular(char *const *paths)
@@ -128,21 +126,17 @@ bool files_check(char *const *arguments, const char *command, GError **error)
 
 /* ---- reading and naming the files ---- */
 
-void files_announce(char *const *paths, const GPtrArray *notes)
-{
-    for (guint i = 0; ranks_number() == 0 && i < notes->len; i++)
-        g_printerr("note: %s\n", (char *)notes->pdata[i]);
-
-    for (char *const *path = paths; paths[1] && *path; path++)
-        outputs_protect(*path);
-}
-
 Plan *files_plan(char *const *paths, const char *const *overrides, GError **error)
 {
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func(g_free);
     Plan *plan = join_plan(paths, overrides, notes, error);
-    if (plan)
-        files_announce(paths, notes);
+    if (!plan)
+        return NULL;
+
+    for (guint i = 0; ranks_number() == 0 && i < notes->len; i++)
+        g_printerr("note: %s\n", (char *)notes->pdata[i]);
+    for (char *const *path = paths; paths[1] && *path; path++)
+        outputs_protect(*path);
     return plan;
 }
 

@@ -14,9 +14,8 @@ bool files_is_scenario(const char *path);
 /* False if a file is missing, or is a pipe, which can be read only once. */
 bool files_are_regular(char *const *paths);
 
-/* Returns results/NAME in the current directory.  With `also_beside`, returns that next to the first file if the
- * results are only there.  Free it. */
-char *files_default_results(char *const *paths, bool also_beside);
+/* Returns results/NAME.  Free it. */
+char *files_default_results(char *const *paths);
 
 /* Fails if results are among several arguments, and names the command for their scenario files. */
 bool files_check(char *const *arguments, const char *command, GError **error);
@@ -24,10 +23,7 @@ bool files_check(char *const *arguments, const char *command, GError **error);
 /* Fails if this value of -o is a directory that can be neither written nor created. */
 bool files_check_output(const char *directory, GError **error);
 
-/* Prints the notes of join_plan(), and keeps outputs from replacing a file. */
-void files_announce(char *const *paths, const GPtrArray *notes);
-
-/* Calls join_plan() and files_announce(). */
+/* Calls join_plan(), prints its notes, and keeps outputs from replacing a file. */
 Plan *files_plan(char *const *paths, const char *const *overrides, GError **error);
 
 /* Returns the paths and the values of --set, for a command to try next.  Both may be NULL.  Free the text. */

@@ -87,11 +87,11 @@ static bool has_table(const GArray *entries)
     return false;
 }
 
-static void add_next_commands(Document *document, char *const *arguments)
+static void add_next_commands(Document *document, const ResultsSource *drawn)
 {
-    g_autofree char *word = source_arguments(arguments), *stored = results ? layout_shell(results) : NULL;
+    g_autofree char *arguments = source_arguments(drawn);
     g_autofree char *plugins = plugin_options_here(NULL);
-    g_autofree char *source = g_strconcat(word, plugins, stored ? " --results " : NULL, stored, NULL);
+    g_autofree char *source = g_strconcat(arguments, plugins, NULL);
     if (!metric_lists)
         document_command(document, "draw any other metric", "banyan plot %s --metric NAME", source);
     if (!metric_lists && !format)
@@ -100,7 +100,7 @@ static void add_next_commands(Document *document, char *const *arguments)
 }
 
 /* A pipe gets only the paths of the listed figures, for scripts.  If there are more, the list goes to standard error. */
-static void print_figures(const GArray *entries, GPtrArray *paths, char *const *arguments)
+static void print_figures(const GArray *entries, GPtrArray *paths, const ResultsSource *source)
 {
     bool is_for_reader = isatty(STDOUT_FILENO) && !animate;
     for (guint i = 0; !is_for_reader && i < paths->len; i++)
@@ -119,7 +119,7 @@ static void print_figures(const GArray *entries, GPtrArray *paths, char *const *
         document_closing(document, "The main table is in summary.table.tex and summary.table.md.");
 
     if (is_for_reader) {
-        add_next_commands(document, arguments);
+        add_next_commands(document, source);
         print_screen(document);
     } else if (!has_all_figures(paths, entries)) {
         g_autofree char *text = document_terminal(document, SCREEN_WIDTH, false);
@@ -152,7 +152,7 @@ static bool run(char **arguments, GError **error)
     order.flags_by_name = outputs_are_temporary();
     bool done = plot_results(&order, drawn, error);
 
-    print_figures(entries, drawn, arguments);
+    print_figures(entries, drawn, &source);
     if (entries->len)
         note_image_as_directory(advice);
     for (guint i = 0; i < advice->len; i++) {

@@ -24,6 +24,11 @@ typedef struct {
     { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &(order).metrics, \
       "print these metrics, separated by commas, or `all`; may be repeated", "NAME" }
 
+/* The option of every command that stores runs. */
+#define UPDATE_OPTION(flag) \
+    { "update", 0, 0, G_OPTION_ARG_NONE, &(flag), \
+      "move the results of another version or scenario file to earlier/", NULL }
+
 /* Fails if the format is unknown. */
 bool print_check(const PrintOrder *order, GError **error);
 

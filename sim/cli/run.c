@@ -7,9 +7,7 @@
 #include "cli/source.h"
 #include "cli/warnings.h"
 #include "core/error.h"
-#include "core/path.h"
 #include "experiment/numbering.h"
-#include "scenario/replications.h"
 #include "experiment/workers/ranks.h"
 #include "report/stored/settings.h"
 
@@ -37,9 +35,8 @@ static const GOptionEntry options[] = {
 static bool check_options(GError **error)
 {
     if (!print_check(&order, error)) return false;
-    if (source_options.update && (fresh || only))
-        return error_set(error, SIM_ERROR_SYNTAX, "--update: conflicts with %s; remove one of them",
-                         fresh ? "--fresh" : "--only");
+    if (source_options.update && fresh)
+        return error_set(error, SIM_ERROR_SYNTAX, "--update: conflicts with --fresh; remove one of them");
     if (trace && !only)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return true;
@@ -95,17 +92,6 @@ static bool conclude(ResultsSource *source, GError **error)
     return simulated_conclude(&source->simulated, source->plan, error) && done;
 }
 
-/* Returns the arguments that lead other commands to the same runs; NULL if the directory does, and is shorter. */
-static char *next_arguments(char *const *arguments, const ResultsSource *source)
-{
-    bool leaves_out = source->simulated.outcome.unused > 0 && !replications_are_auto(source->plan);
-    if (*source->overrides && !leaves_out) return NULL;
-
-    g_autofree char *typed = source_arguments(arguments);
-    if (!leaves_out || source_options.replications) return g_steal_pointer(&typed);
-    return g_strdup_printf("%s --replications %u", typed, source->plan->replications);
-}
-
 static bool run(char **arguments, GError **error)
 {
     if (!ranks_begin(error)) return false;
@@ -123,13 +109,9 @@ static bool run(char **arguments, GError **error)
     }
     if (!found) return false;
 
-    g_autofree char *usual = files_default_results(arguments, true);
-    bool is_default = files_are_regular(arguments) && files_is_scenario(arguments[0]) &&
-                      path_is_same_file(usual, source.results);
-    g_autofree char *files = is_default ? next_arguments(arguments, &source) : NULL;
     order.lock = &source.lock;
-    order.files = files;
-    order.results = is_default ? usual : source.results;
+    order.files = source.files;
+    order.results = source.results;
     return conclude(&source, error) && warnings_conclude(error);
 }
 
@@ -147,13 +129,11 @@ const Command command_run = {
                "table for LaTeX and Markdown.\n\n"
                FILES_HELP "  The results are then in a directory such as results/tree+mesh, with the joined scenario "
                "as joined.ini.\n\n"
-               "Runs that are already stored are not repeated, so the same command resumes after Ctrl-C or a crash, "
-               "and you can add replications later.  After an edit, or with other values of --set or --seed, the runs of "
-               "all unchanged variants and sweep points are reused, and the previous results move to earlier/1, earlier/2 "
-               "and so on.  Figures and reports move there too, also when runs are only added.  If that needs --update, "
-               "a message says why; the manual's page Results has the rules.  Only --fresh deletes runs.  If you go back to earlier settings, their runs are taken from "
-               "earlier/.  After an "
-               "upgrade, --update repeats all runs, and says which metrics have changed.\n\n"
+               "Stored runs that match are reused, so the same command resumes after Ctrl-C or a crash, and you can add "
+               "replications later.  After an edit, or with other values of --set or --seed, the previous results move to "
+               "earlier/1, earlier/2 and so on, with their figures and reports.  If you go back, their runs are reused too.  "
+               "No command remembers options, and only --fresh deletes runs.  The results of another version or scenario "
+               "file move only with --update; after an upgrade, it says which metrics have changed.\n\n"
                "Each worker process (-j) executes one run at a time.  --threads N divides each run among N threads, "
                "with exactly the same results.  Threads help only in large runs.  If a feature needs one thread, a "
                "note names it; the manual's page Limits lists these features.\n\n"

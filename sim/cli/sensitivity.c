@@ -29,7 +29,7 @@ enum { OWN_FEW = 3, OWN_MOST = 20 };
 #define TAIL_LATENCY "latency_p99_ms"
 
 static char *metric, *point, *directory;
-static gboolean fresh;
+static gboolean fresh, update;
 
 static const GOptionEntry options[] = {
     { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "metric to analyze (default: the main metric)", "NAME" },
@@ -37,6 +37,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-sensitivity)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    UPDATE_OPTION(update),
     QUESTION_OPTIONS,
     { 0 }
 };
@@ -234,6 +235,7 @@ static bool run(char **arguments, GError **error)
     g_autofree uint32_t *wanted = own_runs(plan, sensitivity.point);
     experiment.directory = place;
     experiment.fresh = fresh;
+    experiment.update = update;
     experiment.wanted = wanted;
     if (!prepare(&experiment, &sensitivity, error) || !sensitivity_search(&experiment, &sensitivity, error))
         return false;

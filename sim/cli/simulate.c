@@ -11,7 +11,6 @@
 #include "report/export.h"
 #include "report/stored/headline.h"
 #include "report/stored/settings.h"
-#include "scenario/place.h"
 #include "scenario/replications.h"
 
 static double printed_imprecision(sqlite3 *db, const Plan *plan)
@@ -34,19 +33,14 @@ static double printed_imprecision(sqlite3 *db, const Plan *plan)
     return mean.few_runs ? fmax(excess, with_too_few_runs) : excess;
 }
 
-void simulate_note_unused(uint64_t runs)
-{
-    if (runs)
-        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
-                   "replications; banyan.load() uses them, and so do plot and report without options\n",
-                   runs);
-}
-
 static bool read_samples(Simulated *simulated, const Experiment *experiment, GError **error)
 {
     const Outcome *outcome = &simulated->outcome;
-    if (experiment->wish.purpose != PURPOSE_DRAW && !replications_are_auto(experiment->plan))
-        simulate_note_unused(outcome->unused);
+    g_autofree char *place = error_text(experiment->directory);
+    if (outcome->unused && !replications_are_auto(experiment->plan))
+        g_printerr("note: %" G_GUINT64_FORMAT " stored runs are left out, because the scenario does not ask for their "
+                   "replications; to include them, give compare, plot or report the directory %s\n",
+                   outcome->unused, place);
 
     SampleRange range = { .first = outcome->first, .last = outcome->last, .without = outcome->surplus };
     simulated->samples = samples_read(experiment->directory, range, error);
@@ -57,36 +51,37 @@ static bool read_samples(Simulated *simulated, const Experiment *experiment, GEr
                          "%s: another command has just replaced these results; try again when it has ended",
                          experiment->directory);
 
-    /* The results of an earlier version keep their own options. */
+    /* Another command may have stored its options meanwhile. */
     settings_load(simulated->samples, (char *const *)experiment->overrides);
     return true;
 }
 
+/* Returns the verdicts.  With many rows, writing the exports takes longer than all else, so current ones stay. */
+static GArray *judge_and_export(const Simulated *simulated, const Experiment *experiment, GError **error)
+{
+    const Plan *plan = experiment->plan;
+    g_autofree char *options = experiment->overrides ? g_strjoinv("\n", (char **)experiment->overrides) : g_strdup("");
+    g_autofree char *view =
+        g_strdup_printf("%u to %u\n%s\n%s", simulated->outcome.first, simulated->outcome.last, options, plan->text);
+    if (outputs_have_exports(experiment->directory, view))
+        return expectation_judge(plan, simulated->samples);
+
+    GArray *verdicts = export_finish(plan, simulated->samples, experiment->directory, error);
+    if (verdicts)
+        outputs_record_exports(experiment->directory, view);
+    return verdicts;
+}
+
 bool simulate(Simulated *simulated, const Experiment *experiment, DrawingLock *lock, GError **error)
 {
-    const char *directory = experiment->directory;
-    Outcome *outcome = &simulated->outcome;
     Experiment judged = *experiment;
     judged.imprecision = printed_imprecision;
-    if (judged.wish.purpose == PURPOSE_DRAW)
-        judged.wish.purpose = PURPOSE_COMPARE;
-
-    /* The runs move outdated figures away, for which they need the lock themselves. */
-    drawing_unlock(lock);
-    if (!experiment_run(&judged, outcome, error)) {
-        /* Reading results prints the note on their version, which names the page that explains changed values. */
-        if (outcome->disagrees)
-            simulated->samples = samples_read(directory, SAMPLES_ALL, NULL);
+    if (!experiment_run(&judged, &simulated->outcome, error))
         return false;
-    }
-    if (!drawing_lock_share(lock, directory, error) || !read_samples(simulated, experiment, error))
+    if (!drawing_lock_share(lock, experiment->directory, error) || !read_samples(simulated, experiment, error))
         return false;
 
-    bool is_partial_look = outcome->unused && !outcome->changed && experiment->wish.purpose != PURPOSE_RUN;
-    if (is_partial_look && !outputs_lack_export(directory, plan_joined_files(experiment->plan) != NULL))
-        return true;
-
-    simulated->verdicts = export_finish(experiment->plan, simulated->samples, directory, error);
+    simulated->verdicts = judge_and_export(simulated, experiment, error);
     return simulated->verdicts != NULL;
 }
 

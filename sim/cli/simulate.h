@@ -8,17 +8,13 @@
 typedef struct {
     Outcome outcome;
     Samples *samples;
-    GArray *verdicts; /* of the expectations; NULL if nothing was exported */
+    GArray *verdicts; /* of the expectations */
 } Simulated;
 
-/* Failed runs are no error; Outcome.problem lists them.  Except for PURPOSE_RUN, a look at only some of the stored runs
- * leaves complete exports as they are.  Afterwards, *lock keeps the results from being replaced. */
+/* Failed runs are no error; Outcome.problem lists them.  Afterwards, *lock keeps the results from being replaced. */
 bool simulate(Simulated *simulated, const Experiment *experiment, DrawingLock *lock, GError **error);
 void simulated_clear(Simulated *simulated);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Simulated, simulated_clear)
-
-/* Says that so many stored runs are left out, unless that is 0.  For PURPOSE_DRAW, simulate() leaves it to the caller. */
-void simulate_note_unused(uint64_t runs);
 
 /* Prints the notes on threads and precision.  Returns false and sets *error if runs have failed. */
 bool simulated_conclude(Simulated *simulated, const Plan *plan, GError **error);

@@ -3,6 +3,7 @@
  * missing.  docs/results.md says which results a command line means. */
 #pragma once
 #include "cli/plugin.h"
+#include "cli/print.h"
 #include "cli/simulate.h"
 #include "experiment/workers/budget.h"
 
@@ -25,17 +26,23 @@ extern SourceOptions source_options;
       "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
     { "threads", 0, 0, G_OPTION_ARG_STRING, &source_options.threads, \
       "number of threads for each run (default: 1); more threads make large runs faster, with the same results", "N" }, \
-    { "update", 0, 0, G_OPTION_ARG_NONE, &source_options.update, \
-      "if the stored results have other settings, simulate only what differs, and move them to earlier/", NULL }, \
+    UPDATE_OPTION(source_options.update), \
     FORCE_OPTION, \
     PLUGIN_OPTION
 /* clang-format on */
+
+typedef enum {
+    PURPOSE_RUN,     /* goes on after failed runs */
+    PURPOSE_COMPARE, /* reads the samples */
+    PURPOSE_DRAW,    /* `plot` and `report`, which read the results themselves */
+} ResultsPurpose;
 
 typedef struct {
     char *results;    /* a directory of results, or its results.db */
     Plan *plan;       /* of the scenario files; NULL if the command has named results */
     char **overrides; /* of the plan */
-    const char *text; /* for PURPOSE_DRAW: that of the plan, to be read with the stored options; NULL: the stored one */
+    char *files;      /* the scenario files and options, for a command to try next; NULL: it names `results` */
+    const char *text; /* for PURPOSE_DRAW: that of the plan; NULL: the stored one */
     char *without;    /* for PURPOSE_DRAW: see SampleRange */
     Simulated simulated; /* empty for PURPOSE_DRAW; only the samples without a plan; `run` reports failed runs */
     DrawingLock lock;    /* keeps the results from being replaced while they are read; valid if `results` is set */
@@ -59,5 +66,5 @@ bool source_find(ResultsSource *source, const SourceOrder *order, GError **error
 void source_clear(ResultsSource *source);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ResultsSource, source_clear)
 
-/* Returns the arguments with this command's --set, --seed and --replications, for a command to try next.  Free it. */
-char *source_arguments(char *const *arguments);
+/* Returns the arguments that lead another command to the same runs.  Free them. */
+char *source_arguments(const ResultsSource *source);

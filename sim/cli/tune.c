@@ -8,7 +8,7 @@
 #include "analysis/tune/tuning.h"
 
 static char *metric, *directory;
-static gboolean fresh;
+static gboolean fresh, update;
 
 static const GOptionEntry options[] = {
     { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
@@ -16,6 +16,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-tune)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    UPDATE_OPTION(update),
     SEARCH_STRICT_OPTION,
     QUESTION_OPTIONS,
     { 0 }
@@ -71,6 +72,7 @@ static bool run(char **arguments, GError **error)
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-tune", NULL);
     experiment.directory = place;
     experiment.fresh = fresh;
+    experiment.update = update;
     g_auto(Tuning) tuning = { 0 };
     if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error))
         return false;

@@ -21,7 +21,7 @@
 #define USUAL_RUNS "scenario.replications=5"
 
 static char **sets, *replications, *directory, *address;
-static gboolean fresh;
+static gboolean fresh, update;
 static PrintOrder order;
 
 static const GOptionEntry options[] = {
@@ -32,6 +32,7 @@ static const GOptionEntry options[] = {
       "directory for the results (default: results/<scenario>-verify)", "DIR" },
     PRINT_OPTIONS(order),
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results in this directory first", NULL },
+    UPDATE_OPTION(update),
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
       "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
     FORCE_OPTION,
@@ -192,7 +193,7 @@ static bool run(char **arguments, GError **error)
                    "remove run-on from the variants, the sweep and --set\n");
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-verify", NULL);
     Experiment experiment = { .plan = plan, .directory = place, .overrides = (const char *const *)overrides,
-                              .plugins = (const char *const *)plugin_paths, .fresh = fresh,
+                              .plugins = (const char *const *)plugin_paths, .fresh = fresh, .update = update,
                               .progress = isatty(STDERR_FILENO), .adds_variants = true };
     announce(plan);
     if (address && !invite(plan, &meeting, (const char *const *)overrides, error)) return false;

@@ -6,7 +6,6 @@
  * end, the replication that is closest to the mean is repeated, to store the data for figures and replays.
  */
 #pragma once
-#include "experiment/decision.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -20,8 +19,7 @@ typedef struct {
     unsigned workers;                   /* largest number of worker processes; 0: as many as the cores allow */
     unsigned threads;                   /* threads per run; 0: one */
     bool fresh;                         /* delete earlier results */
-    ResultsWish wish;                   /* decides about earlier results of other settings */
-    const char *update_hint;            /* what a refusal tells the user to type for --update; NULL: nothing */
+    bool update;                        /* also replace the results of another version or scenario file */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */
@@ -47,14 +45,13 @@ typedef struct {
     uint64_t unused;                    /* number of further finished runs, which the plan does not ask for */
     char *surplus;                      /* ids of the stored runs that `precision` does not need, separated by commas;
                                          * NULL if there are none */
+    char *left_out;                     /* likewise for all stored runs that the plan does not ask for */
     uint64_t events;                    /* number of events in all runs that were not already stored */
     double seconds;
     char *one_thread;                   /* why some runs used only one thread; NULL if all runs used the requested
                                          * number */
     bool capped;                        /* true if the largest allowed number of replications did not give the wanted
                                          * precision */
-    bool changed;                       /* runs were added or the scenario was edited, so the exports are gone */
-    bool disagrees;                     /* it has failed to reproduce the stored runs of an earlier version */
     GError *problem;                    /* lists failed runs and how to repeat them; NULL: none */
 } Outcome;
 

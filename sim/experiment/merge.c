@@ -51,9 +51,8 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
 {
     if (strcmp(first[VERSION], other[VERSION]) != 0)
         return error_set(error, SIM_ERROR_RESULT,
-                         "%s is from banyan %s, but %s from banyan %s; use results of one version, or let "
-                         "'banyan run' add the replications, which first checks that both versions agree", first[PATH],
-                         first[VERSION], other[PATH], other[VERSION]);
+                         "%s is from banyan %s, but %s from banyan %s; use results of one version",
+                         first[PATH], first[VERSION], other[PATH], other[VERSION]);
     g_autofree char *replaced = settings_replaced_files(first[INPUTS], other[INPUTS]);
     if (strcmp(first[HASH], other[HASH]) == 0 && !*replaced) return true;
     g_autofree char *difference =
@@ -161,7 +160,7 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
 
     g_autofree char *lineage = archive_new_lineage(target);
     if (!meta_set(db, target, META_LINEAGE, lineage, error)) return false;
-    return database_exec(db, target, "DELETE FROM meta WHERE key IN ('expectations', '" META_UPGRADED "');"
+    return database_exec(db, target, "DELETE FROM meta WHERE key IN ('expectations', '" META_UPGRADED "', '" META_LEFT_OUT "');"
                          "REPLACE INTO meta SELECT '" META_MERGED "', ifnull(max(replication) + 1, 0) FROM run;"
                          "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }
@@ -214,7 +213,7 @@ static bool merge_locked(const char *const *sources, const char *directory, cons
         return g_strcmp0(now, earlier) == 0 || refuse_existing(path, error);
     }
 
-    ok = ok && database_remove_logs(path, error) && update_orphaned_outputs(directory, error);
+    ok = ok && database_remove_logs(path, error) && update_outputs(directory, false, error);
     if (ok && g_rename(unfinished, path) < 0)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
     if (!ok) g_unlink(unfinished);
@@ -233,24 +232,16 @@ bool merge_results(const char *const *sources, const char *directory, GError **e
     return done;
 }
 
-static bool is_refused(sqlite3 *db, const Experiment *experiment)
-{
-    ResultsFacts facts = update_facts(db, experiment->plan, experiment->overrides, experiment->wish);
-    return decide_on_results(&facts).action == ACTION_REFUSE;
-}
-
 /* Returns how many replications the plan needs to cover all merged ones; 0 if the results are not merged. */
-static uint32_t merged_replications(const Experiment *experiment, const Plan *plan)
+static uint32_t merged_replications(const char *directory, const Plan *plan)
 {
-    const char *directory = experiment->directory;
     sqlite3 *db = database_read(directory, NULL);
     if (!db) return 0;
 
     g_autofree char *merged = database_meta(db, META_MERGED);
     int64_t stored = 0;
     uint64_t end = 0;
-    bool continues = merged && parse_count(merged, &end, NULL) && meta_is_complete(db) &&
-                     !is_refused(db, experiment) &&
+    bool continues = merged && parse_count(merged, &end, NULL) &&
                      database_number(db, directory, "SELECT count(DISTINCT replication) FROM run", &stored, NULL);
     sqlite3_close(db);
 
@@ -263,7 +254,7 @@ void merge_keep_replications(Plan *plan, const Experiment *experiment)
 {
     bool is_selected = settings_override_key(experiment->overrides, "replications") ||
                        settings_override_key(experiment->overrides, "first-replication");
-    uint32_t merged = is_selected ? 0 : merged_replications(experiment, plan);
+    uint32_t merged = is_selected ? 0 : merged_replications(experiment->directory, plan);
     if (merged <= plan->replications) return;
 
     g_printerr("note: all %u merged replications are used; for another number, run with --replications N\n", merged);

@@ -13,5 +13,5 @@
 bool merge_results(const char *const *sources, const char *directory, GError **error);
 
 /* Merged results usually have more replications than the scenario asks of one machine.  Gives the plan all of them,
- * unless the command line sets their number.  If the settings differ, this needs an experiment that updates them. */
+ * unless the command line sets their number. */
 void merge_keep_replications(Plan *plan, const Experiment *experiment);

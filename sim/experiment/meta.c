@@ -9,6 +9,7 @@
  * - series: the optional time series that all runs have recorded.
  * - planned: the last command's rows (variants at sweep points) and range of replications.
  * - auto_replications: the number that `replications = auto` has chosen; void if `planned` ends elsewhere.
+ * - left_out: the ids of the stored runs that the last command has not asked for.
  * - precise_runs: the number of runs at which `precision` stopped.
  * - system_error: present if a run failed because of the machine, not the scenario.
  * - merged: the replication after those that `merge` has joined, such as 10 for 0 to 9.
@@ -19,6 +20,7 @@
 
 #include "experiment/database/old_defaults.h"
 #include "experiment/database/paths.h"
+#include "experiment/database/upgrade.h"
 #include "experiment/settings.h"
 #include "experiment/update/reusable.h"
 #include "experiment/update/text_inputs.h"
@@ -95,10 +97,15 @@ bool meta_has_value(sqlite3 *db, const char *key, const char *value)
     return g_strcmp0(stored, value) == 0;
 }
 
+bool meta_is_of_this_version(sqlite3 *db)
+{
+    return meta_has_value(db, "version", BANYAN_VERSION) && upgrade_is_done(db);
+}
+
 bool meta_has_fingerprints(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *fingerprints = reusable_fingerprints(plan);
-    return meta_has_value(db, META_FINGERPRINTS, fingerprints);
+    return meta_has_value(db, META_FINGERPRINTS, *fingerprints ? fingerprints : NULL);
 }
 
 static bool records_inputs(sqlite3 *db)
@@ -136,11 +143,6 @@ char *meta_changed_files(sqlite3 *db, const Plan *plan)
     return with_text_inputs(files, db, plan);
 }
 
-bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides)
-{
-    return meta_has_value(db, "scenario", plan->text) && meta_has_value(db, "overrides", overrides);
-}
-
 bool meta_has_hash(sqlite3 *db, const Plan *plan)
 {
     return meta_has_value(db, "hash", records_inputs(db) ? plan->hash : plan->hash_of_keys);
@@ -158,43 +160,20 @@ static char *valid_value(sqlite3 *db, const char *key)
     return g_utf8_make_valid(stored ? stored : "", -1);
 }
 
-char *meta_changed_settings(sqlite3 *db, const Plan *plan, const char *const *overrides)
+char *meta_difference(sqlite3 *db, const Plan *plan)
 {
     g_autofree char *text = valid_value(db, "scenario");
-    g_autofree char *then = valid_value(db, "overrides");
-    g_autofree char *now = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
-
-    g_autofree char *settings = settings_difference(text, then, plan->text, now);
-    if (!*settings && settings_sections_differ(text, plan->text))
-        return g_strdup("  sections were added, removed or reordered\n");
-    return g_steal_pointer(&settings);
-}
-
-char *meta_difference(sqlite3 *db, const Plan *plan, const char *const *overrides)
-{
-    g_autofree char *settings = meta_changed_settings(db, plan, overrides);
+    g_autofree char *settings = settings_difference(text, "", plan->text, "");
     g_autofree char *files = meta_changed_files(db, plan);
     if (!*settings && !*files)
-        return g_strdup(
-            "has results of other plug-ins, other time series or another order of variants or sweep keys\n");
-
-    g_autofree char *inputs = database_meta(db, "inputs");
-    g_autofree char *directory = g_path_get_dirname(plan->path);
-    g_autofree char *lost = settings_lost_files(inputs, plan->inputs, directory);
-    return g_strdup_printf("has results of other %s:\n%s%s%s",
-                           *settings ? "settings (- earlier, + now)" : "input files", settings, files, lost);
+        return g_strdup("  the sections, their order, or the time series\n");
+    return g_strconcat(settings, files, NULL);
 }
 
 char **meta_overrides(sqlite3 *db)
 {
     g_autofree char *lines = valid_value(db, "overrides");
     return g_strsplit(lines, "\n", -1);
-}
-
-bool meta_is_edited(sqlite3 *db, const Plan *plan)
-{
-    g_autofree char *text = valid_value(db, "scenario");
-    return settings_values_differ(text, plan->text) || settings_sections_differ(text, plan->text);
 }
 
 Plan *meta_stored_plan(sqlite3 *db, const Plan *plan)

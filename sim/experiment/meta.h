@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The description of a plan in the table `meta`.  `path` is for messages.  `overrides` has the values of --set: a text
- * with one per line, or a list, which may be NULL. */
+/* The description of a plan in the table `meta`.  `path` is for messages.  `overrides` has the values of --set, one
+ * per line. */
 #pragma once
 #include "experiment/database/database.h"
 #include "scenario/plan.h"
@@ -10,6 +10,8 @@ bool meta_set(sqlite3 *db, const char *path, const char *key, const char *value,
 
 /* `value` is NULL for a key that is missing. */
 bool meta_has_value(sqlite3 *db, const char *key, const char *value);
+
+bool meta_is_of_this_version(sqlite3 *db);
 
 /* Records the scenario, its input files and the versions. */
 bool meta_write(sqlite3 *db, const char *path, const Plan *plan, const char *overrides, GError **error);
@@ -27,26 +29,17 @@ char *meta_replaced_files(sqlite3 *db, const Plan *plan);
 /* Also lists the plan's new input files (settings_changed_files()).  Free the text. */
 char *meta_changed_files(sqlite3 *db, const Plan *plan);
 
-/* True if the results were last written for the same text of the scenario, and the same values of --set. */
-bool meta_has_text(sqlite3 *db, const Plan *plan, const char *overrides);
-
 /* True if the stored runs have the settings and input files of the plan. */
 bool meta_matches(sqlite3 *db, const Plan *plan);
 
 /* The same, without looking at the files that plug-ins read during a run. */
 bool meta_has_hash(sqlite3 *db, const Plan *plan);
 
-/* Lists the edits and the other values of --set that can change runs; "" if there are none.  Free the text. */
-char *meta_changed_settings(sqlite3 *db, const Plan *plan, const char *const *overrides);
-
-/* Says how results that do not match differ from the plan.  The text ends with a line break; free it. */
-char *meta_difference(sqlite3 *db, const Plan *plan, const char *const *overrides);
+/* Lists what differs between the stored scenario and that of a plan that does not match, one per line.  Free the text. */
+char *meta_difference(sqlite3 *db, const Plan *plan);
 
 /* Returns the stored values of --set.  Free them with g_strfreev(). */
 char **meta_overrides(sqlite3 *db);
-
-/* True if the scenario's text has an edit that can change runs, also one that --set overrides. */
-bool meta_is_edited(sqlite3 *db, const Plan *plan);
 
 /* Returns the stored scenario with its options, read in the place of `plan`; NULL if its input files or plug-ins have
  * changed. */

@@ -148,7 +148,7 @@ static char *unused_name(const char *path)
 
 static void note_kept(const char *path, const char *kept, OutputState state)
 {
-    enum { MOST_NAMED = 3 }; /* no output of an earlier release has a checksum */
+    enum { MOST_NAMED = 3 }; /* all files are unknown if .outputs is lost */
     static unsigned unknown;
     g_autofree char *from = error_text(path);
     g_autofree char *to = error_text(kept);
@@ -350,28 +350,6 @@ void output_end_trace(const char *path)
 {
     g_auto(Output) output = output_named(path);
     output_record_file(&output, OUTPUT_TRACE);
-}
-
-bool output_keep(const char *path, GError **error)
-{
-    if (!output_is_regular(path) || output_is_input(path))
-        return true;
-
-    g_autofree char *kept = unused_name(path);
-    if (!move(path, kept, error))
-        return false;
-
-    g_autofree char *from = error_text(path);
-    g_autofree char *to = error_text(kept);
-    g_printerr("note: %s may belong to another run, and is kept as %s\n", from, to);
-    return true;
-}
-
-void output_adopt_trace(const char *results, const char *name)
-{
-    g_auto(Output) output = output_at(results, name);
-    if (output_state(&output, OUTPUT_TRACE) == OUTPUT_UNKNOWN)
-        output_record_kind(&output, OUTPUT_TRACE);
 }
 
 bool outputs_are_temporary(void)

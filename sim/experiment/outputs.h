@@ -11,11 +11,14 @@
 #include <glib.h>
 #include <stdbool.h>
 
+/* The bytes at the start of results.db.  They count how often it was written, and hold no rows. */
+enum { DATABASE_HEADER = 100 };
+
 typedef enum {
     OUTPUT_TEXT,    /* a report, caption, table, script or scenario */
     OUTPUT_DRAWING, /* an image or its data */
     OUTPUT_TRACE,   /* describes one run, so it stays current when runs are added */
-    OUTPUT_EXPORT,  /* summary.csv and the like, which each `run` writes again */
+    OUTPUT_EXPORT,  /* summary.csv and the like, which follow the last command */
 } OutputKind;
 
 /* Declares that the files which this process writes from now on describe these results (a directory, or its
@@ -43,13 +46,6 @@ bool output_write_with(const char *path, OutputWriter *writer, const void *data,
 bool output_begin_trace(const char *path, GError **error);
 void output_end_trace(const char *path);
 
-/* Renames the file, if there is one, like an edited output. */
-bool output_keep(const char *path, GError **error);
-
-/* Earlier releases recorded neither traces nor exports.  These make such files in `results` Banyan's own. */
-void output_adopt_trace(const char *results, const char *name);
-void outputs_adopt_exports(const char *results);
-
 /* For a copy of results.db in `directory`: records its checksum, and `tags`, which are hexadecimal and shorter than a
  * checksum. */
 void output_record_results(const char *directory, char *const *tags);
@@ -61,8 +57,11 @@ bool output_results_have_tag(const char *directory, const char *tag);
 /* True for summary.csv and the other exports. */
 bool output_is_export(const char *name);
 
-/* True if the directory lacks one of them.  `is_joined`: the results are those of several scenario files. */
-bool outputs_lack_export(const char *results, bool is_joined);
+/* Records that the exports next to results.db show its present content.  `view` has all else that they depend on. */
+void outputs_record_exports(const char *directory, const char *view);
+
+/* True if that was recorded, and neither the database nor an export has changed since. */
+bool outputs_have_exports(const char *directory, const char *view);
 
 /* True if there is a file of this name, and Banyan has never written one. */
 bool output_is_foreign(const char *directory, const char *name);
@@ -75,15 +74,14 @@ typedef struct {
     OutputKind kind;
 } StoredOutput;
 
-/* Returns the files (StoredOutput) that describe the results in `directory`.  Reports of earlier releases are
- * recognized by the `hash` of the results, which may be NULL. */
-GArray *outputs_find(const char *directory, const char *hash);
+/* Returns the files (StoredOutput) that describe the results in `directory`. */
+GArray *outputs_find(const char *directory);
 
 /* Moves these files into the directory `archive`, or removes them if it is NULL. */
 bool outputs_move(const char *directory, const GArray *outputs, const char *archive, GError **error);
 
 /* Does this to all files that outputs_find() returns. */
-bool outputs_clear(const char *directory, const char *hash, const char *archive, GError **error);
+bool outputs_clear(const char *directory, const char *archive, GError **error);
 
 /* True if the caller deletes the scenario or the output after the command, as the Python package does.  Messages then
  * do not send the user to these files. */

@@ -38,6 +38,11 @@ bool output_is_behind_link(const char *base, const char *name);
 /* Moves one file into the directory `archive`, or removes it if that is NULL. */
 bool output_move(const char *directory, const StoredOutput *stored, const char *archive, GError **error);
 
+/* ---- outputs_find.c ---- */
+
+/* The names of the exports, ended by NULL.  Results of several scenario files also have JOINED_FILE. */
+extern const char *const output_exports[];
+
 /* ---- outputs_record.c ---- */
 
 /* Returns NULL for anything but a readable regular file. */
@@ -53,8 +58,8 @@ void output_record_kind(const Output *output, OutputKind kind);
 /* Records the kind and the content of a file that has just moved to this place. */
 void output_record_moved(const Output *output, OutputKind kind);
 
-/* Calls visit() for each line of the record.  `kind` is NULL for a checksum. */
-void outputs_record_visit(const char *directory, void (*visit)(void *data, const char *name, const OutputKind *kind),
+/* Calls visit() for each file that describes the results. */
+void outputs_record_visit(const char *directory, void (*visit)(void *data, const char *name, OutputKind kind),
                           void *data);
 
 /* Drops repeated lines, and those of files that are gone. */

@@ -4,7 +4,8 @@
  * It has a line "SHA-256 NAME" for each content that was written.  A line is appended before its file is replaced, so
  * neither a crash nor a second command makes an output look edited.  A line "KIND NAME" says that the file describes
  * the results next to it.  A trace gets its checksum after its run; until then, any content is Banyan's.  In
- * earlier/, a line "TAG results.db" says which runs the copy has (update/archive.h). */
+ * earlier/, a line "TAG results.db" says which runs the copy has (update/archive.h).  A line
+ * "STAMP summary.csv" ties all exports to the content of results.db from which they were made. */
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 
 #include "core/file_write.h"
 #include "experiment/outputs_private.h"
+#include "scenario/join/join.h"
 
 static const char *const kind_words[] = {
     [OUTPUT_TEXT] = "text", [OUTPUT_DRAWING] = "drawing", [OUTPUT_TRACE] = "trace", [OUTPUT_EXPORT] = "export"
@@ -53,7 +55,7 @@ static bool kind_in_line(const char *line, OutputKind *kind)
     return false;
 }
 
-void outputs_record_visit(const char *directory, void (*visit)(void *data, const char *name, const OutputKind *kind),
+void outputs_record_visit(const char *directory, void (*visit)(void *data, const char *name, OutputKind kind),
                           void *data)
 {
     g_autofree char *record = g_build_filename(directory, OUTPUTS_RECORD, NULL);
@@ -61,8 +63,8 @@ void outputs_record_visit(const char *directory, void (*visit)(void *data, const
     for (char **line = lines; *line; line++) {
         g_autofree char *name = name_in_line(*line);
         OutputKind kind;
-        if (name)
-            visit(data, name, kind_in_line(*line, &kind) ? &kind : NULL);
+        if (name && kind_in_line(*line, &kind))
+            visit(data, name, kind);
     }
 }
 
@@ -256,4 +258,56 @@ bool output_results_have_tag(const char *directory, const char *tag)
 {
     g_auto(Output) output = output_at(directory, "results.db");
     return has_line(&output, tag);
+}
+
+/* ---- exports that are up to date ---- */
+
+/* Adds the size of a file, and a fast hash of its content after `offset` bytes.  A missing file adds nothing. */
+static void add_content(GChecksum *sum, const char *directory, const char *name, gsize offset)
+{
+    g_autofree char *path = g_build_filename(directory, name, NULL);
+    g_autoptr(GMappedFile) file = output_content(path);
+    gsize length = file ? g_mapped_file_get_length(file) : 0;
+    if (length <= offset)
+        return;
+
+    g_autoptr(GBytes) content = g_bytes_new_static(g_mapped_file_get_contents(file) + offset, length - offset);
+    g_autofree char *line = g_strdup_printf("%s %zu %u\n", name, length, g_bytes_hash(content));
+    g_checksum_update(sum, (const guchar *)line, -1);
+}
+
+/* Returns NULL if the file results.db may not have all runs, because it is a link or has a log.  Free the text. */
+static char *stamp_of_exports(const char *directory, const char *view)
+{
+    g_autofree char *database = g_build_filename(directory, "results.db", NULL);
+    g_autofree char *log = g_strconcat(database, "-wal", NULL);
+    if (!output_is_regular(database) || output_exists(log))
+        return NULL;
+
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    g_checksum_update(sum, (const guchar *)view, -1);
+    add_content(sum, directory, "results.db", DATABASE_HEADER);
+    add_content(sum, directory, JOINED_FILE, 0);
+    for (const char *const *name = output_exports; *name; name++) {
+        g_autofree char *path = g_build_filename(directory, *name, NULL);
+        if (!output_is_regular(path)) /* a pipe gets its export each time */
+            return NULL;
+        add_content(sum, directory, *name, 0);
+    }
+    return g_strdup(g_checksum_get_string(sum));
+}
+
+void outputs_record_exports(const char *directory, const char *view)
+{
+    g_auto(Output) output = output_at(directory, output_exports[0]);
+    g_autofree char *stamp = stamp_of_exports(directory, view);
+    if (stamp)
+        line_add(&output, stamp);
+}
+
+bool outputs_have_exports(const char *directory, const char *view)
+{
+    g_auto(Output) output = output_at(directory, output_exports[0]);
+    g_autofree char *stamp = stamp_of_exports(directory, view);
+    return stamp && has_line(&output, stamp);
 }

@@ -188,12 +188,6 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
     return put_tables(rows, (int64_t)key->id, result, packed, error);
 }
 
-bool rows_extend(Rows *rows, uint64_t id, const RunResult *result, GError **error)
-{
-    g_autoptr(GByteArray) packed = pack_tables_without_times(result);
-    return put_tables(rows, (int64_t)id, result, packed, error);
-}
-
 bool rows_forget(Rows *rows, uint64_t id, GError **error)
 {
     sqlite3_bind_int64(rows->forget_run, 1, (int64_t)id);

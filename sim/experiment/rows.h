@@ -17,8 +17,5 @@ bool rows_put(Rows *rows, const RunKey *key, const RunResult *result, GError **e
 /* Deletes all rows of a run. */
 bool rows_forget(Rows *rows, uint64_t id, GError **error);
 
-/* Adds the rows of `result`, which must not be packed, to those of a stored run. */
-bool rows_extend(Rows *rows, uint64_t id, const RunResult *result, GError **error);
-
 /* Returns a result with the name, value and denominator of each metric of a run.  sql_check() reports a failure. */
 RunResult *rows_read_metrics(sqlite3 *db, uint64_t id);

@@ -3,18 +3,33 @@
 
 #include <string.h>
 
-#include "core/compare.h"
-#include "core/error.h"
-#include "core/param_text.h"
-#include "core/path.h"
 #include "scenario/inputs.h"
 #include "scenario/layers.h"
-#include "scenario/normalize.h"
 
 enum { MOST_LINES = 40 };
 
+/* Returns the key that a value of --set names, and sets *section to the kind of its section; NULL if it is invalid. */
+static const char *key_of(const char *override, const char **section)
+{
+    Faults *ignored = faults_new("");
+    Layers *layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
+    const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
+    const char *key = set ? g_intern_string(g_array_index(set->entries, Entry, 0).key) : NULL;
+    *section = set ? g_intern_string(set->kind) : NULL;
+
+    layers_free(layers);
+    faults_free(ignored);
+    return key;
+}
+
+static bool override_changes_runs(const char *override)
+{
+    const char *section, *key = key_of(override, &section);
+    return !key || settings_change_runs(section, key);
+}
+
 /* Returns the settings that affect the results of runs, each as "[section] key = value" or "--set key=value". */
-static GPtrArray *settings_of(const char *scenario, const char *set, bool as_written)
+static GPtrArray *settings_of(const char *scenario, const char *set)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     Faults *ignored = faults_new("");
@@ -25,15 +40,13 @@ static GPtrArray *settings_of(const char *scenario, const char *set, bool as_wri
         if (strcmp(section->kind, "plot") == 0 || strcmp(section->kind, "expect") == 0) continue;
         for (guint e = 0; e < section->entries->len; e++) {
             const Entry *entry = &g_array_index(section->entries, Entry, e);
-            const Param *param = typed_param(text, section, entry->key);
-            g_autofree char *value = as_written ? g_strdup(entry->value) : param_canonical(param, entry->value);
             if (settings_change_runs(section->kind, entry->key))
-                g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, value));
+                g_ptr_array_add(found, g_strdup_printf("[%s] %s = %s", section->title, entry->key, entry->value));
         }
     }
     g_auto(GStrv) lines = g_strsplit(set, "\n", -1);
     for (char **line = lines; *line; line++)
-        if (**line && settings_override_changes_runs(*line))
+        if (**line && override_changes_runs(*line))
             g_ptr_array_add(found, g_strdup_printf("--set %s", *line));
     return found;
 }
@@ -63,87 +76,7 @@ static char *list_difference(GPtrArray *then, GPtrArray *now)
 
 char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now)
 {
-    return list_difference(settings_of(then, set_then, true), settings_of(now, set_now, true));
-}
-
-bool settings_values_differ(const char *then, const char *now)
-{
-    g_autofree char *lines = list_difference(settings_of(then, "", false), settings_of(now, "", false));
-    return *lines != '\0';
-}
-
-/* The order of sections matters only within one kind, and among all communication models. */
-static int by_kind(gconstpointer a, gconstpointer b)
-{
-    const Section *one = *(Section *const *)a, *other = *(Section *const *)b;
-    return g_strcmp0(one->type->model ? NULL : one->kind, other->type->model ? NULL : other->kind);
-}
-
-/* Returns the name of a variant and the titles of its named sections, which include those that its keys add. */
-static char *sections_of_variant(const Layers *layers, uint32_t variant)
-{
-    g_autoptr(Ini) setting = layers_merge_first(layers, variant);
-    g_ptr_array_sort(setting->sections, by_kind); /* stable */
-
-    GString *titles = g_string_new(layers->variants[variant]);
-    for (guint i = 0; i < setting->sections->len; i++) {
-        const Section *section = setting->sections->pdata[i];
-        if (section->name)
-            g_string_append_printf(titles, "[%s]", section->title);
-    }
-    return g_string_free(titles, FALSE);
-}
-
-/* Returns a line for each variant.  The lines are sorted, because the order of variants changes no result.  Free the
- * text. */
-static char *sections_of(const char *text)
-{
-    Faults *ignored = faults_new("");
-    Ini *file = ini_parse(text, strlen(text), ignored);
-    Layers *layers = layers_read(file ? file : ini_new(), NULL, ignored);
-
-    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
-    for (uint32_t v = 0; layers->variants[v]; v++)
-        g_ptr_array_add(lines, sections_of_variant(layers, v));
-    layers_free(layers);
-    faults_free(ignored);
-
-    g_ptr_array_sort(lines, compare_strings);
-    g_ptr_array_add(lines, NULL);
-    return g_strjoinv("\n", (char **)lines->pdata);
-}
-
-bool settings_sections_differ(const char *then, const char *now)
-{
-    g_autofree char *old = sections_of(then);
-    g_autofree char *new = sections_of(now);
-    return strcmp(old, new) != 0;
-}
-
-/* Returns the key that a value of --set names, and sets *section to the kind of its section; NULL if it is invalid. */
-static const char *key_of(const char *override, const char **section)
-{
-    Faults *ignored = faults_new("");
-    Layers *layers = layers_read(ini_new(), (const char *const[]){ override, NULL }, ignored);
-    const Section *set = layers->sets->sections->len ? layers->sets->sections->pdata[0] : NULL;
-    const char *key = set ? g_intern_string(g_array_index(set->entries, Entry, 0).key) : NULL;
-    *section = set ? g_intern_string(set->kind) : NULL;
-
-    layers_free(layers);
-    faults_free(ignored);
-    return key;
-}
-
-bool settings_override_changes_runs(const char *override)
-{
-    const char *section, *key = key_of(override, &section);
-    return !key || settings_change_runs(section, key);
-}
-
-bool settings_override_selects_runs(const char *override)
-{
-    const char *section, *key = key_of(override, &section);
-    return key && settings_select_runs(section, key);
+    return list_difference(settings_of(then, set_then), settings_of(now, set_now));
 }
 
 bool settings_override_key(const char *const *overrides, const char *key)
@@ -237,18 +170,3 @@ static char *list_files(const char *then, const char *now, bool with_new)
 char *settings_changed_files(const char *then, const char *now) { return list_files(then, now, true); }
 
 char *settings_replaced_files(const char *then, const char *now) { return list_files(then, now, false); }
-
-char *settings_lost_files(const char *then, const char *now, const char *directory)
-{
-    g_autoptr(GHashTable) new = checksums_of(now);
-    g_auto(GStrv) lines = g_strsplit(then ? then : "", "\n", -1);
-    GString *out = g_string_new("");
-    for (char **line = lines; *line; line++) {
-        const char *space = strchr(*line, ' ');
-        if (!space || g_str_has_prefix(*line, INPUT_ABSENT) || g_hash_table_contains(new, space + 1)) continue;
-
-        g_autofree char *path = path_absolute(space + 1, directory), *shown = error_text(space + 1);
-        if (!g_file_test(path, G_FILE_TEST_EXISTS)) g_string_append_printf(out, "  deleted: %s\n", shown);
-    }
-    return g_string_free(out, FALSE);
-}

@@ -8,9 +8,6 @@
  * Ignores settings that do not affect results. */
 char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now);
 
-/* True if that list has more than other spellings of a value. */
-bool settings_values_differ(const char *then, const char *now);
-
 /* Lists the input files that are new or have changed, one per line; free the result.  `then` and `now` are the old and the
  * new value of Plan.inputs. */
 char *settings_changed_files(const char *then, const char *now);
@@ -19,18 +16,8 @@ char *settings_changed_files(const char *then, const char *now);
  * two plans do not make this list empty: two files can have exchanged their content. */
 char *settings_replaced_files(const char *then, const char *now);
 
-/* Lists the files that only `then` has, and that no longer exist.  Their names are relative to `directory`. */
-char *settings_lost_files(const char *then, const char *now, const char *directory);
-
 /* True if two scenarios differ in their [expect] sections. */
 bool settings_goals_differ(const char *then, const char *now);
-
-/* True if sections that affect runs were added, removed or reordered. */
-bool settings_sections_differ(const char *then, const char *now);
-
-/* False for a value of --set that only selects or describes runs, such as scenario.replications=5. */
-bool settings_override_changes_runs(const char *override);
-bool settings_override_selects_runs(const char *override);
 
 /* True if one of these values of --set (may be NULL) names this key of [scenario]. */
 bool settings_override_key(const char *const *overrides, const char *key);

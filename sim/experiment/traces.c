@@ -10,11 +10,6 @@
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
 
-static bool has_one_run(const Plan *plan)
-{
-    return numbering_groups(plan) * numbering_replications(plan) == 1;
-}
-
 /* `is_plain`: the name gets no numbers, unless it is that of an export. */
 static char *numbered_name(const Plan *plan, uint64_t id, bool is_plain)
 {
@@ -36,20 +31,16 @@ static char *numbered_name(const Plan *plan, uint64_t id, bool is_plain)
                            (uint32_t)((id - 1) % plan->point_count), key.replication, dot);
 }
 
-static char *relative_name(const Plan *plan, uint64_t id, bool is_plain)
+char *trace_name(const Plan *plan, uint64_t id)
 {
+    /* Only the first run can have the plain name, so that no two runs share a file. */
+    bool is_plain = id == 1 && numbering_groups(plan) * numbering_replications(plan) == 1;
     g_autofree char *name = numbered_name(plan, id, is_plain);
     if (!name)
         return NULL;
 
     g_autofree char *absolute = g_canonicalize_filename(name, "/"); /* without "./" */
     return g_strdup(absolute + 1);
-}
-
-char *trace_name(const Plan *plan, uint64_t id)
-{
-    /* Only the first run can have the plain name, so that no two runs share a file. */
-    return relative_name(plan, id, id == 1 && has_one_run(plan));
 }
 
 char *trace_prepare(const char *directory, const char *name, GError **error)
@@ -64,34 +55,6 @@ char *trace_prepare(const char *directory, const char *name, GError **error)
     }
 
     return g_build_filename(directory, name, NULL);
-}
-
-/* Returns NULL if the scenario certainly has no trace, because parsing it reads all its input files. */
-static Plan *stored_plan(sqlite3 *db)
-{
-    g_autofree char *text = database_meta(db, "scenario");
-    g_autofree char *path = database_meta(db, "path");
-    g_autofree char *set = database_meta(db, "overrides");
-    if (!text || !set || !(strstr(text, "trace") || strstr(set, "trace")))
-        return NULL;
-
-    g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
-    return plan_parse_stored(text, path ? path : "scenario.ini", (const char *const *)overrides, NULL);
-}
-
-void traces_adopt(sqlite3 *db, const char *directory)
-{
-    g_autoptr(Plan) plan = stored_plan(db);
-    if (!plan || !plan->scenarios)
-        return;
-
-    g_autoptr(sqlite3_stmt) run = sql_prepare(db, "SELECT id FROM run WHERE id > 0");
-    while (sql_next(run)) {
-        g_autofree char *name = relative_name(plan, (uint64_t)sqlite3_column_int64(run, 0), has_one_run(plan));
-        g_autofree char *path = name ? g_build_filename(directory, name, NULL) : NULL;
-        if (path && g_file_test(path, G_FILE_TEST_IS_REGULAR))
-            output_adopt_trace(directory, name);
-    }
 }
 
 /* ---- traces for pipes and descriptors ---- */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The files that `[record] trace` writes into a results directory.  Runs are given by their ids (numbering.h). */
 #pragma once
-#include "experiment/database/database.h"
 #include "scenario/plan.h"
 
 /* Returns the path of a run's trace relative to the results, such as "trace-mesh-0-3.tsv" for "trace.tsv"; NULL if the
@@ -19,6 +18,3 @@ char *trace_buffer(const char *directory, const Scenario *scenario, const char *
 
 /* Copies that file to `target`, if a run has written it, and removes it. */
 bool trace_forward(const char *buffer, const char *target, GError **error);
-
-/* Records the traces of the runs in `db` as outputs (outputs.h), which releases before 0.8.0 did not. */
-void traces_adopt(sqlite3 *db, const char *directory);

@@ -14,9 +14,6 @@ void typed_file(Ini *file, Faults *faults);
 /* Rewrites an entry of --set, whose key has the form section.key.  The new texts are stored in `file`. */
 void typed_override(const Ini *file, Entry *entry, Faults *faults);
 
-/* Returns the description of a key of a section, which can also be a path in a variant or the sweep; or NULL. */
-const Param *typed_param(const Ini *file, const Section *section, const char *key);
-
 /* Returns a word in lower case, with hyphens in place of underscores and blanks.  Free it. */
 char *typed_word(const char *word);
 

@@ -66,6 +66,3 @@ bool settings_are_common(const char *key);
 
 /* False for keys of [scenario] and [variant] that do not change a run, such as `replications`. */
 bool settings_change_runs(const char *section, const char *key);
-
-/* True for a key that only says which replications are wanted. */
-bool settings_select_runs(const char *section, const char *key);

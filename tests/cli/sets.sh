@@ -72,17 +72,6 @@ done
     cmp -s <(tables whole) <(tables merged)
 outcome $? "merged results have the rows of all nodes and verdicts"
 
-mkdir old
-gzip -dc "$here/../released/0.3.0/file/results.db.gz" > old/results.db
-"$BANYAN" run "$here/../released/0.3.0/file.ini" -o old --replications 3 --format none 2> /dev/null
-[ "$(sqlite3 old/results.db 'PRAGMA user_version; SELECT count(*) FROM node_result, verdict' | xargs)" = '13 0' ]
-outcome $? "continued results of schema 5 get the new tables"
-
-sqlite3 old/results.db 'DROP TABLE subscription; PRAGMA user_version = 12'
-"$BANYAN" run "$here/../released/0.3.0/file.ini" -o old --replications 4 --format none 2> /dev/null
-[ "$(sqlite3 old/results.db 'SELECT max(replication) FROM run; SELECT count(*) FROM subscription' | xargs)" = '3 0' ]
-outcome $? "and so do those of schema 12"
-
 warns() { shows 0 "$1" "$2" "$BANYAN" check a.ini --set "$3"; }
 warns 'a.ini:17: .*protocol.fanout: has no effect, because the set has no nodes' "an empty set" 'nodes.new.members=0 %'
 warns 'a.ini:14: .*fanout: has no effect, because all nodes take' "a key that all nodes replace" nodes.new.members=all

@@ -109,12 +109,7 @@ equal(times("results/one")["default"], stored, "--results adds no replication")
 text("plot", one, *ONE_FIGURE)
 check(times("results/one")["default"][:-1] == stored, "without it, only the missing one is simulated")
 
-text("run", one, "--fresh", "--set", "network.loss=5 %", "--replications", 2)
 stored = times("results/one")
-text("plot", one, *ONE_FIGURE)
-(overrides,), = query("results/one")("SELECT value FROM meta WHERE key = 'overrides'")
-check(times("results/one") == stored and "loss" in overrides, "complete results keep the options of their run")
-
 save("other/one.ini", COMMON, TREE)
 done = banyan("plot", "other/one.ini")
 check(done.returncode == 2 and "--update" in done.stderr and times("results/one") == stored,

@@ -28,7 +28,7 @@ outcome $? "the same command prints the stored results again"
 rows part > part.rows; cmp -s part.rows j1.rows; outcome $? "more replications are added to the results"
 "$BANYAN" run two.ini -o seed --seed 2 --format none 2> err; rows seed > seed.rows; ! cmp -s seed.rows j1.rows
 outcome $? "another seed gives different results"
-shows 2 '\+ --set scenario.seed=2' "results of other settings are refused, and the differences listed" "$BANYAN" run two.ini -o j1 --seed 2
+shows 0 'previous results are in seed/earlier/1' "results of other settings move" "$BANYAN" run two.ini -o seed
 shows 0 ' Next:$' "--fresh replaces the results" "$BANYAN" run two.ini -o j2 --seed 2 --fresh
 
 shows 0 ' 1 run\b' "--only repeats one run" "$BANYAN" run two.ini -o only --only mesh:1:3 --trace trace.tsv

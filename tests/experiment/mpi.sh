@@ -41,8 +41,9 @@ ranks 3 run two.ini -o cap --set scenario.precision=0.05 --set scenario.replicat
 cmp -s <(equal_part cap.csv) <(equal_part cap1.csv); outcome $? "precision stops at the same replication"
 
 ranks 2 run two.ini -o r2 --format none > out 2> err; [ $? = 0 ] && [ ! -s out ]; outcome $? "stored runs are not repeated"
-ranks 3 run two.ini -o r2 --seed 2 > out 2> err; status=$?
-[ $status = 2 ] && [ "$(grep -c 'has results of other settings' err)" = 1 ]; outcome $? "an error is printed once, with its exit status"
+cp two.ini another.ini
+ranks 3 run another.ini -o r2 --seed 2 > out 2> err; status=$?
+[ $status = 2 ] && [ "$(grep -c 'results of another scenario file' err)" = 1 ]; outcome $? "an error is printed once, with its exit status"
 fi
 ranks 3 run missing.ini > out 2> err
 [ $? = 2 ] && [ "$(grep -c 'file not found' err)" = 1 ]; outcome $? "an error of all ranks is printed once"

@@ -61,18 +61,6 @@ notebook_end "print(len(rows.fetchall()))"
 [ "$output" = 7 ] && [ "$(runs cursor)" = 12 ] && is_one_file cursor
 outcome $? "its query ends with the old rows, and the results have the new ones"
 
-mkdir earlier
-gzip -dc "$here/../released/0.2.0/sweep/results.db.gz" > earlier/results.db
-sqlite3 earlier/results.db < "$here/../released/corrected.sql"
-notebook earlier "db.execute('SELECT * FROM summary').fetchall()"
-shows 0 '' "nor does a notebook on results of 0.2.0" \
-    "$BANYAN" run "$here/../released/0.2.0/sweep.ini" -o earlier --replications 3
-mkdir earlier-copy
-cp earlier/results.db earlier-copy
-notebook_end "print(db.execute('SELECT count(DISTINCT run) FROM metric').fetchone()[0])"
-[ "$output" = 12 ] && [ "$(runs earlier-copy)" = 12 ]
-outcome $? "it sees the new runs, and so does a copy of results.db"
-
 notebook plain "db.execute('BEGIN EXCLUSIVE')"
 "$BANYAN" compare plain > /dev/null &
 reader=$!

@@ -145,11 +145,8 @@ def alter(directory, script):
 
 def test_results_of_earlier_versions():
     write("s.ini", SMALL)
-    for kept in (4, 10, 45):
-        run("s.ini", "--replications", kept)
-        alter("out", "UPDATE meta SET value = '1.8.0' WHERE key = 'version';"
-                     "DELETE FROM metric WHERE name = 'events_total'")
-        equal(chosen("s.ini", "-o", "out"), 30, f"{kept} stored replications without events_total change nothing")
+    run("s.ini", "--replications", 45)
+    equal(chosen("s.ini", "-o", "out"), 30, "auto leaves out stored replications")
 
     # An earlier version that is asked for all 45 changes only this line.
     alter("out", "UPDATE meta SET value = '2 0 45' WHERE key = 'planned'")

@@ -155,16 +155,13 @@ static void views_have_the_same_rows_in_the_same_order(void)
     sqlite3_close(db);
 }
 
-static void copies_and_conversions_keep_all_rows(void)
+static void copies_keep_all_rows(void)
 {
     sqlite3 *db = random_database(8), *copy = database_new();
     for (const char *const *table = schema_tables; *table; table++)
         g_assert_true(upgrade_copy(db, "", copy, "", *table, NULL));
     compare_tables(copy, db, "");
-    g_autoptr(GPtrArray) lost = g_ptr_array_new_with_free_func(g_free);
-    g_assert_true(upgrade_file(copy, "", lost, NULL)); /* as a later schema will convert this one */
     g_assert_true(upgrade_check(copy, "", NULL));
-    compare_tables(copy, db, "");
     sqlite3_close(copy);
     sqlite3_close(db);
 }
@@ -333,7 +330,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     CASE(views_have_the_same_rows_in_the_same_order);
-    CASE(copies_and_conversions_keep_all_rows);
+    CASE(copies_keep_all_rows);
     CASE(views_can_be_changed_like_tables);
     CASE(metrics_are_unpacked_without_the_view);
     CASE(bins_of_equal_width_need_fewer_blocks);

@@ -173,33 +173,20 @@ static void refused(Place *place, const char *const *set, int code, const char *
     g_assert_nonnull(strstr(error->message, part));
 }
 
-static void other_settings_are_refused_and_listed(Place *place, gconstpointer unused)
+static void results_of_another_file_are_refused(Place *place, gconstpointer unused)
 {
     (void)unused;
     Store *store = open_store(place, false);
     put(store, 1);
     store_free(store);
-    g_free(place->plan->text), g_free(place->plan->hash);
-    place->plan->text = g_strdup("# a remark\n[gossip]\nfanout=5\n[plot a]\ny = hops_mean\n");
+    g_free(place->plan->path), g_free(place->plan->hash);
+    place->plan->path = g_strdup("/another.ini");
     place->plan->hash = g_strdup("bbbb");
-    const char *const set[] = { "network.loss=1 %", "scenario.replications=3", NULL };
-    refused(place, set, SIM_ERROR_RESULT, "- [gossip] fanout = 4\n  + [gossip] fanout = 5\n  + --set network.loss=1 %\nuse --fresh");
+    refused(place, NULL, SIM_ERROR_RESULT, "another scenario file");
     answers(place, "SELECT count(*) FROM run", "1");
     store = open_store(place, true);                /* --fresh */
     store_free(store);
     answers(place, "SELECT count(*) FROM run", "0");
-}
-
-static void a_changed_input_file_is_refused(Place *place, gconstpointer unused)
-{
-    (void)unused;
-    Store *store = open_store(place, false);
-    put(store, 1);
-    store_free(store);
-    g_free(place->plan->hash), g_free(place->plan->inputs);
-    place->plan->hash = g_strdup("bbbb");
-    place->plan->inputs = g_strdup("11 latency.txt\n33 ../nodes.csv");
-    refused(place, NULL, SIM_ERROR_RESULT, "other input files:\n  changed: ../nodes.csv\nuse --fresh");
 }
 
 static void another_version_is_refused(Place *place, gconstpointer unused)
@@ -478,8 +465,7 @@ int main(int argc, char **argv)
     CASE(a_stored_run_is_read_back_unchanged);
     CASE(tables_have_the_documented_columns);
     CASE(equal_settings_add_to_the_results);
-    CASE(other_settings_are_refused_and_listed);
-    CASE(a_changed_input_file_is_refused);
+    CASE(results_of_another_file_are_refused);
     CASE(another_version_is_refused);
     CASE(a_file_that_is_not_a_database_is_refused);
     CASE(a_database_of_another_program_is_not_changed);

@@ -52,7 +52,7 @@ advice() {
     two "$tree" "$mesh"
     refused "has no results" plot two.ini --results results/two && run two &&
         two "$tree" "$mesh" 'network.loss = 5 %' && refused '+ .*network.loss = 5 %' plot two.ini --results results/two &&
-        two "$mesh" "$tree" && refused 'order' run two.ini -o results/two && ! grep 'input files' said && plot two &&
+        two "$mesh" "$tree" && refused 'order' plot two.ini --results results/two && plot two &&
         [ "$(cut -f1 $data/nodes-reached.tsv | grep -m1 'tree\|mesh')" = mesh ] &&
         two "$tree" "$mesh" && plot two && cp results/two/results.db stored.db
 }
@@ -89,7 +89,8 @@ looks() {
     for name in p r s o; do has $figures/$name.svg 'Our tree' && grep -q '#d95f02\|rgb(217, *95, *2)' $figures/$name.svg || return 1; done
     "$banyan" report two.ini && grep -q '"name":"Our tree"' results/two/report.html &&
         grep -q '\.v0 {[^}]*#d95f02' results/two/report.html && has results/two/report.html 'Delay (s)' &&
-        cmp stored.db results/two/results.db && "$banyan" run two.ini -j 1 --format none
+        [ "$(sqlite3 stored.db 'SELECT * FROM run')" = "$(sqlite3 results/two/results.db 'SELECT * FROM run')" ] &&
+        "$banyan" run two.ini -j 1 --format none
 }
 check "labels, colours, ranges, scales and size reach the figures and the page, and keep the runs" looks
 

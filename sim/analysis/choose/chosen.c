@@ -12,7 +12,6 @@
 #include "experiment/drawing_lock.h"
 #include "experiment/numbering.h"
 #include "experiment/outputs.h"
-#include "experiment/update/update.h"
 #include "figure/view/front.h"
 #include "analysis/choose/choice.h"
 #include "report/export.h"
@@ -105,7 +104,7 @@ static bool store_runs(const Choice *choice, const Plan *plan, const char *direc
 
 typedef struct {
     char *text;         /* of chosen.ini as `choose` wrote it; NULL: unknown */
-    char *hash;         /* of its results; NULL: there are none */
+    bool has_results;
     bool added_runs;    /* the results have runs that are not from `choose` */
     bool has_additions; /* they have tables or columns of the user */
 } EarlierAnswer;
@@ -133,12 +132,8 @@ static EarlierAnswer earlier_answer(const char *directory)
 {
     EarlierAnswer earlier = { .added_runs = has(directory, RESULTS) };
     sqlite3 *db = database_read(directory, NULL);
-    g_autofree char *path = database_path(directory);
-    if (db)
-        update_adopt_outputs(db, path);
-
     earlier.has_additions = db && additions_exist(db);
-    earlier.hash = db ? database_meta(db, "hash") : NULL;
+    earlier.has_results = db != NULL;
     g_autofree char *winner = db ? database_meta(db, FRONT_WINNER) : NULL;
     if (winner && *winner) {
         g_autofree char *text = database_meta(db, META_CHOSEN); /* 0.5.0 did not store it */
@@ -170,7 +165,7 @@ static bool clear_file(const char *directory, const char *name, const char *targ
                      g_strerror(errno));
 }
 
-static bool clear_results(const char *directory, const char *hash, bool keep, GPtrArray *notes, GError **error)
+static bool clear_results(const char *directory, bool keep, GPtrArray *notes, GError **error)
 {
     g_autofree char *kept = keep ? unused_path(directory) : NULL;
     if (kept && g_mkdir(kept, 0777) != 0)
@@ -179,7 +174,7 @@ static bool clear_results(const char *directory, const char *hash, bool keep, GP
         g_autofree char *note = g_strconcat("the results with the runs that you added are kept in ", kept, NULL);
         g_ptr_array_add(notes, error_text(note));
     }
-    if (kept && !outputs_clear(directory, hash, kept, error))
+    if (kept && !outputs_clear(directory, kept, error))
         return false;
 
     for (size_t i = 0; i < G_N_ELEMENTS(result_files); i++) {
@@ -195,7 +190,7 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
 {
     const char *directory = experiment->directory;
     EarlierAnswer earlier = earlier_answer(directory);
-    g_autofree char *written = earlier.text, *hash = earlier.hash;
+    g_autofree char *written = earlier.text;
 
     g_auto(DrawingLock) lock = DRAWING_LOCK_NONE;
     if (!drawing_lock_exclude(&lock, directory, error))
@@ -203,11 +198,11 @@ static bool clear_earlier(const Experiment *experiment, const char *text, GPtrAr
 
     /* Otherwise store_open() replaces the results, and checks that they are not in use. */
     bool keep = (earlier.added_runs && !experiment->fresh) || (earlier.has_additions && !text);
-    if ((keep || !text) && !clear_results(directory, hash, keep, notes, error))
+    if ((keep || !text) && !clear_results(directory, keep, notes, error))
         return false;
 
-    bool outdated = hash && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0);
-    if (outdated && !outputs_clear(directory, hash, NULL, error))
+    bool outdated = earlier.has_results && (earlier.added_runs || experiment->fresh || g_strcmp0(written, text) != 0);
+    if (outdated && !outputs_clear(directory, NULL, error))
         return false;
     return text || output_remove(directory, CHOICE_FILE, OUTPUT_TEXT, error);
 }

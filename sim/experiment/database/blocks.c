@@ -146,19 +146,6 @@ char *blocks_names_query(sqlite3 *db, const char *table)
     return g_string_free(sql, FALSE);
 }
 
-void blocks_delete(sqlite3 *db, const char *table, int64_t run, const char *name)
-{
-    g_autofree char *sql = g_strdup_printf(
-        "UPDATE %s_block AS block SET deleted = deleted | (SELECT ifnull(sum(1 << place), 0) FROM layout "
-        "WHERE layout.id = block.layout AND layout.name = ?2) WHERE run = ?1",
-        table);
-    g_autoptr(sqlite3_stmt) update = sql_prepare(db, sql);
-
-    sqlite3_bind_int64(update, 1, run);
-    sqlite3_bind_text(update, 2, name, -1, SQLITE_STATIC);
-    sql_execute(update);
-}
-
 /* ---- inserting ---- */
 
 enum { LAYOUTS_MOST = 20000 }; /* more layouts than this are not remembered; each has about 1 kB */

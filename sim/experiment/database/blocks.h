@@ -14,9 +14,6 @@ void blocks_schema(GString *sql);
  * stored in blocks, the query does not unpack them. */
 char *blocks_names_query(sqlite3 *db, const char *table);
 
-/* Deletes the rows of a run that have this name.  Unlike DELETE, it also works while triggers are disabled. */
-void blocks_delete(sqlite3 *db, const char *table, int64_t run, const char *name);
-
 /* Inserts blocks into a database.  It remembers their layouts, so it must not be used after a rollback. */
 typedef struct Blocks Blocks;
 

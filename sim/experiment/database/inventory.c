@@ -85,8 +85,6 @@ static Inventory read_table(sqlite3 *db, const char *table)
         if (!inventory.end)
             inventory.first = replication;
         inventory.end = replication + 1;
-        if (runs == inventory.rows)
-            inventory.even_end = inventory.end;
         inventory.finished += finished;
         inventory.failed += runs - finished;
         if (is_search)
@@ -122,6 +120,15 @@ void inventory_clear(Inventory *inventory)
 bool inventory_is_even(const Inventory *inventory)
 {
     return inventory->finished + inventory->failed == inventory->rows * (inventory->end - inventory->first);
+}
+
+char *inventory_runs_outside(sqlite3 *db, uint32_t first, uint32_t last, const char *also)
+{
+    g_autofree char *sql =
+        g_strdup_printf("SELECT group_concat(0 + id) FROM run WHERE replication NOT BETWEEN %u AND %u OR id IN (%s)",
+                        first, last, also ? also : "");
+    g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
+    return sql_next(row) ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
 }
 
 char **inventory_notes(sqlite3 *db)

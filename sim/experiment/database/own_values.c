@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "experiment/database/additions.h"
-#include "experiment/database/column_definition.h"
 #include "experiment/database/schema.h"
 
 typedef struct {
@@ -33,10 +32,10 @@ static const char *key_column(const char *table)
 static GHashTable *keys_with_values(sqlite3 *db, const Addition *column)
 {
     GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    g_autofree char *name = sql_identifier(column->name);
-    g_autofree char *sql = g_strdup_printf("SELECT DISTINCT %s FROM main.%s WHERE %s NOT NULL",
-                                           key_column(column->table), column->table, name);
+    char *sql = sqlite3_mprintf("SELECT DISTINCT %s FROM main.%s WHERE \"%w\" NOT NULL", key_column(column->table),
+                                column->table, column->name);
     g_autoptr(sqlite3_stmt) row = sql_prepare(db, sql);
+    sqlite3_free(sql);
 
     while (sql_next(row)) {
         const char *key = (const char *)sqlite3_column_text(row, 0);

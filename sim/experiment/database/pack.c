@@ -354,7 +354,7 @@ static void time_metrics(const RunResult *result, MetricRow times[TIME_METRICS])
     times[1] = (MetricRow){ "events_per_s", speed, NAN, NAN };
 }
 
-static GByteArray *pack_all(const RunResult *result, bool with_times)
+GByteArray *pack_tables(const RunResult *result)
 {
     MetricRow times[TIME_METRICS];
     time_metrics(result, times);
@@ -365,23 +365,13 @@ static GByteArray *pack_all(const RunResult *result, bool with_times)
             continue;
 
         const GArray *rows = result_array(result, table);
-        guint more = with_times && rows == result->metrics ? G_N_ELEMENTS(times) : 0;
+        guint more = rows == result->metrics ? G_N_ELEMENTS(times) : 0;
         g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
 
         add_cells(add_cells(cells, table, rows->data, rows->len), table, times, more);
         pack_rows(out, table, cells, rows->len + more);
     }
     return out;
-}
-
-GByteArray *pack_tables(const RunResult *result)
-{
-    return pack_all(result, true);
-}
-
-GByteArray *pack_tables_without_times(const RunResult *result)
-{
-    return pack_all(result, false);
 }
 
 void pack_result(RunResult *result, const char *kept)

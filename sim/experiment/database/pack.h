@@ -56,7 +56,6 @@ void pack_rows(GByteArray *out, const ResultTable *table, const Cell *cells, gui
 
 /* Returns the blocks for all packed tables of a result, with the metrics `wall_s` and `events_per_s`. */
 GByteArray *pack_tables(const RunResult *result);
-GByteArray *pack_tables_without_times(const RunResult *result);
 
 /* Sets result->packed, and removes the rows that it has.  Only the metric `kept` also stays in result->metrics. */
 void pack_result(RunResult *result, const char *kept);

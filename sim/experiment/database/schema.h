@@ -6,8 +6,8 @@
  * also fill the tables in schema_detail_tables.  The table `delivery` has only the last publication, unless the
  * scenario sets deliveries = yes.
  *
- * The key `version` of `meta` names the version of Banyan that computed the runs.  The table `origin` lists the runs
- * that an earlier version computed. */
+ * The key `version` of `meta` names the version of Banyan that computed the runs.  In results before 2.0.0, the table
+ * `origin` lists the runs that a still earlier version computed. */
 #pragma once
 #include "experiment/database/database.h"
 #include "world/result.h"

@@ -24,10 +24,6 @@ bool upgrade_is_done(sqlite3 *db);
 /* True if a later schema than that of the file has introduced this table. */
 bool upgrade_is_later_table(sqlite3 *db, const char *table);
 
-/* Converts the tables in the file to the present schema.  Call it inside a transaction.  Appends the description of
- * each addition of the user that cannot be kept to `lost` (additions.h). */
-bool upgrade_file(sqlite3 *db, const char *path, GPtrArray *lost, GError **error);
-
 /* Adds all rows of the table `name` in `from`, which may have an earlier schema, to `to`. */
 bool upgrade_copy(sqlite3 *from, const char *from_path, sqlite3 *to, const char *to_path, const char *name,
                   GError **error);

@@ -182,7 +182,7 @@ static bool has_all_rows(const Archive *archive, const char *directory)
 static bool has_room_for_outputs(const Archive *archive, const char *directory)
 {
     g_autofree char *results = g_path_get_dirname(archive->parent);
-    g_autoptr(GArray) outputs = outputs_find(results, NULL);
+    g_autoptr(GArray) outputs = outputs_find(results);
     for (guint i = 0; i < outputs->len; i++) {
         const StoredOutput *output = &g_array_index(outputs, StoredOutput, i);
         g_autofree char *from = g_build_filename(results, output->name, NULL);
@@ -197,7 +197,6 @@ static bool has_room_for_outputs(const Archive *archive, const char *directory)
  * interrupted command, and then lacks its tags. */
 static uint64_t find_twin(const Archive *archive)
 {
-    enum { HEADER = 100 }; /* bytes; it counts how often the file was written */
     g_autoptr(GArray) numbers = numbers_in(archive->parent);
     for (guint i = 0; i < numbers->len; i++) {
         uint64_t number = g_array_index(numbers, uint64_t, i);
@@ -206,7 +205,7 @@ static uint64_t find_twin(const Archive *archive)
         if (g_file_test(directory, G_FILE_TEST_IS_SYMLINK) || g_file_test(file, G_FILE_TEST_IS_SYMLINK))
             continue;
 
-        if (i == 0 && are_equal_files(file, archive->copy, HEADER))
+        if (i == 0 && are_equal_files(file, archive->copy, DATABASE_HEADER))
             return number;
         if (output_results_have_tag(directory, archive->tags[0]) && has_all_rows(archive, directory) &&
             has_room_for_outputs(archive, directory) && output_results_are_intact(directory))
@@ -252,11 +251,6 @@ char *archive_copy(const Writer *writer, GError **error)
 void archive_note(const char *directory, const GPtrArray *lost)
 {
     g_autofree char *place = error_text(directory);
-    if (!lost->len) {
-        g_printerr("note: results.db has your own additions, so a copy is kept in %s\n", place);
-        return;
-    }
-
     g_autoptr(GString) list = g_string_new("");
     for (guint i = 0; i < lost->len; i++) {
         g_autofree char *shown = error_text(lost->pdata[i]);

@@ -32,7 +32,7 @@ void archive_note(const char *directory, const GPtrArray *lost);
 /* The same for all `additions` (database/additions.h), unless there are none. */
 void archive_note_all(const char *directory, const GPtrArray *additions);
 
-/* Creates the next numbered directory without a copy, for the outputs of a results.db that the user has removed. */
+/* Creates the next numbered directory without a copy, for outputs that are out of date. */
 bool archive_without_results(Archive *archive, const char *results, GError **error);
 
 /* Also removes an unfinished copy. */

@@ -8,7 +8,7 @@
 #include "experiment/database/database.h"
 #include "scenario/plan.h"
 
-/* The key in `meta` with the fingerprints of the stored rows.  It is missing if runs of one row differ in them. */
+/* The key in `meta` with the fingerprints of the stored rows.  It is missing if merged runs differ in them. */
 #define META_FINGERPRINTS "fingerprints"
 
 /* Returns the fingerprints of all rows of the plan, one per line.  Free the text. */
@@ -27,10 +27,6 @@ bool reusable_find(ReusableRuns *reusable, sqlite3 *db, const char *path, const 
 void reusable_clear(ReusableRuns *reusable);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ReusableRuns, reusable_clear)
 
-/* Returns why, after an update to `plan`, a return to the stored scenario and options would not reuse all these runs, as
- * a clause; NULL if it would. */
-const char *reusable_later_obstacle(sqlite3 *db, const Plan *plan);
-
 /* The key in `meta` that lists the optional series which all stored runs were asked to record. */
 #define META_SERIES "series"
 
@@ -38,8 +34,8 @@ const char *reusable_later_obstacle(sqlite3 *db, const Plan *plan);
 char *reusable_series(const Plan *plan, sqlite3 *db);
 
 /* Returns the name of a series that a [plot] section of the plan draws, and that stored runs may not have recorded; NULL
- * if there is none.  With `for_certain`, only one that repeating them would add.  Free it. */
-char *reusable_missing_series(sqlite3 *db, const Plan *plan, bool for_certain);
+ * if there is none.  Free it. */
+char *reusable_missing_series(sqlite3 *db, const Plan *plan);
 
 /* Adds runs (ReusedRun) from the database `file` to `db`, which has no open transaction; `path` names it in errors. */
 bool reusable_copy(const GArray *runs, const Plan *plan, const char *file, sqlite3 *db, const char *path,

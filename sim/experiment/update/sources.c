@@ -21,7 +21,7 @@ typedef struct {
     RunSources *sources;
     const Plan *plan;
     char **tags;         /* that a copy of the plan's results would have */
-    uint32_t *row_runs;  /* for each row: the number of its needed runs that have been found */
+    uint32_t *row_runs;  /* for each row: the number of its runs that have been found */
     GHashTable *planned; /* set of the ids of all runs that have been found */
 } Search;
 
@@ -34,8 +34,10 @@ static void source_free(gpointer data)
     g_free(source);
 }
 
-static Search search_new(RunSources *sources, const Plan *plan, const char *lineage)
+static Search search_new(RunSources *sources, const Writer *writer, const Plan *plan)
 {
+    *sources = (RunSources){ .list = g_ptr_array_new_with_free_func(source_free) };
+    g_autofree char *lineage = database_meta(writer->db, META_LINEAGE);
     g_autofree char *fingerprints = reusable_fingerprints(plan);
     return (Search){ .sources = sources,
                      .plan = plan,
@@ -54,18 +56,14 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Search, search_clear)
 
 /* ---- finding ---- */
 
-static bool is_needed(const Search *search, const ReusedRun *run)
-{
-    return numbering_run(search->plan, run->planned, &(uint64_t){ 0 });
-}
-
-/* The present results keep the replications that the plan does not ask for, but a copy adds none. */
-static GArray *new_runs(const Search *search, const GArray *runs, bool is_copy)
+/* Returns those of the runs that the plan asks for, and that no source has provided yet. */
+static GArray *new_runs(const Search *search, const GArray *runs)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(ReusedRun));
     for (guint i = 0; i < runs->len; i++) {
         const ReusedRun *run = &g_array_index(runs, ReusedRun, i);
-        if (!g_hash_table_contains(search->planned, &run->planned) && (!is_copy || is_needed(search, run)))
+        bool is_needed = numbering_run(search->plan, run->planned, &(uint64_t){ 0 });
+        if (is_needed && !g_hash_table_contains(search->planned, &run->planned))
             g_array_append_vals(found, run, 1);
     }
     return found;
@@ -76,9 +74,6 @@ static void add_source(Search *search, sqlite3 *db, const char *directory, GArra
     for (guint i = 0; i < runs->len; i++) {
         const ReusedRun *run = &g_array_index(runs, ReusedRun, i);
         g_hash_table_add(search->planned, g_memdup2(&run->planned, sizeof run->planned));
-        if (!is_needed(search, run))
-            continue;
-
         search->row_runs[(run->planned - 1) % numbering_groups(search->plan)]++;
         search->sources->needed++;
         search->sources->from_copies += directory != NULL;
@@ -94,7 +89,7 @@ static bool take_present(Search *search, const Writer *writer, GError **error)
     if (!reusable_find(&reusable, writer->db, writer->path, search->plan, error))
         return false;
 
-    g_autoptr(GArray) runs = new_runs(search, reusable.runs, false);
+    g_autoptr(GArray) runs = new_runs(search, reusable.runs);
     if (runs->len)
         add_source(search, writer->db, NULL, runs);
     search->sources->obstacle = g_steal_pointer(&reusable.obstacle);
@@ -117,7 +112,7 @@ static void take_copy(Search *search, const char *directory)
     sqlite3 *db = has_incomplete_row(search, directory) ? archive_open(directory) : NULL;
     g_auto(ReusableRuns) reusable = { 0 };
     if (db && reusable_find(&reusable, db, directory, search->plan, NULL)) {
-        g_autoptr(GArray) runs = new_runs(search, reusable.runs, true);
+        g_autoptr(GArray) runs = new_runs(search, reusable.runs);
         if (runs->len && output_results_are_intact(directory))
             add_source(search, db, directory, runs);
     }
@@ -136,13 +131,11 @@ static void take_copies(Search *search, char *const *directories, bool whole)
 
 bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *plan, GError **error)
 {
-    *sources = (RunSources){ .list = g_ptr_array_new_with_free_func(source_free) };
-    g_autofree char *lineage = database_meta(writer->db, META_LINEAGE);
+    g_auto(Search) search = search_new(sources, writer, plan);
     if (!sql_check(writer->path, error))
         return false;
 
     /* A copy of the whole plan comes first, because it also has the data for figures in the right replication. */
-    g_auto(Search) search = search_new(sources, plan, lineage);
     g_auto(GStrv) directories = archive_directories(writer);
     take_copies(&search, directories, true);
     if (!take_present(&search, writer, error))
@@ -152,6 +145,22 @@ bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *pla
     if (sources->needed >= numbering_groups(plan) * plan->replications)
         g_clear_pointer(&sources->obstacle, g_free);
     return true;
+}
+
+bool run_sources_need_copies(const Writer *writer, const Plan *plan)
+{
+    g_auto(GStrv) directories = archive_directories(writer);
+    if (!*directories)
+        return false;
+
+    g_auto(RunSources) sources = { 0 };
+    g_auto(Search) search = search_new(&sources, writer, plan);
+    if (!take_present(&search, writer, NULL))
+        return false;
+
+    for (char **directory = directories; *directory && !sources.from_copies; directory++)
+        take_copy(&search, *directory);
+    return sources.from_copies > 0;
 }
 
 void run_sources_clear(RunSources *sources)

@@ -8,7 +8,7 @@
 
 typedef struct {
     GPtrArray *list;
-    uint64_t needed;      /* number of the reused runs that the plan asks for */
+    uint64_t needed;      /* number of the reused runs */
     uint64_t from_copies; /* number of those that come from earlier/ */
     char *obstacle;       /* see ReusableRuns; NULL also if no run is missing */
 } RunSources;
@@ -16,6 +16,9 @@ typedef struct {
 bool run_sources_find(RunSources *sources, const Writer *writer, const Plan *plan, GError **error);
 void run_sources_clear(RunSources *sources);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RunSources, run_sources_clear)
+
+/* True if a copy has a run that the plan asks for, and that the present results lack. */
+bool run_sources_need_copies(const Writer *writer, const Plan *plan);
 
 /* Returns a text such as "40 of 80 runs".  Free it. */
 char *run_sources_count_text(const RunSources *sources, const Plan *plan);

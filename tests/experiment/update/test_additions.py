@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 
 from lab import HERE, banyan, check, end, equal, query, text, write
-from stored import ADDITIONS, BASE, STAR, alter, each_in_its_directory, ends, has_addition, is_kept, run
+from stored import ADDITIONS, BASE, STAR, alter, each_in_its_directory, ends, is_kept, run
 
 RELEASED = Path(HERE, "../../released")
 NAMED = {f"mine_{chr(ord('a') + i)}": sql.replace("NAME", f"mine_{chr(ord('a') + i)}")
@@ -18,8 +18,8 @@ def unpack(release, directory):
     Path(directory, "results.db").write_bytes(gzip.decompress(Path(directory, "results.db.gz").read_bytes()))
 
 
-def upgrade(release, directory):
-    return banyan("run", RELEASED / release / "file.ini", "-o", directory, "--replications", 3, "-j", 1)
+def upgrade(directory):
+    return banyan("run", RELEASED / "scenarios/file.ini", "-o", directory, "--update", "-j", 1)
 
 
 def each_alone():
@@ -47,32 +47,10 @@ def upgrades():
     for release in "0.2.0", "0.9.0":
         unpack(release, release)
         alter(release, ";".join(NAMED.values()))
-        Path(release, "report.md").write_text(query(release)("SELECT value FROM meta WHERE key = 'hash'")[0][0])
-        done = upgrade(release, release)
+        done = upgrade(release)
 
         lost = [sql for name, sql in NAMED.items() if not is_kept(release, sql, name, done.stderr)]
         check(done.returncode == 0 and not lost, f"{release}: the upgrade loses nothing", f"{lost}\n{done}")
-        equal([sql for sql in NAMED.values() if not has_addition(release, sql) and "UNIQUE" not in sql], [],
-              f"{release}: only a unique index, which could reject runs, stays behind")
-        equal(query(release)("SELECT DISTINCT mine_d, mine_f * 2 - replication FROM run"), [(7, 0)],
-              f"{release}: defaults and expressions also apply to new runs")
-        equal(sorted(path.parent.name for name in ("results.db", "report.md")
-                     for path in Path(release).glob(f"earlier/*/{name}")), ["1", "1"],
-              f"{release}: the copy is next to its report")
-
-
-def rebuilt_table():
-    """Graphical editors rebuild a table, and so allow constraints that new runs would violate."""
-    unpack("0.9.0", "r")
-    (sql,), = query("r")("SELECT sql FROM sqlite_master WHERE name = 'run'")
-    alter("r", f"""PRAGMA legacy_alter_table = ON; ALTER TABLE run RENAME TO old;
-                   {sql[:-1]}, label NOT NULL, -- a comment, with (
-                   code UNIQUE, [last, one] /* ) */ DEFAULT 1);
-                   INSERT INTO run SELECT *, 'x', id, 2 FROM old; DROP TABLE old""")
-    ends(upgrade("0.9.0", "r"), 0, "the constraints of column run.label, the constraints of column run.code\n",
-         "a note names the constraints that are dropped")
-    equal(query("r")("SELECT DISTINCT label, code = id, [last, one] FROM run ORDER BY id"),
-          [("x", 1, 2), (None, None, 1)], "their values stay")
 
 
 def redefinitions():
@@ -86,7 +64,7 @@ def redefinitions():
         unpack("0.9.0", f"old-{name}")
         for directory in name, f"old-{name}":
             alter(directory, f"DROP {kind} {name}; {sql}")
-            done = run(STAR, name, "--fresh") if directory == name else upgrade("0.9.0", directory)
+            done = run(STAR, name, "--fresh") if directory == name else upgrade(directory)
             check(f"only in that copy: {kind} {name}\n" in done.stderr and is_kept(directory, sql, name, done.stderr),
                   f"{directory}: a redefined {kind} counts as an addition", done)
 
@@ -166,17 +144,6 @@ def columns_of_blocks():
     equal(query("r/earlier/1")(values), [(1,), (2,)], "they are in the copy")
 
 
-def edited_scenario():
-    """Results of an earlier release take the new text without an upgrade."""
-    os.mkdir("r")
-    Path("r/results.db").write_bytes(gzip.decompress((RELEASED / "0.9.0/sweep/results.db.gz").read_bytes()))
-    alter("r", "ALTER TABLE meta ADD mine; UPDATE meta SET mine = 1")
-    run((RELEASED / "0.9.0/sweep.ini").read_text() + "# edited\n", "r")
-    equal(query("r")("SELECT mine, instr(value, '# edited') > 0 FROM meta WHERE key = 'scenario'"), [(1, 1)],
-          "an edit keeps the user's values in meta")
-
-
-each_in_its_directory([each_alone, all_together, upgrades, rebuilt_table, redefinitions, unchanged_releases,
-                       unknown_schemas, deleted_rows_of_meta, repeated_trials, replaced_rows, columns_of_blocks,
-                       edited_scenario], with_python=[])
+each_in_its_directory([each_alone, all_together, upgrades, redefinitions, unchanged_releases,
+                       unknown_schemas, deleted_rows_of_meta, repeated_trials, replaced_rows, columns_of_blocks], with_python=[])
 end()

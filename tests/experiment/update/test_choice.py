@@ -40,10 +40,6 @@ def reordered_variants():
         ends(banyan(*command, write("s.ini", COMMON + MESH + TREE)), 0, "6 of 6 runs reused", "no run is repeated")
         equal(variants(), ["mesh", "tree"], f"{command[0]} takes the new baseline")
 
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    done = banyan(*PLOT, write("s.ini", BASE))
-    check(done.returncode == 0 and "order" in done.stderr and "1.6.0" in done.stderr, "or says why it cannot", done)
-
 
 def reordered_models():
     """They start in the order of the file, which the hash of the results does not cover."""
@@ -54,7 +50,6 @@ def reordered_models():
     for options in (), ("--seed", 2):
         text("run", write("s.ini", first), "--fresh", *options)
         ends(banyan("run", write("s.ini", second), *options), 0, "0 of 10 runs", f"runs are repeated: {options}")
-    ends(run(first, PLACE, *options), 0, "another order", "with -o, a note asks for --update")
 
 
 def deleted_plot():
@@ -70,45 +65,33 @@ def deleted_plot():
 
 
 def added_plot():
-    text("run", write("s.ini", STAR), "--seed", 2)
-    ends(banyan("run", write("s.ini", STAR + TRAFFIC), "--seed", 2), 0, "--update", "run with an option only asks")
-    ends(banyan("plot", "s.ini"), 0, "series of bytes", "plot repeats the runs, and says why")
+    text("run", write("s.ini", STAR))
+    ends(banyan("plot", write("s.ini", STAR + TRAFFIC)), 0, "series of bytes", "plot repeats the runs, and says why")
     equal(query(PLACE)("SELECT count(DISTINCT run) FROM series WHERE name = 'bytes'"), [(2,)], "each has the series")
     check("reused" not in banyan(*PLOT, "s.ini").stderr, "once")
 
 
-def unequal_numbers():
-    text("compare", write("s.ini", BASE), "--replications", 8)
-    done = banyan(*REPORT, "s.ini", "--set", "overlay.degree=4")
-    report = Path(PLACE, "report.md").read_text("utf-8")
-    check("left out" not in done.stderr and "--replications 3" in report and "other numbers" not in report,
-          "the report has the replications that both variants have", done)
-    equal(query(PLACE)("SELECT count(*) FROM run"), [(8 + 3,)], "the others stay stored")
-    text(*PLOT, re.search(r"other 5 stored runs too, name (\S+)", done.stderr)[1])
-    check("of 3-8 runs" in setup(), "and a note leads to them", setup())
-
-
-def added_variant():
+def more_replications():
     text("run", write("s.ini", BASE), "--replications", 8)
-    done = banyan(*PLOT, write("s.ini", BASE + "[variant star]\noverlay.kind = star\nprotocol.kind = flood\n"))
-    check("of 3-8 runs" in setup() and "left out" not in done.stderr, "without options, plot draws all runs", done)
+    times = query(PLACE)("SELECT wall_s FROM run WHERE replication != (SELECT 0 + value FROM meta WHERE key = 'drawn')")
+    text("run", "s.ini", "--set", "overlay.degree=4")
+    equal(query(PLACE)("SELECT count(*) FROM run"), [(3 + 3,)], "after an option, the results have only its runs")
 
-    text(*REPORT, "s.ini", "--set", "scenario.title=Mine")
-    report = " ".join(Path(PLACE, "report.md").read_text("utf-8").split())
-    check("of 3 to 8 runs" in report and "other numbers" in report, "so does report with a title; it has a caveat")
+    text("run", "s.ini")
+    ends(banyan("run", "s.ini", "--replications", 8), 0, "16 of 16 runs reused", "the others return when they are needed")
+    check({*times} < {*query(PLACE)("SELECT wall_s FROM run")}, "and are not simulated again")
 
 
 def fewer_replications():
     text("run", write("s.ini", BASE), "--replications", 8)
-    for words in ("--replications", 2), ("--replications", 2), ("--set", "scenario.replications=2"):
+    for words, count in ((), 3), (("--replications", 2), 2):
         done = banyan(*PLOT, "s.ini", *words)
-        check("12 stored runs" in done.stderr and "of 2 runs" in setup(), f"plot {words[0]} draws so many", done)
-    done = banyan(*PLOT, "s.ini")
-    check("of 8 runs" in setup() and "replications" not in done.stderr, "otherwise all, without a note", done)
+        check(f"{16 - 2 * count} stored runs" in done.stderr and f"of {count} runs" in setup(), f"plot {words}", done)
+    text(*PLOT, re.search(r"the directory (\S+)", done.stderr)[1])
+    check("of 8 runs" in setup(), "the note leads to all runs", setup())
 
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'; REPLACE INTO meta VALUES('drawn', '1')")
-    ends(banyan(*REPORT, "s.ini", "--replications", 1), 0, "14 stored runs", "so does report, also for older results")
-    check("--replications 1\n" in Path(PLACE, "report.md").read_text("utf-8"), "its command has that number")
+    text(*REPORT, "s.ini", "--replications", 1)
+    check("--replications 1\n" in Path(PLACE, "report.md").read_text("utf-8"), "the command of a report has its number")
 
     write("s.ini", STAR.replace("replications = 2", "precision = 50 %\nprecision-metric = latency_mean_ms"))
     text("run", "s.ini", "--replications", 9, "--fresh")
@@ -118,39 +101,17 @@ def fewer_replications():
     check(wanted < 9 and f"of {wanted} runs" in setup(), "with precision, it draws the runs of compare", setup())
 
 
-def stored_options():
-    text("run", write("s.ini", BASE), "--set", "scenario.title=Mine", "--set", "scenario.answer=hops_mean", *SMALLER)
-    done = banyan("compare", "s.ini", "--replications", 4)
-    check("Mine: 20 nodes" in done.stdout and "hops" in done.stdout and "title=Mine" in done.stderr,
-          "compare keeps a title and an answer", done)
-    check("Mine: 20 nodes; means of 4 runs" in paste(r"^  banyan (compare .*--details)", done.stdout).stdout,
-          "so does its next command")
-    text(*PLOT, "s.ini")
-    check("Mine: 20 nodes" in setup(), "and plot still has them")
-    check("s: 40 nodes" in paste(r"'banyan (run [^']*)' drops", done.stderr).stdout, "the note names the way back")
+def options():
+    screen = text("run", write("s.ini", BASE), *SMALLER)
+    for command in "compare", "why":
+        check("20 nodes" in paste(rf"^  banyan ({command} {PLACE})\b", screen).stdout, f"{command} gets the directory")
+    text(*PLOT, "s.ini", "--results", PLACE)
+    check("20 nodes" in setup() and not copies(), "--results means what is stored there")
 
-    run(BASE, "named", *SMALLER, "--replications", 4)
-    done = banyan("compare", "s.ini", "-o", "named")
-    check("20 nodes; means of 3 runs" in paste(r"^  banyan (compare .*--details)", done.stdout).stdout,
-          "with -o, the next command has the same runs")
-    check("40 nodes" in paste(r"'banyan (run [^']*)' drops", done.stderr).stdout, "and the way back works")
-
-    text("run", "s.ini", *SMALLER)
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    check("40 nodes" in paste(r"'banyan (run [^']*)' drops", banyan(*PLOT, "s.ini").stderr).stdout,
-          "also from the results of another version")
-
-
-def options_of_another_file():
-    text("run", write("s.ini", STAR), *SMALLER)
-    os.mkdir("other")
-    for command in PLOT, REPORT, (*PLOT, "--results", PLACE):
-        done = banyan(*command, write("other/s.ini", STAR.replace("11", "31")))
-        check(done.returncode == 2 and "'banyan run other/s.ini -o" in done.stderr,
-              f"{command} does not take them", done)
-
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    ends(banyan(*PLOT, write("s.ini", STAR.replace("11", "31"))), 2, "nodes = 31", "nor do they hide an edit")
+    done = banyan("compare", "s.ini")
+    check("40 nodes" in done.stdout, "the file means the file", done)
+    check(f"{PLACE}/earlier/1" in done.stderr and "overlay.nodes=20" in done.stderr, "a note names what has moved", done)
+    check("20 nodes" in setup(f"{PLACE}/earlier/1"), "with its figures")
 
 
 def reasons():
@@ -158,59 +119,39 @@ def reasons():
     os.chdir("one")
     text("run", write("s.ini", STAR))
     os.rename("../one", "../two")
+    ends(banyan("run", "s.ini", "--seed", 2), 0, "earlier/1", "a renamed project keeps its file")
+    os.mkdir("other")
     for command in ("compare",), PLOT:
-        ends(banyan(*command, "s.ini", "--seed", 2), 2, "one/s.ini", f"{command[0]} names the file of the results")
+        ends(banyan(*command, write("other/s.ini", STAR)), 2, "two/s.ini", f"{command[0]} names the file of the results")
     os.chdir("..")
 
     text("run", write("s.ini", STAR + "[record]\ntrace = t.txt\n"))
-    ends(banyan("run", "s.ini", "--seed", 2), 2, "traces", "a refusal names the traces")
-    ends(banyan("run", "s.ini", "--seed", 2, "-o", PLACE), 2, "names their directory", "or -o")
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    ends(banyan("run", "s.ini", "--seed", 2), 2, "version 1.6.0", "or the version")
-
-    for name in "links.csv", "trial.csv":
-        write(name, f"source,target\na,b\nb,{name[0]}\n")
-    write("s.ini", STAR.replace("star\nnodes = 11", "file\npath = links.csv"))
-    text("run", "s.ini", "--set", "overlay.path=trial.csv", "--fresh")
-    os.remove("trial.csv")
-    done = banyan("run", "s.ini")
-    check("deleted: trial.csv" in done.stderr and "changed: links.csv" not in done.stderr, "or a deleted file", done)
-
-
-def results_beside_the_file():
-    os.mkdir("sub")
-    text("run", write("sub/s.ini", BASE), "-o", f"sub/{PLACE}", *SMALLER)
-    check("20 nodes" in text("compare", "sub/s.ini") and not os.path.exists("results"), "compare finds them")
-
-    alter(f"sub/{PLACE}", "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    for command in "compare", "run":
-        shutil.rmtree("results", ignore_errors=True)
-        ends(banyan(command, "sub/s.ini"), 0, f"sub/{PLACE}", f"{command} says that it starts other ones")
-    equal(banyan("compare", "sub/s.ini").stderr.count("sub/"), 0, "once")
+    ends(banyan("run", "s.ini", "--seed", 2), 0, "earlier/1", "results with traces move")
+    ends(banyan("run", "s.ini"), 0, "0 of 2 runs reused", "but their runs are repeated")
 
 
 def line_break():
     screen = text("run", write("s.ini", STAR), "--set", "scenario.title=Next try:\noverlay.nodes=50")
-    text(*PLOT, "s.ini")
+    text(*PLOT, PLACE)
     check("11 nodes" in screen and "overlay.nodes=50: 11 nodes" in setup(), "a second line stays text", setup())
 
 
 def other_spelling():
     text("run", write("s.ini", BASE), *SMALLER)
     spelt = BASE.replace("(10 ms, 100 ms)", "(10ms,0.1 s)").replace("30 %", "30%").replace("= 1 s", "= 1000 ms")
-    done = banyan("compare", write("s.ini", spelt))
-    check("20 nodes" in done.stdout and "6 of 6 runs reused" in done.stderr, "it keeps the options and the runs", done)
+    done = banyan("compare", write("s.ini", spelt), *SMALLER)
+    check("20 nodes" in done.stdout and "6 of 6 runs reused" in done.stderr, "it keeps the runs", done)
     run(spelt, "fresh", *SMALLER)
     equal(rows_by_run(PLACE), rows_by_run("fresh"), "which are those of the new spelling")
-    ends(banyan("compare", write("s.ini", spelt.replace("0.1 s", "0.1 ms").replace("10ms", "10us"))), 0, "0 of 6",
-         "another unit is another value")
+    ends(banyan("compare", write("s.ini", spelt.replace("0.1 s", "0.1 ms").replace("10ms", "10us")), *SMALLER), 0,
+         "0 of 6", "another unit is another value")
 
 
 def moved_section():
-    text("run", write("s.ini", BASE), *SMALLER)
+    text("run", write("s.ini", BASE))
     start, workload, failure = re.split(r"(?=\[workload|\[failure)", COMMON)
-    done = banyan("compare", write("s.ini", start + failure + workload + TREE + MESH))
-    check("20 nodes" in done.stdout and not copies(), "a failure before the workload keeps the options", done)
+    text("compare", write("s.ini", start + failure + workload + TREE + MESH))
+    check(not copies(), "a failure before the workload is no other setting")
 
 
 def switching():
@@ -221,7 +162,7 @@ def switching():
             text(*command, "s.ini", "--set", f"overlay.degree={4 + step % 2}")
         equal(copies(), 2, f"{command[0]} between two values leaves two copies")
 
-    text(*PLOT, "s.ini", "--columns", 2)
+    text(*PLOT, PLACE, "--columns", 2)
     figure = Path(PLACE, "plots/metric-hops_mean.svg").read_bytes()
     text("run", "s.ini", "--set", "overlay.degree=5")
     equal(Path(PLACE, "earlier/3/plots/metric-hops_mean.svg").read_bytes(), figure, "another figure is kept")
@@ -252,9 +193,10 @@ def without_permission():
 
     subprocess.run(["chmod", "-R", "a-w", "results"], check=True)
     advice = as_user(*PLOT, "s.ini", *SMALLER, "-o", "figures").stderr
+    check(as_user(*PLOT, PLACE, "-o", "figures").returncode == 0, "read-only results are drawn")
     subprocess.run(["chmod", "-R", "u+w", "results"], check=True)
     statuses = [as_user(*shlex.split(line)).returncode for line in re.findall("'banyan ([^']*)'", advice)]
-    check(statuses == [0, 0] and "20 nodes" in setup("DIR"), "the advice for read-only results works", advice)
+    check(statuses == [0, 0, 0] and "20 nodes" in setup("DIR"), "the advice for read-only results works", advice)
 
 
 def joined_files():
@@ -271,7 +213,5 @@ def joined_files():
     check(f"a.ini:{line}" in done.stderr and f"b.ini:{line + 1}" in done.stderr, "a conflict names each file", done)
 
 
-each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, unequal_numbers, added_variant,
-                       fewer_replications, stored_options, options_of_another_file, reasons, results_beside_the_file,
-                       line_break, other_spelling, moved_section, switching, without_permission, joined_files], [])
+each_in_its_directory([reordered_variants, reordered_models, deleted_plot, added_plot, more_replications, fewer_replications, options, reasons, line_break, other_spelling, moved_section, switching, without_permission, joined_files], [])
 end()

@@ -7,7 +7,7 @@ import time
 from pathlib import Path
 
 from lab import BANYAN, banyan, check, end, equal, query, text, write
-from stored import STAR, each_in_its_directory, ends, exports, run
+from stored import STAR, alter, each_in_its_directory, ends, exports, run
 
 TWO = STAR + "[variant a]\n[variant b]\nnetwork.loss = 1 %\n"
 GOAL = "[expect goal]\nmetric = latency_max_ms\nop = le\nvalue = {} ms\n"
@@ -67,7 +67,28 @@ def compare_exports():
 
     banyan("run", "s.ini", "-o", "r", "--replications", 5)
     text("compare", "s.ini", "-o", "r")
-    equal(summary("r")["replications"], 5, "without a change, it does not shrink the exports")
+    equal(summary("r")["replications"], 3, "also if further runs are stored")
+
+
+def unchanged_exports():
+    def are_rewritten(*words):
+        before = os.stat("r/summary.csv").st_ino
+        os.link("r/summary.csv", "old")         # keeps the number of the file from being used again
+        screen = text("run", "s.ini", "-o", "r", *words)
+        os.remove("old")
+        return os.stat("r/summary.csv").st_ino != before, screen
+
+    first = run(TWO + GOAL.format(50), "r").stdout
+    equal(are_rewritten(), (False, first), "a second run leaves the exports, and prints the same")
+    check(are_rewritten("--replications", 1)[0] and are_rewritten()[0], "other replications, and back")
+
+    alter("r", "UPDATE metric SET value = 0.5 WHERE name = 'delivery_ratio'")
+    check(are_rewritten()[0] and delivery_ratio("r") == 0.5, "the exports follow an edit of the database")
+
+    wanted = exports("r")
+    for damage in lambda: os.remove("r/quantiles.csv"), lambda: write("r/summary.json", "{}"):
+        damage()
+        check(are_rewritten()[0] and exports("r") == wanted, "a removed or edited export is written again")
 
 
 def merged_replications():
@@ -75,10 +96,10 @@ def merged_replications():
         run(TWO, f"t{first}", "--set", f"scenario.first-replication={first}")
     text("merge", "t0", "t2", "-o", "r")
     counts = [json.loads(text("compare", "s.ini", "-o", "r", "--format", "json"))["replications"]]
-    for words in ("--update",), ():
-        run(TWO + "[variant c]\nnetwork.loss = 2 %\n", "r", *words)
+    for _ in range(2):
+        run(TWO + "[variant c]\nnetwork.loss = 2 %\n", "r")
         counts.append(summary("r")["replications"])
-    equal(counts, [4, 4, 4], "compare, --update and the next run use all merged replications")
+    equal(counts, [4, 4, 4], "compare, an edit and the next run use all merged replications")
 
 
 def all_formats():
@@ -98,7 +119,7 @@ def update_that_dies():
     run(TWO, "r")
     reader, writer = os.pipe()
     os.close(reader)
-    subprocess.run([BANYAN, "run", write("s.ini", TWO.replace("1 %", "2 %")), "-o", "r", "--update"], stderr=writer,
+    subprocess.run([BANYAN, "run", write("s.ini", TWO.replace("1 %", "2 %")), "-o", "r"], stderr=writer,
                    check=False)
     os.close(writer)
     ends(banyan("merge", "r", "-o", "m", "--strict"), 2, "2 of 4 runs are missing", "its results know the plan")
@@ -123,9 +144,9 @@ def optional_node_file():
     ratios = []
     for step in lambda: None, lambda: write("nodes.csv", "id\n0\n1\n2\n3\n4\n"), lambda: os.remove("nodes.csv"):
         step()
-        run(scenario, "r", "--update")
+        run(scenario, "r")
         ratios.append(delivery_ratio("r"))
-    equal(ratios, [1, 2 / 4, 1], "--update notices a file that appears or vanishes")
+    equal(ratios, [1, 2 / 4, 1], "run notices a file that appears or vanishes")
 
 
 def files_of_methods():
@@ -143,13 +164,13 @@ def files_of_methods():
         for count in 2, 10:
             if form or count == 10:
                 write(file, form.format(count))
-            run(OWN, "r", "--update", "--plugin", "mine.py")
+            run(OWN, "r", "--plugin", "mine.py")
             ratios.append(delivery_ratio("r"))
-        equal(ratios, [0.2, 1], f"--update notices the file in: {code}")
+        equal(ratios, [0.2, 1], f"run notices the file in: {code}")
 
     timings = query("r")("SELECT wall_s FROM run")
     write("rules.py", "# no longer used")
-    run(OWN, "r", "--update", "--plugin", "mine.py")
+    run(OWN, "r", "--plugin", "mine.py")
     equal(query("r")("SELECT wall_s FROM run"), timings, "another module repeats no run")
 
 
@@ -160,10 +181,10 @@ def module_edited_during_the_runs():
     write("mine.py", PLUGIN.format("from rules import count\n"
                                    "        if os.path.exists('edited'): os.rename('edited', 'rules.py')"))
     run(OWN, "r", "--plugin", "mine.py")
-    ends(run(OWN, "r", "--plugin", "mine.py"), 2, "changed: rules.py", "a module that was edited during the runs")
+    ends(run(OWN, "r", "--plugin", "mine.py"), 0, "0 of 2 runs reused", "a module that was edited during the runs")
 
 
-each_in_its_directory([edited_goal, compare_exports, merged_replications, all_formats, update_that_dies,
-                       optional_node_file],
+each_in_its_directory([edited_goal, compare_exports, unchanged_exports, merged_replications, all_formats,
+                       update_that_dies, optional_node_file],
                       with_python=[figures_during_the_runs, files_of_methods, module_edited_during_the_runs])
 end()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""After each of a chain of random edits, `run --update` has the results of a run in an empty directory."""
+"""After each of a chain of random edits, `run` has the results of a run in an empty directory."""
 import random
 import re
 import shutil
@@ -114,14 +114,14 @@ def differences(updated, fresh, with_figures, drawn_before):
     got, wanted = rows_by_run("r"), rows_by_run("f")
     found = [key for key in {*got, *wanted} if (key[0], "run") in wanted and got.get(key) != wanted.get(key)]
     has_surplus = any((run_id, "run") not in wanted for run_id, _ in got)
-    meta = "SELECT * FROM meta"
+    meta = "SELECT * FROM meta WHERE key != 'left_out'"
 
     # A look at some of the stored runs keeps the run that the figures of all show.
     if has_surplus and drawn_run("r") == drawn_before != drawn_run("f"):
         found = [(run_id, table) for run_id, table in found if table not in FIGURE_TABLES]
-        meta += " WHERE key != 'drawn'"
+        meta += " AND key != 'drawn'"
 
-    same = {"meta": query("r")(meta) == query("f")(meta),
+    same = {"meta": sorted(query("r")(meta)) == sorted(query("f")(meta)),
             "exports": exports("r") == exports("f"),
             "table": without_next_commands(updated.stdout) == without_next_commands(fresh.stdout),
             "note on surplus runs": has_surplus == ("stored runs are left out" in updated.stderr)}
@@ -134,7 +134,7 @@ def differences(updated, fresh, with_figures, drawn_before):
 def chain(name, family, seed):
     shutil.rmtree("r", ignore_errors=True)
     draft = Draft(family, seed)
-    run(draft.text(), "r", "--update")
+    run(draft.text(), "r")
 
     reused = 0
     for step in range(10):
@@ -142,7 +142,7 @@ def chain(name, family, seed):
         Path("links.csv").write_text(draft.links)
         shutil.rmtree("f", ignore_errors=True)
         drawn_before = drawn_run("r")
-        updated = run(draft.text(), "r", "--update")
+        updated = run(draft.text(), "r")
         found = differences(updated, run(draft.text(), "f"), step == 1, drawn_before)
         check(not found, f"{name}, seed {seed}, edit {step}", f"{found}\n{draft.text()}")
         reused += sum(map(int, re.findall(r"(\d+) of .* runs reused", updated.stderr)))

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The files that plug-ins read are inputs, and the files that Banyan writes move with their results."""
-import gzip
 import os
 import random
 import shutil
@@ -8,9 +7,8 @@ from pathlib import Path
 from typing import Any
 
 from lab import SLOW, banyan, check, end, equal, query, text, write
-from stored import TIMINGS, connect, each_in_its_directory, ends, run
+from stored import TIMINGS, each_in_its_directory, ends, run
 
-RELEASED = Path(__file__).resolve().parents[2] / "released"
 RING = """[scenario]
 replications = 2
 [network]
@@ -64,25 +62,20 @@ def data_of_a_plugin() -> None:
     write("late.py", LATE)
     write("wait.txt", "0.01")
     run(WAITING, "r", *PLUGIN)
-    run(WAITING + "[sweep]\noverlay.nodes = 8, 9\n", "r", *PLUGIN, "--update")
-    ends(run(WAITING, "r", *PLUGIN, "--update"), 0, "2 of 2 runs reused", "unchanged data keeps the runs")
+    run(WAITING + "[sweep]\noverlay.nodes = 8, 9\n", "r", *PLUGIN)
+    ends(run(WAITING, "r", *PLUGIN), 0, "2 of 2 runs reused", "unchanged data keeps the runs")
     equal(slowest("r"), [(4 * 10 + 3 * 10,)], "with the latency of that data")
 
     write("wait.txt", "1")
-    ends(run(WAITING, "r", *PLUGIN), 2, "changed: wait.txt", "run notices edited data")
-    ends(banyan("plot", "s.ini", "--results", "r", *PLUGIN), 2, "changed: wait.txt", "so does plot")
+    ends(banyan("plot", "s.ini", "--results", "r", *PLUGIN), 2, "changed: wait.txt", "plot notices edited data")
     ends(banyan("why", "r", *PLUGIN), 2, "changed: wait.txt", "so does why")
     run(WAITING, "later", *PLUGIN, "--set", "scenario.first-replication=2")
     ends(banyan("merge", "r", "later", "-o", "both"), 2, "input file", "so does merge")
-    ends(run(WAITING, "r", *PLUGIN, "--update"), 0, "0 of 2 runs reused", "--update repeats all runs")
+    ends(run(WAITING, "r", *PLUGIN), 0, "0 of 2 runs reused", "run repeats all runs")
     equal(slowest("r"), [(4 * 10 + 3 * 1000,)], "and has the new latency")
 
     os.rename("wait.txt", "away.txt")
-    ends(run(WAITING, "r", *PLUGIN), 2, "deleted: wait.txt", "deleted data is noticed")
-    write("wait.txt", "2")
-    with connect("r") as db:
-        db.executescript("DELETE FROM meta WHERE key = 'text_inputs'")
-    ends(run(WAITING, "r", *PLUGIN), 0, "", "results without the checksum resume")
+    ends(banyan("why", "r", *PLUGIN), 2, "deleted: wait.txt", "deleted data is noticed")
 
 
 def log_of_a_plugin() -> None:
@@ -132,7 +125,7 @@ def all_outputs_move() -> None:
     text("report", "other", "-o", "r/other.html")
     write("r/mine.md", "mine")
     Path("r/.outputs").write_bytes(Path("r/.outputs").read_bytes().replace(b"\n", b"\r\n"))
-    run(TRACED.replace("50 ms", "90 ms").replace("gone", "new"), "r", "--update")
+    run(TRACED.replace("50 ms", "90 ms").replace("gone", "new"), "r")
     check(files("r/earlier/1") == before and {"one.tsv", "traces/t-gone-0-1.tsv", "worst.svg"} <= {*before},
           "traces, named reports and figures move", {*before} ^ {*files("r/earlier/1")})
 
@@ -143,22 +136,18 @@ def all_outputs_move() -> None:
 
 def added_replications() -> None:
     run(TRACED, "r")
-    for number, words in enumerate([(), ("--update",)], 1):
+    for number in 1, 2:
         text("plot", "r")
         before = files("r")
         run(TRACED, "r", "--replications", number + 1)
         check("plots/summary.svg" in files("r"), "a command that adds no run leaves the figures")
 
-        ends(run(TRACED, "r", "--replications", number + 2, *words), 0, f"r/earlier/{number}", "a note on added runs")
+        ends(run(TRACED, "r", "--replications", number + 2), 0, f"r/earlier/{number}", "a note on added runs")
         check({**files(f"r/earlier/{number}"), **{name: data for name, data in files("r").items() if name in before
                                                   and name.startswith("traces/")}} == before and
               not [*Path("r").glob("plots/*.*")], "the figures move, and the traces stay")
-        if words:
-            equal(query(f"r/earlier/{number}")("SELECT count(*) FROM run"), [(2 * (number + 1),)],
-                  "after --update, next to the figures are the runs that they show")
-        else:
-            equal((os.path.exists(f"r/earlier/{number}/results.db"), query("r")("SELECT count(*) FROM run")),
-                  (False, [(2 * (number + 2),)]), "the runs that they show stay in the results, and are not copied")
+        equal((os.path.exists(f"r/earlier/{number}/results.db"), query("r")("SELECT count(*) FROM run")),
+              (False, [(2 * (number + 2),)]), "the runs that they show stay in the results, and are not copied")
 
     text("plot", "r")
     os.remove("r/results.db")
@@ -176,34 +165,19 @@ def damaged_record() -> None:
           "a damaged record removes nothing", done)
 
 
-def traces_of_a_release() -> None:
-    os.mkdir("r")
-    Path("r/results.db").write_bytes(gzip.decompress((RELEASED / "0.7.0/file/results.db.gz").read_bytes()))
-    with connect("r") as db:
-        db.executescript("UPDATE meta SET value = 'record.trace=t.tsv' WHERE key = 'overrides'")
-        variant = db.execute("SELECT variant FROM run WHERE id = 1").fetchone()[0]
-    write(f"r/t-{variant}-0-0.tsv", "old")
-    run(RING, "r", "--update")
-    equal(files("r/earlier/1"), {f"t-{variant}-0-0.tsv": b"old"}, "a trace that 0.7.0 did not record moves")
-
-
 EDITS: dict[str, list[Any]] = {
-    "comment": ["", "# Which is faster?\n"], "title": ["One", "Two"], "replications": [2, 1, 3, 4],
-    "first": [0, 0, 1], "precision": ["off", "off", "40 %\nreplications-max = 5"], "latency": [50, 50, 90],
-    "trace": ["t.tsv", "t.tsv", "deep/u", "off"], "label": ["A", "First"], "plot": ["cdf", "ccdf"],
+    "latency": [50, 70, 90], "seed": [1, 2],
+    "trace": ["t.tsv", "t.tsv", "deep/u", "off"],
     "variant": ["", "[variant b]\noverlay.kind = chain\n", "[variant c]\noverlay.nodes = 5\n"],
 }
-DRAFT = """{comment}[scenario]
-title = {title}
-replications = {replications}
-first-replication = {first}
-precision = {precision}
+DRAFT = """[scenario]
+replications = 2
+seed = {seed}
 """ + RING.split("\n", 2)[2].replace("50", "{latency}") + """[record]
 trace = {trace}
 [plot p]
-x = {plot}(latency)
+x = cdf(latency)
 [variant a]
-label = {label}
 {variant}"""
 
 
@@ -225,7 +199,7 @@ def random_edits() -> None:
 
         shutil.rmtree("f", ignore_errors=True)
         for directory in "r", "f":
-            run(DRAFT.format(**values), directory, "--update").check_returncode()
+            run(DRAFT.format(**values), directory).check_returncode()
         if "paper.md" in files("r"):
             draw("f")
 
@@ -236,6 +210,6 @@ def random_edits() -> None:
         check(not stale and not lost, f"edit {step}, of {key}", f"stale {stale}\nlost {lost}")
 
 
-each_in_its_directory([all_outputs_move, added_replications, damaged_record, traces_of_a_release, random_edits],
+each_in_its_directory([all_outputs_move, added_replications, damaged_record, random_edits],
                       with_python=[data_of_a_plugin, log_of_a_plugin, data_of_a_search])
 end()

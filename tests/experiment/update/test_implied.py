@@ -43,21 +43,19 @@ restore(BASE + "# A comment changes no run.\n")
 text("run", "s.ini")
 check(Path(PLACE, "plots/summary.svg").exists(), "an edit that changes no run leaves the figures in place")
 
-restore()
-for option in ("-o", PLACE), ("--only", "mesh:0:0"):
-    refuses(option[0], "run", "s.ini", *option)
-refuses("compare -o", "compare", "s.ini", "-o", PLACE)
+for words in ("run", "-o", PLACE), ("run", "--only", "mesh:0:0"), ("compare", "-o", PLACE):
+    restore()
+    ends(banyan(*words, "s.ini"), 0, f"{PLACE}/earlier/1", f"{words} follows the edit too")
 
+restore()
 os.mkdir("other")
 refuses("another file of the same name", "run", write("other/s.ini", EDITED))
 
 alter(PLACE, "UPDATE meta SET value = '1.2.0' WHERE key = 'version'")
-refuses("another version", "run", "s.ini")
-
-restore(BASE)
-text("run", "s.ini", "--fresh", "--seed", 2)
-ends(banyan("run", "s.ini"), 0, "scenario.seed=2", "a dropped option counts as an edit")
-text("run", "s.ini", "--seed", 2)
-write("s.ini", EDITED)
-ends(banyan("compare", "s.ini"), 0, "scenario.seed=2", "after an edit, a note names the dropped option")
+refuses("another version", "run", write("s.ini", BASE))
+for command in "sensitivity", "tune":
+    write("s.ini", BASE + "[expect e]\nmetric = delivery_ratio\nop = ge\nvalue = 1 %\n")
+    alter(PLACE, "UPDATE meta SET value = '1.2.0' WHERE key = 'version'")
+    refuses(command, command, "s.ini", "-o", PLACE)
+    ends(banyan(command, "s.ini", "-o", PLACE, "-j", 1, "--update"), 0, "because version 1.2.0", "but not with --update")
 end()

@@ -7,7 +7,7 @@ import time
 from pathlib import Path
 
 from lab import BANYAN, banyan, check, end, equal, query, text, write
-from stored import STAR, each_in_its_directory, ends, run
+from stored import STAR, each_in_its_directory, ends
 
 HOPS = "[plot t]\nx = time\ny = hops_mean\n"
 THREE = STAR.replace("replications = 2", "replications = 3")
@@ -26,16 +26,6 @@ def new_series():
     for scenario in THREE, THREE + "[plot t]\nx = time\ny = messages\n":
         text("run", write("more.ini", scenario))
     equal(os.listdir("results/more/earlier"), ["1"], "but not for a removed figure, or a series that all runs have")
-
-
-def without_update():
-    run(STAR, "r")
-    done = run(STAR.replace("replications = 2", "replications = 5") + HOPS, "r")
-    check(done.returncode == 0 and "hops_mean" in done.stderr and "--update" in done.stderr, "with -o, a note", done)
-
-    text("plot", "s.ini", "--results", "r")
-    caption = " ".join(Path("r/plots/t.caption.md").read_text().split())
-    check(runs_with_hops("r") == 3 and "3 runs" in caption, "and the caption counts the runs in the curve", caption)
 
 
 # While the file `hold` exists, the second run waits.
@@ -86,12 +76,11 @@ def edited_files():
         notes = edit_during_run(name, "22")
         equal([file for file in (*FILES, "journal.txt") if file in notes], [name], "a note names only this file")
         if name != "named.txt":         # it could be a log
-            ends(banyan(*COMMAND), 2, f"changed: {name}", "not even the first content matches the runs")
-            ends(banyan(*COMMAND, "--update"), 0, "0 of 3 runs reused", "--update repeats them")
+            ends(banyan(*COMMAND), 0, "0 of 3 runs reused", "not even the first content matches the runs")
 
     check("early.py" not in edit_during_run("early.py", "1"), "saving the same content is no edit")
     ends(banyan(*COMMAND), 0, "", "and the runs stay")
 
 
-each_in_its_directory([new_series, without_update], with_python=[edited_files])
+each_in_its_directory([new_series], with_python=[edited_files])
 end()

@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 from lab import BANYAN, ask, banyan, check, end, equal, query, text, write
-from stored import BASE, STAR, alter, each_in_its_directory, ends, everything, exports, swept
+from stored import BASE, STAR, alter, each_in_its_directory, ends, exports, swept
 
 PLACE = "results/s"
 PLOT = "plot", "--metric", "hops_mean"
@@ -30,13 +30,6 @@ def stored(what):
 def receivers():
     """Of STAR, which has one publication."""
     return {count for count, in query(PLACE)("SELECT denominator FROM metric WHERE name = 'delivery_ratio'")}
-
-
-def is_refused(what, *words):
-    before = everything(PLACE)
-    done = banyan(*words)
-    check(done.returncode == 2 and "--update" in done.stderr and everything(PLACE) == before, f"refused: {what}", done)
-    return done.stderr
 
 
 def options_and_notes():
@@ -60,48 +53,14 @@ def going_back():
     check("20 nodes" in first and "30 nodes" in other, "another value takes one command")
     check(text("compare", "s.ini", *SMALLER) == first and stored("wall_s") == times, "going back simulates nothing")
 
-    done = banyan("why", "s.ini", "--only", "mesh:0:0", "--format", "json")
-    check("overlay.nodes=20" in done.stderr and f"banyan why {PLACE}\n" in done.stderr, "why names other results", done)
-    done = banyan("why", "s.ini", "--only", "mesh:0:0", "--format", "json", *SMALLER)
-    check(PLACE not in done.stderr, "but not equal ones", done)
-
     screen = text("compare", "s.ini", "--replications", 2, "--set", "network.loss=1 %")
     step = re.search(r"^  banyan (compare.*?)(   |$)", screen, re.M)[1]
     equal(ask(*shlex.split(step))["replications"], 2, "the next step has the same runs")
 
 
-def edits():
-    text("run", write("s.ini", STAR), *SMALLER, "--replications", 3)
-    write("s.ini", STAR + "[plot mine]\nx = variant\ny = hops_mean\n")
-    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a note names the stored options")
-    check(receivers() == {19} and len(stored("id")) == 3 and not os.path.exists(f"{PLACE}/earlier"),
-          "a new [plot] keeps them")
-    moved = "[protocol]\nkind = flood\n"
-    ends(banyan(*PLOT, write("s.ini", moved + STAR.replace(moved, ""))), 0, "still apply", "so does a moved section")
-
-    for edited, wanted in (STAR.replace("11", "31"), {30}), (STAR + "[sweep]\noverlay.nodes = 5, 7\n", {4, 6}):
-        text("run", write("s.ini", STAR), *SMALLER)
-        ends(banyan(*PLOT, write("s.ini", edited)), 0, "no longer apply (overlay.nodes=20)", "an edit drops them")
-        equal(receivers(), wanted, "also if they would hide it")
-
-    cases = "[case calm]\n[case lossy]\nnetwork.loss = 5 %\n"
-    text("run", write("s.ini", STAR + cases), "--set", "case=calm", "--fresh")
-    edited = write("s.ini", STAR.replace("11", "31") + cases)
-    ends(banyan("run", edited), 0, "(case=calm); to keep them, give each again with --set", "no file can choose a case")
-    check("lossy" not in text("run", edited, "--set", "case=calm"), "but the option can again")
-
-    for line in "[group g]\nmembers = {}\n", "[group g]\nmembers = 2\n[variant a]\ngroup.g.members = {}\n":
-        text("run", write("s.ini", STAR + line.format("1")), *SMALLER, "--fresh")
-        ends(banyan(*PLOT, write("s.ini", STAR + line.format("100 %"))), 0, "no longer apply", "1 is not 100 %")
-    for line in "[link 0-1]\nloss = {}\n", "[variant a]\nnetwork.loss = {}\n":
-        text("run", write("s.ini", STAR + line.format("0.5")), *SMALLER, "--fresh")
-        ends(banyan(*PLOT, write("s.ini", STAR + line.format("50 %"))), 0, "still apply", "but 0.5 is 50 %")
-
-    text("run", write("s.ini", STAR.replace("nodes = 11\n", "")), *SMALLER)
-    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=20", "a file that needs its options is drawn")
-
-    ratio = "[metric mine]\nof = messages\nper = second\n"
-    text("run", write("s.ini", STAR + ratio), "--seed", 2)
+def new_metric():
+    text("run", write("s.ini", STAR))
+    text("run", write("s.ini", STAR + "[metric mine]\nof = messages\nper = second\n"), "--seed", 2)
     check(query(PLACE)("SELECT value FROM metric WHERE name = 'mine'"), "an edit with an option gets its new [metric]")
 
 
@@ -123,27 +82,6 @@ def replications():
     equal(ask("compare", "s.ini")["replications"], 3, "and uses only these")
     text("run", "s.ini", "--set", "scenario.first-replication=100")
     check(len(stored("id")) == 2 * (5 + 3) and not os.path.exists(f"{PLACE}/earlier"), "replications move no run")
-
-
-def protected_results():
-    write("g.csv", "source,target\na,b\nb,c\n")
-    text("run", write("s.ini", GRAPH))
-    is_refused("--only", "run", "s.ini", "--only", "a:0:0", "--seed", 2)
-    is_refused("a named directory", "compare", "s.ini", "-o", PLACE, "--seed", 2)
-    os.mkdir("other")
-    is_refused("another file", *PLOT, write("other/s.ini", STAR), "--seed", 2)
-
-    write("g.csv", "source,target\na,b\na,c\n")
-    advice = is_refused("a changed input", "compare", "s.ini", "--set", "network.loss=1 %")
-    text(*shlex.split(re.search(r"'banyan (run .*--update)'", advice)[1]))
-    ends(banyan("compare", "s.ini"), 0, "network.loss=1 %", "the advised command has the option")
-
-    alter(PLACE, "UPDATE meta SET value = '1.5.0' WHERE key = 'version'")
-    is_refused("another version", "run", "s.ini", "--seed", 3)
-    ends(banyan(*PLOT, "s.ini", "--update"), 0, "network.loss=1 %", "--update repeats its runs, with their options")
-
-    text("run", write("s.ini", STAR + "[record]\ntrace = t.txt\n"), "--fresh")
-    is_refused("runs that could not be reused", "run", "s.ini", "--seed", 2)
 
 
 def other_results_in_the_output():
@@ -170,19 +108,10 @@ def recovery():
     text("compare", "s.ini")
     check(os.path.exists(f"{PLACE}/runs.csv"), "also by a command that uses only some of the runs")
 
-
-def complete_results():
-    for files, place in ([write("s.ini", STAR)], PLACE), (["s.ini", write("t.ini", STAR)], "results/s+t"):
-        text("run", *files)
-        before = everything(place)
-        write("s.ini", STAR.replace("[network]", "title = New\n[network]"))
-        text(*PLOT, *files)
-        check(everything(place) == before, f"plot leaves {place} untouched")
-        write("s.ini", STAR)
-
+    text("run", write("s.ini", STAR), write("t.ini", STAR))
     os.remove("results/s+t/joined.ini")
     text(*PLOT, "s.ini", "t.ini")
-    check(os.path.exists("results/s+t/joined.ini"), "unless it lacks an export")
+    check(os.path.exists("results/s+t/joined.ini"), "so is the text of joined files")
 
 
 def wrong_options():
@@ -212,34 +141,11 @@ def repeated_run():
     check("10 then, 30 now" in " ".join(text("why", PLACE).split()), "but names a change that is no miss")
 
 
-def edit_that_needs_update():
-    pair = STAR + "[variant a]\n[variant b]\n"
-    text("run", write("s.ini", pair), *SMALLER)
-    os.mkdir("other")
-    advice = is_refused("another file", "compare", write("other/s.ini", pair.replace("10 ms", "20 ms")))
-    check("'banyan run other/s.ini -o" in advice, "it does not inherit the stored options", advice)
-
-    is_refused("an edit that a stored option hides", "compare", write("s.ini", pair.replace("11", "31")), "-o", PLACE)
-    text("compare", "s.ini", "-o", PLACE, "--update")
-    equal(receivers(), {30}, "--update follows that edit")
-
-
-def more_runs_for_older_results():
-    text("run", write("s.ini", STAR), "--replications", 2)
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
-    text(*PLOT, "s.ini", "--replications", 5)
-    equal(len(stored("id")), 5, "plot --replications adds runs to the results of another version")
-
-
 def option_that_undoes_an_edit():
     text("run", write("s.ini", STAR))
-    alter(PLACE, "UPDATE meta SET value = '1.6.0' WHERE key = 'version'")
     text(*PLOT, write("s.ini", STAR.replace("11", "31")), "--set", "overlay.nodes=11")
     check(re.search(r"\b11\snodes", Path(PLACE, "plots/setup.md").read_text("utf-8")), "plot describes the stored runs")
-
-    text("run", "s.ini", "--set", "overlay.nodes=11")
-    ends(banyan(*PLOT, "s.ini"), 0, "overlay.nodes=11", "older results get the options together with the new text")
-    check("differs" not in text("why", PLACE), "so their runs can be repeated")
+    check("differs" not in text("why", PLACE), "and they can be repeated")
 
 
 def start_blocked(words, stream, room):
@@ -272,14 +178,13 @@ def replaced_while_printing():
     equal(other.wait(), 0, "the other command waits for it")
 
     compare, pager = start_blocked(("compare", "s.ini", "--format=json"), "stdout", None)
-    ends(banyan("run", "s.ini"), 0, "reused", "but not for a pager")
+    ends(banyan("run", "s.ini", "--seed", 2), 0, "reused", "but not for a pager")
     with pager:
         pager.read()
     equal(compare.wait(), 0, "whose command ends normally")
 
 
-each_in_its_directory([options_and_notes, going_back, edits, reordered_sections, replications, protected_results,
-                       other_results_in_the_output, recovery, complete_results, wrong_options, repeated_run,
-                       edit_that_needs_update, more_runs_for_older_results, option_that_undoes_an_edit,
+each_in_its_directory([options_and_notes, going_back, new_metric, reordered_sections, replications, other_results_in_the_output, recovery, wrong_options, repeated_run,
+                       option_that_undoes_an_edit,
                        replaced_while_printing], [])
 end()

@@ -1,15 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Banyan replaces and deletes only what it wrote itself, and only by something complete."""
-import gzip
 import os
-import shutil
 import subprocess
 from pathlib import Path
 
-from lab import BANYAN, HERE, banyan, check, end, equal, query, text, write
+from lab import BANYAN, banyan, check, end, equal, query, text, write
 from stored import BASE, STAR, alter, contents, each_in_its_directory, ends, run
-
-RELEASED = Path(HERE, "../../released")
 
 
 def runs_in(directory):
@@ -20,9 +16,9 @@ def familiar_names():
     traced = STAR + "[record]\ntrace = t.tsv\n"
     run(traced, "r")
     text("plot", "r")
-    names = ["r/plots/summary.pdf", "r/plots/why.svg", "r/summary.json", "r/t-default-0-0.tsv", "r/t-default-0-2.tsv",
-             "one.tsv", "graph.dot"]
-    for name in names:
+    names = ["r/summary.json", "r/t-default-0-0.tsv", "r/t-default-0-2.tsv", "one.tsv", "graph.dot"]
+    untouched = ["r/plots/summary.pdf", "r/plots/why.svg"]
+    for name in names + untouched:
         write(name, f"my {name}")
 
     for _ in range(2):
@@ -31,6 +27,7 @@ def familiar_names():
         text("topology", "chain", "nodes=3", "-o", "graph.dot")
     equal(sorted(path.read_text() for path in Path().rglob("*-edited-*")), sorted(f"my {name}" for name in names),
           "the user's files are kept, and no others")
+    check(all(Path(name).read_text() == f"my {name}" for name in untouched), "those that no output needs stay in place")
 
     banyan("topology", "chain", "nodes=3", "-o", write("notes.txt", "mine"))
     equal(Path("notes.txt").read_text(), "mine", "a failed command leaves a file its name")
@@ -164,45 +161,6 @@ def additions_to_the_database():
           [[(2,)]] * 2, "Banyan's own tables need no copy")
 
 
-def tables_of(directory, kinds="'table', 'view'"):
-    return {name for name, in query(directory)(f"SELECT name FROM sqlite_master WHERE type IN ({kinds})")}
-
-
-def additions_to_a_release(release, present):
-    """The user has taken the name of each table that later releases added."""
-    directory = release.name
-    shutil.copytree(release / "file", directory)
-    Path(directory, "results.db").write_bytes(gzip.decompress((release / "file/results.db.gz").read_bytes()))
-    taken = sorted(name for name in present - tables_of(directory)
-                   if not name.endswith("_block") and not name.startswith("sqlite"))
-    widened = sorted(tables_of(directory, "'table'") & {"run", "node", "metric"})
-    alter(directory, "".join(f"CREATE TABLE {name} AS SELECT 'mine' AS note;" for name in [*taken, "old_run"]) +
-          "".join(f"ALTER TABLE {name} ADD \"my note\" TEXT; UPDATE {name} SET \"my note\" = rowid;"
-                  for name in widened))
-
-    def additions(prefix):
-        rows = query(directory)
-        return [rows(f"SELECT * FROM {name}") for name in ["old_run", *(prefix + name for name in taken)]] + \
-            [rows(f"SELECT {'id' if name == 'run' else 'run'}, \"my note\" FROM {prefix * (name == 'metric')}{name} "
-                  "WHERE \"my note\" NOT NULL") for name in widened]
-
-    before, runs = additions(""), runs_in(directory)
-    converts = query(directory)("PRAGMA user_version") != query("now")("PRAGMA user_version")
-    done = banyan("run", release / "file.ini", "-o", directory, "--replications", 3, "-j", 1)
-    has_copy = os.path.exists(f"{directory}/earlier/1/results.db")
-    check(runs_in(directory) > runs and (has_copy or not converts) and additions("own_") == before,
-          f"{release.name}: own tables and columns survive the upgrade", done)
-    equal([*Path(directory).glob("*-edited-*")], [], f"{release.name}: its exports are Banyan's own")
-
-
-def upgrades():
-    run(STAR, "now")
-    version = query("now")("SELECT value FROM meta WHERE key = 'version'")[0][0]
-    for release in sorted(RELEASED.glob("[0-9]*")):
-        if release.name != version:
-            additions_to_a_release(release, tables_of("now", "'table'"))
-
-
 each_in_its_directory([familiar_names, long_trace, inputs, linked_database, pipes, read_error, empty_images,
-                       additions_to_the_database, upgrades], with_python=[])
+                       additions_to_the_database], with_python=[])
 end()

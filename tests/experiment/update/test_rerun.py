@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 from lab import BANYAN, banyan, check, end, equal, query, text, write
-from stored import BASE, connect, each_in_its_directory, ends, everything, exports, rows_by_run, run, swept
+from stored import BASE, alter, connect, each_in_its_directory, ends, everything, exports, rows_by_run, run, swept
 
 PACKAGE = Path(__file__).resolve().parents[3] / "sim/python"
 ONE_PLOT = "[plot mine]\nx = cdf(latency)\n"
@@ -36,33 +36,26 @@ def stored(directory="r"):
 
 
 def sweep_grows():
-    run(swept(1, 5), "r", "--update")
+    run(swept(1, 5), "r")
     before = everything("r")
-    done = run(swept(1, 2, 5), "r")
-    ends(done, 2, "--update would reuse 12 of 18 runs", "an edit is refused")
-    check(0 < done.stderr.find("--update") < done.stderr.find("--fresh"), "the refusal offers --update first", done)
     ends(run(BASE, "r", "--update", "--fresh"), 2, "conflicts with --fresh", "--update with --fresh")
-    ends(run(BASE, "r", "--update", "--only", "tree:0:0"), 2, "conflicts with --only", "--update with --only")
-
-    ends(run(swept(1, 2, 5), "r", "--update"), 0, "12 of 18 runs reused; the previous results are in r/earlier/1",
-         "--update says what it has done")
-    run(swept(1, 2, 5) + "[plot p]\nx = time\ny = delivery_ratio\n", "r", "--update", "--replications", 4)
+    ends(run(swept(1, 2, 5), "r"), 0, "12 of 18 runs reused; the previous results are in r/earlier/1",
+         "run says what it has done")
+    run(swept(1, 2, 5) + "[plot p]\nx = time\ny = delivery_ratio\n", "r", "--replications", 4)
     run(BASE, "r", "--fresh")
     check([*Path("r").glob("earlier/*")] == [Path("r/earlier/1")] and everything("r/earlier/1") == before,
           "more replications and a figure need no archive, and --fresh leaves it alone")
 
-    for number, words in enumerate([("compare", "s.ini", "-o", "r"), ("plot", "s.ini", "--results", "r")]):
-        write("s.ini", swept(number) + ONE_PLOT)
-        advice = re.search("'banyan (run .*--update)'", banyan(*words).stderr)
-        check(advice and not banyan(*shlex.split(advice[1])).returncode and not banyan(*words).returncode,
-              f"the refusal of {words[0]} gives a command that helps")
+    done = banyan("plot", write("s.ini", BASE.replace("40", "41")), "--results", "r")
+    check(done.returncode == 2 and "+ [overlay] nodes = 41" in done.stderr and "'banyan plot r'" in done.stderr,
+          "--results lists an edit, and offers the directory", done)
 
 
 def series_on_request():
     with_series = BASE + "[plot p]\nx = time\ny = hops_mean\n"
     run(with_series, "r")
     run(BASE, "r", "--replications", 4)
-    run(with_series, "r", "--replications", 4, "--update")
+    run(with_series, "r", "--replications", 4)
     equal(query("r")("SELECT count(DISTINCT run) FROM series WHERE name = 'hops_mean'"), [(8,)],
           "runs that were added without a series are not reused for it")
 
@@ -77,11 +70,11 @@ def executed_runs():
     """All replications deliver nothing, so figures always show the first."""
     write("counted.py", COUNTED)
     sweep = COUNTING + "[sweep]\nnetwork.loss = 1 %, 2 %"
-    equal([simulated(sweep, "--update"), simulated(sweep + ", 3 %", "--update"), simulated(sweep, "--update")],
+    equal([simulated(sweep), simulated(sweep + ", 3 %"), simulated(sweep)],
           [2 * 4, 4, 0], "only a new point is simulated: three replications, and one of them again for figures")
 
     write("counted.py", COUNTED + "# edited\n")
-    equal(simulated(sweep, "--update"), 2 * 4, "after an edit of the plug-in, all runs are")
+    equal(simulated(sweep), 2 * 4, "after an edit of the plug-in, all runs are")
 
     long = COUNTING.replace("publications = 1", "publications = 5000\ninterval = 1 ms")
     equal(simulated(long, "--fresh"), 3 * 5000, "none of three long replications is simulated twice")
@@ -139,10 +132,9 @@ def exchanged_files():
     write("a.csv", chain)
     write("b.csv", star)
     run(scenario, "later", "--set", "scenario.first-replication=10")
-    ends(run(scenario, "r"), 2, "changed: a.csv", "run notices exchanged files")
-    ends(banyan("plot", "s.ini", "--results", "r"), 2, "changed: a.csv", "so does plot")
+    ends(banyan("plot", "s.ini", "--results", "r"), 2, "changed: a.csv", "plot notices exchanged files")
     ends(banyan("merge", "r", "later", "-o", "both"), 2, "input file", "so does merge")
-    ends(run(scenario, "r", "--update"), 0, "because an input file", "--update says why it repeats all runs")
+    ends(run(scenario, "r"), 0, "because an input file", "run says why it repeats all runs")
     equal(query("r")("SELECT variant, mean FROM summary WHERE metric = 'latency_max_ms'"), [("a", 30), ("b", 10)],
           "and has three hops and one")
 
@@ -151,7 +143,7 @@ def node_table():
     scenario = GOSSIP.replace("nodes = 40", "node-table = nodes.csv\nweights = column(stake)")
     for stake in 1, 2:
         write("nodes.csv", "name,stake\n" + "".join(f"n{node},{stake + node}\n" for node in range(12)))
-        done = run(scenario, "r", "--update")
+        done = run(scenario, "r")
     ends(done, 0, "0 of 3 runs reused, because an input file", "a changed node table is noticed")
 
 
@@ -173,13 +165,12 @@ def surplus_runs():
 
 
 def unequal_numbers_of_runs() -> None:
-    run(swept(1, 2), "r", "--replications", 6)
-    run(swept(1, 2).replace("degree = 6", "degree = 4"), "r", "--replications", 2, "--update")
+    for directory, fewer in ("r", "variant = 'mesh'"), ("s", "point LIKE '%2%'"):
+        run(swept(1, 2), directory, "--replications", 6)
+        alter(directory, f"DELETE FROM run WHERE replication >= 2 AND {fewer}; DELETE FROM meta WHERE key = 'planned'")
+
     for words in (), ("--format", "markdown"):
         check(re.search(r"\b2\sruns", text("compare", "r", *words)), f"compare counts the pairs, not the runs {words}")
-
-    run(swept(1, 2), "s", "--replications", 6)
-    run(swept(1, 3), "s", "--replications", 2, "--update")
     check(re.search(r"\b2\D+6\sruns", text("compare", "s")), "and gives their range")
 
 
@@ -189,7 +180,7 @@ def edited_files():
 
     names = "report.md", "plots/mine.caption.tex", "plots/data/style.gp", "plots/mine.svg"
     commands = {"plot and report": draw, "--fresh": lambda: run(BASE + ONE_PLOT, "r", "--fresh").stderr,
-                "--update": lambda: run(BASE + ONE_PLOT, "r", "--update", "--seed", 2).stderr}
+                "--seed": lambda: run(BASE + ONE_PLOT, "r", "--seed", 2).stderr}
     run(BASE + ONE_PLOT, "r")
     for what, command in commands.items():
         quiet = "kept" not in draw()
@@ -201,7 +192,8 @@ def edited_files():
 
     draw()
     Path("r/.outputs").unlink(missing_ok=True)
-    ends(run(BASE, "r", "--fresh"), 0, "r/report.md may have been edited", "a report without a checksum is kept")
+    run(BASE, "r", "--fresh")
+    check(os.path.exists("r/report.md"), "a report without a checksum is the user's")
 
 
 def tune_resets():
@@ -235,10 +227,15 @@ def from_python():
 
     write("s.ini", COUNTING)
     write("script.py", COUNTED + "for losses in [0.1, 0.2], [0.1, 0.2, 0.3]:\n"
-          "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses}, output='r', update=True)))\n")
+          "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses}, output='r')))\n"
+          "for table in 'runs', 'run', 'run_facts':\n"
+          "    print(len(banyan.run('s.ini', Counted, {'network.loss': losses, 'scenario.replications': 1},\n"
+          "                         output='r', table=table)))\n"
+          "print(len(banyan.load('r')))\n")
     done = subprocess.run([python, "-B", "script.py"], capture_output=True, text=True, check=False,
                           env={**os.environ, "BANYAN": BANYAN, "PYTHONPATH": str(PACKAGE)})
-    check(done.stdout.split() == ["6", "9"] and "6 of 9 runs reused" in done.stderr, "banyan.run(update=True)", done)
+    check(done.stdout.split() == ["6", "9", "3", "3", "3", "9"] and "6 of 9 runs reused" in done.stderr,
+          "banyan.run() reuses runs, and returns only those that it asks for", done)
 
 
 each_in_its_directory([sweep_grows, series_on_request, figure_data_of_long_runs, exchanged_files, node_table,

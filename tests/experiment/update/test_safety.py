@@ -85,12 +85,12 @@ def open_connection():
               "and does not keep the next archive from being a complete, plain file")
 
 
-def unpack(scenario, own=None, name="traffic"):
+def unpack(scenario, name):
     shutil.rmtree("r", ignore_errors=True)
     os.mkdir("r")
     Path("r/results.db").write_bytes(gzip.decompress((scenario.with_suffix("") / "results.db.gz").read_bytes()))
     with connect("r") as db:
-        db.executescript(own or f"CREATE TABLE {name} AS SELECT 'mine' AS note")
+        db.executescript(f"CREATE TABLE {name} AS SELECT 'mine' AS note")
         db.executescript(f"CREATE VIEW mine AS SELECT {name}.note FROM {name}")
 
 
@@ -111,41 +111,9 @@ def releases():
               f"{version} {scenario.stem}: the archive opens whole, with the user's table and view")
 
 
-def other_versions():
-    scenario = RELEASED / "0.5.0/file.ini"
-    unpack(scenario)
-    done = banyan("run", scenario, "-o", "r", "--replications", 3)
-    check(done.returncode == 0 and "repeating all 4 stored runs" in done.stderr, "all old runs are checked", done)
-    check("Version 0.5.0" in done.stderr and "release notes" in done.stderr, "a note points to the changes", done)
-    equal(query("r")("SELECT * FROM mine"), [("mine",)], "a user's table survives although the new schema has its name")
-
-    done = banyan("run", scenario, "-o", "r", "--replications", 3, "--update")
-    check("2 of 6 runs reused" in done.stderr and not query("r")("SELECT * FROM origin"),
-          "--update reuses only the runs of this version", done)
-
-    unpack(scenario)
-    with connect("r") as db:
-        db.executescript("UPDATE metric SET value = value + 1 WHERE name = 'messages' AND run = 4")
-    before = everything("r")
-    done = banyan("run", scenario, "-o", "r", "--replications", 3)
-    check(done.returncode == 2 and "--update" in done.stderr and everything("r") == before,
-          "a difference in the last replication alone prevents mixing", done)
-
-
-def own_names():
-    scenario = RELEASED / "0.5.0/file.ini"
-    table = "CREATE TABLE traffic AS SELECT 'mine' AS note"
-    for own in ("CREATE VIEW [Traffic](note) AS SELECT DISTINCT 'mine' FROM outcome",
-                f"{table}; CREATE INDEX traffic_run ON traffic(note)", f"{table}; CREATE TABLE own_traffic(x)"):
-        unpack(scenario, own)
-        text("compare", "r")
-        done = banyan("run", scenario, "-o", "r", "--replications", 3)
-        check(done.returncode == 0 and query("r")("SELECT * FROM mine") == [("mine",)], f"runs are added: {own}", done)
-
-
 run(swept(1, 5, 9), "before")
 run(swept(0, 1, 2, 3, 4, 5), "after")
 BEFORE, AFTER = everything("before"), rows_by_run("after")
-for test in kills, full_disk, open_connection, releases, other_versions, own_names:
+for test in kills, full_disk, open_connection, releases:
     test()
 end()

@@ -108,7 +108,6 @@ class User:
         self.steps.append(f"ln -s {target} r")
 
     def command(self, choices=(*STORING, *OTHERS)):
-        """Returns False if it refuses the results of other settings."""
         line = self.random.choice(choices)
         if "--fresh" in line:           # otherwise, fewer replications would leave stored runs unused
             self.values["replications"] = 2
@@ -123,15 +122,13 @@ class User:
             assert is_kept("r", sql, name, done.stderr), (sql, self.steps, done)
 
         self.additions = {name: sql for name, sql in self.additions.items() if has_addition("r", sql)}
-        return done.returncode != 2
 
     def sequence(self):
         actions = {self.edit: 3, self.write_file: 3, self.write_database: 1, self.extend_database: 3,
                    self.link_files: 2, self.link_directory: 1, self.command: 3}
         for action in self.random.choices([*actions], actions.values(), k=self.random.randint(5, 11)):
             action()
-        while not self.command(STORING):
-            pass
+        self.command(STORING)
 
     def losses(self):
         found = contents("r")

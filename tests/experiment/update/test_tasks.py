@@ -52,8 +52,8 @@ def failed_runs():
     with connect("whole") as db:
         (failed,), = db.execute("SELECT count(*) FROM run WHERE status != 'done' AND replication < 2")
     run(scenario, "results/s", "--replications", 6, *plugin)
-    fewer = banyan("report", "s.ini", "-o", "fewer.md", "--replications", 2, *plugin)
-    counts = re.findall(r"\d+ of \d+ runs failed", fewer.stderr + Path("fewer.md").read_text())
+    fewer = banyan("report", "s.ini", "--replications", 2, *plugin)
+    counts = re.findall(r"\d+ of \d+ runs failed", fewer.stderr)
     equal(set(counts), {f"{failed} of 4 runs failed"}, "a report on fewer replications counts only their runs")
 
 

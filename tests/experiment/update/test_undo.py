@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 from lab import BANYAN, SLOW, check, end, equal, query, text, write
-from stored import BASE, alter, each_in_its_directory, ends, exports, rows_by_run, run, swept
+from stored import BASE, alter, each_in_its_directory, exports, rows_by_run, run, swept
 
 OTHER = BASE.replace("nodes = 40", "nodes = 30")
 
@@ -29,7 +29,7 @@ def is_fresh(scenario):
 
 def update(scenario, *words):
     """Returns the number of reused runs; None after an error."""
-    done = run(scenario, "r", "--update", *words)
+    done = run(scenario, "r", *words)
     found = re.search(r"(\d+) of \d+ runs reused", done.stderr)
     return None if done.returncode or not found else int(found[1])
 
@@ -47,13 +47,10 @@ def undo():
         update(edited)
         equal((update(BASE), timings() == before, is_fresh(BASE)), (6, True, True), "an undo simulates nothing")
 
-    update(OTHER)
-    ends(run(BASE, "r"), 2, "would reuse 6 of 6 runs", "a refusal counts the runs of the copies")
-
 
 def several_copies():
     for scenario in swept(1, 2), swept(3, 4), swept(5, 6):
-        run(scenario, "r", "--update")
+        run(scenario, "r")
     equal((update(swept(6, 1, 7, 4)), is_fresh(swept(6, 1, 7, 4))), (18, True), "three sources and a new point")
 
     fewer = swept(2, 3).replace("replications = 3", "replications = 2")
@@ -104,7 +101,7 @@ def overwrite(path, place, data):
 
 def damaged_copies():
     run(BASE, "before")
-    run(OTHER, "before", "--update")
+    run(OTHER, "before")
     run(swept(9), "foreign")
     copy = "r/earlier/1/results.db"
     size = os.path.getsize("before/earlier/1/results.db")
@@ -137,7 +134,7 @@ def after_failures():
     failing = BASE.replace("kary-tree\noverlay.arity = 3", "random-regular\noverlay.degree = 1")
     failing = failing.replace("degree = 6", "degree = 1").replace("[overlay]", "[overlay]\ndisconnected = refuse")
     for _ in range(2):
-        run(failing, "r", "--update")
+        run(failing, "r")
     finished = query("r")("SELECT count(*) FROM run WHERE status = 'done'")
     equal((finished, update(BASE), is_fresh(BASE)), ([(0,)], 6, True), "an edit without a finished run is undone")
 
@@ -151,13 +148,13 @@ def sequences():
 
     for step in range(60 if SLOW else 6):
         write("s.ini", moments.choice(scenarios))
-        with subprocess.Popen([BANYAN, "run", "s.ini", "-o", "r", "-j", "1", "--update", "--format", "none"],
+        with subprocess.Popen([BANYAN, "run", "s.ini", "-o", "r", "-j", "1", "--format", "none"],
                               stderr=subprocess.DEVNULL) as process:
             time.sleep(moments.uniform(0, duration))
             process.send_signal(moments.choice([signal.SIGINT, signal.SIGKILL]))
 
         scenario = moments.choice(scenarios)
-        done = run(scenario, "r", "--update")
+        done = run(scenario, "r")
         check(done.returncode == 0 and is_fresh(scenario), f"edit {step}, after an interrupted one", done)
 
 
